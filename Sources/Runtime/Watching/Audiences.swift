@@ -57,6 +57,8 @@ struct Audiences {
 
     mutating func end(_ turn: Int) { busyTurns.remove(turn) }
 
+    func seatCount(of numbers: [Int]) -> Int { numbers.reduce(0) { $0 + (self[$1]?.seats.count ?? 0) } }
+
     /// How many turns there are until the next one that somebody has.
     func turnsToNext(after turn: Int) -> Int {
         (1..<Self.turnCount).first { !turns[(turn + $0) % Self.turnCount].isEmpty } ?? Self.turnCount

@@ -30,14 +30,8 @@ package final class LiveBoards: Service {
 
     /// If the node has ended without a word, its watchers come back within this time.
     private static let returnMax = Duration.seconds(30)
-    /// How often a page is looked at in that time. So the first change after a pause is told soon.
-    static let lookCount = 5
     /// So many pages are asked for at once.
     private static let askedAtOnce = 16
-    /// A page takes some 30 microseconds. So a quarter of one core is for them, and then they are looked at less often.
-    private static let timeForPage = Duration.microseconds(120)
-    /// To send it takes 25. So no more than three quarters of one core are for all who watch.
-    private static let timeForWatcher = Duration.microseconds(35)
 
     private struct State {
         var audiences = Audiences()
@@ -184,6 +178,8 @@ package final class LiveBoards: Service {
 
     // MARK: Looking
 
+    private var pace: LookPace { LookPace(interval: configuration.interval, watcherCount: watcherCount) }
+
     /// Runs until the shutdown, which comes after that of the servers.
     package func run() async {
         await cancelWhenGracefulShutdown {
@@ -199,12 +195,12 @@ package final class LiveBoards: Service {
                             self.state.withLock { $0.audiences.end(turn) }
                         }
                     }
-                    let (count, watcherCount) = self.state.withLock {
-                        ($0.audiences.turnsToNext(after: turn), $0.watchers.count)
+                    let (count, seatCount) = self.state.withLock {
+                        ($0.audiences.turnsToNext(after: turn), $0.audiences.seatCount(of: due))
                     }
                     turn = (turn + count) % Audiences.turnCount
-                    let round = max(self.configuration.interval, Self.timeForWatcher * watcherCount) / Self.lookCount
-                    next = max(next + max(round * count / Audiences.turnCount, Self.timeForPage * due.count), begun)
+                    let pause = self.pace.pause(afterPages: due.count, watcherCount: seatCount, turnCount: count)
+                    next = max(next + pause, begun)
                     try? await self.clock.sleep(for: max(next - self.clock.uptime(), .zero))
                 }
             }
@@ -241,7 +237,10 @@ package final class LiveBoards: Service {
                 let found = Dictionary(uniqueKeysWithValues: zip(users, try await audience.source.entries(users)))
                 news += state.withLock { $0.audiences[number]?.take(found) ?? [] }
             }
-            if !news.isEmpty { state.withLock { $0.audiences[number]?.rest(for: Self.lookCount - 1) } }
+            if !news.isEmpty {
+                let restCount = pace.lookCount - 1
+                state.withLock { $0.audiences[number]?.rest(for: restCount) }
+            }
             for item in news { item.seat.watcher.offer(item.event, item.kind, ofBoard: item.seat.board) }
         } catch ServiceError.refused {
             // The leaderboard is gone, and whoever comes back hears why.

@@ -165,7 +165,7 @@ let package = Package(
             swiftSettings: shared),
 
         .target(
-            name: "Feeds", dependencies: ["EventDocuments", "Leaderboards", "LogRecords", "Sharding"],
+            name: "Feeds", dependencies: ["JSON", "EventDocuments", "Leaderboards", "LogRecords", "Sharding"],
             path: "Sources/Ports/Feeds", swiftSettings: shared),
 
         // Adapters: the world.
@@ -358,7 +358,7 @@ let package = Package(
             name: "Publishing", dependencies: ["Feeds"], path: "Sources/Services/Publishing", swiftSettings: shared),
         .target(
             name: "Reviewing",
-            dependencies: ["NodeCalls", "Feeds", "EventDocuments", "Leaderboards", "Sharding", logging],
+            dependencies: ["JSON", "NodeCalls", "Feeds", "EventDocuments", "Leaderboards", "Sharding", logging],
             path: "Sources/Services/Reviewing", swiftSettings: shared),
         .target(
             name: "Replaying",
@@ -618,7 +618,8 @@ let package = Package(
         .testTarget(
             name: "WebhooksTests",
             dependencies: [
-                "Webhooks", "Admission", "ControlPlane", "EventDocuments", "Feeds", "Leaderboards", "LogRecords",
+                "JSON", "Webhooks", "Admission", "ControlPlane", "EventDocuments", "Feeds", "Leaderboards",
+                "LogRecords",
                 "NodeCalls", "Sharding", "TestSupport", logging,
             ],
             swiftSettings: shared),

@@ -1080,6 +1080,7 @@ components:
         types: {$ref: "#/components/schemas/EndpointTypes"}
         leaderboards: {$ref: "#/components/schemas/Leaderboards"}
         ordered: {type: boolean, default: true}
+        top: {type: integer, minimum: 1, maximum: 1000, default: 10, description: How many first places `top.entered` is about.}
     EndpointChange:
       type: object
       additionalProperties: false
@@ -1088,6 +1089,7 @@ components:
         types: {$ref: "#/components/schemas/EndpointTypes"}
         leaderboards: {$ref: "#/components/schemas/Leaderboards"}
         ordered: {type: boolean}
+        top: {type: integer, minimum: 1, maximum: 1000}
     Endpoint:
       type: object
       required: [id, project, url, types, leaderboards, ordered, status, paused_at, pause_reason, failing_since, old_secret_until, created_at, last_week, version]
@@ -1098,6 +1100,7 @@ components:
         types: {$ref: "#/components/schemas/EndpointTypes"}
         leaderboards: {$ref: "#/components/schemas/Leaderboards"}
         ordered: {type: boolean}
+        top: {type: integer, minimum: 1, maximum: 1000}
         status: {enum: [active, paused]}
         paused_at: {$ref: "#/components/schemas/OptionalTime"}
         pause_reason: {enum: [gone, failing, asked, null]}

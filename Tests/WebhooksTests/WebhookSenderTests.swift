@@ -1,5 +1,6 @@
 import ControlPlane
 import Feeds
+import JSON
 import Leaderboards
 import LogRecords
 import Logging
@@ -137,10 +138,56 @@ final class WebhookSenderTests: Sendable {
         #expect(try await history.deliveryOverview().endpoints[key]?.failingSince == nil)
     }
 
+    @Test("Coming among the first ten is told to endpoints that ask for it, unless the player is hidden")
+    func top() async throws {
+        _ = (makeEndpoint("end_a", ["top.entered"]), makeEndpoint("end_b"))
+        let shard = ShardID(1)
+        var part = FeedPart(
+            shard: shard, after: nil, place: ShardPoint(position: .start, number: 1, hash: .zero, epoch: 1))
+        let moves: [(from: Int?, to: Int, isHidden: Bool)] = [
+            (nil, 11, false), (11, 10, false), (10, 2, false), (nil, 3, false), (50, 1, true),
+        ]
+        part.events = moves.enumerated().map { place, move in
+            var outcome = SubmissionOutcome(status: .accepted)
+            outcome.score = Score([.integer(7)])
+            (outcome.previousRank, outcome.rank, outcome.isHidden) = (
+                move.from.map { Rank($0) }, Rank(move.to), move.isHidden
+            )
+            let run = FeedEvent.Run(
+                user: Array("ann".utf8), submitted: outcome.score, reachedAt: clock.now(), outcome: outcome)
+            let id = EventID(shard: shard, record: 1, operation: place, type: .scoreChanged, board: 0, chain: 0)
+            return FeedEvent(
+                id: id, at: clock.now(), key: LeaderboardKey(project: "p", id: "race"), content: .score(run))
+        }
+        _ = try await history.take([part], upTo: nil, at: clock.now())
+        var round = WebhookSender.Round()
+        try await work(sender(), &round)
+        let body = String(decoding: try #require(receiver.state.withLock { $0.messages.first }).body, as: UTF8.self)
+        #expect(body.contains(#""type":"top.entered""#))
+        #expect(body.hasSuffix(#"{"leaderboard":"race","user":"ann","score":7,"rank":10,"previous_rank":11}}"#))
+        #expect(receiver.take() == ["evt_1_1_1_c0_00000000_t0", "evt_1_1_3_c0_00000000_t0"])
+    }
+
+    @Test("A notice goes to the endpoints of its project that want its type and its leaderboard")
+    func notices() async throws {
+        _ = (makeEndpoint("end_a"), makeEndpoint("end_b", ["season.closed"]), makeEndpoint("end_c"))
+        endpoints.withLock { $0[2].leaderboards = ["quiz"] }
+        try await sender().post(
+            ["p", "q"].map {
+                Notice(
+                    .reviewOpened, id: "evt_\($0)", project: $0, at: clock.now(), data: ["leaderboard": .string("race")]
+                )
+            })
+        var round = WebhookSender.Round()
+        try await work(sender(), &round)
+        #expect(receiver.take(from: "https://end_a") == ["evt_p"])
+        #expect(receiver.take() == [])
+    }
+
     @Test("410 pauses an endpoint, others hear of it, and nothing is lost")
     func gone() async throws {
         let key = makeEndpoint()
-        _ = makeEndpoint("end_b", [WebhookEndpoint.disabled])
+        _ = makeEndpoint("end_b", [Notice.Kind.endpointDisabled.rawValue])
         try await happen(1...3)
         receiver.answer(410, at: "https://end_a")
         var round = WebhookSender.Round()

@@ -1,23 +1,19 @@
-import Leaderboards
 import Admission
 import ControlPlane
 import HTTPGateway
 import HostProcess
 import KeyFetching
 import LaureldSettings
+import Leaderboards
 import NIOCore
 import NodeCalls
 import NodeRuntime
-import Publishing
 import RedisFrontend
-import Replaying
-import Reviewing
 import RocksDBCheckpoints
 import ServiceLifecycle
 import Tenancy
 import UringSockets
 import Watching
-import Webhooks
 
 /// The open parts of a node, and the services that run them.
 struct OpenNode {
@@ -81,14 +77,10 @@ struct OpenNode {
 
     /// All services in the order in which they start. They stop in reverse order.
     func services(within deadline: StopDeadline) async throws -> [ServiceGroupConfiguration.ServiceConfiguration] {
-        let (node, isAlone) = (node, talk == nil)
+        // All nodes of a cluster have the same counters, so one of them writes.
         let usage = control.usageWriter(
-            of: service, named: isAlone ? context.directory.nodeName : "cluster", context.logger
-        ) {
-            // All nodes of a cluster have the same counters, so one of them writes.
-            if isAlone { return true }
-            return await node.ownsFirstShard()
-        }
+            of: service, named: talk == nil ? context.directory.nodeName : "cluster", context.logger,
+            isDue: isResponsible)
         let anomalies = control.anomalyWatch(of: service, named: context.directory.nodeName, context.logger)
         var services = (transport.services + engine.services).map(Self.configuration)
         services += engine.mirrors?.services ?? []
@@ -108,42 +100,9 @@ struct OpenNode {
             .init(service: control.usageReporter(to: service, context.logger)),
             .init(service: anomalies),
         ]
-        if let history {
-            let isResponsible: @Sendable () async -> Bool = { isAlone ? true : await node.ownsFirstShard() }
-            let reviewer = Reviewer(history.store, of: service, logger: context.logger)
-            services.append(
-                .init(
-                    service: SoleDuty(
-                        complaint: "scores are checked later", pause: .seconds(1), logger: context.logger, start: [:],
-                        isResponsible: isResponsible, step: { try await reviewer.check(&$0) })))
-            let directory = control.directory
-            let replayer = Replayer(
-                history.store, of: service, choosing: { ProjectID($0).map(directory.historyChoice) ?? .changes },
-                now: { SystemClock().now() }, logger: context.logger)
-            services.append(
-                .init(
-                    service: SoleDuty(
-                        complaint: "scores are ranked again later", pause: .milliseconds(250), logger: context.logger,
-                        start: (), isResponsible: isResponsible, step: { _ in try await replayer.advance() })))
-            services.append(
-                .init(
-                    service: WebhookSender(
-                        history.store, endpoints: { directory.endpoints }, rules: webhookRules, clock: SystemClock(),
-                        isResponsible: isResponsible, logger: context.logger)))
-            if let stream = history.stream {
-                let publisher = EventPublisher(history.store, to: stream)
-                services.append(
-                    .init(
-                        service: SoleDuty(
-                            complaint: "events are published later", pause: .milliseconds(250),
-                            logger: context.logger, start: [:], isResponsible: isResponsible,
-                            step: { try await publisher.publish(&$0) })))
-            }
-        }
+        services += duties.map(Self.configuration)
         services.append(.init(service: liveBoards))
-        if let demonstration = try await demonstrationService(
-            isResponsible: { isAlone ? true : await node.ownsFirstShard() })
-        {
+        if let demonstration = try await demonstrationService(isResponsible: isResponsible) {
             services.append(.init(service: demonstration))
         }
         let addresses = context.settings.listeningAddresses

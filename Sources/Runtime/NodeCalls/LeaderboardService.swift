@@ -43,6 +43,9 @@ package protocol LeaderboardService: Sendable {
     /// The regions that may have leaderboards of a project, beside the one that is home to the project itself.
     func furtherRegions(of project: String) -> [String]
 
+    /// The region that is home to a leaderboard. Nil if it is this node's.
+    func foreignHome(of key: LeaderboardKey) -> String?
+
     /// Whether the node serves; if not, why, and how far it is.
     func readiness() async -> Readiness
 
@@ -54,6 +57,7 @@ package protocol LeaderboardService: Sendable {
 extension LeaderboardService {
     package func knowsViewers(of key: LeaderboardKey) -> Bool { true }
     package func furtherRegions(of project: String) -> [String] { [] }
+    package func foreignHome(of key: LeaderboardKey) -> String? { nil }
     package var shardService: (any SortedSetService)? { nil }
 }
 

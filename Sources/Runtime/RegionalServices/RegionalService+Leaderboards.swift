@@ -13,6 +13,11 @@ extension RegionalService: LeaderboardService {
 
     package func furtherRegions(of project: String) -> [String] { regions.map.furtherHomes(ofProject: project) }
 
+    package func foreignHome(of key: LeaderboardKey) -> String? {
+        let home = regions.map.home(of: key)
+        return home == regions.me ? nil : home
+    }
+
     /// Divides a batch among the home regions of its leaderboards.
     package func submit(
         _ batch: SubmissionBatch, project: String, upload: String?

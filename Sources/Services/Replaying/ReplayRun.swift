@@ -65,6 +65,11 @@ struct ReplayRun {
         if try await !replayer.history.update(&replay) { throw Overtaken() }
     }
 
+    private mutating func fail(_ problem: String) async throws {
+        (replay.progress.stage, replay.progress.problem) = (.failed, problem)
+        try await save()
+    }
+
     private func carryOut(_ step: DraftRequest.Step) async throws -> DraftState {
         try await replayer.service.apply(DraftRequest(replay.key, step)).value
     }
@@ -72,10 +77,9 @@ struct ReplayRun {
     /// Makes an empty draft, also in the place of one that can't be used any more.
     private mutating func makeDraft() async throws {
         let choice = replayer.choice(replay.key.project)
-        if choice == .nothing {
-            replay.progress.stage = .failed
-            replay.progress.problem = "The project keeps no events: its setting history is none."
-            return try await save()
+        if choice == .nothing { return try await fail("The project keeps no events: its setting history is none.") }
+        if let home = replayer.service.foreignHome(of: replay.key) {
+            return try await fail("The leaderboard's scores are in the history of region \(home). Ask a node there.")
         }
         _ = try await carryOut(.make(replay.draft))
         replay.progress.attempt += 1

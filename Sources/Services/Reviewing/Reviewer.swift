@@ -1,5 +1,6 @@
 package import EventDocuments
 package import Feeds
+import JSON
 package import Leaderboards
 package import Logging
 package import NodeCalls
@@ -15,11 +16,15 @@ package struct Reviewer: Sendable {
 
     private let history: any History
     private let service: any LeaderboardService
+    private let post: Notice.Post
     private let logger: Logger
 
-    package init(_ history: any History, of service: any LeaderboardService, logger: Logger) {
+    package init(
+        _ history: any History, of service: any LeaderboardService, post: @escaping Notice.Post, logger: Logger
+    ) {
         self.history = history
         self.service = service
+        self.post = post
         self.logger = logger
     }
 
@@ -58,6 +63,7 @@ package struct Reviewer: Sendable {
         reviews = try await new(found)
         // Before they are stored: after a crash in between they are found again.
         for review in reviews where review.hides { try await service.setHidden(true, review) }
+        try await post(reviews.map(\.notice))
         guard try await history.store(reviews, of: project, from: start, to: page.end) else {
             judges = [:]
             return false
@@ -105,5 +111,18 @@ package struct Reviewer: Sendable {
             query.after = page.end
         }
         return judge
+    }
+}
+
+extension Review {
+    fileprivate var notice: Notice {
+        // Standard Webhooks allows no point in an id.
+        Notice(
+            .reviewOpened, id: "\(finding.event)_\(finding.rule.kind.rawValue)", project: key.project, at: finding.at,
+            data: [
+                "leaderboard": .string(key.id), "user": .string(finding.user), "review": .string(id),
+                "rule": .string(finding.rule.kind.rawValue), "reason": .string(finding.reason),
+                "hidden": .boolean(hides),
+            ])
     }
 }

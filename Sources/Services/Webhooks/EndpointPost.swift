@@ -88,10 +88,8 @@ final class EndpointPost: Sendable {
             let wanted = zip(page.events, page.places).filter { event, _ in
                 event.at >= endpoint.createdAt && endpoint.includes(leaderboard: event.leaderboard)
             }
-            let deliveries = wanted.map { event, place in
-                Delivery(
-                    of: event.id, event.type.name, about: event.leaderboard, user: event.user, to: key, at: place,
-                    queuedAt: now)
+            let deliveries = wanted.flatMap { event, place in
+                Delivery.all(of: event, at: place, topCount: endpoint.topCount, to: key, queuedAt: now)
             }
             guard try await history.take(deliveries, for: key, from: place, to: page.end) else {
                 // Another node sends to this endpoint, too. What waits is read again.
@@ -254,10 +252,11 @@ extension EventHistory {
         if let data = delivery.details {
             return EventMessage.body(id: delivery.event, type: delivery.type, at: delivery.queuedAt, data: data)
         }
-        guard let place = delivery.place,
-            let event = try await event(delivery.event, at: place, of: delivery.endpoint.project)
+        let isEntry = delivery.type == TopEntry.type
+        let id = isEntry ? TopEntry.scoreID(in: delivery.event) : delivery.event
+        guard let place = delivery.place, let event = try await event(id, at: place, of: delivery.endpoint.project),
+            let data = isEntry ? TopEntry.with(id: delivery.event, in: event)?.data : EventMessage.data(of: event)
         else { return nil }
-        return EventMessage.body(
-            id: event.id, type: event.type.name, at: event.at, data: EventMessage.data(of: event), isLate: isLate)
+        return EventMessage.body(id: delivery.event, type: delivery.type, at: event.at, data: data, isLate: isLate)
     }
 }

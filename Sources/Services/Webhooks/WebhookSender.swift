@@ -147,16 +147,30 @@ package struct WebhookSender: Service {
 
     /// Tells the other endpoints of a project that one gets nothing any more.
     private func tell(of pause: EndpointStanding.Pause, of key: EndpointKey) async throws {
-        let own = endpoints().filter { $0.project == key.project }.map(\.endpoint)
-        guard let ended = own.first(where: { $0.id.text == key.id }) else { return }
-        let url = JSONValue.string(ended.url).description
-        let notices = own.filter { $0.id != ended.id && $0.hears(of: WebhookEndpoint.disabled) }.map { endpoint in
-            var notice = Delivery(
-                of: "evt_\(key.id)_\(pause.at.milliseconds)", WebhookEndpoint.disabled, about: "",
-                to: EndpointKey(project: key.project, id: endpoint.id.text), at: nil, queuedAt: pause.at)
-            notice.details = "\"endpoint\":\"\(key.id)\",\"url\":\(url),\"reason\":\"\(pause.reason.rawValue)\""
-            return notice
+        let all = endpoints()
+        guard let ended = all.first(where: { $0.endpoint.id.text == key.id })?.endpoint else { return }
+        let notice = Notice(
+            .endpointDisabled, id: "evt_\(key.id)_\(pause.at.milliseconds)", project: key.project, at: pause.at,
+            data: ["endpoint": .string(key.id), "url": .string(ended.url), "reason": .string(pause.reason.rawValue)])
+        try await post([notice], to: all.filter { $0.endpoint.id != ended.id })
+    }
+
+    // MARK: Notices
+
+    /// A `Notice.Post`.
+    package func post(_ notices: [Notice]) async throws {
+        if !notices.isEmpty { try await post(notices, to: endpoints()) }
+    }
+
+    private func post(_ notices: [Notice], to all: [(project: String, endpoint: WebhookEndpoint)]) async throws {
+        let byProject = Dictionary(grouping: all, by: \.project)
+        var deliveries: [Delivery] = []
+        for notice in notices {
+            for (_, endpoint) in byProject[notice.project] ?? [] where endpoint.hears(of: notice.kind.rawValue) {
+                let delivery = notice.delivery(to: endpoint.id.text)
+                if endpoint.includes(leaderboard: delivery.leaderboard) { deliveries.append(delivery) }
+            }
         }
-        if !notices.isEmpty { try await history.restart(notices) }
+        if !deliveries.isEmpty { try await history.restart(deliveries) }
     }
 }

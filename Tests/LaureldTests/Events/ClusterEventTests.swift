@@ -93,6 +93,42 @@ extension RealClusters {
             #expect(reader.output.text.split(separator: "\n").map(String.init) == expected)
         }
 
+        @Test("A replay is filled, adopted and undone in a cluster whose nodes are killed in turn")
+        func replay() async throws {
+            let url = try await TestServer.shared.value.makeDatabaseURL()
+            let cluster = try LaureldCluster(nodes: 3, settings: ["history=\(url)"])
+            defer { cluster.stop() }
+            #expect(try cluster.ask { try $0.post("/v1/leaderboards", Client.points("race")) }.response.status == 201)
+            var count = 0
+            func submit() throws {
+                for _ in 0..<20 {
+                    count += 1
+                    let body = #"{"leaderboard":"race","user":"ann","score":\#(count)}"#
+                    let answer = try cluster.ask {
+                        try $0.post("/v1/scores/update", body, headers: [("Idempotency-Key", "score-\(count)")])
+                    }
+                    #expect(answer.response.status == 200)
+                }
+            }
+            try submit()
+            let rules = #"{"columns":[{"name":"points","type":"integer","operator":"best"}]}"#
+            let begun = try cluster.ask { try $0.post("/v1/leaderboards/race/replays", rules) }.response
+            let path = try #require(begun.headers["location"])
+            for (victim, (verb, state)) in [("", "ready"), ("adopt", "adopted"), ("undo", "ready")].enumerated() {
+                if !verb.isEmpty {
+                    #expect(try cluster.ask { try $0.post("\(path)/\(verb)", "") }.response.status == 200)
+                }
+                cluster.nodes[victim].kill()
+                try submit()
+                try cluster.add(victim)
+                try eventually("the replay is \(state)") {
+                    try cluster.ask { try $0.get(path) }.response.text.contains(#""state":"\#(state)""#) ? () : nil
+                }
+                let page: Page = try cluster.ask { try $0.get("/v1/leaderboards/race/top") }.response.decoded()
+                #expect(page.entries.map { Int($0.score) } == [state == "adopted" ? count : count * (count + 1) / 2])
+            }
+        }
+
         @Test("A cluster has no history in a file")
         func file() throws {
             let cluster = try LaureldCluster(nodes: 1)

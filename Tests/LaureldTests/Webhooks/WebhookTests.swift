@@ -142,6 +142,72 @@ extension RealProcess {
             }
         }
 
+        @Test("A suspicious score opens a review, and the game's server hears of it")
+        func review() async throws {
+            try await TemporaryDirectory.with { directory in
+                let node = try AdminNode(directory, settings: Self.settings)
+                let (client, port) = (node.laureld.client(), try freePort())
+                let secret = try makeEndpoint(node, port, type: "review.opened").secret
+                let receiver = try Receiver(in: directory.path, port: port, secrets: [secret])
+                try client.createLeaderboard(Client.points("race"))
+                let rules = #"{"rules":[{"rule":"beyond","score":1000,"then":"note"}]}"#
+                #expect(try client.send("PUT", "/v1/leaderboards/race/rules", body: Array(rules.utf8)).status == 200)
+                try client.submit("race", "suspect", 5000)
+                let id = try eventually("it is told") { try receiver.taken().keys.first }
+                #expect(id.hasSuffix("_beyond"))
+                #expect(try node.laureld.stop() == .exited(0))
+                try receiver.kill()
+            }
+        }
+
+        /// How far the end of a season is when its owner is killed.
+        private enum Step: CaseIterable { case ended, told, queued, taken, noted }
+
+        @Test("The owner is killed after each step of a season's end, which arrives under one id with one body")
+        func seasonEnd() async throws {
+            try await TemporaryDirectory.with { directory in
+                var node = try AdminNode(directory, settings: Self.settings)
+                let port = try freePort()
+                let (id, secret) = try makeEndpoint(node, port, type: "season.closed")
+                let receiver = try Receiver(in: directory.path, port: port, secrets: [secret])
+                func ends() throws -> [String] {
+                    var feed = EventFeed()
+                    try feed.read(node.laureld.client())
+                    return feed.events.filter { $0.type == "season.closed" }.map(\.id)
+                }
+                func deliveries(_ state: String) throws -> Int {
+                    let list = try node.run("webhooks", "deliveries", id, "--project", "default", "--state", state)
+                    return list.output.ranges(of: "season.closed").count
+                }
+                for (before, step) in Step.allCases.enumerated() {
+                    let client = node.laureld.client()
+                    try client.createLeaderboard(#"{"id":"\#(step)","windows":[{"name":"weekly","every":"week"}]}"#)
+                    try client.submit("\(step)", "ann", 7)
+                    // A receiver that doesn't answer keeps the end from getting further.
+                    if step != .taken, step != .noted { receiver.process.signal(SIGSTOP) }
+                    #expect(try client.post("/v1/leaderboards/\(step)/seasons/end?window=weekly", "").status == 200)
+                    try eventually("the end is \(step)") { () -> Void? in
+                        switch step {
+                        case .ended: return ()
+                        case .told: return try ends().count > before ? () : nil
+                        case .queued: return try deliveries("waiting") == 1 ? () : nil
+                        case .taken: return try receiver.taken().count > before ? () : nil
+                        case .noted: return try deliveries("delivered") > before ? () : nil
+                        }
+                    }
+                    try node.laureld.kill()
+                    receiver.process.signal(SIGCONT)
+                    node = try AdminNode(directory, settings: Self.settings)
+                    try eventually("it is delivered") { try deliveries("delivered") > before ? () : nil }
+                }
+                let taken = try receiver.taken()
+                #expect(try taken.keys.sorted() == ends().sorted() && taken.count == Step.allCases.count)
+                #expect(taken.values.allSatisfy { $0.count == 1 })
+                #expect(try node.laureld.stop() == .exited(0))
+                try receiver.kill()
+            }
+        }
+
         @Test("The commands of the guide to rewards print what it says")
         func guide() async throws {
             try await TemporaryDirectory.with { directory in

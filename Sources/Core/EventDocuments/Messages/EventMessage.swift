@@ -1,7 +1,7 @@
 import HTTPConventions
 internal import JSON
 package import Leaderboards
-internal import Sharding
+package import Sharding
 
 /// Events as messages for webhooks: the same document as everywhere.
 package enum EventMessage {
@@ -59,5 +59,14 @@ extension EventDocument {
         let document = Array("{\(details)}".utf8).withUnsafeBytes { try? JSONValue($0) }
         guard case .object(let members)? = document, case .array(let first)? = document?["first"] else { return nil }
         return (members.filter { $0.name != "first" }, first)
+    }
+}
+
+extension EventType {
+    /// The events of which messages of some types are made. Without any types: all but scores, which would be thousands
+    /// of requests a second.
+    package static func behind(messageTypes names: [String]) -> Set<EventType> {
+        let named = allCases.filter { !$0.isScore && (names.isEmpty || names.contains($0.name)) }
+        return Set(named + (names.contains(TopEntry.type) ? [.scoreChanged] : []))
     }
 }

@@ -174,6 +174,7 @@ struct EventChoice: ParsableArguments {
     var leaderboards: [String] = []
     @Option(help: "Whether the events of a leaderboard wait for one another: true or false. Default true.")
     var ordered: Bool?
+    @Option(help: "How many first places top.entered is about, 1 to 1000. At first 10.") var top: Int64?
 
     var body: JSONValue {
         .members(
@@ -182,7 +183,7 @@ struct EventChoice: ParsableArguments {
                 "leaderboards",
                 leaderboards.isEmpty
                     ? nil : leaderboards == ["all"] ? .null : .array(leaderboards.map(JSONValue.string))
-            ), ("ordered", ordered.map(JSONValue.boolean)))
+            ), ("ordered", ordered.map(JSONValue.boolean)), ("top", top.map(JSONValue.integer)))
     }
 }
 

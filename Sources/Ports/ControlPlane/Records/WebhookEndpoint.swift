@@ -4,12 +4,14 @@ package import Leaderboards
 package struct WebhookEndpoint: Hashable, Sendable {
     package var id: EndpointID
     package var url: String
-    /// Names of types. Empty: all that can be sent.
+    /// Names of types. Empty: all but `top.entered`.
     package var types: [String] = []
     /// By id, or by prefix with `*` at the end. Nil: all.
     package var leaderboards: [String]?
     /// Whether the events of a leaderboard wait for one another.
     package var isOrdered = true
+    /// How many first places `top.entered` is about.
+    package var topCount = 10
     /// `whsec_` and base64. Requests are signed with it.
     package var secret: String
     /// The one before it, with which they are signed, too, until a time.
@@ -32,9 +34,6 @@ package struct WebhookEndpoint: Hashable, Sendable {
         return [secret, lastSecret]
     }
 
-    /// The type of what the other endpoints hear when one is paused.
-    package static let disabled = "endpoint.disabled"
-
     /// Whether it gets events of a type.
     package func hears(of type: String) -> Bool { types.isEmpty || types.contains(type) }
 
@@ -48,6 +47,7 @@ extension WebhookEndpoint: Codable {
     private enum CodingKeys: String, CodingKey {
         case id, url, types, leaderboards, secret
         case isOrdered = "ordered"
+        case topCount = "top"
         case lastSecret = "last_secret"
         case lastSecretEnd = "last_secret_end"
         case createdAt = "created_at"
@@ -62,6 +62,7 @@ extension WebhookEndpoint: Codable {
         types = try members.decodeIfPresent([String].self, forKey: .types) ?? []
         leaderboards = try members.decodeIfPresent([String].self, forKey: .leaderboards)
         isOrdered = try members.decodeIfPresent(Bool.self, forKey: .isOrdered) ?? true
+        topCount = try members.decodeIfPresent(Int.self, forKey: .topCount) ?? topCount
         lastSecret = try members.decodeIfPresent(String.self, forKey: .lastSecret)
         lastSecretEnd = try members.decodeIfPresent(Int64.self, forKey: .lastSecretEnd).map(
             Timestamp.init(milliseconds:))
@@ -74,6 +75,7 @@ extension WebhookEndpoint: Codable {
         try members.encode(types, forKey: .types)
         try members.encodeIfPresent(leaderboards, forKey: .leaderboards)
         try members.encode(isOrdered, forKey: .isOrdered)
+        try members.encode(topCount, forKey: .topCount)
         try members.encode(secret, forKey: .secret)
         try members.encodeIfPresent(lastSecret, forKey: .lastSecret)
         try members.encodeIfPresent(lastSecretEnd?.milliseconds, forKey: .lastSecretEnd)

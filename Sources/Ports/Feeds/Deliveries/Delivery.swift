@@ -1,5 +1,6 @@
-import EventDocuments
+package import EventDocuments
 package import Leaderboards
+import Sharding
 
 /// An event on its way to the endpoint of a webhook.
 package struct Delivery: Hashable, Sendable {
@@ -48,6 +49,19 @@ package struct Delivery: Hashable, Sendable {
 }
 
 extension Delivery {
+    /// What an endpoint gets of an event: the event itself or, of a score, the entries among the first `topCount`.
+    package static func all(
+        of event: EventDocument, at place: EventPlace, topCount: Int, to endpoint: EndpointKey, queuedAt: Timestamp
+    ) -> [Delivery] {
+        let messages =
+            event.type.isScore
+            ? TopEntry.all(in: event, count: topCount).map { ($0.id, TopEntry.type) } : [(event.id, event.type.name)]
+        return messages.map { id, type in
+            Delivery(
+                of: id, type, about: event.leaderboard, user: event.user, to: endpoint, at: place, queuedAt: queuedAt)
+        }
+    }
+
     /// Whether the event that it has itself mentions a user.
     func mentions(_ user: String) -> Bool { details?.contains(EventDocument.mention(of: user)) ?? false }
 }

@@ -10,6 +10,7 @@ package struct EndpointEdit: Sendable {
     /// `.some(nil)` for all.
     package var leaderboards: [String]??
     package var isOrdered: Bool?
+    package var topCount: Int?
 
     package init(url: String? = nil, types: [String]? = nil) {
         self.url = url
@@ -22,6 +23,7 @@ package struct EndpointEdit: Sendable {
         if let types { changed.types = types }
         if let leaderboards { changed.leaderboards = leaderboards }
         if let isOrdered { changed.isOrdered = isOrdered }
+        if let topCount { changed.topCount = topCount }
         return changed
     }
 }
@@ -85,6 +87,7 @@ extension WebhookEndpoint {
     fileprivate var summary: String {
         var parts = [url, types.isEmpty ? "all types" : types.joined(separator: "+")]
         if let leaderboards { parts.append("leaderboards \(leaderboards.joined(separator: " "))") }
+        if types.contains(TopEntry.type) { parts.append("top \(topCount)") }
         if !isOrdered { parts.append("in any order") }
         return parts.joined(separator: ", ")
     }

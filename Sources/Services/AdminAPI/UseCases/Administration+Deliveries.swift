@@ -3,7 +3,7 @@ import EventDocuments
 package import Feeds
 import HTTPConventions
 package import Leaderboards
-package import Sharding
+import Sharding
 
 /// What endpoints got, and what is sent once more.
 extension Administration {
@@ -69,7 +69,8 @@ extension Administration {
     package struct EndpointReplay: Sendable {
         package var from: Timestamp?
         package var to: Timestamp?
-        package var types: Set<EventType> = []
+        /// Names of types. Empty: all.
+        package var types: [String] = []
         /// Only what was given up.
         package var onlyFailed = false
         package var isTried = false
@@ -109,7 +110,7 @@ extension Administration {
             found += page.filter { delivery in
                 (replay.from.map { $0 <= delivery.queuedAt } ?? true)
                     && (replay.to.map { delivery.queuedAt < $0 } ?? true)
-                    && (replay.types.isEmpty || replay.types.contains { $0.name == delivery.type })
+                    && (replay.types.isEmpty || replay.types.contains(delivery.type))
             }
             guard page.count == query.limit, let last = page.last else { break }
             query.after = (last.queuedAt, last.event)
@@ -123,10 +124,8 @@ extension Administration {
     ) async throws -> Int {
         var query = EventQuery(project: key.project)
         query.since = replay.from
-        query.types = Set(
-            EventType.allCases.filter {
-                !$0.isScore && endpoint.hears(of: $0.name) && (replay.types.isEmpty || replay.types.contains($0))
-            })
+        query.types = EventType.behind(messageTypes: endpoint.types)
+        if !replay.types.isEmpty { query.types.formIntersection(EventType.behind(messageTypes: replay.types)) }
         if query.types.isEmpty { return 0 }
         query.limit = 1000
         var count = 0
@@ -136,16 +135,12 @@ extension Administration {
             let wanted = zip(page.events, page.places).filter { event, _ in
                 endpoint.includes(leaderboard: event.leaderboard) && (replay.to.map { event.at < $0 } ?? true)
             }
-            count += wanted.count
-            if !replay.isTried, !wanted.isEmpty {
-                let now = clock()
-                try await store.restart(
-                    wanted.map { event, place in
-                        Delivery(
-                            of: event.id, event.type.name, about: event.leaderboard, user: event.user, to: key,
-                            at: place, queuedAt: now)
-                    })
+            let now = clock()
+            let deliveries = wanted.flatMap { event, place in
+                Delivery.all(of: event, at: place, topCount: endpoint.topCount, to: key, queuedAt: now)
             }
+            count += deliveries.count
+            if !replay.isTried, !deliveries.isEmpty { try await store.restart(deliveries) }
             (query.after, hasMore) = (page.end, page.hasMore)
         }
         return count

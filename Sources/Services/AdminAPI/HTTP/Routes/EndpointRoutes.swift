@@ -131,11 +131,12 @@ extension Exchange {
 }
 
 extension ObjectReader {
-    private static let typeNames = EventType.allCases.filter { !$0.isScore }.map(\.name) + [WebhookEndpoint.disabled]
+    private static let typeNames =
+        EventType.allCases.filter { !$0.isScore }.map(\.name) + [TopEntry.type] + Notice.Kind.allCases.map(\.rawValue)
 
-    /// - Parameter names: what is allowed
-    private func types(_ name: String, _ names: [String]) -> [String]? {
-        texts(name, countMax: names.count) { text in
+    private var types: [String]? {
+        let names = Self.typeNames
+        return texts("types", countMax: names.count) { text in
             if names.contains(text) { return nil }
             if EventType(name: text)?.isScore == true {
                 return "Scores aren't sent, since there are so many. Programs read them from GET /v1/events."
@@ -147,20 +148,20 @@ extension ObjectReader {
     fileprivate func endpoint(isNew: Bool) -> EndpointEdit {
         var edit = EndpointEdit()
         if isNew || has("url") { edit.url = text("url", byteCount: 1...2000, required: true) ?? "" }
-        edit.types = types("types", Self.typeNames)
+        edit.types = types
         if has("leaderboards") {
             edit.leaderboards = .some(
                 texts("leaderboards", countMax: KeyGrant.leaderboardCountMax, LeaderboardPattern.problem))
         }
         edit.isOrdered = has("ordered") ? flag("ordered") : nil
+        edit.topCount = integer("top", in: 1...1000).map { Int($0) }
         return edit
     }
 
     fileprivate var replay: Administration.EndpointReplay {
         var replay = Administration.EndpointReplay()
         (replay.from, replay.to) = (time("from"), time("to"))
-        let names = types("types", EventType.allCases.filter { !$0.isScore }.map(\.name)) ?? []
-        replay.types = Set(names.compactMap { EventType(name: $0) })
+        replay.types = types ?? []
         replay.onlyFailed = flag("only_failed")
         replay.isTried = flag("dry_run")
         return replay
@@ -180,6 +181,7 @@ extension EndpointReport {
         add("types", .strings(endpoint.types))
         add("leaderboards", endpoint.leaderboards.map(JSONValue.strings) ?? .null)
         add("ordered", .boolean(endpoint.isOrdered))
+        add("top", .integer(endpoint.topCount))
         add("status", .string(standing.pause == nil ? "active" : "paused"))
         add("paused_at", .time(standing.pause?.at))
         add("pause_reason", .optional(standing.pause?.reason.rawValue))

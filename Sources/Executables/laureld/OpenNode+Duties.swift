@@ -1,0 +1,63 @@
+import ControlPlane
+import Feeds
+import Leaderboards
+import NodeCalls
+import NodeRuntime
+import Publishing
+import Replaying
+import Reviewing
+import ServiceLifecycle
+import Tenancy
+import Webhooks
+
+/// The work that one node does for all nodes of a cluster.
+extension OpenNode {
+    /// Whether this node is that one.
+    var isResponsible: @Sendable () async -> Bool {
+        let (node, isAlone) = (node, talk == nil)
+        return { isAlone ? true : await node.ownsFirstShard() }
+    }
+
+    var duties: [any Service] {
+        guard let history, let sender else { return [] }
+        let directory = control.directory
+        let reviewer = Reviewer(history.store, of: service, post: { try await sender.post($0) }, logger: context.logger)
+        let replayer = Replayer(
+            history.store, of: service, choosing: { ProjectID($0).map(directory.historyChoice) ?? .changes },
+            now: { SystemClock().now() }, logger: context.logger)
+        var duties: [any Service] = [
+            duty("scores are checked later", every: .seconds(1), from: [:]) { try await reviewer.check(&$0) },
+            duty("scores are ranked again later", every: .milliseconds(250), from: ()) { _ in
+                try await replayer.advance()
+            },
+            sender,
+        ]
+        if let stream = history.stream {
+            let publisher = EventPublisher(history.store, to: stream)
+            duties.append(
+                duty("events are published later", every: .milliseconds(250), from: [:]) {
+                    try await publisher.publish(&$0)
+                })
+        }
+        return duties
+    }
+
+    /// Nil without a history.
+    var sender: WebhookSender? {
+        let directory = control.directory
+        return history.map { history in
+            WebhookSender(
+                history.store, endpoints: { directory.endpoints }, rules: webhookRules, clock: SystemClock(),
+                isResponsible: isResponsible, logger: context.logger)
+        }
+    }
+
+    private func duty<State: Sendable>(
+        _ complaint: String, every pause: Duration, from start: State,
+        step: @escaping @Sendable (inout State) async throws -> Void
+    ) -> any Service {
+        SoleDuty(
+            complaint: complaint, pause: pause, logger: context.logger, start: start, isResponsible: isResponsible,
+            step: step)
+    }
+}

@@ -6,7 +6,7 @@ SHELL := /bin/bash
 packages := binutils ca-certificates curl libc6-dev libpq-dev librocksdb-dev libsqlite3-dev liburing-dev libssl-dev tzdata \
 	zlib1g-dev
 test_packages := $(packages) btrfs-progs chromium e2fsprogs fonts-noto-core gcc gzip iproute2 libhiredis-dev mount \
-	nftables nginx-light openssl pgbouncer postgresql python3 python3-hiredis python3-pip python3-redis redis-server redis-tools \
+	nftables nginx-light openssl pgbouncer poppler-utils postgresql python3 python3-hiredis python3-pip python3-redis redis-server redis-tools \
 	systemd util-linux
 
 # Also affects the code that Swift generates: without AVX2, counting and comparing in a tree's nodes takes twice as long.
@@ -38,7 +38,7 @@ dashboard = $(if $(LAUREL_ADMIN)$(LAUREL_CONFIG)$(findstring --admin,$(ARGS))$(f
 
 .PHONY: help run demo cli settings cluster test lint check format bench bench-http bench-tenants bench-leaderboards bench-redis
 .PHONY: bench-cluster gossip-curves load torture
-.PHONY: torture-cluster fuzz walkthrough clean
+.PHONY: torture-analytics torture-cluster fuzz walkthrough clean
 
 help: ## List these targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-18s  %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -179,6 +179,11 @@ torture: ## Run kill -9 on laureld under load ROUNDS times, and compare its data
 	.ci/install $(test_packages)
 	$(build) --build-tests
 	LAUREL_TORTURE_ROUNDS=$(ROUNDS) swift test --skip-build --disable-xctest --filter Torture
+
+torture-analytics: ## Compare analytics with a plain count of ten million generated scores
+	.ci/install $(test_packages)
+	$(build) --build-tests
+	LAUREL_PLAYS=10000000 .ci/test --filter AnalyticsTests
 
 torture-cluster: ## Inject faults into a cluster under load: ROUNDS=100 kills of owners, LOG_ROUNDS=20 of log leaders, POWER_CUTS=5 (root)
 	.ci/install $(packages) e2fsprogs iproute2 mount nftables python3 python3-pip python3-yaml util-linux

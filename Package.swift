@@ -135,8 +135,19 @@ let package = Package(
         // Events in the form in which clients get them.
         .target(
             name: "EventDocuments",
-            dependencies: ["Cryptography", "HTTPConventions", "JSON", "Leaderboards", "Sharding"],
+            dependencies: ["Sheets", "Cryptography", "HTTPConventions", "JSON", "Leaderboards", "Sharding"],
             path: "Sources/Core/EventDocuments", swiftSettings: shared),
+
+        .target(
+            name: "Sheets", dependencies: ["JSON", "Leaderboards"], path: "Sources/Core/Sheets", swiftSettings: shared),
+        .target(
+            name: "Analytics", dependencies: ["Cryptography", "JSON", "Leaderboards", "Sharding", "Sheets"],
+            path: "Sources/Core/Analytics", swiftSettings: busy),
+
+        .target(name: "Charges", dependencies: ["Leaderboards"], path: "Sources/Core/Charges", swiftSettings: busy),
+        .target(
+            name: "Invoices", dependencies: ["Charges", "Cryptography", "JSON", "Leaderboards", "PageParts", "Sheets"],
+            path: "Sources/Core/Invoices", swiftSettings: shared),
 
         .target(name: "Markdown", dependencies: [], path: "Sources/Core/Markdown", swiftSettings: shared),
         // Text with a type, and what pages are made of.
@@ -161,11 +172,13 @@ let package = Package(
             swiftSettings: busy),
 
         .target(
-            name: "ControlPlane", dependencies: ["Leaderboards", "Cryptography"], path: "Sources/Ports/ControlPlane",
+            name: "ControlPlane", dependencies: ["Charges", "Leaderboards", "Cryptography"],
+            path: "Sources/Ports/ControlPlane",
             swiftSettings: shared),
 
         .target(
-            name: "Feeds", dependencies: ["JSON", "EventDocuments", "Leaderboards", "LogRecords", "Sharding"],
+            name: "Feeds",
+            dependencies: ["Analytics", "JSON", "EventDocuments", "Leaderboards", "LogRecords", "Sharding"],
             path: "Sources/Ports/Feeds", swiftSettings: shared),
 
         // Adapters: the world.
@@ -181,7 +194,8 @@ let package = Package(
         .target(
             name: "SQLDatabases",
             dependencies: [
-                "ControlPlane", "Cryptography", "EventDocuments", "Feeds", "Leaderboards", "LogRecords", "Randomness",
+                "Charges", "Analytics", "ControlPlane", "Cryptography", "EventDocuments", "Feeds", "Leaderboards",
+                "LogRecords", "Randomness",
                 "Sharding", "CPostgres", "CSQLite", deque,
             ],
             path: "Sources/Adapters/SQLDatabases", swiftSettings: rawMemory),
@@ -239,7 +253,8 @@ let package = Package(
         .target(
             name: "NodeRuntime",
             dependencies: [
-                "NodeCalls", "Outboxes", "Leaderboards", "LogRecords", "Sharding", "Placement", "CommitLogs", "Feeds",
+                "Analytics", "NodeCalls", "Outboxes", "Leaderboards", "LogRecords", "Sharding", "Placement",
+                "CommitLogs", "Feeds",
                 "CheckpointStores", "Randomness", logging, lifecycle,
             ] + nio,
             path: "Sources/Runtime/NodeRuntime", swiftSettings: busy),
@@ -317,7 +332,8 @@ let package = Package(
         .target(
             name: "AdminAPI",
             dependencies: [
-                "NodeCalls", "CommitLogs", "Placement", "Regions", "Sharding", "Admission",
+                "Invoices", "Charges", "PageParts", "Sheets", "Analytics", "NodeCalls", "CommitLogs", "Placement",
+                "Regions", "Sharding", "Admission",
                 "ControlPlane", "Leaderboards", "LogRecords", "Documentation", "EventDocuments", "Feeds", hummingbird,
                 logging, "Cryptography", tls,
                 "JSON", "HTTPConventions",
@@ -336,7 +352,8 @@ let package = Package(
         .target(
             name: "Dashboard",
             dependencies: [
-                "PageFiles", "PageParts", "Tenancy", "ControlPlane", "Cryptography", "EventDocuments", "Feeds", "JSON",
+                "Invoices", "Charges", "Sheets", "Analytics", "PageFiles", "PageParts", "Tenancy", "ControlPlane",
+                "Cryptography", "EventDocuments", "Feeds", "JSON",
                 "HTTPConventions",
                 "Leaderboards", "NodeCalls", "Sharding", logging, nioCore,
                 .product(name: "HummingbirdCore", package: "hummingbird"),
@@ -364,6 +381,15 @@ let package = Package(
             name: "Replaying",
             dependencies: ["NodeCalls", "Feeds", "EventDocuments", "Leaderboards", "Sharding", logging],
             path: "Sources/Services/Replaying", swiftSettings: shared),
+        .target(
+            name: "Sampling", dependencies: ["Analytics", "Feeds", "Leaderboards", "NodeCalls", "Sharding"],
+            path: "Sources/Services/Sampling", swiftSettings: shared),
+        .target(
+            name: "Billing",
+            dependencies: [
+                "Charges", "ControlPlane", "Feeds", "JSON", "Leaderboards", "NodeCalls", "Sharding", logging, lifecycle,
+            ],
+            path: "Sources/Services/Billing", swiftSettings: shared),
         // Fetches tenants' keys over HTTPS.
         .target(
             name: "KeyFetching",
@@ -384,7 +410,8 @@ let package = Package(
         .executableTarget(
             name: "laureld",
             dependencies: [
-                "HTTPGateway", "RedisFrontend", "AdminAPI", "Dashboard", "PublicPages", "KeyFetching", "Publishing",
+                "Billing", "Charges", "Analytics", "Sampling", "HTTPGateway", "RedisFrontend", "AdminAPI", "Dashboard",
+                "PublicPages", "KeyFetching", "Publishing",
                 "Reviewing", "Replaying", "Webhooks",
                 "NodeCalls",
                 "NodeRuntime",
@@ -462,7 +489,8 @@ let package = Package(
         .target(
             name: "PortConformance",
             dependencies: [
-                "CommitLogs", "CheckpointStores", "ControlPlane", "EventDocuments", "Feeds", "Leaderboards",
+                "Charges", "Analytics", "CommitLogs", "CheckpointStores", "ControlPlane", "EventDocuments", "Feeds",
+                "Leaderboards",
                 "LogRecords",
                 "Randomness", "Sharding",
             ],
@@ -539,6 +567,13 @@ let package = Package(
                 .product(name: "HTTPTypes", package: "swift-http-types"),
             ],
             swiftSettings: shared),
+        .testTarget(
+            name: "BillingTests",
+            dependencies: [
+                "Billing", "Charges", "ControlPlane", "Feeds", "Invoices", "JSON", "Leaderboards", "NodeCalls",
+                "PageParts", "PortConformance", "Randomness", "Sharding", logging,
+            ],
+            swiftSettings: shared),
         .testTarget(name: "MarkdownTests", dependencies: ["Markdown"], swiftSettings: shared),
         .testTarget(
             name: "DocumentationTests", dependencies: ["Documentation", "Markdown"], swiftSettings: shared),
@@ -551,12 +586,16 @@ let package = Package(
             swiftSettings: shared),
         .testTarget(
             name: "FeedsTests",
-            dependencies: ["Feeds", "EventDocuments", "JSON", "Leaderboards", "PortConformance", "Sharding"],
+            dependencies: [
+                "Analytics", "LogRecords", "Sheets", "Feeds", "EventDocuments", "JSON", "Leaderboards",
+                "PortConformance", "Sharding",
+            ],
             swiftSettings: shared),
         .testTarget(
             name: "SQLDatabasesTests",
             dependencies: [
-                "EventDocuments", "Feeds", "LogRecords", "Sharding", "SQLDatabases", "PostgresSupport", "ControlPlane",
+                "Charges", "EventDocuments", "Feeds", "LogRecords", "Sharding", "SQLDatabases", "PostgresSupport",
+                "ControlPlane",
                 "PortConformance",
                 "Leaderboards", "Randomness",
                 "TestSupport",
@@ -632,7 +671,8 @@ let package = Package(
         .testTarget(
             name: "AdminAPITests",
             dependencies: [
-                "AdminAPI", "NodeCalls", "CommitLogs", "Placement", "Regions", "Sharding", "Admission",
+                "Analytics", "Charges", "AdminAPI", "NodeCalls", "CommitLogs", "Placement", "Regions", "Sharding",
+                "Admission",
                 "ControlPlane", "Leaderboards", "LogRecords", "TestSupport", hummingbird, logging, "SigningSupport",
                 "PortConformance", "EventDocuments", "Feeds", "JSON", "HTTPConventions",
                 .product(name: "HummingbirdTesting", package: "hummingbird"),
@@ -667,7 +707,7 @@ let package = Package(
             ],
             exclude: [
                 "Dashboard/newcomer.py", "Dashboard/pages.py", "Dashboard/requirements.txt", "Quickstart/expected.py",
-                "Redis/differential.py",
+                "Redis/differential.py", "Billing/months.py", "Live/demo.py", "Live/public.py",
                 "Redis/Programs", "Transport/swap.py", "Webhooks/receiver.py", "Webhooks/requirements.txt",
             ],
             swiftSettings: shared),

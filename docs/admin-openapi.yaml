@@ -300,6 +300,275 @@ paths:
       responses:
         "200": {description: As it is now., content: {application/json: {schema: {$ref: "#/components/schemas/Usage"}}}}
         default: {$ref: "#/components/responses/Problem"}
+  /admin/v1/projects/{project}/players/summary:
+    parameters:
+      - {name: project, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
+    get:
+      operationId: showPlayers
+      summary: Shows the players of each day, and of the 7 and 28 days up to it.
+      parameters:
+        - $ref: "#/components/parameters/query_from"
+        - $ref: "#/components/parameters/query_to"
+        - $ref: "#/components/parameters/query_days"
+        - $ref: "#/components/parameters/query_format"
+      responses:
+        "200":
+          description: As it is now.
+          content:
+            application/json: {schema: {allOf: [{$ref: "#/components/schemas/Counted"}], required: [items], properties: {items: {type: array, items: {$ref: "#/components/schemas/PlayersRow"}}}}}
+            text/csv: {}
+        default: {$ref: "#/components/responses/Problem"}
+  /admin/v1/projects/{project}/players/retention:
+    parameters:
+      - {name: project, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
+    get:
+      operationId: showRetention
+      summary: Shows how many new players came back, by `step` `day` or `week`.
+      parameters:
+        - $ref: "#/components/parameters/query_from"
+        - $ref: "#/components/parameters/query_to"
+        - $ref: "#/components/parameters/query_days"
+        - $ref: "#/components/parameters/query_step"
+        - $ref: "#/components/parameters/query_format"
+      responses:
+        "200":
+          description: As it is now.
+          content:
+            application/json: {schema: {allOf: [{$ref: "#/components/schemas/Counted"}], required: [items], properties: {items: {type: array, items: {$ref: "#/components/schemas/RetentionRow"}}}}}
+            text/csv: {}
+        default: {$ref: "#/components/responses/Problem"}
+  /admin/v1/projects/{project}/activity:
+    parameters:
+      - {name: project, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
+    get:
+      operationId: showActivity
+      summary: Shows scores and peaks, by `step` `day` or `hour`.
+      parameters:
+        - $ref: "#/components/parameters/query_from"
+        - $ref: "#/components/parameters/query_to"
+        - $ref: "#/components/parameters/query_days"
+        - $ref: "#/components/parameters/query_step"
+        - $ref: "#/components/parameters/query_format"
+      responses:
+        "200":
+          description: As it is now.
+          content:
+            application/json: {schema: {allOf: [{$ref: "#/components/schemas/Counted"}], required: [items], properties: {items: {type: array, items: {$ref: "#/components/schemas/ActivityRow"}}}}}
+            text/csv: {}
+        default: {$ref: "#/components/responses/Problem"}
+  /admin/v1/projects/{project}/trends:
+    parameters:
+      - {name: project, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
+    get:
+      operationId: showTrends
+      summary: Shows whether the `limit` busiest leaderboards grow or are dying.
+      parameters:
+        - $ref: "#/components/parameters/query_limit"
+        - $ref: "#/components/parameters/query_format"
+      responses:
+        "200":
+          description: As it is now.
+          content:
+            application/json: {schema: {allOf: [{$ref: "#/components/schemas/Counted"}], required: [items], properties: {items: {type: array, items: {$ref: "#/components/schemas/TrendsRow"}}}}}
+            text/csv: {}
+        default: {$ref: "#/components/responses/Problem"}
+  /admin/v1/projects/{project}/leaderboards/{leaderboard}/activity:
+    parameters:
+      - {name: project, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
+      - {name: leaderboard, in: path, required: true, schema: {type: string}}
+    get:
+      operationId: showLeaderboardActivity
+      summary: Shows the scores of one leaderboard, by `step` `day` or `hour`.
+      parameters:
+        - $ref: "#/components/parameters/query_from"
+        - $ref: "#/components/parameters/query_to"
+        - $ref: "#/components/parameters/query_days"
+        - $ref: "#/components/parameters/query_step"
+        - $ref: "#/components/parameters/query_format"
+      responses:
+        "200":
+          description: As it is now.
+          content:
+            application/json: {schema: {allOf: [{$ref: "#/components/schemas/Counted"}], required: [items], properties: {items: {type: array, items: {$ref: "#/components/schemas/LeaderboardActivityRow"}}}}}
+            text/csv: {}
+        default: {$ref: "#/components/responses/Problem"}
+  /admin/v1/projects/{project}/leaderboards/{leaderboard}/distribution:
+    parameters:
+      - {name: project, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
+      - {name: leaderboard, in: path, required: true, schema: {type: string}}
+    get:
+      operationId: showDistributions
+      summary: Shows what it took to be among the best, day by day.
+      parameters:
+        - $ref: "#/components/parameters/query_from"
+        - $ref: "#/components/parameters/query_to"
+        - $ref: "#/components/parameters/query_days"
+        - $ref: "#/components/parameters/query_format"
+      responses:
+        "200":
+          description: As it is now.
+          content:
+            application/json: {schema: {allOf: [{$ref: "#/components/schemas/Counted"}], required: [items], properties: {items: {type: array, items: {$ref: "#/components/schemas/DistributionsRow"}}}}}
+            text/csv: {}
+        default: {$ref: "#/components/responses/Problem"}
+  /admin/v1/projects/{project}/meters:
+    parameters:
+      - {name: project, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
+    get:
+      operationId: showMeters
+      summary: Shows the five meters of each day; null if they were not read.
+      parameters:
+        - $ref: "#/components/parameters/query_from"
+        - $ref: "#/components/parameters/query_to"
+        - $ref: "#/components/parameters/query_days"
+        - $ref: "#/components/parameters/query_format"
+      responses:
+        "200":
+          description: As it is now.
+          content:
+            application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: "#/components/schemas/MetersRow"}}}}}
+            text/csv: {}
+        default: {$ref: "#/components/responses/Problem"}
+  /admin/v1/projects/{project}/meters/keys:
+    parameters:
+      - {name: project, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
+    get:
+      operationId: showKeyMeters
+      summary: Shows the requests of each key and day.
+      parameters:
+        - $ref: "#/components/parameters/query_from"
+        - $ref: "#/components/parameters/query_to"
+        - $ref: "#/components/parameters/query_days"
+        - $ref: "#/components/parameters/query_format"
+      responses:
+        "200":
+          description: As it is now.
+          content:
+            application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: "#/components/schemas/KeyMetersRow"}}}}}
+            text/csv: {}
+        default: {$ref: "#/components/responses/Problem"}
+  /admin/v1/plans/{plan}/prices:
+    parameters:
+      - {name: plan, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
+    get:
+      operationId: listPrices
+      summary: Lists the versions of its prices.
+      responses:
+        "200":
+          description: As it is now.
+          content:
+            application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: "#/components/schemas/PriceVersion"}}}}}
+        default: {$ref: "#/components/responses/Problem"}
+    put:
+      operationId: setPrices
+      summary: Adds a version, unless the newest says the same.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/Prices"}}}}
+      responses:
+        "200":
+          description: As it is now.
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/PriceVersion"}}
+        default: {$ref: "#/components/responses/Problem"}
+  /admin/v1/plans/{plan}/prices/preview:
+    parameters:
+      - {name: plan, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
+    post:
+      operationId: previewPrices
+      summary: Shows what its tenants would have paid last month, or in `month`.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/Prices"}}}}
+      responses:
+        "200":
+          description: As it is now.
+          content:
+            application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: "#/components/schemas/PreviewPricesRow"}}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /admin/v1/statements/{month}:
+    parameters:
+      - {name: month, in: path, required: true, schema: {type: string, pattern: "^([0-9]{4}-[0-9]{2}|current|last)$"}}
+    get:
+      operationId: listMonth
+      summary: Lists the statements of all tenants.
+      parameters:
+        - $ref: "#/components/parameters/query_format"
+      responses:
+        "200":
+          description: As it is now.
+          content:
+            application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: "#/components/schemas/StatementRow"}}}}}
+            text/csv: {}
+        default: {$ref: "#/components/responses/Problem"}
+  /admin/v1/tenants/{tenant}/statements:
+    parameters:
+      - {name: tenant, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
+    get:
+      operationId: listStatements
+      summary: Lists those of one, the latest first.
+      parameters:
+        - $ref: "#/components/parameters/query_format"
+      responses:
+        "200":
+          description: As it is now.
+          content:
+            application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: "#/components/schemas/StatementRow"}}}}}
+            text/csv: {}
+        default: {$ref: "#/components/responses/Problem"}
+  /admin/v1/tenants/{tenant}/statements/{month}:
+    parameters:
+      - {name: tenant, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
+      - {name: month, in: path, required: true, schema: {type: string, pattern: "^([0-9]{4}-[0-9]{2}|current|last)$"}}
+    get:
+      operationId: showStatement
+      summary: Shows one in a `format`, or hands the days `from` to `to` over for a `customer`.
+      parameters:
+        - $ref: "#/components/parameters/query_format"
+        - $ref: "#/components/parameters/query_customer"
+        - $ref: "#/components/parameters/query_from"
+        - $ref: "#/components/parameters/query_to"
+      responses:
+        "200":
+          description: As it is now.
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/Statement"}}
+            text/csv: {}
+            text/html: {}
+            application/pdf: {}
+            application/x-ndjson: {}
+        default: {$ref: "#/components/responses/Problem"}
+  /admin/v1/tenants/{tenant}/statements/{month}/verify:
+    parameters:
+      - {name: tenant, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
+      - {name: month, in: path, required: true, schema: {type: string, pattern: "^([0-9]{4}-[0-9]{2}|current|last)$"}}
+    post:
+      operationId: verifyStatement
+      summary: Computes it again, and compares.
+      responses:
+        "200":
+          description: As it is now.
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/StatementVerdict"}}
+        default: {$ref: "#/components/responses/Problem"}
+  /admin/v1/tenants/{tenant}/budgets:
+    parameters:
+      - {name: tenant, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
+    get:
+      operationId: showBudgets
+      summary: Shows its budgets, and how much of them is used.
+      responses:
+        "200":
+          description: As it is now.
+          content:
+            application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: "#/components/schemas/Budget"}}}}}
+        default: {$ref: "#/components/responses/Problem"}
+    put:
+      operationId: setBudgets
+      summary: Replaces its `budgets`, each an `amount`, or a `meter` and a `quantity`.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/Budgets"}}}}
+      responses:
+        "200":
+          description: As it is now.
+          content:
+            application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: "#/components/schemas/Budget"}}}}}
+        default: {$ref: "#/components/responses/Problem"}
   /admin/v1/projects/{project}/anomalies:
     parameters:
       - {name: project, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
@@ -812,9 +1081,12 @@ components:
     query_user: {name: user, in: query, description: Only events about this user., schema: {type: string}}
     query_state: {name: state, in: query, description: Only deliveries that stand so., schema: {enum: [waiting, delivered, failed]}}
     query_tenant: {name: tenant, in: query, schema: {$ref: "#/components/schemas/ID"}}
-    query_from: {name: from, in: query, description: "The first day, UTC. Default: 29 days before the last.", schema: {type: string, format: date}}
-    query_position: {name: position, in: query, description: Of the log. Default 0., schema: {type: integer, minimum: 0}}
-    query_to: {name: to, in: query, description: "The last day, UTC. Default: today.", schema: {type: string, format: date}}
+    query_from: {name: from, in: query, description: "The first day: UTC, or for analytics the project's zone. Default: 30 days of usage, 28 of analytics, 42 of retention, 1 by hours.", schema: {type: string, format: date}}
+    query_days: {name: days, in: query, description: "How many days, instead of from.", schema: {type: integer, minimum: 1, maximum: 400}}
+    query_step: {name: step, in: query, description: "hour is for activity, week for retention.", schema: {enum: [day, hour, week], default: day}}
+    query_format: {name: format, in: query, description: All but json and csv are for one statement., schema: {enum: [json, csv, html, pdf, stripe-meter, lago, cloudevents], default: json}}
+    query_customer: {name: customer, in: query, description: The tenant's id in the other service. Required for Stripe., schema: {type: string, maxLength: 200}}
+    query_to: {name: to, in: query, description: "The last day. Default: today.", schema: {type: string, format: date}}
     query_position: {name: position, in: query, description: A place in the log. Default its beginning., schema: {type: integer, minimum: 0}}
     query_shard: {name: shard, in: query, description: A shard's number., schema: {type: integer, minimum: 0, maximum: 65535}}
     path_node: {name: node, in: path, required: true, schema: {$ref: "#/components/schemas/NodeReference"}}
@@ -916,6 +1188,8 @@ components:
         authoritative_leaderboards: {type: array, maxItems: 1000, items: {type: string}}
         submit_secret: {type: [string, "null"], minLength: 32, maxLength: 256, writeOnly: true}
         history: {enum: [changes, all, none], default: changes}
+        time_zone: {type: string, default: UTC}
+        stop_at_limits: {type: boolean, default: false}
         public_boards: {type: array, maxItems: 100, items: {$ref: "#/components/schemas/PublicBoard"}}
     PublicBoard:
       type: object
@@ -1188,10 +1462,201 @@ components:
       properties:
         items: {type: array, items: {$ref: "#/components/schemas/Delivery"}}
         next: {type: [string, "null"]}
+    PlayersRow:
+      type: object
+      required: [day, players, new, returning, players_7d, players_28d]
+      properties:
+        day: {type: string}
+        players: {type: integer}
+        new: {type: integer}
+        returning: {type: integer}
+        players_7d: {type: integer}
+        players_28d: {type: integer}
+    RetentionRow:
+      type: object
+      required: [start, players, back_1d, percent_1d, back_7d, percent_7d, back_28d, percent_28d]
+      properties:
+        start: {type: string}
+        players: {type: integer}
+        back_1d: {type: [integer, "null"]}
+        percent_1d: {type: [number, "null"]}
+        back_7d: {type: [integer, "null"]}
+        percent_7d: {type: [number, "null"]}
+        back_28d: {type: [integer, "null"]}
+        percent_28d: {type: [number, "null"]}
+    ActivityRow:
+      type: object
+      required: [start, scores, changes, new_entries, peak_per_minute]
+      properties:
+        start: {type: string}
+        scores: {type: integer}
+        changes: {type: integer}
+        new_entries: {type: integer}
+        peak_per_minute: {type: integer}
+    TrendsRow:
+      type: object
+      required: [leaderboard, today, last_7d, previous_7d, change_percent, dying]
+      properties:
+        leaderboard: {type: string}
+        today: {type: integer}
+        last_7d: {type: integer}
+        previous_7d: {type: integer}
+        change_percent: {type: [number, "null"]}
+        dying: {type: boolean}
+    LeaderboardActivityRow:
+      type: object
+      required: [start, scores, changes, new_entries, peak_per_minute]
+      properties:
+        start: {type: string}
+        scores: {type: integer}
+        changes: {type: integer}
+        new_entries: {type: integer}
+        peak_per_minute: {type: [integer, "null"]}
+    DistributionsRow:
+      type: object
+      required: [day, entries, top_1, top_5, top_10, top_25, top_50, top_75, top_90, top_100]
+      properties:
+        day: {type: string}
+        entries: {type: integer}
+        top_1: {type: [number, "null"]}
+        top_5: {type: [number, "null"]}
+        top_10: {type: [number, "null"]}
+        top_25: {type: [number, "null"]}
+        top_50: {type: [number, "null"]}
+        top_75: {type: [number, "null"]}
+        top_90: {type: [number, "null"]}
+        top_100: {type: [number, "null"]}
+    MetersRow:
+      type: object
+      required: [day, requests, scores, entries, stored_bytes, webhooks]
+      properties:
+        day: {type: string}
+        requests: {type: [integer, "null"]}
+        scores: {type: [integer, "null"]}
+        entries: {type: [integer, "null"]}
+        stored_bytes: {type: [integer, "null"]}
+        webhooks: {type: [integer, "null"]}
+    KeyMetersRow:
+      type: object
+      required: [day, key, name, requests]
+      properties:
+        day: {type: string}
+        key: {type: string}
+        name: {type: [string, "null"]}
+        requests: {type: integer}
+    PreviewPricesRow:
+      type: object
+      required: [tenant, total, currency, new_total, new_currency]
+      properties:
+        tenant: {type: string}
+        total: {type: [string, "null"]}
+        currency: {type: [string, "null"]}
+        new_total: {type: string}
+        new_currency: {type: string}
+    Counted:
+      type: object
+      required: [project, time_zone, as_of, position]
+      properties:
+        project: {type: string}
+        time_zone: {type: string}
+        as_of: {type: [string, "null"]}
+        position: {type: [string, "null"]}
+    StatementRow:
+      type: object
+      required: [tenant, name, month, plan, state, total, currency]
+      properties:
+        tenant: {type: string}
+        name: {type: string}
+        month: {type: string}
+        plan: {type: string}
+        state: {type: string}
+        total: {type: string}
+        currency: {type: string}
+    StatementVerdict:
+      type: object
+      required: [same, hash, recomputed_hash]
+      properties:
+        same: {type: boolean}
+        hash: {type: string}
+        recomputed_hash: {type: [string, "null"]}
+    StatementTier:
+      type: object
+      required: [from, up_to, quantity, per_million]
+      properties:
+        from: {type: integer}
+        up_to: {type: [integer, "null"]}
+        quantity: {type: integer}
+        per_million: {type: string}
+    StatementLine:
+      type: object
+      required: [meter, quantity, included, amount, amount_minor]
+      properties:
+        meter: {type: string}
+        quantity: {type: integer}
+        included: {type: [integer, "null"]}
+        amount: {type: string}
+        amount_minor: {type: integer}
+        tiers: {type: array, items: {$ref: "#/components/schemas/StatementTier"}}
+    Statement:
+      type: object
+      required: [tenant, name, month, plan, prices_version, currency, days_reported, base, base_minor, total, total_minor, state, closed_at, hash]
+      properties:
+        tenant: {type: string}
+        name: {type: string}
+        month: {type: string}
+        plan: {type: string}
+        prices_version: {type: integer}
+        currency: {type: string}
+        days_reported: {type: integer}
+        base: {type: string}
+        base_minor: {type: integer}
+        total: {type: string}
+        total_minor: {type: integer}
+        state: {type: string}
+        closed_at: {type: [string, "null"]}
+        hash: {type: string}
+        lines: {type: array, items: {$ref: "#/components/schemas/StatementLine"}}
+    Amount: {type: string, pattern: "^[0-9]{1,9}([.][0-9]{1,9})?$"}
+    Meter: {enum: [requests, scores, entries, stored_bytes, webhooks]}
+    Prices:
+      type: object
+      required: [currency]
+      properties:
+        currency: {type: string, pattern: "^[A-Z]{3}$"}
+        base: {$ref: "#/components/schemas/Amount"}
+        from: {type: string, description: "The first month, such as 2027-01."}
+        month: {type: string, description: Only in a preview.}
+        issuer: {type: array, maxItems: 10, items: {type: string, maxLength: 200}}
+        meters:
+          type: object
+          propertyNames: {$ref: "#/components/schemas/Meter"}
+          additionalProperties:
+            type: object
+            required: [tiers]
+            properties:
+              included: {type: integer, minimum: 0}
+              tiers:
+                type: array
+                minItems: 1
+                maxItems: 20
+                items: {type: object, required: [per_million], properties: {up_to: {type: [integer, "null"]}, per_million: {$ref: "#/components/schemas/Amount"}}}
+    PriceVersion: {allOf: [{$ref: "#/components/schemas/Prices"}], required: [plan, version, from], properties: {plan: {$ref: "#/components/schemas/ID"}, version: {type: integer}}}
+    Budget:
+      type: object
+      oneOf: [{required: [amount]}, {required: [meter, quantity]}]
+      properties:
+        amount: {$ref: "#/components/schemas/Amount"}
+        meter: {$ref: "#/components/schemas/Meter"}
+        quantity: {type: integer, minimum: 1}
+        warn_at: {type: array, maxItems: 10, default: [50, 80, 100], items: {type: integer, minimum: 1, maximum: 1000}}
+        used: {type: [string, integer], readOnly: true, description: Missing for an amount if the plan has no prices.}
+        reached: {type: integer, readOnly: true, description: The highest mark that is reached. Missing if there is none.}
+    Budgets: {type: object, required: [budgets], properties: {budgets: {type: array, maxItems: 6, items: {$ref: "#/components/schemas/Budget"}}}}
     Quota:
       type: object
       additionalProperties: false
       properties:
+        soft: {type: boolean, default: false, description: Beyond the limits games go on. Only new leaderboards and keys are refused.}
         requests_per_month: {$ref: "#/components/schemas/Count"}
         leaderboards: {$ref: "#/components/schemas/Count"}
         entries: {$ref: "#/components/schemas/Count"}

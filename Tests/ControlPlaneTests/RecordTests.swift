@@ -92,6 +92,7 @@ struct DocumentTests {
         (endpoint.types, endpoint.leaderboards) = (["season.closed"], ["race"])
         (endpoint.lastSecret, endpoint.lastSecretEnd) = ("whsec_a", Timestamp(seconds: 2))
         settings.endpoints = [endpoint]
+        (settings.timeZone, settings.stopsAtLimits) = ("Europe/Oslo", true)
         #expect(try JSONDecoder().decode(ProjectSettings.self, from: encoder.encode(settings)) == settings)
         #expect(
             String(decoding: try encoder.encode(settings), as: UTF8.self)
@@ -99,7 +100,7 @@ struct DocumentTests {
                 + #""authoritative_leaderboards":["cup"],"cors_origins":["https://example.com","*"],"#
                 + #""denied_addresses":["10.1.2.3","fe80::/10"],"#
                 + #""endpoints":[{"created_at":1000,"id":"end_1","last_secret":"whsec_a","last_secret_end":2000,"#
-                + #""leaderboards":["race"],"ordered":true,"secret":"whsec_b","types":["season.closed"],"#
+                + #""leaderboards":["race"],"ordered":true,"secret":"whsec_b","top":10,"types":["season.closed"],"#
                 + #""url":"https://hooks.example"}],"#
                 + #""filter":{"disabled_rules":["sql-1"],"mode":"block","threshold":9},"history":"changes","#
                 + #""key_rate":{"burst":2,"requests":2,"seconds":2},"#
@@ -109,8 +110,8 @@ struct DocumentTests {
                 + #"{"algorithm":"ES256","material":"-----BEGIN\n\"PUBLIC\" KEY-----"}],"lifetime_seconds_max":60},"#
                 + ##""public_boards":[{"accent":"#ece45f","colour":"#0f3d2e","leaderboard":"race","rows":5,"slug":"race","##
                 + #""title":"The race","window":"weekly"}],"#
-                + #""rate":{"burst":1,"requests":1,"seconds":1},"submit_secret":"\u0000/\\🏁","#
-                + #""user_rate":{"burst":3,"requests":3,"seconds":3}}"#)
+                + #""rate":{"burst":1,"requests":1,"seconds":1},"stop_at_limits":true,"submit_secret":"\u0000/\\🏁","#
+                + #""time_zone":"Europe/Oslo","user_rate":{"burst":3,"requests":3,"seconds":3}}"#)
     }
 
     @Test func `A rate is valid within its bounds`() {

@@ -1,3 +1,4 @@
+import Charges
 import ControlPlane
 import Leaderboards
 import PortConformance
@@ -14,6 +15,9 @@ struct DumpTests {
         try await store.setUsage([
             UsageRow(project: ExampleRecords.project.id, day: 20_000, metric: "requests", source: "1", value: 7)
         ])
+        let billing = try #require(store as? SQLControlStore)
+        _ = try await billing.enter(ExampleCharges.round(at: "2026-11-03T10:00:00Z", requests: 7))
+        try await billing.add([ExampleCharges.statement(of: "acme", requests: 7)])
         try await store.setAnomalyStates(["a": "00"], of: "node", at: .example)
     }
 
@@ -70,7 +74,7 @@ struct DumpTests {
                 for var row in try connection.run(
                     """
                     SELECT m.name, c.name FROM sqlite_master m, pragma_table_info(m.name) c
-                    WHERE m.type = 'table' AND m.name NOT IN ('schema_version') ORDER BY m.name, c.cid
+                    WHERE m.type = 'table' AND m.name NOT LIKE '%schema_version' ORDER BY m.name, c.cid
                     """)
                 {
                     columns[try row.text(), default: []].append(try row.text())

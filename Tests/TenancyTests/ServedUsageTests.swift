@@ -17,14 +17,16 @@ import Testing
         /// The usage that the next reports return as not counted; nil if they succeed.
         let isFull = Mutex(false)
 
-        var counts: [String: [String: Int64]] { counted.withLock { $0 } }
+        /// Of whole projects.
+        var counts: [String: [String: Int64]] { counted.withLock { $0.filter { !$0.key.contains("/") } } }
 
         func take(_ usage: [ServedUsage]) -> [ServedUsage] {
             if isFull.withLock({ $0 }) { return usage }
             counted.withLock { counted in
                 for usage in usage {
-                    counted[usage.project.text, default: [:]]["requests", default: 0] += Int64(usage.requests)
-                    counted[usage.project.text, default: [:]]["reads", default: 0] += Int64(usage.reads)
+                    let account = usage.project.text + (usage.key.map { "/\($0)" } ?? "")
+                    counted[account, default: [:]]["requests", default: 0] += Int64(usage.requests)
+                    counted[account, default: [:]]["reads", default: 0] += Int64(usage.reads)
                 }
             }
             return []

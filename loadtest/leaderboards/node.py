@@ -1,6 +1,7 @@
 """A node with many leaderboards, for the programs in this folder."""
 
 import concurrent.futures
+import contextlib
 import http.client
 import itertools
 import json
@@ -29,6 +30,7 @@ class Node:
         self.port = int(self.said("Laurel listens on http://").split("http://127.0.0.1:")[1].split(",")[0])
         with open(os.path.join(directory, "admin.key")) as file:
             self.key = file.read().strip()
+        self.directory = directory
         self.scores = itertools.count(1)
         while self.request(self.connect(), "GET", "/readyz")[0] != 200:
             time.sleep(0.1)
@@ -55,6 +57,18 @@ class Node:
         connection.request(method, path, body, {"X-Api-Key": self.key, "Content-Type": kind})
         answer = connection.getresponse()
         return answer.status, json.loads(answer.read() or b"{}")
+
+    def administer(self, method: str, path: str, body: Any = None) -> Any:
+        """A request to the admin API, which must be on and must succeed."""
+        with open(os.path.join(self.directory, "operator.key")) as file:
+            headers = {"Authorization": f"Bearer {file.read().strip()}", "Content-Type": "application/json"}
+        port = int(self.said("Laurel is administered on").rsplit(":", 1)[1])
+        with contextlib.closing(http.client.HTTPConnection("127.0.0.1", port, timeout=600)) as connection:
+            connection.request(method, f"/admin/v1/{path}", None if body is None else json.dumps(body), headers)
+            answer = connection.getresponse()
+            document = json.loads(answer.read())
+        assert answer.status < 300, document
+        return document
 
     def resident(self) -> int:
         with open(f"/proc/{self.process.pid}/status") as file:

@@ -17,6 +17,7 @@ package final class SQLControlStore: ControlStore {
     ) async throws(ControlError) {
         do throws(SQLError) {
             try await migrator.migrate(database)
+            try await BillingSchema.migrator.migrate(database)
         } catch {
             await database.close()
             throw error.forCallers
@@ -47,18 +48,41 @@ extension SQLControlStore {
     package func commit(
         _ writes: [ControlWrite], _ note: AuditNote, at now: Timestamp
     ) async throws(ControlError) -> Int64 {
+        try await commit(note, at: now) { (connection, revision) throws(SQLError) in
+            for write in writes { try connection.apply(write, revision) }
+        }
+    }
+
+    /// Makes a change and its entry in the audit log, with the next revision.
+    @discardableResult
+    func commit(
+        _ note: AuditNote, at now: Timestamp,
+        _ change: @escaping @Sendable (any SQLConnection, _ revision: Int64) throws(SQLError) -> Void
+    ) async throws(ControlError) -> Int64 {
         try await translated { () throws(SQLError) in
             try await database.write { (connection) throws(SQLError) in
                 let rows = try connection.run(
                     "UPDATE revision_counter SET value = value + 1 WHERE id = 1 RETURNING value")
                 guard var row = rows.first else { throw .failed("the control database has no revision counter") }
                 let revision = try row.integer()
-                for write in writes { try connection.apply(write, revision) }
+                try change(connection, revision)
                 try connection.run(
                     AuditEntry.insert, AuditEntry(revision: revision, at: now, note: note).values)
                 return revision
             }
         }
+    }
+
+    func read<Value: Sendable>(
+        _ body: @escaping @Sendable (any SQLConnection) throws(SQLError) -> Value
+    ) async throws(ControlError) -> Value {
+        try await translated { () throws(SQLError) in try await database.read(body) }
+    }
+
+    func write<Value: Sendable>(
+        _ body: @escaping @Sendable (any SQLConnection) throws(SQLError) -> Value
+    ) async throws(ControlError) -> Value {
+        try await translated { () throws(SQLError) in try await database.write(body) }
     }
 
     func translated<Value>(_ body: () async throws(SQLError) -> Value) async throws(ControlError) -> Value {

@@ -1,6 +1,7 @@
 internal import JSON
 internal import Leaderboards
 internal import Sharding
+internal import Sheets
 
 /// Events as rows of CSV (RFC 4180), for spreadsheets.
 package enum EventTable {

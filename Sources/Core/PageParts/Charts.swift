@@ -15,7 +15,7 @@ package enum Charts {
     }
 
     /// A smooth line that never overshoots its points (monotone cubic, Fritsch and Carlson).
-    private static func curve(_ points: [(x: Double, y: Double)]) -> String {
+    static func curve(_ points: [(x: Double, y: Double)]) -> String {
         guard points.count > 2 else {
             return "M" + points.map { "\(short($0.x)) \(short($0.y))" }.joined(separator: "L")
         }

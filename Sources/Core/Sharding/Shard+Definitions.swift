@@ -19,6 +19,7 @@ extension Shard {
         }
         try checkUpgrade(definition)
         try requireBudget(forLeaderboard: key)
+        try requireNoExcess(in: key.project)
         var definition = definition
         definition.version = 1
         definition.expiry.idleSince = 0

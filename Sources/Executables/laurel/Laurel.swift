@@ -17,7 +17,8 @@ struct Laurel: AsyncParsableCommand {
         version: "0.2.0",
         subcommands: [
             Tenants.self, Projects.self, Members.self, Keys.self, Plans.self, Limits.self, Settings.self, Filter.self,
-            Usage.self, Audit.self, Anomalies.self, Cluster.self, Nodes.self, Shards.self, Regions.self, Log.self,
+            Analytics.self, Usage.self, Prices.self, Statements.self, Budgets.self, Audit.self, Anomalies.self,
+            Cluster.self, Nodes.self, Shards.self, Regions.self, Log.self,
             Checkpoint.self, Feed.self, Boards.self, Replays.self, Webhooks.self, Backup.self, Restore.self,
             Migrate.self,
             Dashboard.self,

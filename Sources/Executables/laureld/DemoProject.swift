@@ -4,6 +4,7 @@ import LaureldSettings
 import Leaderboards
 import NodeCalls
 import PublicPages
+import SQLDatabases
 import ServiceLifecycle
 import Tenancy
 import Watching

@@ -8,10 +8,14 @@ struct DirectoryLimits: ProjectLimits {
     let directory: AccessDirectory
 
     func limits(of project: String) -> PlanLimits {
-        guard let quota = ProjectID(project).flatMap({ directory.quota(of: $0) }) else { return PlanLimits() }
-        return PlanLimits(
+        guard let id = ProjectID(project), let quota = directory.quota(of: id) else { return PlanLimits() }
+        var limits = PlanLimits(
             entriesMax: quota.entries.map(Int.init), leaderboardsMax: quota.leaderboards.map(Int.init),
             storedBytesMax: quota.storedBytes.map(Int.init))
+        let leeway = directory.leeway(of: id)
+        limits.isSoft = leeway.letsPlay
+        if let limit = quota.requestsPerMonth, leeway.requests >= limit { limits.usedUpRequests = Int(limit) }
+        return limits
     }
 }
 

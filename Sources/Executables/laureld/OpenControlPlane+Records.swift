@@ -27,11 +27,15 @@ extension OpenControlPlane {
     func usageReporter(to node: AnyNodeService, _ logger: Logger) -> UsageReporter {
         UsageReporter(directory: directory, logger: logger) { usage in
             let reports = usage.map {
-                ReportedUsage(project: $0.project.text, reads: $0.reads, requests: $0.requests)
+                ReportedUsage(
+                    project: ReportedUsage.account(ofKey: $0.key?.text, in: $0.project.text), reads: $0.reads,
+                    requests: $0.requests)
             }
             return await node.report(usage: reports).compactMap { report in
-                ProjectID(report.project).map {
-                    ServedUsage(project: $0, requests: report.requests, reads: report.reads)
+                let (project, key) = ReportedUsage.owner(ofAccount: report.project)
+                return ProjectID(project).map {
+                    ServedUsage(
+                        project: $0, key: key.flatMap { KeyID($0) }, requests: report.requests, reads: report.reads)
                 }
             }
         }

@@ -1,3 +1,4 @@
+import Charges
 import ControlPlane
 import Foundation
 import HTTPGateway
@@ -8,7 +9,9 @@ import Tenancy
 
 /// The open control database, and what a node reads from it. The first start creates it, with a tenant and a project `default`.
 struct OpenControlPlane {
-    let store: any ControlStore
+    let store: SQLControlStore
+    /// Before the first project can have been made by this node.
+    let openedAt = AccessClock.system.now()
     let directory: AccessDirectory
     let gatekeeper: Gatekeeper
 
@@ -21,7 +24,7 @@ struct OpenControlPlane {
         closer.add { await store.close() }
         self.store = store
         directory = AccessDirectory(
-            store: store, logger: context.logger, monthlyRequests: AccessDirectory.monthlyRequests(in: store))
+            store: store, logger: context.logger, monthlyRequests: Self.monthlyRequests(in: store))
         var access = Gatekeeper.Configuration()
         access.players.publicURL = context.settings.publicURL
         gatekeeper = Gatekeeper(
@@ -34,6 +37,17 @@ struct OpenControlPlane {
         }
     }
 
+    /// By the meters, which add up regions and survive restores. In the month of an upgrade they lack its first days.
+    private static func monthlyRequests(in store: SQLControlStore) -> AccessDirectory.MonthlyRequests {
+        let counters = AccessDirectory.monthlyRequests(in: store)
+        return { id, number in
+            guard let project = try await store.project(id) else { return 0 }
+            let usage = try await store.usage(of: project, in: Month(rawValue: Int(number)))
+            let isWhole = usage.days.first?.day == max(usage.month.days.lowerBound, project.createdAt.day)
+            return isWhole ? usage.quantities[.requests] : try await counters(id, number)
+        }
+    }
+
     /// The CORS rules of the projects' settings.
     var crossOrigin: CrossOrigin {
         CrossOrigin(
@@ -41,7 +55,7 @@ struct OpenControlPlane {
             isKnownOrigin: { [directory] in directory.isKnownOrigin($0) })
     }
 
-    static func store(_ settings: Settings, in data: DataDirectory) async throws -> any ControlStore {
+    static func store(_ settings: Settings, in data: DataDirectory) async throws -> SQLControlStore {
         do {
             guard let url = settings.controlURL else {
                 return try await SQLControlStore.sqlite(path: data.path + "/control.sqlite")
@@ -62,7 +76,8 @@ struct OpenControlPlane {
         let now = AccessClock.system.now()
         let tenant = Tenant(id: Self.tenant, name: "Default", plan: Plan.unlimited.id, createdAt: now)
         let project = Project(id: Self.project, tenant: tenant.id, name: "Default", createdAt: now)
-        for plan in [Plan.free, .studio, .unlimited] where try await store.plan(plan.id) == nil {
+        for var plan in [Plan.free, .studio, .unlimited] where try await store.plan(plan.id) == nil {
+            plan.quota.isSoft = true
             try await insert(.plan(plan), plan.id.text, in: store, now)
         }
         if try await store.tenant(tenant.id) == nil {

@@ -1,11 +1,15 @@
+import Billing
 import ControlPlane
 import Feeds
+import LaureldSettings
 import Leaderboards
 import NodeCalls
 import NodeRuntime
 import Publishing
 import Replaying
 import Reviewing
+import SQLDatabases
+import Sampling
 import ServiceLifecycle
 import Tenancy
 import Webhooks
@@ -32,6 +36,12 @@ extension OpenNode {
             },
             sender,
         ]
+        if let sampler {
+            duties.append(
+                duty("distributions are written down later", every: .seconds(5), from: Timestamp?.none) {
+                    try await sampler.sample(after: &$0, at: SystemClock().now())
+                })
+        }
         if let stream = history.stream {
             let publisher = EventPublisher(history.store, to: stream)
             duties.append(
@@ -40,6 +50,27 @@ extension OpenNode {
                 })
         }
         return duties
+    }
+
+    var bookkeeper: any Service {
+        let (directory, service, history, sender) = (control.directory, service, history?.store, sender)
+        let cluster = context.settings.cluster
+        let meters = MeterReader(
+            source: cluster.name.map { "\(cluster.region ?? "")/\($0)" } ?? context.directory.nodeName,
+            start: control.openedAt,
+            customers: { directory.customers }, accounts: { try await service.usageOfAll().value },
+            // Totals never fall, so a later reading brings what the history can't say now.
+            webhooks: { (try? await history?.deliveredTotals()) ?? [:] })
+        return Bookkeeper(
+            control.store, control.store, reading: meters, post: { try await sender?.post($0) },
+            isResponsible: isResponsible,
+            clock: SystemClock(), logger: context.logger)
+    }
+
+    /// Nil without a history.
+    var sampler: SpreadSampler? {
+        let directory = control.directory
+        return history.map { SpreadSampler($0.store, of: service) { directory.timeZone(of: $0) } }
     }
 
     /// Nil without a history.

@@ -11,6 +11,7 @@ import NIOPosix
 import NodeCalls
 import NodeRuntime
 import RedisFrontend
+import Sampling
 import ServiceLifecycle
 import Sharding
 import Tenancy
@@ -78,7 +79,8 @@ extension OpenNode {
         transport.configure(&configuration, context.settings)
         let scheme = configuration.certificate == nil ? "http" : "https"
         let administration = Administration(
-            store: control.store, pepper: try directory.pepper(context.settings), hooks: hooks(anomalies),
+            store: control.store, billing: control.store, pepper: try directory.pepper(context.settings),
+            hooks: hooks(anomalies),
             clock: { SystemClock().now() }, random: DataDirectory.randomBytes)
         let dashboard = try dashboard(administration, token, isSecure: configuration.certificate != nil)
         return makeAdminServer(
@@ -119,6 +121,11 @@ extension OpenNode {
         hooks.webhooks = history.map {
             WebhookHooks($0.store, rules: webhookRules) { project, leaderboard in
                 try await service.seasonEnd(ofProject: project, leaderboard, at: SystemClock().now())
+            }
+        }
+        if let history, let sampler {
+            hooks.analytics = AnalyticsHooks(history.store) {
+                try await sampler.spread(of: $0, at: SystemClock().now())
             }
         }
         // If it fails, the change is read a quarter of a second later.

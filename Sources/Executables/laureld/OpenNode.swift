@@ -94,9 +94,9 @@ struct OpenNode {
         ]
         services += (talk?.services ?? []).map(Self.configuration)
         services += [
-            // Stops after the servers and before the node, so its last write is complete.
-            .init(service: usage),
-            // Stops before that writer, when the servers have ended and nothing more can be counted.
+            // These stop after the servers and before the node, so their last writes are complete.
+            .init(service: usage), .init(service: bookkeeper),
+            // Stops before them, when the servers have ended and nothing more can be counted.
             .init(service: control.usageReporter(to: service, context.logger)),
             .init(service: anomalies),
         ]

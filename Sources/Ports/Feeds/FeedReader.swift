@@ -1,3 +1,4 @@
+package import Analytics
 package import Leaderboards
 package import LogRecords
 package import Sharding
@@ -41,6 +42,7 @@ package struct FeedPart: Sendable {
     package var after: ShardPoint?
     package var place: ShardPoint
     package var events: [FeedEvent] = []
+    package var plays = PlayTally()
     package var boards: [FeedBoards.Change] = []
     /// People whose stored events go. Those in `events` came later.
     package var erased: [ErasedUser] = []

@@ -1,3 +1,4 @@
+package import Analytics
 package import Leaderboards
 package import Sharding
 
@@ -10,7 +11,8 @@ package protocol GapFilling: Sendable {
     ///
     /// - Parameter erased: people of whom nothing is kept that came before
     func fill(
-        _ gap: ShardGap, through record: UInt64, with events: [FeedEvent], erasing erased: [ErasedUser],
+        _ gap: ShardGap, through record: UInt64, with events: [FeedEvent], _ plays: PlayTally,
+        erasing erased: [ErasedUser],
         at now: Timestamp
     ) async throws(FeedError) -> Bool
 }

@@ -4,6 +4,7 @@ extension InMemoryHistory: DeliveryStore {
     /// What a history knows of webhooks.
     struct Deliveries {
         var overview: [EndpointKey: EndpointStanding] = [:]
+        var totals: [String: Int64] = [:]
         var all: [EndpointKey: [String: Delivery]] = [:]
         var attempts: [EndpointKey: [String: [DeliveryAttempt]]] = [:]
 
@@ -61,10 +62,17 @@ extension InMemoryHistory: DeliveryStore {
     ) async throws(FeedError) {
         try withDeliveries { deliveries, _ in
             for (delivery, attempt) in results where deliveries.all[delivery.endpoint]?[delivery.event] != nil {
-                deliveries.all[delivery.endpoint]![delivery.event] = delivery
+                let old = deliveries.all[delivery.endpoint]!.updateValue(delivery, forKey: delivery.event)
+                if delivery.state == .delivered, old?.state != .delivered {
+                    deliveries.totals[delivery.endpoint.project, default: 0] += 1
+                }
                 deliveries.attempts[delivery.endpoint, default: [:]][delivery.event, default: []].append(attempt)
             }
         }
+    }
+
+    package func deliveredTotals() async throws(FeedError) -> [String: Int64] {
+        try withDeliveries { deliveries, _ in deliveries.totals }
     }
 
     package func waiting(for endpoint: EndpointKey, limit: Int) async throws(FeedError) -> [Delivery] {

@@ -1,3 +1,4 @@
+package import Analytics
 package import EventDocuments
 package import Leaderboards
 internal import LogRecords
@@ -16,6 +17,7 @@ package final class InMemoryHistory: FeedReader, EventHistory, GapFilling {
         var turn: Int64 = 0
         var failure: FeedError?
         var reviews = Reviews()
+        var plays = Plays()
         var published: [String: EventPlace] = [:]
         var deliveries = Deliveries()
         var replays: [LeaderboardKey: Replay] = [:]
@@ -85,6 +87,13 @@ package final class InMemoryHistory: FeedReader, EventHistory, GapFilling {
         }
     }
 
+    func withPlays<Value: Sendable>(_ body: (_ plays: inout Plays) -> Value) throws(FeedError) -> Value {
+        try state.withLock { state throws(FeedError) in
+            if let failure = state.failure { throw failure }
+            return body(&state.plays)
+        }
+    }
+
     /// All events, in order.
     package var all: [EventDocument] { state.withLock { $0.events.map(\.event) } }
 
@@ -115,6 +124,7 @@ package final class InMemoryHistory: FeedReader, EventHistory, GapFilling {
                 state.places.shards[part.shard] = part.place
                 for change in part.boards { state.boards[part.shard, default: [:]][change.number] = change.board }
                 if let gap = part.gap { state.gaps.append(ShardGap(shard: part.shard, gap: gap, at: now)) }
+                state.plays.count(part.plays, erasing: part.erased)
                 state.add(part.events, erasing: part.erased, &number)
             }
             if let end, taken.count == parts.count { state.places.end = end }
@@ -123,7 +133,8 @@ package final class InMemoryHistory: FeedReader, EventHistory, GapFilling {
     }
 
     package func fill(
-        _ gap: ShardGap, through record: UInt64, with events: [FeedEvent], erasing erased: [ErasedUser],
+        _ gap: ShardGap, through record: UInt64, with events: [FeedEvent], _ plays: PlayTally,
+        erasing erased: [ErasedUser],
         at now: Timestamp
     ) async throws(FeedError) -> Bool {
         try state.withLock { state throws(FeedError) in
@@ -132,6 +143,7 @@ package final class InMemoryHistory: FeedReader, EventHistory, GapFilling {
             state.gaps.replaceSubrange(index...index, with: gap.rest(after: record).map { [$0] } ?? [])
             state.turn += 1
             var number: Int64 = 0
+            state.plays.count(plays, erasing: erased)
             state.add(events, erasing: erased, &number)
             return true
         }

@@ -23,10 +23,7 @@ extension Node: UsageService {
 
     package func report(usage: [ReportedUsage]) async -> [ReportedUsage] {
         guard let shards = try? shards() else { return usage }
-        // Usage of a whole project is counted in the shard of an empty id.
-        let parts = Dictionary(grouping: usage) { report in
-            ShardMap.place(of: LeaderboardKey(project: report.project, id: ""), among: shards.count)
-        }
+        let parts = Dictionary(grouping: usage) { $0.place(among: shards.count) }
         // All at the same time, so that one sync serves them.
         return await withTaskGroup(of: [ReportedUsage].self) { group in
             for (place, reports) in parts { group.addTask { await shards[place].report(reports) } }

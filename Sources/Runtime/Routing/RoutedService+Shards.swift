@@ -29,9 +29,7 @@ extension RoutedService: UsageService {
     }
 
     package func report(usage: [ReportedUsage]) async -> [ReportedUsage] {
-        let parts = Dictionary(grouping: usage) { report in
-            ShardMap.place(of: LeaderboardKey(project: report.project, id: ""), among: shardCount)
-        }
+        let parts = Dictionary(grouping: usage) { $0.place(among: shardCount) }
         return await withTaskGroup(of: [ReportedUsage].self) { group in
             for (shard, reports) in parts { group.addTask { await self.report(reports, in: shard) } }
             return await group.reduce(into: []) { $0 += $1 }

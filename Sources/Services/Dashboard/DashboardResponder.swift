@@ -14,7 +14,7 @@ import PageParts
 /// All of them are complete without scripts. What changes something is a form, and leads back to a page that says so
 /// and can take it back.
 package struct DashboardResponder: Sendable {
-    package typealias History = EventHistory & ReviewStore & ReplayStore
+    package typealias History = EventHistory & ReviewStore & ReplayStore & PlayStore
 
     let reception: any Reception
     let service: any LeaderboardService
@@ -208,6 +208,16 @@ package struct DashboardResponder: Sendable {
                 .contentType: "text/html; charset=utf-8", .contentSecurityPolicy: policy,
                 .xContentTypeOptions: "nosniff", .referrerPolicy: "same-origin",
             ], body: ResponseBody(byteBuffer: ByteBuffer(string: page.text)))
+    }
+
+    /// - Parameter name: of letters, digits, points, hyphens and underscores
+    func download(_ bytes: [UInt8], type: String, as name: String) -> Response {
+        Response(
+            status: .ok,
+            headers: [
+                .contentType: type, .contentDisposition: "attachment; filename=\"\(name)\"",
+                .xContentTypeOptions: "nosniff",
+            ], body: ResponseBody(byteBuffer: ByteBuffer(bytes: bytes)))
     }
 
     private func asset(_ path: [String]) throws -> Response {

@@ -1,3 +1,4 @@
+package import Charges
 package import ControlPlane
 package import Feeds
 package import Leaderboards
@@ -19,6 +20,12 @@ package protocol Desk: Sendable {
     /// How many scores came on each of these days.
     func scores(of project: ProjectID, days: ClosedRange<Int>) async throws -> [Int]
     func plan(of project: ProjectID) async throws -> (plan: Plan, use: [String: Int64])
+    func quota(of project: Project) async throws -> Quota
+    func account(of tenant: TenantID, in month: Month) async throws -> Account
+    /// The latest first.
+    func statements(of tenant: TenantID) async throws -> [Statement]
+    func setBudgets(_ budgets: [MonthlyBudget], of tenant: TenantID) async throws
+    func setStopsAtLimits(_ stops: Bool, of project: ProjectID) async throws
     /// Who changed what, the latest first.
     func changes(limit: Int) async throws -> [AuditEntry]
     /// What only an operator sees.
@@ -51,6 +58,7 @@ package enum VisitorRight: Hashable, Sendable {
     /// Change leaderboards, hide players, decide on scores.
     case change
     case manageKeys
+    case setBudgets
 }
 
 /// An endpoint, and what came of its events.

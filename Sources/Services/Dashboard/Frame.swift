@@ -11,6 +11,7 @@ extension Visit {
         case today = "Today"
         case leaderboards = "Leaderboards"
         case review = "Review"
+        case players = "Players"
         case connections = "Connections"
         case plan = "Plan"
 

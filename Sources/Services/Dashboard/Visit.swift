@@ -77,10 +77,13 @@ struct Visit: Sendable {
         case ("leaderboards", 3) where path[2] == "rules": return dashboard.page(try await rulesPage(path[1]))
         case ("leaderboards", 3) where path[2] == "replay": return dashboard.page(try await replayPage(path[1]))
         case ("player", 1): return dashboard.page(try await playerPage())
+        case ("players", 1): return dashboard.page(try await playersPage())
+        case ("players", 2): return try await playersTable(path[1])
         case ("review", 1): return dashboard.page(try await reviewPage())
         case ("connections", 1): return dashboard.page(try await connectionsPage())
         case ("connections", 2): return dashboard.page(try await endpointPage(path[1]))
         case ("plan", 1): return dashboard.page(try await planPage())
+        case ("plan", 2): return try await invoice(path[1])
         default: throw DashboardProblem.notFound
         }
     }
@@ -93,6 +96,7 @@ struct Visit: Sendable {
         case ("review", 1): try await decide()
         case ("connections", 1): try await form["url"] == nil ? changeKey() : makeEndpoint()
         case ("connections", 2): try await changeEndpoint(path[1])
+        case ("plan", 1): try await changePlan()
         default: throw DashboardProblem.notFound
         }
     }

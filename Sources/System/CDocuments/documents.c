@@ -42,6 +42,9 @@ static const embedded_document documents[] = {
     {"For games", "docs/guides/rules.md", (const char[]){
 #embed "../../../docs/guides/rules.md" suffix(,)
     0}},
+    {"For games", "docs/guides/players.md", (const char[]){
+#embed "../../../docs/guides/players.md" suffix(,)
+    0}},
     {"For games", "docs/guides/bans.md", (const char[]){
 #embed "../../../docs/guides/bans.md" suffix(,)
     0}},
@@ -59,6 +62,12 @@ static const embedded_document documents[] = {
     0}},
     {"For games", "docs/guides/tenants.md", (const char[]){
 #embed "../../../docs/guides/tenants.md" suffix(,)
+    0}},
+    {"For games", "docs/guides/charging.md", (const char[]){
+#embed "../../../docs/guides/charging.md" suffix(,)
+    0}},
+    {"For games", "docs/billing.md", (const char[]){
+#embed "../../../docs/billing.md" suffix(,)
     0}},
     {"For operators", "docs/operations.md", (const char[]){
 #embed "../../../docs/operations.md" suffix(,)
@@ -260,6 +269,12 @@ static const embedded_document documents[] = {
     0}},
     {"", "docs/decisions/0039-replays-fill-a-draft.md", (const char[]){
 #embed "../../../docs/decisions/0039-replays-fill-a-draft.md" suffix(,)
+    0}},
+    {"", "docs/decisions/0040-players-are-counted-as-they-come.md", (const char[]){
+#embed "../../../docs/decisions/0040-players-are-counted-as-they-come.md" suffix(,)
+    0}},
+    {"", "docs/decisions/0041-meters-are-read.md", (const char[]){
+#embed "../../../docs/decisions/0041-meters-are-read.md" suffix(,)
     0}},
     {"", "docs/gossip/detection.csv", (const char[]){
 #embed "../../../docs/gossip/detection.csv" suffix(,)

@@ -1,8 +1,10 @@
+import Charges
 import ControlPlane
 import Feeds
 import HTTPConventions
 import HTTPTypes
 import Leaderboards
+import PortConformance
 import Testing
 
 @testable import AdminAPI
@@ -43,7 +45,7 @@ import Testing
         }
     }
 
-    static let cases = [
+    static let cases: [Case] = [
         Case(.get, "tenants", .operate), Case(.post, "tenants", .operate, #"{"name":"New"}"#),
         Case(.get, "tenants/{tenant}", .right(.look)),
         Case(.patch, "tenants/{tenant}", .right(.own), #"{"name":"Other"}"#),
@@ -92,6 +94,22 @@ import Testing
         Case(.get, "projects/{project}/endpoints/{endpoint}/deliveries", .right(.look)),
         Case(.get, "projects/{project}/endpoints/{endpoint}/deliveries/{event}", .right(.look)),
         Case(.post, "projects/{project}/endpoints/{endpoint}/deliveries/{event}/retry", .right(.configure)),
+        Case(.get, "projects/{project}/players/summary", .right(.look)),
+        Case(.get, "projects/{project}/players/retention", .right(.look)),
+        Case(.get, "projects/{project}/activity", .right(.look)),
+        Case(.get, "projects/{project}/trends", .right(.look)),
+        Case(.get, "projects/{project}/leaderboards/{leaderboard}/activity", .right(.look)),
+        Case(.get, "projects/{project}/leaderboards/{leaderboard}/distribution", .right(.look)),
+        Case(.get, "projects/{project}/meters", .right(.look)),
+        Case(.get, "projects/{project}/meters/keys", .right(.look)),
+        Case(.get, "tenants/{tenant}/statements", .right(.look)),
+        Case(.get, "tenants/{tenant}/statements/{month}", .right(.look)),
+        Case(.get, "tenants/{tenant}/budgets", .right(.look)),
+        Case(.post, "tenants/{tenant}/statements/{month}/verify", .right(.look)),
+        Case(.put, "tenants/{tenant}/budgets", .right(.manage), #"{"budgets":[{"amount":"100"}]}"#),
+        Case(.get, "statements/{month}", .operate), Case(.get, "plans/{plan}/prices", .operate),
+        Case(.put, "plans/{plan}/prices", .operate, #"{"currency":"EUR"}"#),
+        Case(.post, "plans/{plan}/prices/preview", .operate, #"{"currency":"EUR"}"#),
         Case(.get, "plans", .operate),
         Case(.post, "plans", .operate, #"{"id":"indie","name":"Indie","quota":{}}"#),
         Case(.get, "plans/{plan}", .operate),
@@ -221,6 +239,7 @@ struct Cast: Sendable {
     static let nothing = [
         "tenant": "none", "project": "none", "member": "none", "key": "none", "token": "none", "plan": "none",
         "node": "none", "shard": "none", "group": "none", "region": "none", "endpoint": "none", "event": "evt_none",
+        "leaderboard": "race", "month": "2026-11",
     ]
 
     init() async throws {
@@ -238,6 +257,7 @@ struct Cast: Sendable {
         try await office.history.restart([
             Delivery(of: "evt_1", "season.closed", about: "race", to: place, at: nil, queuedAt: office.now)
         ])
+        try await office.administration.billing.add([ExampleCharges.statement(of: "acme", requests: 1)])
         var tokens: [Caller: String] = [:]
         func token(
             _ caller: Caller, _ role: Member.Role, of tenant: String = "acme", until end: Timestamp? = nil
@@ -274,7 +294,7 @@ struct Cast: Sendable {
         ids = [
             "tenant": "acme", "project": "game", "member": member.id.text, "key": key.record.id.text,
             "token": own.record.id.text, "plan": "studio", "node": "2", "shard": "3", "group": "0", "region": "us",
-            "endpoint": endpoint, "event": "evt_1",
+            "endpoint": endpoint, "event": "evt_1", "leaderboard": "race", "month": "2026-11",
         ]
         auditCount = try await office.auditCount()
     }

@@ -1,5 +1,5 @@
-import Sharding
 import Admission
+import Analytics
 import ControlPlane
 import EventDocuments
 import Feeds
@@ -8,6 +8,7 @@ import JSON
 import Leaderboards
 import NodeCalls
 import PortConformance
+import Sharding
 import Synchronization
 import TestSupport
 
@@ -60,6 +61,7 @@ struct Office: Sendable {
                 id: "evt_x", type: .seasonClosed, at: Office.start, leaderboard: leaderboard ?? "quiz", user: nil,
                 details: #""entries":0"#)
         }
+        hooks.analytics = AnalyticsHooks(history) { _ in nil }
         hooks.cluster = cluster
         hooks.regions = regions
         hooks.backup = BackupHooks(
@@ -70,7 +72,8 @@ struct Office: Sendable {
                 try await send(Array("\(position)".utf8))
             }, control: { send in try await send(Array("{}".utf8)) })
         administration = Administration(
-            store: store, pepper: Office.pepper, hooks: hooks, clock: { state.now.withLock { $0 } },
+            store: store, billing: InMemoryBillingStore(beside: store), pepper: Office.pepper, hooks: hooks,
+            clock: { state.now.withLock { $0 } },
             random: { count in
                 state.random.withLock { random in
                     (0..<count).map { _ in UInt8(truncatingIfNeeded: random.next()) }

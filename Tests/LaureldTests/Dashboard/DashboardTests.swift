@@ -97,6 +97,36 @@ extension RealProcess {
             }
         }
 
+        /// Gives the plan prices, and the tenant a budget that is nearly used. Returns the month.
+        private func charge(_ node: AdminNode) throws -> String {
+            let prices =
+                #"{"currency":"EUR","base":"29","meters":{"scores":{"included":100,"tiers":[{"per_million":"2"}]}}}"#
+            try prices.write(toFile: node.directory + "/prices.json", atomically: true, encoding: .utf8)
+            #expect(try node.run("prices", "set", "unlimited", "prices.json").code == 0)
+            #expect(try node.run("budgets", "set", "default", "amount=35").code == 0)
+            return try eventually("meters were read") {
+                try? node.run("statements", "show", "default", "current", "--json").json()["month"] as? String
+            }
+        }
+
+        @Test("A budget warns on the first page, and is changed on the page Plan")
+        func budget() async throws {
+            try await TemporaryDirectory.with { directory in
+                let node = try AdminNode(directory)
+                try fill(node)
+                let (month, visitor) = (try charge(node), try Visitor(node))
+                _ = try visitor.ask("GET", try signInPath(node))
+                #expect(try visitor.ask("GET", "/p/default").text.contains("€29.00 of €35.00"))
+                #expect(try visitor.ask("POST", "/p/default/plan", "budget=1,200").status == 422)
+                #expect(try visitor.ask("POST", "/p/default/plan", "budget=49,50&at50=on").status == 303)
+                #expect(try visitor.ask("GET", "/p/default").text.contains("€29.00 of €49.50"))
+                #expect(try visitor.ask("POST", "/p/default/plan", "budget=").status == 303)
+                #expect(try !visitor.ask("GET", "/p/default").text.contains("budget"))
+                #expect(try visitor.ask("GET", "/p/default/plan/\(month).pdf").text.hasPrefix("%PDF"))
+                #expect(try visitor.ask("GET", "/p/default/players/players.csv").text.hasSuffix(",517,517\r\n"))
+            }
+        }
+
         @Test("Every page can be used by everybody", .timeLimit(.minutes(10)))
         func browser() async throws {
             try await TemporaryDirectory.with { directory in
@@ -108,13 +138,14 @@ extension RealProcess {
                 let link = node.address + (try signInPath(node))
                 try fill(node)
                 let endpoint = try failingEndpoint(node, panels.address)
+                let month = try charge(node)
                 let paths = [
                     "", "/leaderboards", "/leaderboards/race", "/leaderboards/race/end",
                     "/leaderboards/race/rules?see=1&highest=9000",
                     "/leaderboards/race/replay",
                     "/player?user=cheat", "/player", "/review",
                     "/connections", "/connections/\(endpoint.id)?event=\(endpoint.event)",
-                    "/plan", "/new",
+                    "/players", "/plan", "/plan/\(month)", "/new",
                 ].map { "/p/default" + $0 }
                 let names = Self.names.map {
                     "/p/default/player?user=" + $0.addingPercentEncoding(withAllowedCharacters: .alphanumerics)!

@@ -1,3 +1,4 @@
+import Analytics
 import EventDocuments
 package import Feeds
 import Leaderboards
@@ -7,7 +8,7 @@ import Sharding
 /// The checks that every history must pass, whatever keeps its rows. Each runs on an empty one.
 package enum HistoryConformance {
     package typealias History = FeedReader & EventHistory & ReviewStore & PublicationStore & GapFilling
-        & DeliveryStore & ReplayStore
+        & DeliveryStore & ReplayStore & PlayStore
 
     /// One promise.
     package struct Check: Sendable, CustomStringConvertible {
@@ -31,7 +32,7 @@ package enum HistoryConformance {
         if !isSo { throw Failure(description: what()) }
     }
 
-    package static let checks = takingChecks + searchChecks + reviewChecks + deliveryChecks + replayChecks
+    package static let checks = takingChecks + searchChecks + reviewChecks + deliveryChecks + replayChecks + playChecks
 }
 
 // MARK: - Taking
@@ -108,7 +109,8 @@ extension HistoryConformance {
             func fill(_ gap: ShardGap, through record: UInt64) async throws -> Bool {
                 let events = [Example.event(record, 7, user: "bob")]
                 let ann = ErasedUser(project: "p", name: Array("ann".utf8))
-                return try await history.fill(gap, through: record, with: events, erasing: [ann], at: Example.now)
+                return try await history.fill(
+                    gap, through: record, with: events, PlayTally(), erasing: [ann], at: Example.now)
             }
             let end = try await history.events(EventQuery(project: "p")).end
             try expect(try await fill(gap, through: 3), "the first records")

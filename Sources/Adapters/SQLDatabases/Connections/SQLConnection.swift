@@ -9,7 +9,7 @@ protocol SQLConnection {
     @discardableResult
     func run(_ statement: String, _ values: [SQLValue]) throws(SQLError) -> [SQLRow]
 
-    /// Runs a statement of a migration.
+    /// Runs a statement of a migration. A table may end with `WITHOUT ROWID`, which only SQLite knows.
     func define(_ statement: String) throws(SQLError)
 
     /// Adds many rows, each with its values in the order of the columns.
@@ -17,23 +17,33 @@ protocol SQLConnection {
 }
 
 extension SQLConnection {
-    /// By statements with many rows, in two forms, so that each is prepared once.
     func insert(_ rows: [[SQLValue]], into table: String, _ columns: [String]) throws(SQLError) {
-        let rowsAtOnce = 64
-        func statement(_ count: Int) -> String {
-            let parameters = (0..<count).map { row in
-                "(" + columns.indices.map { "$\(row * columns.count + $0 + 1)" }.joined(separator: ", ") + ")"
+        try run(each: rows) { "INSERT INTO \(table) (\(columns.joined(separator: ", "))) VALUES \($0)" }
+    }
+
+    /// Runs a statement for many rows at a time, in a few forms, so that each is prepared once. Returns all results.
+    ///
+    /// - Parameters:
+    ///   - values: the parameters in front of the rows
+    ///   - statement: gets the places of rows, such as `($1, $2), ($3, $4)`
+    @discardableResult
+    func run(
+        _ values: [SQLValue] = [], each rows: [[SQLValue]], _ statement: (_ places: String) -> String
+    ) throws(SQLError) -> [SQLRow] {
+        var (rest, results) = (rows[...], [SQLRow]())
+        for count in [64, 8, 1] where rest.count >= count {
+            let width = rows[0].count
+            let places = (0..<count).map { row in
+                let first = values.count + row * width
+                return "(" + (1...width).map { "$\(first + $0)" }.joined(separator: ", ") + ")"
             }
-            return "INSERT INTO \(table) (\(columns.joined(separator: ", "))) VALUES "
-                + parameters.joined(separator: ", ")
+            let text = statement(places.joined(separator: ", "))
+            while rest.count >= count {
+                results += try run(text, values + rest.prefix(count).joined())
+                rest = rest.dropFirst(count)
+            }
         }
-        let (many, one) = (statement(rowsAtOnce), statement(1))
-        var rest = rows[...]
-        while !rest.isEmpty {
-            let count = rest.count >= rowsAtOnce ? rowsAtOnce : 1
-            try run(count == 1 ? one : many, Array(rest.prefix(count).joined()))
-            rest = rest.dropFirst(count)
-        }
+        return results
     }
 
     @discardableResult

@@ -7,6 +7,8 @@ enum SQLValue: Hashable, Sendable {
     init(_ text: String?) { self = text.map(SQLValue.text) ?? .null }
     init(_ number: Int64?) { self = number.map(SQLValue.integer) ?? .null }
     init(_ flag: Bool) { self = .integer(flag ? 1 : 0) }
+
+    static func number(_ number: Int) -> SQLValue { .integer(Int64(number)) }
 }
 
 extension Sequence<SQLValue> {
@@ -56,6 +58,7 @@ struct SQLRow: Hashable, Sendable {
         }
     }
 
+    mutating func number() throws(SQLError) -> Int { Int(try integer()) }
     mutating func flag() throws(SQLError) -> Bool { try integer() != 0 }
 
     private mutating func value() throws(SQLError) -> SQLValue {

@@ -13,8 +13,11 @@ struct DumpTable: Sendable {
     let name: String
     /// The columns. A `#` before the name marks an integer.
     private let marked: [String]
+    /// A key, so that the same database gives the same dump.
+    private let order: String
 
-    init(_ name: String, _ columns: String) {
+    init(_ name: String, _ columns: String, by order: String = "id") {
+        self.order = order
         self.name = name
         marked = columns.split(separator: " ").map(String.init)
     }
@@ -23,16 +26,6 @@ struct DumpTable: Sendable {
     var isInteger: [Bool] { marked.map { $0.hasPrefix("#") } }
 
     var select: String { "SELECT \(columns.joined(separator: ", ")) FROM \(name) ORDER BY \(order)" }
-    /// A key, so that the same database gives the same dump.
-    private var order: String {
-        switch name {
-        case "audit_log": "revision"
-        case "usage_counters": "project, day, metric, source"
-        case "anomaly_states": "source, identity"
-        case "found_anomalies": "source, number"
-        default: "id"
-        }
-    }
 
     func insert(_ columns: [String]) -> String {
         let places = (1...columns.count).map { "$\($0)" }.joined(separator: ", ")
@@ -54,14 +47,27 @@ struct DumpTable: Sendable {
             "member_tokens", "id member name digest hint #created_at #expires_at #revoked_at replaced_by #revision"),
         DumpTable("cluster_orders", "id cluster kind #shard node state reason given_by #at #revision"),
         DumpTable("revision_counter", "#id #value"),
-        DumpTable("audit_log", "#revision #at actor action target tenant request_id detail"),
+        DumpTable("audit_log", "#revision #at actor action target tenant request_id detail", by: "revision"),
         DumpTable("key_uses", "id #at"),
-        DumpTable("usage_counters", "project #day metric source #value"),
-        DumpTable("anomaly_states", "source identity #written_at state"),
+        DumpTable("usage_counters", "project #day metric source #value", by: "project, day, metric, source"),
+        DumpTable("anomaly_states", "source identity #written_at state", by: "source, identity"),
         DumpTable(
             "found_anomalies",
-            "source #number #at tenant project api_key leaderboard kind observed expected deviation country explanation"
+            "source #number #at tenant project api_key leaderboard kind observed expected deviation country explanation",
+            by: "source, number"),
+        DumpTable("billing_sources", "source #read_at", by: "source"),
+        DumpTable(
+            "billing_totals", "source account #requests #scores #entries #stored_bytes #webhooks", by: "source, account"
         ),
+        DumpTable(
+            "billing_days", "tenant #day project plan #requests #scores #entries #stored_bytes #webhooks",
+            by: "tenant, day, project"),
+        DumpTable("billing_key_days", "project #day api_key #requests", by: "project, day, api_key"),
+        DumpTable("billing_prices", "plan #version document", by: "plan, version"),
+        DumpTable("billing_statements", "tenant #month document", by: "tenant, month"),
+        DumpTable("billing_budgets", "tenant document", by: "tenant"),
+        DumpTable("billing_months", "#month", by: "month"),
+        DumpTable("billing_warnings", "id #month", by: "id"),
     ]
 }
 

@@ -9,7 +9,7 @@ enum HistorySchema {
         [
             Migrator.Step("history", tables), Migrator.Step("reviews", reviewTables),
             Migrator.Step("publishing", publishingTables), Migrator.Step("webhooks", webhookTables),
-            Migrator.Step("replays", replayTables),
+            Migrator.Step("replays", replayTables), Migrator.Step("analytics", analyticsTables),
         ], notedIn: "history_schema_version")
 
     private static let tables = [

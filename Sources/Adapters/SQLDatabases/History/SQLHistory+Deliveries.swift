@@ -65,20 +65,37 @@ extension SQLHistory: DeliveryStore {
     ) async throws(FeedError) {
         let (results, attempts) = (results.map(\.delivery), results.map(\.attempt))
         try await write { (connection) throws(SQLError) in
+            var counts: [String: Int] = [:]
             for (delivery, attempt) in zip(results, attempts) {
                 let found = try connection.run(
                     "UPDATE history_deliveries SET state = $1, attempts = $2, first_attempt = $3, next_attempt = $4,"
                         + " last_status = $5, last_milliseconds = $6, last_problem = $7"
-                        + " WHERE project = $8 AND endpoint = $9 AND event = $10 RETURNING event",
+                        + " WHERE project = $8 AND endpoint = $9 AND event = $10 AND state <> 'delivered'"
+                        + " RETURNING event",
                     delivery.progress + delivery.endpoint.values + [.text(delivery.event)])
-                // The endpoint was removed, or the person erased.
+                // The endpoint was removed, the person was erased, or this was noted before.
                 if found.isEmpty { continue }
+                if delivery.state == .delivered { counts[delivery.endpoint.project, default: 0] += 1 }
                 try connection.run(
                     "INSERT INTO history_attempts (project, endpoint, event, at, status, milliseconds, problem, answer)"
                         + " VALUES ($1, $2, $3, $4, $5, $6, $7, $8) ON CONFLICT DO NOTHING",
                     delivery.endpoint.values + [.text(delivery.event), .integer(attempt.at.milliseconds)]
                         + attempt.result.values + [.text(attempt.answer)])
             }
+            try Self.delivered.merge(counts.sorted { $0.key < $1.key }.map { [.text($0), .number($1)] }, connection)
+        }
+    }
+
+    private static let delivered = MergedTable("history_delivered", key: ["project"], ["total": .added])
+
+    package func deliveredTotals() async throws(FeedError) -> [String: Int64] {
+        try await read { (connection) throws(SQLError) in
+            var totals: [String: Int64] = [:]
+            for var row in try connection.run("SELECT project, total FROM history_delivered") {
+                let project = try row.text()
+                totals[project] = try row.integer()
+            }
+            return totals
         }
     }
 

@@ -1,3 +1,4 @@
+package import Analytics
 internal import Cryptography
 internal import EventDocuments
 package import Feeds
@@ -16,13 +17,16 @@ extension SQLHistory {
             let turn = try connection.beginTurn()
             var taken: Set<ShardID> = []
             var rows = EventRows(turn: turn)
+            var plays = PlayTally()
             for part in parts where try connection.move(part) {
                 taken.insert(part.shard)
                 for change in part.boards { try connection.change(change, of: part.shard) }
                 if let gap = part.gap { try connection.note(gap, of: part.shard, turn, now) }
                 for event in part.events { rows.append(event) }
+                plays.add(part.plays)
             }
             let erased = Set(parts.filter { taken.contains($0.shard) }.flatMap(\.erased))
+            try connection.count(plays, at: now, keepingHoursSince: volumes.oldest)
             try connection.erase(erased)
             if let end, taken.count == parts.count {
                 try connection.run(
@@ -36,7 +40,8 @@ extension SQLHistory {
 
 extension SQLHistory: GapFilling {
     package func fill(
-        _ gap: ShardGap, through record: UInt64, with events: [FeedEvent], erasing erased: [ErasedUser],
+        _ gap: ShardGap, through record: UInt64, with events: [FeedEvent], _ plays: PlayTally,
+        erasing erased: [ErasedUser],
         at now: Timestamp
     ) async throws(FeedError) -> Bool {
         let volumes = VolumeChoice(at: now, volumes, keepingDays: keptDays)
@@ -56,6 +61,7 @@ extension SQLHistory: GapFilling {
                         + " RETURNING shard", place)
             }
             if found.isEmpty { return false }
+            try connection.count(plays, at: now, keepingHoursSince: volumes.oldest)
             try connection.erase(Set(erased))
             var rows = EventRows(turn: turn)
             for event in events { rows.append(event) }
@@ -146,6 +152,9 @@ extension SQLConnection {
                 "DELETE FROM history_reviews WHERE project = $1 AND member = $2", .text(user.project),
                 .text(EventDocument.text(of: user.name)))
             try forgetDeliveries(about: user)
+            try run(
+                "DELETE FROM history_players WHERE player = $1",
+                .text(PlayerDigest(of: user.name, in: user.project).text))
             try forgetInReplays(EventDocument.text(of: user.name), of: user.project)
         }
         for var row in try run("SELECT number FROM history_volumes") {

@@ -59,6 +59,7 @@ private import Glibc
     }
 
     func define(_ statement: String) throws(SQLError) {
+        let statement = statement.replacing(") WITHOUT ROWID", with: ")")
         _ = try answer { unsafe PQsendQuery(handle, statement) }
     }
 

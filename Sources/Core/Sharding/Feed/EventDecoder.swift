@@ -14,6 +14,7 @@ package struct EventDecoder: Sendable {
     private var offset = 0
     private var operation = 0
     package private(set) var events: [FeedEvent] = []
+    package private(set) var plays: [Play] = []
     /// People whose earlier events must be removed.
     package private(set) var erased: [ErasedUser] = []
 
@@ -226,12 +227,18 @@ extension EventDecoder {
         guard board.hasEvents else { return }
         let isChange = outcome.status == .accepted || outcome.windows.contains(where: \.accepted)
         let choice = choice(board.key.project)
-        guard isChange ? choice != .nothing : choice == .all else { return }
+        guard let at, choice != .nothing else { return }
+        let user = Array(submission.user)
+        plays.append(
+            Play(
+                board.key, user: user, arrivedAt: at, reachedAt: submission.at, isChange: isChange,
+                isFirst: outcome.status == .accepted && outcome.previousScore == nil))
+        guard isChange || choice == .all else { return }
         let dimensions = zip(board.definition.dimensions, values).compactMap { name, value in
             value.isEmpty ? nil : FeedEvent.Dimension(name: name, value: String(decoding: value, as: UTF8.self))
         }
         let run = FeedEvent.Run(
-            user: Array(submission.user), submitted: submission.score, reachedAt: submission.at, outcome: outcome,
+            user: user, submitted: submission.score, reachedAt: submission.at, outcome: outcome,
             metadata: Array(submission.metadata), dimensions: dimensions)
         add(isChange ? .scoreChanged : .scoreKept, of: board, .score(run))
         // Nobody else sees the place of a hidden member.

@@ -6,6 +6,10 @@ package struct PlanLimits: Hashable, Sendable {
     package var leaderboardsMax: Int?
     /// As defined by `StoredBytes`.
     package var storedBytesMax: Int?
+    /// Whether entries and stored bytes may grow beyond their limits. New leaderboards are refused then.
+    package var isSoft = false
+    /// The limit of requests a month, if it is reached.
+    package var usedUpRequests: Int?
 
     package init(entriesMax: Int? = nil, leaderboardsMax: Int? = nil, storedBytesMax: Int? = nil) {
         self.entriesMax = entriesMax
@@ -30,6 +34,8 @@ package struct Budget: Hashable, Sendable {
 struct Allowance {
     private(set) var limits = PlanLimits()
     private(set) var ceiling = Holdings(leaderboards: .max, entries: .max, storedBytes: .max)
+    /// Why no leaderboard can be created, if a soft limit is reached.
+    private(set) var excess: Refusal?
 
     init() {}
 
@@ -37,8 +43,24 @@ struct Allowance {
     init(_ budget: Budget, own: Holdings) {
         limits = budget.limits
         ceiling.leaderboards = Self.ceiling(own.leaderboards, limits.leaderboardsMax, used: budget.used.leaderboards)
+        if limits.isSoft {
+            excess = Self.excess(budget)
+            return
+        }
         ceiling.entries = Self.ceiling(own.entries, limits.entriesMax, used: budget.used.entries)
         ceiling.storedBytes = Self.ceiling(own.storedBytes, limits.storedBytesMax, used: budget.used.storedBytes)
+    }
+
+    private static func excess(_ budget: Budget) -> Refusal? {
+        let (limits, used) = (budget.limits, budget.used)
+        let all = [
+            ("entries", limits.entriesMax, used.entries), ("stored bytes", limits.storedBytesMax, used.storedBytes),
+            ("requests a month", limits.usedUpRequests, .max),
+        ]
+        for case (let what, let limit?, let count) in all where count >= limit {
+            return .planLimit(what: "\(what) before new leaderboards are refused", limit: limit)
+        }
+        return nil
     }
 
     private static func ceiling(_ own: Int, _ limit: Int?, used: Int) -> Int {

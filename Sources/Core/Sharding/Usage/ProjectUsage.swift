@@ -1,3 +1,5 @@
+import Leaderboards
+
 /// The activity and holdings of a project, in one shard or in a whole node.
 package struct ProjectUsage: Hashable, Sendable {
     package var counters = UsageCounters()
@@ -69,6 +71,8 @@ package struct Holdings: Hashable, Sendable {
 
 /// A project's requests to one gateway since the last report.
 package struct ReportedUsage: Hashable, Sendable {
+    /// The account: a project's id, or `project/key` for the part that came with one key. Nodes of every version keep an
+    /// account of any name.
     package var project: String
     package var reads: UInt64
     package var requests: UInt64
@@ -80,5 +84,21 @@ package struct ReportedUsage: Hashable, Sendable {
         self.project = project
         self.reads = reads
         self.requests = requests
+    }
+}
+
+extension ReportedUsage {
+    package static func account(ofKey key: String?, in project: String) -> String {
+        key.map { "\(project)/\($0)" } ?? project
+    }
+
+    package static func owner(ofAccount name: String) -> (project: String, key: String?) {
+        guard let slash = name.firstIndex(of: "/") else { return (name, nil) }
+        return (String(name[..<slash]), String(name[name.index(after: slash)...]))
+    }
+
+    /// The shard that counts it: that of an empty id, for a project and all its keys.
+    package func place(among shardCount: Int) -> Int {
+        ShardMap.place(of: LeaderboardKey(project: Self.owner(ofAccount: project).project, id: ""), among: shardCount)
     }
 }

@@ -34,6 +34,11 @@ extension Shard {
         try account(of: key.project).require(growth)
     }
 
+    /// Throws if a soft limit is reached. Plain sets aren't asked: they come with a game's scores.
+    func requireNoExcess(in project: String) throws(Refusal) {
+        if let excess = account(of: project).allowance.excess { throw excess }
+    }
+
     /// Throws if the plan has no room for a new entry in a plain set. `known` is the member's slot, if it was looked
     /// up.
     @inline(__always)

@@ -90,6 +90,7 @@ struct Quota: Decodable, Sendable {
     var projects: Int64?
     var keys: Int64?
     var rate: Rate?
+    var soft: Bool?
 
     /// All limits but the rate, with the names of their metrics.
     static let limits: [(name: String, limit: @Sendable (Quota) -> Int64?)] = [

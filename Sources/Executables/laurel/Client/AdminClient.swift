@@ -68,6 +68,13 @@ struct AdminClient {
         }
     }
 
+    /// The bytes of a document of any type.
+    func whole(_ path: String, query: [(String, String?)]) async throws -> [UInt8] {
+        var request = HTTPClientRequest(url: address + root + path + Self.text(of: query))
+        request.headers.add(name: "Authorization", value: "Bearer \(token)")
+        return Array(try await answer(to: request, within: 60).1)
+    }
+
     /// The path of a page that signs in whoever opens it first.
     func signInPath() async throws -> String {
         var request = HTTPClientRequest(url: address + "/enter")

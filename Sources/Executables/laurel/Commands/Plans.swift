@@ -9,7 +9,7 @@ struct Plans: ParsableCommand {
         [Column("id", \.id), Column("name", \.name)]
         + Quota.limits.map { name, limit in Column(name) { LimitArgument.text(limit($0.quota)) } }
         + [Column("rate", \.quota.rate)]
-    static let fields = columns + [Column("version", \.version)]
+    static let fields = columns + [Column("soft", \.quota.soft), Column("version", \.version)]
 
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(abstract: "List all plans.")
@@ -80,11 +80,14 @@ struct QuotaOptions: ParsableArguments {
     @Option(help: "Projects of a tenant, or unlimited.") var projects: LimitArgument?
     @Option(help: "Valid keys of a project, or unlimited.") var keys: LimitArgument?
     @Option(help: "The rate of a project, such as 100/s or 50/10s:200, or none.") var rate: RateArgument?
+    @Option(help: "true: beyond the limits games go on, and only new leaderboards and keys are refused.") var soft:
+        Bool?
 
     var body: JSONValue {
         .members(
             ("requests_per_month", requestsPerMonth?.value), ("leaderboards", leaderboards?.value),
             ("entries", entries?.value), ("stored_bytes", storedBytes?.value), ("streams", streams?.value),
-            ("projects", projects?.value), ("keys", keys?.value), ("rate", rate?.value))
+            ("projects", projects?.value), ("keys", keys?.value), ("rate", rate?.value),
+            ("soft", soft.map(JSONValue.boolean)))
     }
 }

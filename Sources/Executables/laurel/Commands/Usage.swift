@@ -1,7 +1,32 @@
 import ArgumentParser
 
 struct Usage: ParsableCommand {
-    static let configuration = CommandConfiguration(abstract: "The usage of a project.", subcommands: [Show.self])
+    static let configuration = CommandConfiguration(
+        abstract: "The usage of a project: meters, keys, show.", subcommands: [Meters.self, Keys.self, Show.self])
+
+    struct Meters: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(abstract: "Show what is charged, day by day in UTC.")
+        @Argument(help: "The id of the project.") var project: String
+        @OptionGroup var days: DayOptions
+        @OptionGroup var report: ReportOptions
+
+        func run() async throws {
+            let path = "projects/\(escaped(project))/meters"
+            try await report.print(path, days.query, columns: "day requests scores entries stored_bytes webhooks")
+        }
+    }
+
+    struct Keys: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(abstract: "Show the requests of each key, day by day in UTC.")
+        @Argument(help: "The id of the project.") var project: String
+        @OptionGroup var days: DayOptions
+        @OptionGroup var report: ReportOptions
+
+        func run() async throws {
+            let path = "projects/\(escaped(project))/meters/keys"
+            try await report.print(path, days.query, columns: "day key name requests")
+        }
+    }
 
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(

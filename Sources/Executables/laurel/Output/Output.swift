@@ -7,8 +7,11 @@ enum Output {
     private static let isIncomplete = Atomic(false)
 
     /// Prints a part of the result. A closed pipe ends the command, as usual. A full disk doesn't, since the command may have more to do.
-    static func say(_ text: String) {
-        guard let failure = writeAll(Array((text + "\n").utf8), to: STDOUT_FILENO) else { return }
+    static func say(_ text: String) { write(Array((text + "\n").utf8)) }
+
+    /// The same for bytes as they are.
+    static func write(_ bytes: [UInt8]) {
+        guard let failure = writeAll(bytes, to: STDOUT_FILENO) else { return }
         if failure.code == EPIPE {
             signal(SIGPIPE, SIG_DFL)
             raise(SIGPIPE)

@@ -38,7 +38,7 @@ struct Backup: ParsableCommand {
         let path = directory.path + "/control.sqlite"
         let hasControl =
             !withoutControl && (settings.controlURL != nil || FileManager.default.fileExists(atPath: path))
-        let control = hasControl ? try await OpenControlPlane.store(settings, in: directory) as? SQLControlStore : nil
+        let control = hasControl ? try await OpenControlPlane.store(settings, in: directory) : nil
         closer.add { await control?.close() }
         let origin = StoredOrigin(
             store: store, logs: [log], shardCount: directory.shardCount, laurel: Laureld.configuration.version,

@@ -1,3 +1,4 @@
+import Analytics
 import BackupFiles
 import CommitLogs
 import ControlPlane
@@ -68,6 +69,7 @@ struct HistoryRefill {
         var boards = try boards(at: records)
         var rest: ShardGap? = gap
         var (events, erased, count) = ([FeedEvent](), [ErasedUser](), 0)
+        var plays: [Play] = []
         while let entry = try records.next(), let gap = rest {
             var decoder = EventDecoder(entry.record, hash: entry.hash, choosing: choice)
             if let unknown = try decoder.decode(&boards) {
@@ -80,13 +82,18 @@ struct HistoryRefill {
             for user in decoder.erased { events.forget(user) }
             erased += decoder.erased
             events += decoder.events
-            guard events.count >= Self.eventCountMax || number == min(last, end) else { continue }
+            plays += decoder.plays
+            guard max(events.count, plays.count) >= Self.eventCountMax || number == min(last, end) else { continue }
             let kept = try await withoutErased(events)
-            guard try await history.fill(gap, through: number, with: kept, erasing: erased, at: SystemClock().now())
+            var tally = PlayTally()
+            tally.add(try await withoutErased(plays), at: entry.position, zone: projects.timeZone)
+            guard
+                try await history.fill(
+                    gap, through: number, with: kept, tally, erasing: erased, at: SystemClock().now())
             else { throw BackupError.refused("somebody else has filled the gap in the meantime") }
             count += kept.count
             rest = gap.rest(after: number)
-            (events, erased) = ([], [])
+            (events, plays, erased) = ([], [], [])
         }
         if rest != nil { throw BackupError.refused("\(count) events; the backup ends with record \(end)") }
         return count
@@ -110,10 +117,7 @@ struct HistoryRefill {
 
     /// Removes people who were erased after these events. The history has their digests.
     private mutating func withoutErased(_ events: [FeedEvent]) async throws -> [FeedEvent] {
-        for project in Set(events.map(\.key.project)) where erasures[project] == nil {
-            erasures[project] = try await erasures(in: project)
-        }
-        let erasures = erasures.filter { !$0.value.isEmpty }
+        let erasures = try await erasures(inAll: Set(events.map(\.key.project)))
         return events.compactMap { event in
             guard let known = erasures[event.key.project] else { return event }
             var event = event
@@ -123,6 +127,20 @@ struct HistoryRefill {
             }
             return event
         }
+    }
+
+    private mutating func withoutErased(_ plays: [Play]) async throws -> [Play] {
+        let erasures = try await erasures(inAll: Set(plays.map(\.key.project)))
+        return plays.filter { play in
+            erasures[play.key.project]?[SHA256.digest(of: play.user).bytes.hexadecimal].map { play.arrivedAt > $0 }
+                ?? true
+        }
+    }
+
+    /// Of the projects that have any.
+    private mutating func erasures(inAll projects: Set<String>) async throws -> [String: [String: Timestamp]] {
+        for project in projects where erasures[project] == nil { erasures[project] = try await erasures(in: project) }
+        return erasures.filter { !$0.value.isEmpty }
     }
 
     private func erasures(in project: String) async throws -> [String: Timestamp] {

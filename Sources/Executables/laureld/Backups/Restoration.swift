@@ -173,7 +173,7 @@ struct Restoration: Sendable {
         guard hasControl, let dump = try backup.control(manifest) else { return }
         var own = settings
         own.dataDirectory = directory.path
-        guard let store = try await OpenControlPlane.store(own, in: directory) as? SQLControlStore else { return }
+        let store = try await OpenControlPlane.store(own, in: directory)
         do {
             try await Closer.closing { closer in
                 closer.add { await store.close() }

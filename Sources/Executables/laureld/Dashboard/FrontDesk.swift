@@ -68,17 +68,6 @@ struct OpenDesk: Desk {
             usage.rows, now: usage.now, days: days, isNew: project.createdAt.day >= days.lowerBound)
     }
 
-    func plan(of project: ProjectID) async throws -> (plan: Plan, use: [String: Int64]) {
-        let limits = try await ask { try await $0.limits(of: project, call) }
-        var use = limits.use
-        // The counter of the node goes on for ever; that of each day begins anew.
-        let today = CivilTime(administration.clock()).date
-        let month = today.dayNumber - today.day + 1...today.dayNumber
-        let rows = try await ask { try await $0.usage(of: project, days: month, call).rows }
-        use[UsageRow.requests] = rows.filter { $0.metric == UsageRow.requests }.reduce(0) { $0 + $1.value }
-        return (limits.plan, use)
-    }
-
     func changes(limit: Int) async throws -> [AuditEntry] {
         try await ask { try await $0.audit(of: nil, limit: limit, call).items }
     }

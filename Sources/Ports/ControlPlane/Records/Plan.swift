@@ -38,11 +38,15 @@ package struct Quota: Hashable, Sendable, Codable {
     package var keys: Int64?
     /// For the project. Keys, users and addresses may have lower limits.
     package var rate: Rate?
+    /// True: beyond the limits of requests, entries and stored bytes the game goes on, and only new leaderboards and keys
+    /// are refused.
+    package var isSoft: Bool?
 
     private enum CodingKeys: String, CodingKey {
         case leaderboards, entries, streams, projects, keys, rate
         case requestsPerMonth = "requests_per_month"
         case storedBytes = "stored_bytes"
+        case isSoft = "soft"
     }
 
     package init(
@@ -58,6 +62,14 @@ package struct Quota: Hashable, Sendable, Codable {
         self.keys = keys
         self.rate = rate
     }
+}
+
+extension Quota {
+    /// Whether it has a limit that playing uses up.
+    package var limitsPlaying: Bool { requestsPerMonth != nil || entries != nil || storedBytes != nil }
+
+    /// Whether the scores and reads of a project go on beyond its limits.
+    package func letsPlay(_ project: Project) -> Bool { isSoft == true && project.settings.stopsAtLimits != true }
 }
 
 /// A rate limit: `requests` per `seconds` in the long run, and up to `burst` at once.

@@ -22,11 +22,17 @@ package struct ProjectSettings: Hashable, Sendable {
     /// If set, submissions must be signed with this secret. See `SignedSubmits`.
     package var submitSecret: String?
     package var history = HistoryChoice.changes
+    /// The IANA name of the zone in which the days of analytics begin. Nil: UTC.
+    package var timeZone: String?
+    /// True: scores and reads are refused at the plan's limits, also if those are soft.
+    package var stopsAtLimits: Bool?
     package var publicBoards: [PublicBoard] = []
     /// Changed by requests of their own, since they have secrets.
     package var endpoints: [WebhookEndpoint] = []
 
     package init() {}
+
+    package var zone: TimeZoneRules { timeZone.flatMap { TimeZoneRules(id: $0) } ?? .utc }
 }
 
 /// Settings of the request filter, which looks for attacks in text.
@@ -95,6 +101,8 @@ extension ProjectSettings: Codable {
         case authoritativeLeaderboards = "authoritative_leaderboards"
         case submitSecret = "submit_secret"
         case publicBoards = "public_boards"
+        case timeZone = "time_zone"
+        case stopsAtLimits = "stop_at_limits"
         case endpoints
     }
 
@@ -114,6 +122,8 @@ extension ProjectSettings: Codable {
             try members.decodeIfPresent([String].self, forKey: .authoritativeLeaderboards) ?? []
         submitSecret = try members.decodeIfPresent(String.self, forKey: .submitSecret)
         history = try members.decodeIfPresent(HistoryChoice.self, forKey: .history) ?? history
+        timeZone = try members.decodeIfPresent(String.self, forKey: .timeZone)
+        stopsAtLimits = try members.decodeIfPresent(Bool.self, forKey: .stopsAtLimits)
         publicBoards = try members.decodeIfPresent([PublicBoard].self, forKey: .publicBoards) ?? []
         endpoints = try members.decodeIfPresent([WebhookEndpoint].self, forKey: .endpoints) ?? []
     }

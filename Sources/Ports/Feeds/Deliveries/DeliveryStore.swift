@@ -33,6 +33,9 @@ package protocol DeliveryStore: Sendable {
         for endpoint: EndpointKey, since: Timestamp
     ) async throws(FeedError) -> [Delivery.State: Int]
 
+    /// How many deliveries the endpoints of each project have ever taken. It never falls.
+    func deliveredTotals() async throws(FeedError) -> [String: Int64]
+
     func setFailing(_ endpoint: EndpointKey, since: Timestamp?) async throws(FeedError)
 
     /// Ends a pause with nil.

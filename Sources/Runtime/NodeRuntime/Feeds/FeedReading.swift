@@ -99,7 +99,7 @@ struct OwnFeedReading: FeedReading {
         }
         // What the checkpoint reflects is skipped; the rest continues it.
         guard shard.fit(entry) == .next else { return }
-        eventCount += try await shard.take(entry, of: keeper.feed.reader, choosing: keeper.feed.choice)
+        eventCount += try await shard.take(entry, for: keeper.feed)
     }
 
     /// Stores what was read since the last time.

@@ -1,3 +1,4 @@
+internal import Analytics
 internal import CheckpointStores
 internal import CommitLogs
 internal import Feeds
@@ -14,6 +15,7 @@ struct FollowedShard {
     private(set) var latest: ShardPoint
     private var boards = FeedBoards()
     private var events: [FeedEvent] = []
+    private var plays = PlayTally()
     private var erased: [ErasedUser] = []
     /// What can't be read any more between `place` and `latest`.
     private(set) var gap: FeedGap?
@@ -62,21 +64,19 @@ struct FollowedShard {
         for change in foundation.boards { boards.change(change.number, to: change.board) }
     }
 
-    /// Reads the next record. Returns how many events it has.
+    /// Reads the next record. Returns how many events it has, or plays if those are more.
     ///
     /// Precondition: `fit` is `next`.
-    mutating func take(
-        _ entry: LogEntry, of reader: any FeedReader, choosing choice: @escaping @Sendable (String) -> HistoryChoice
-    ) async throws(FeedError) -> Int {
+    mutating func take(_ entry: LogEntry, for feed: NodeFeed) async throws(FeedError) -> Int {
         let record = entry.record
-        var decoder = EventDecoder(record, hash: entry.hash, choosing: choice)
+        var decoder = EventDecoder(record, hash: entry.hash, choosing: feed.choice)
         while true {
             let unknown: UInt32?
             do throws(ReplayError) { unknown = try decoder.decode(&boards) } catch {
                 throw .failed("record \(record.number) of shard \(record.shard): \(error)")
             }
             guard let unknown else { break }
-            boards.learn(unknown, try await reader.board(unknown, of: record.shard))
+            boards.learn(unknown, try await feed.reader.board(unknown, of: record.shard))
         }
         latest = ShardPoint(position: entry.position, number: record.number, hash: entry.hash, epoch: record.epoch)
         guard record.number > toldThrough else { return 0 }
@@ -85,11 +85,14 @@ struct FollowedShard {
             erased.append(user)
         }
         events += decoder.events
-        return decoder.events.count
+        plays.add(decoder.plays, at: entry.position, zone: feed.zone)
+        return max(decoder.events.count, decoder.plays.count)
     }
 
     /// Whether something must be stored soon, and not only the place.
-    var hasNews: Bool { place == nil || !events.isEmpty || !erased.isEmpty || boards.hasChanges || gap != nil }
+    var hasNews: Bool {
+        place == nil || !events.isEmpty || !plays.isEmpty || !erased.isEmpty || boards.hasChanges || gap != nil
+    }
 
     /// Whether there is anything to be stored. A place before records that were told isn't stored: after a crash, they
     /// would be told again.
@@ -102,11 +105,12 @@ struct FollowedShard {
     mutating func takePart(of id: ShardID) -> FeedPart {
         var part = FeedPart(shard: id, after: place, place: latest)
         part.events = events
+        part.plays = plays
         part.erased = erased
         part.boards = boards.takeChanges()
         part.gap = gap
         place = latest
-        (events, erased) = ([], [])
+        (events, plays, erased) = ([], PlayTally(), [])
         gap = nil
         boards.forgetIfMany()
         return part

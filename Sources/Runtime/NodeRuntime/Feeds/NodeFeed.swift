@@ -6,6 +6,8 @@ package struct NodeFeed: Sendable {
     package var reader: any FeedReader
     /// Which events of a project are kept.
     package var choice: @Sendable (_ project: String) -> HistoryChoice
+    /// When the days of a project begin.
+    package var zone: @Sendable (_ project: String) -> TimeZoneRules = { _ in .utc }
     /// Records of up to this size are kept for a reader that is behind. Then it loses them.
     package var heldBytesMax = 8 << 30
     /// Whether the log's disk has no room for records that only the reader needs.

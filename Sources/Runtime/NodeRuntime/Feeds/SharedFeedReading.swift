@@ -141,7 +141,7 @@ struct SharedFeedReading: FeedReading {
         guard var shard = shards.removeValue(forKey: id) else { return }
         defer { shards[id] = shard }
         guard shard.fit(entry) == .next else { return }
-        eventCount += try await shard.take(entry, of: keeper.feed.reader, choosing: keeper.feed.choice)
+        eventCount += try await shard.take(entry, for: keeper.feed)
     }
 
     /// The reader has more than this node knows. That of the shard's last owner may have been faster.

@@ -7,9 +7,23 @@ extension AccessDirectory {
     /// The quota of a project's plan; nil for an unknown project.
     package func quota(of project: ProjectID) -> Quota? { self.project(project)?.quota }
 
+    /// Whether a project's game goes on beyond its limits, and the requests that it has had in this month.
+    package func leeway(of id: ProjectID) -> (letsPlay: Bool, requests: Int64) {
+        project(id).map { ($0.letsPlay, $0.state.month.count(at: clock.now())) } ?? (false, 0)
+    }
+
+    /// All projects, deleted ones too.
+    package var customers: [(tenant: Tenant, project: Project, quota: Quota)] {
+        projects.compactMap { access in access.tenant.map { ($0, access.project, access.quota) } }
+    }
+
     /// Which events of a project are kept. Those of an unknown one are kept like any other's.
     package func historyChoice(of project: ProjectID) -> HistoryChoice {
         self.project(project)?.project.settings.history ?? .changes
+    }
+
+    package func timeZone(of project: String) -> TimeZoneRules {
+        ProjectID(project).flatMap { self.project($0) }?.zone ?? .utc
     }
 
     /// The leaderboard that everybody may look at under a slug, and its project.

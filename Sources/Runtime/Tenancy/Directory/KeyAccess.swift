@@ -11,12 +11,14 @@ final class KeyAccess: Sendable {
     let limit: RateLimit?
     let identity: RateIdentity
     let use: KeyUse
+    let served: ServedCounter
 
     init(_ record: KeyRecord, of project: ProjectAccess, identity: RateIdentity, use: KeyUse) {
         self.record = record
         self.project = project
         self.identity = identity
         self.use = use
+        served = project.state.served(of: record.id)
         limit = record.rate?.limit ?? project.keyLimit
         caller = Caller(
             tenant: project.project.tenant, project: record.project, key: record.id, scopes: record.grant.scopes,

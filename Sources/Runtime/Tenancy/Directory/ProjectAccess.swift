@@ -11,7 +11,11 @@ final class ProjectAccess: Sendable {
     let keyLimit: RateLimit?
     let userLimit: RateLimit?
     let addressLimit: RateLimit?
+    /// Nil if the tenant is unknown.
+    let tenant: Tenant?
     let quota: Quota
+    let letsPlay: Bool
+    let zone: TimeZoneRules
     /// Leaderboards that don't accept scores with players' tokens.
     let authoritative: LeaderboardFilter
     /// Nil if the project doesn't use the request filter.
@@ -34,7 +38,10 @@ final class ProjectAccess: Sendable {
         self.state = state
         standing = Self.standing(project, tenant)
         addresses = AddressRules(settings)
+        self.tenant = tenant
         quota = plan.quota
+        letsPlay = plan.quota.letsPlay(project)
+        zone = settings.zone
         projectLimit = (settings.rate?.lowered(to: quota.rate) ?? quota.rate)?.limit
         keyLimit = settings.keyRate?.limit
         userLimit = settings.userRate?.limit

@@ -10,9 +10,18 @@ final class ProjectState: Sendable {
     let nonces = Mutex(NonceTable())
     let traffic = TrafficCounter()
     let served = ServedCounter()
+    /// They outlast their keys, whose last requests have yet to be reported.
+    let servedOfKeys = Mutex<[KeyID: ServedCounter]>([:])
     let filtered = FilterCounter()
 
     init(identity: RateIdentity) { self.identity = identity }
+
+    func served(of key: KeyID) -> ServedCounter {
+        servedOfKeys.withLock { counters in
+            if counters[key] == nil { counters[key] = ServedCounter() }
+            return counters[key]!
+        }
+    }
 }
 
 /// Counts the requests of a month.
@@ -40,6 +49,8 @@ final class MonthCounter: Sendable {
             return true
         }
     }
+
+    func count(at now: Timestamp) -> Int64 { counted.withLock { $0.month == now.month ? $0.requests : 0 } }
 
     /// Notes the total of all nodes. One of an earlier month is late and has no effect.
     func note(_ total: Int64, in month: Int64) {

@@ -8,6 +8,12 @@ struct Subjects {
     /// Set for a player with a token.
     var user: RateIdentity?
     var address: IPAddress?
+
+    /// Counts admitted requests.
+    func serve(_ count: Int) {
+        project.state.served.count(requests: count)
+        key?.served.count(requests: count)
+    }
 }
 
 extension Gatekeeper {

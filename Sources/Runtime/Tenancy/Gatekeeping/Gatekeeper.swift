@@ -81,9 +81,8 @@ package final class Gatekeeper: Service {
             subjects.count(request.cost, refused: request.cost)
         } else {
             subjects.count(request.cost, refused: 0)
-            let served = subjects.project.state.served
-            served.count(requests: request.cost)
-            if request.scope == .read { served.count(reads: request.cost) }
+            subjects.serve(request.cost)
+            if request.scope == .read { subjects.project.state.served.count(reads: request.cost) }
         }
         return verdict
     }
@@ -107,7 +106,8 @@ package final class Gatekeeper: Service {
 
     func countInMonth(_ project: ProjectAccess, _ cost: Int, _ now: Timestamp) -> Denial? {
         guard let limit = project.requestsPerMonth else { return nil }
-        return project.state.month.add(cost, atMost: limit, at: now) ? nil : .monthIsUsedUp(limit: limit)
+        return project.state.month.add(cost, atMost: project.letsPlay ? .max : limit, at: now)
+            ? nil : .monthIsUsedUp(limit: limit)
     }
 }
 

@@ -66,7 +66,7 @@ extension Gatekeeper {
         // Only one of the refused commands is counted: the client gets the error and sends the others again.
         let refused = outcome.denial == nil ? 0 : 1
         subjects.count(outcome.count + refused, refused: refused)
-        if outcome.count > 0 { subjects.project.state.served.count(requests: outcome.count) }
+        if outcome.count > 0 { subjects.serve(outcome.count) }
         return outcome
     }
 

@@ -1,17 +1,21 @@
 package import ControlPlane
 package import Logging
 internal import ServiceLifecycle
+internal import Synchronization
 
 /// The admitted requests of a project since the last report.
 package struct ServedUsage: Hashable, Sendable {
     package var project: ProjectID
+    /// Set for the part of them that came with one key.
+    package var key: KeyID?
     /// HTTP requests, including each part of an upload, and Redis commands.
     package var requests: UInt64
     /// The requests that only read.
     package var reads: UInt64
 
-    package init(project: ProjectID, requests: UInt64, reads: UInt64) {
+    package init(project: ProjectID, key: KeyID? = nil, requests: UInt64, reads: UInt64) {
         self.project = project
+        self.key = key
         self.requests = requests
         self.reads = reads
     }
@@ -54,15 +58,24 @@ package final class UsageReporter: Service {
     /// Reports once. Returns the number of projects to report again.
     @discardableResult
     package func report() async -> Int {
-        let states = directory.projects.map { ($0.project.id, $0.state.served) }
-        let usage = states.compactMap { project, served -> ServedUsage? in
-            let (requests, reads) = served.take()
-            return requests > 0 || reads > 0 ? ServedUsage(project: project, requests: requests, reads: reads) : nil
+        var usage: [ServedUsage] = []
+        func take(_ counter: ServedCounter, _ project: ProjectID, _ key: KeyID?) {
+            let (requests, reads) = counter.take()
+            if requests > 0 || reads > 0 {
+                usage.append(ServedUsage(project: project, key: key, requests: requests, reads: reads))
+            }
+        }
+        for access in directory.projects {
+            // Keys first, so that together they never have more than their project.
+            for (key, counter) in access.state.servedOfKeys.withLock({ $0 }) { take(counter, access.project.id, key) }
+            take(access.state.served, access.project.id, nil)
         }
         guard !usage.isEmpty else { return 0 }
         let rest = await send(usage)
-        let counters = Dictionary(states) { first, _ in first }
-        for usage in rest { counters[usage.project]?.putBack(requests: usage.requests, reads: usage.reads) }
-        return rest.count
+        for usage in rest {
+            guard let state = directory.project(usage.project)?.state else { continue }
+            (usage.key.map(state.served(of:)) ?? state.served).putBack(requests: usage.requests, reads: usage.reads)
+        }
+        return Set(rest.map(\.project)).count
     }
 }

@@ -21,9 +21,10 @@ struct AdminRoute: Sendable {
         self.answer = answer
     }
 
-    static let all =
-        tenants + projects + members + tokens + keys + plans + records + anomalies + nodes + shards + logs + consumers
-        + regions + backup + feed + webhooks
+    static let all = [
+        tenants, projects, members, tokens, keys, plans, records, anomalies, nodes, shards, logs, consumers, regions,
+        backup, feed, webhooks, analytics, meters, prices, statements, budgets,
+    ].flatMap(\.self)
 }
 
 /// Query parameters.
@@ -32,6 +33,10 @@ enum AdminParameter: String, Sendable, CaseIterable {
     /// Includes what was deleted, removed or revoked, or has expired.
     case all
     case tenant, from, to
+    /// What a report covers, and its form.
+    case days, step, format
+    /// The id that a tenant has in another service.
+    case customer
     /// What events are about.
     case type, leaderboard, user, since
     /// How deliveries stand.
@@ -45,7 +50,7 @@ struct AdminAnswer: Sendable {
     var status: HTTPResponse.Status = .ok
     var json: JSONValue
     var headers: HTTPFields = [:]
-    /// Sent instead of the JSON, while it is made.
+    /// Sent instead of the JSON.
     var stream: ResponseBody?
 
     init(_ json: JSONValue) { self.json = json }
@@ -58,6 +63,13 @@ struct AdminAnswer: Sendable {
             try await stream { try await body.write($0) }
             try await body.finish()
         }
+    }
+
+    /// A document of another type.
+    init(_ bytes: [UInt8], type: String) {
+        json = [:]
+        headers[.contentType] = type
+        stream = ResponseBody(byteBuffer: ByteBuffer(bytes: bytes))
     }
 
     /// A record, with its version as the ETag.
@@ -80,7 +92,7 @@ struct AdminAnswer: Sendable {
     var response: Response {
         var headers = headers
         if let stream {
-            headers[.contentType] = "application/octet-stream"
+            headers[.contentType] = headers[.contentType] ?? "application/octet-stream"
             return Response(status: status, headers: headers, body: stream)
         }
         headers[.contentType] = "application/json"

@@ -33,6 +33,7 @@ package enum AdminCode: String, CaseIterable, ErrorCode {
     case unknownRegion = "unknown_region"
     case unknownEndpoint = "unknown_endpoint"
     case unknownDelivery = "unknown_delivery"
+    case unknownStatement = "unknown_statement"
     case notClustered = "not_clustered"
     case noRegions = "no_regions"
     case notPossible = "not_possible"
@@ -60,7 +61,8 @@ extension AdminCode {
         case .missingToken, .invalidToken: 401
         case .forbidden, .tenantSuspended, .planLimit: 403
         case .notFound, .unknownTenant, .unknownProject, .unknownMember, .unknownKey, .unknownToken, .unknownPlan,
-            .unknownNode, .unknownShard, .unknownConsumer, .unknownRegion, .unknownEndpoint, .unknownDelivery:
+            .unknownNode, .unknownShard, .unknownConsumer, .unknownRegion, .unknownEndpoint, .unknownStatement,
+            .unknownDelivery:
             404
         case .methodNotAllowed: 405
         case .exists, .versionConflict, .tenantDeleted, .projectDeleted, .keyEnded, .tokenEnded, .tooManyTokens,
@@ -106,6 +108,7 @@ extension AdminCode {
         case .unknownConsumer: "There is no such consumer"
         case .unknownRegion: "There is no such region"
         case .unknownEndpoint: "There is no such endpoint"
+        case .unknownStatement: "There is no such statement"
         case .unknownDelivery: "There is no such delivery"
         case .notClustered: "The node is not in a cluster"
         case .noRegions: "The node is in no region"

@@ -37,6 +37,8 @@ extension ProjectSettings {
         add("player_tokens", playerTokens?.document(withSecrets: withSecrets))
         add("authoritative_leaderboards", .strings(authoritativeLeaderboards))
         add("history", .string(history.rawValue))
+        add("time_zone", timeZone.map(JSONValue.string))
+        add("stop_at_limits", stopsAtLimits.map(JSONValue.boolean))
         add("public_boards", .array(publicBoards.map(\.json)))
         if withSecrets { add("submit_secret", submitSecret.map(JSONValue.string)) }
         return .object(members)

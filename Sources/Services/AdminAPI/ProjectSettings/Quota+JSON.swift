@@ -29,16 +29,18 @@ extension Quota {
             "requests_per_month": .optional(requestsPerMonth), "leaderboards": .optional(leaderboards),
             "entries": .optional(entries), "stored_bytes": .optional(storedBytes), "streams": .optional(streams),
             "projects": .optional(projects), "keys": .optional(keys), "rate": rate?.json ?? .null,
+            "soft": .boolean(isSoft == true),
         ]
     }
 
     /// A field that is missing or null has no limit.
     static func read(_ reader: ObjectReader) -> Quota {
         func limit(_ name: String) -> Int64? { reader.integer(name, in: 0...(1 << 53)) }
-        let quota = Quota(
+        var quota = Quota(
             requestsPerMonth: limit("requests_per_month"), leaderboards: limit("leaderboards"),
             entries: limit("entries"), storedBytes: limit("stored_bytes"), streams: limit("streams"),
             projects: limit("projects"), keys: limit("keys"), rate: Rate.read(reader, "rate"))
+        quota.isSoft = reader.flag("soft") ? true : nil
         reader.end()
         return quota
     }

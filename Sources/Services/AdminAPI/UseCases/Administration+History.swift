@@ -38,7 +38,7 @@ extension Administration {
         return history
     }
 
-    private static var noHistory: AdminProblem {
+    static var noHistory: AdminProblem {
         AdminProblem(.notPossible, "This node keeps no history. The setting history turns it on.")
     }
 

@@ -16,6 +16,7 @@ extension Administration {
             try call.administrator.check(.manage, in: owner.tenant)
             let tenant = try await existingTenant(owner.tenant, call)
             let quota = try await existingPlan(tenant.plan).quota
+            try await requireNoExcess(in: owner, quota)
             return try KeyRecord.create(
                 new, material, in: owner, of: tenant,
                 existing: quota.keys == nil ? [] : try await allKeys(of: project), quota: quota, at: now)

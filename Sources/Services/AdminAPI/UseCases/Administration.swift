@@ -10,6 +10,7 @@ package import NodeCalls
 /// change with a line in the audit log. If one of the records was changed in between, it starts again.
 package struct Administration: Sendable {
     let store: any ControlStore
+    let billing: any BillingStore
     let pepper: KeyPepper
     package let clock: @Sendable () -> Timestamp
     /// Returns that many bytes from a secure generator.
@@ -34,6 +35,8 @@ package struct Administration: Sendable {
         package var history: HistoryHooks?
         /// What webhooks have sent; nil if there is no history, and so nothing to send.
         package var webhooks: WebhookHooks?
+        /// Nil if there is no history.
+        package var analytics: AnalyticsHooks?
         /// Produces backups; nil if there is nothing to back up.
         package var backup: BackupHooks?
         /// The node and its cluster.
@@ -45,10 +48,12 @@ package struct Administration: Sendable {
     }
 
     package init(
-        store: any ControlStore, pepper: KeyPepper, hooks: Hooks = Hooks(), clock: @escaping @Sendable () -> Timestamp,
+        store: any ControlStore, billing: any BillingStore, pepper: KeyPepper, hooks: Hooks = Hooks(),
+        clock: @escaping @Sendable () -> Timestamp,
         random: @escaping @Sendable (Int) -> [UInt8]
     ) {
         self.store = store
+        self.billing = billing
         self.pepper = pepper
         self.hooks = hooks
         self.clock = clock

@@ -1,8 +1,11 @@
+import Charges
 import ControlPlane
+import HummingbirdCore
+import Invoices
 import Leaderboards
 import PageParts
 
-/// How much of the plan is used?
+/// How much of the plan is used, and what will the month cost?
 extension Visit {
     private struct Share {
         var name: String
@@ -18,23 +21,95 @@ extension Visit {
         guard let project else { throw DashboardProblem.notFound }
         let (plan, use) = try await desk.plan(of: project.id)
         let quota = plan.quota
+        let account = try await desk.account(of: project.tenant, in: Month(day: now.day))
+        let requests = account.usage.of(project: project.id.text).quantities[.requests]
         let shares = [
-            Share(name: "Requests this month", used: use["requests"] ?? 0, included: quota.requestsPerMonth),
+            Share(name: "Requests this month", used: requests, included: quota.requestsPerMonth),
             Share(name: "Leaderboards", used: use["leaderboards"] ?? 0, included: quota.leaderboards),
             Share(name: "Entries", used: use["entries"] ?? 0, included: quota.entries),
             Share(name: "Stored", used: use["stored_bytes"] ?? 0, included: quota.storedBytes, isSize: true),
             Share(name: "Keys", used: use["keys"] ?? 0, included: quota.keys),
             Share(name: "Projects of your studio", used: use["projects"] ?? 0, included: quota.projects),
         ]
-        let fullest = shares.max { $0.part < $1.part }!
-        let title: HTML =
-            if shares.allSatisfy({ $0.included == nil }) {
-                "Your plan <strong>\(plan.name)</strong> has <strong>no limits</strong>."
-            } else if fullest.part >= 1 {
-                "<strong>\(fullest.name)</strong> are used up."
-            } else {
-                "You use <strong>\(Int(fullest.part * 100))%</strong> of what your plan <strong>\(plan.name)</strong> includes."
+        let limits: HTML = """
+            <section aria-labelledby="limits"><h2 id="limits">Limits of \(project.name)</h2>\(table(shares))\(choice(quota, project))</section>
+            """
+        let statements = table(try await desk.statements(of: project.tenant))
+        guard let statement = account.statement else {
+            let rule: HTML? =
+                shares.contains { $0.included != nil } ? "<p class=\"also\">\(rule(quota, project))</p>" : nil
+            return frame(
+                "Plan", in: "Plan",
+                """
+                <header class="field"><div class="wide"><h1 class="say">\(title(shares, plan))</h1>\(rule)</div></header>
+                <div class="wide page">\(limits)\(statements)</div>
+                """)
+        }
+        let before = try await desk.account(of: project.tenant, in: statement.month.previous)
+        return frame(
+            "Plan", in: "Plan",
+            """
+            \(costs(account, statement, before: before, rule(quota, project)))
+            <div class="wide page split">\(lines(of: statement, plan))\(budget(account, statement, project))\(statements)\(limits)</div>
+            \(savedBudget())
+            """)
+    }
+
+    func changePlan() async throws -> Response {
+        guard let project else { throw DashboardProblem.notFound }
+        guard let stops = form["stop"] else { return try await changeBudget(of: project.tenant) }
+        try await desk.setStopsAtLimits(stops == "yes", of: project.id)
+        return dashboard.redirect(to: "\(home)/plan#limits")
+    }
+
+    /// What the first page says of budgets and limits.
+    func planWarnings(_ project: Project) async throws -> [HTML] {
+        let account = try await desk.account(of: project.tenant, in: Month(day: now.day))
+        let quota = try await desk.quota(of: project)
+        func item(_ part: Consumption, _ what: String, _ more: String) -> HTML? {
+            guard let percent = part.reached else { return nil }
+            let figures = [part.used, part.limit].map {
+                part.meter?.words($0) ?? account.statement?.currency.words($0) ?? ""
             }
+            let subject = part.meter.map { " for \($0.name.lowercased())" } ?? ""
+            return """
+                <li class="todo"><h3>You have reached \(percent)% of \(what)\(subject)</h3><p>\(figures[0]) of \(figures[1]). \(more)</p>
+                <a class="button" href="\(home)/plan">See the plan</a></li>
+                """
+        }
+        let budgets = account.budgets.compactMap { account.consumption(of: $0) }
+        let limits = quota.consumptions(by: account.usage.of(project: project.id.text))
+        return budgets.compactMap { item($0, "\(account.usage.month.name)’s budget", "A budget stops nothing.") }
+            + limits.compactMap { item($0, "your plan’s limit", rule(quota, project)) }
+    }
+
+    private func rule(_ quota: Quota, _ project: Project) -> String {
+        if !quota.limitsPlaying {
+            return "However much they play, your players can keep playing."
+        }
+        return quota.letsPlay(project)
+            ? "At a limit your players can keep playing. Only new leaderboards and keys are refused."
+            : "At a limit, further requests or new entries are refused."
+    }
+
+    private func choice(_ quota: Quota, _ project: Project) -> HTML? {
+        guard mayChange, quota.limitsPlaying, quota.isSoft == true else { return nil }
+        let plays = quota.letsPlay(project)
+        let label: HTML = plays ? "Stop the game at a limit" : "Let the game go on at a limit"
+        return "<div class=\"acts\">\(button(label, to: "\(home)/plan", [("stop", plays ? "yes" : "no")]))</div>"
+    }
+
+    private func title(_ shares: [Share], _ plan: Plan) -> HTML {
+        let fullest = shares.max { $0.part < $1.part }!
+        if shares.allSatisfy({ $0.included == nil }) {
+            return "Your plan <strong>\(plan.name)</strong> has <strong>no limits</strong>."
+        }
+        if fullest.part >= 1 { return "<strong>\(fullest.name)</strong> are used up." }
+        return
+            "You use <strong>\(Int(fullest.part * 100))%</strong> of what your plan <strong>\(plan.name)</strong> includes."
+    }
+
+    private func table(_ shares: [Share]) -> HTML {
         let rows: [HTML] = shares.map { share in
             let included: HTML =
                 share.included.map { included in
@@ -43,13 +118,14 @@ extension Visit {
             return
                 "<tr><th scope=\"row\">\(share.name)</th><td class=\"num\">\(share.text(share.used))</td><td>\(included)</td></tr>"
         }
-        return frame(
-            "Plan", in: "Plan",
+        return """
+            <table class="list"><thead><tr><th scope="col">What</th><th scope="col" class="num">Used</th><th scope="col" class="strip">Limit</th></tr></thead><tbody>\(rows)</tbody></table>
             """
-            <header class="field"><div class="wide"><h1 class="say">\(title)</h1>
-            <p class="also">At a limit, what is there stays and can be read. Only what is new is refused.</p></div></header>
-            <div class="wide page"><section aria-labelledby="what"><h2 id="what" class="unseen">What is used</h2>
-              <table class="list"><thead><tr><th scope="col">What</th><th scope="col" class="num">Used</th><th scope="col" class="strip">Included</th></tr></thead><tbody>\(rows)</tbody></table></section></div>
-            """)
+    }
+}
+
+extension Meter {
+    func words(_ quantity: Int64) -> String {
+        self == .storedBytes ? Words.size(Int(quantity)) : Words.number(Int(quantity))
     }
 }

@@ -6,6 +6,7 @@ import NIOCore
 import NodeCalls
 import PageParts
 import Sharding
+import Sheets
 
 /// A whole ranking as a table for spreadsheets.
 extension Visit {

@@ -37,7 +37,7 @@ extension Visit {
               \(landscape(counts))
             </header>
             <div class="wide page split">
-              <section aria-labelledby="waiting">\(todos(try await pausedEndpoints()))</section>
+              <section aria-labelledby="waiting">\(todos(try await pausedEndpoints(), try await planWarnings(project)))</section>
               <div class="beside"><section aria-labelledby="happened"><h2 id="happened">What happened</h2>\(happened(news))</section></div>
               <section aria-labelledby="boards"><h2 id="boards">Leaderboards\(more)</h2>\(self.table(Array(played)))</section>
             </div>
@@ -104,7 +104,7 @@ extension Visit {
 
     // MARK: What waits, and what happened
 
-    private func todos(_ paused: [EndpointGlance]) -> HTML {
+    private func todos(_ paused: [EndpointGlance], _ warnings: [HTML]) -> HTML {
         var items: [HTML] = paused.map { endpoint in
             """
             <li class="todo"><h3>\(endpoint.place) gets no events any more</h3><p>\(endpoint.reason(now))</p>
@@ -121,6 +121,7 @@ extension Visit {
                 <a class="button first" href="\(home)/review">Review \(openReviews.count == 1 ? "it" : "them")</a></li>
                 """)
         }
+        items += warnings
         guard !items.isEmpty else {
             return
                 "<h2 id=\"waiting\">Nothing is waiting for you</h2><ul class=\"todos\"><li class=\"todo done\"><h3>All clear</h3><p>When a score looks too good to be true, it waits here until you decide.</p></li></ul>"

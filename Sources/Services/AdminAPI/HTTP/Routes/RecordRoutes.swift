@@ -3,12 +3,13 @@ import HTTPConventions
 import HTTPTypes
 import JSON
 import Leaderboards
+import Sheets
 
 extension AdminRoute {
     /// The records of usage and of changes.
     static let records: [AdminRoute] = [
         AdminRoute(.get, "projects/{project}/usage", [.from, .to]) { exchange in
-            let days = try days(exchange)
+            let days = try exchange.days(until: exchange.administration.today)
             let project: ProjectID = try exchange.id("project")
             let usage = try await exchange.administration.usage(of: project, days: days, exchange.call)
             let byDay = Dictionary(grouping: usage.rows, by: \.day)
@@ -29,19 +30,6 @@ extension AdminRoute {
         },
     ]
 
-    /// More than a year, so that a day can be compared with the same day of last year.
-    private static let dayCountMax = 400
-    private static let dayCountDefault = 30
-
-    private static func days(_ exchange: Exchange) throws -> ClosedRange<Int> {
-        let last = try exchange.day(.to) ?? exchange.administration.today
-        let first = try exchange.day(.from) ?? last - dayCountDefault + 1
-        guard first <= last, last - first < dayCountMax else {
-            throw AdminProblem(.invalidParameter, at: "from", "The range must have 1 to \(dayCountMax) days.")
-        }
-        return first...last
-    }
-
     /// Sums up the days. A running metric counts on from day to day, so its last day has the total. Precondition: the
     /// rows are in the order of their days.
     private static func totals(_ rows: [UsageRow]) -> [String: Int64] {
@@ -55,11 +43,5 @@ extension AdminRoute {
 
     private static func sums(_ rows: [UsageRow]) -> [String: Int64] {
         Dictionary(rows.map { ($0.metric, $0.value) }, uniquingKeysWith: &+)
-    }
-}
-
-extension JSONValue {
-    fileprivate static func day(_ number: Int) -> JSONValue {
-        .string(String(CivilTime(CivilDate(dayNumber: number)).iso8601.prefix(10)))
     }
 }

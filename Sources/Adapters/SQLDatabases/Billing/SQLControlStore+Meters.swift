@@ -1,0 +1,104 @@
+package import Charges
+package import ControlPlane
+internal import Leaderboards
+
+extension SQLControlStore {
+    package func enter(_ round: MeterRound) async throws(ControlError) -> Set<String> {
+        try await write { (connection) throws(SQLError) in
+            // Rounds of several logs add to the same days, so they take turns.
+            try connection.run("UPDATE revision_counter SET value = value WHERE id = 1")
+            let day = round.at.day
+            if let closed = try connection.lastClosedMonth(), Month(day: day) <= closed { return [] }
+            let today = try connection.run("\(MeterDay.select) WHERE day = $1", .number(day)).map(MeterDay.init(row:))
+            guard let changes = round.changes(after: try connection.sources(), today: today) else { return [] }
+            let source = SQLValue.text(round.source)
+            try MergedTable.sources.merge([[source, .integer(round.at.milliseconds)]], connection)
+            try MergedTable.totals.merge(changes.totals.map { [source, .text($0)] + $1.cells }, connection)
+            try MergedTable.meterDays.merge(changes.days.map(\.cells), connection)
+            try MergedTable.keyDays.merge(
+                changes.keys.map { [.text($0.project), .number($0.day), .text($0.key), .integer($0.requests)] },
+                connection)
+            return Set(changes.days.map(\.tenant))
+        }
+    }
+
+    package func meterDays(of tenants: [String], in days: ClosedRange<Int>) async throws(ControlError) -> [MeterDay] {
+        try await read { (connection) throws(SQLError) in
+            try connection.run([.number(days.lowerBound), .number(days.upperBound)], each: tenants.map { [.text($0)] })
+            {
+                "\(MeterDay.select) WHERE day >= $1 AND day <= $2 AND tenant IN (\($0))"
+            }.map(MeterDay.init(row:))
+        }
+    }
+
+    package func keyDays(of project: String, in days: ClosedRange<Int>) async throws(ControlError) -> [KeyDay] {
+        try await read { (connection) throws(SQLError) in
+            var found: [KeyDay] = []
+            for var row in try connection.run(
+                "SELECT day, api_key, requests FROM billing_key_days WHERE project = $1 AND day >= $2 AND day <= $3"
+                    + " ORDER BY day, api_key", .text(project), .number(days.lowerBound), .number(days.upperBound))
+            {
+                found.append(
+                    KeyDay(project: project, day: try row.number(), key: try row.text(), requests: try row.integer()))
+            }
+            return found
+        }
+    }
+}
+
+extension SQLConnection {
+    fileprivate func sources() throws(SQLError) -> [String: MeterRound.Source] {
+        var sources: [String: MeterRound.Source] = [:]
+        for var row in try run("SELECT source, read_at FROM billing_sources") {
+            let name = try row.text()
+            sources[name] = MeterRound.Source(readAt: Timestamp(milliseconds: try row.integer()))
+        }
+        for var row in try run("SELECT source, account, \(Quantities.columns) FROM billing_totals") {
+            let (name, account) = (try row.text(), try row.text())
+            sources[name]?.totals[account] = try Quantities(from: &row)
+        }
+        return sources
+    }
+}
+
+extension MergedTable {
+    fileprivate static let sources = MergedTable("billing_sources", key: ["source"], ["read_at": .replaced])
+    fileprivate static let totals = MergedTable(
+        "billing_totals", key: ["source", "account"],
+        [
+            "requests": .replaced, "scores": .replaced, "entries": .replaced, "stored_bytes": .replaced,
+            "webhooks": .replaced,
+        ])
+    fileprivate static let meterDays = MergedTable(
+        "billing_days", key: ["tenant", "day", "project"],
+        [
+            "plan": .replaced, "requests": .replaced, "scores": .replaced, "entries": .replaced,
+            "stored_bytes": .replaced, "webhooks": .replaced,
+        ])
+    fileprivate static let keyDays = MergedTable(
+        "billing_key_days", key: ["project", "day", "api_key"], ["requests": .added])
+}
+
+extension Quantities {
+    fileprivate static let columns = Meter.allCases.map(\.rawValue).joined(separator: ", ")
+
+    fileprivate var cells: [SQLValue] { Meter.allCases.map { .integer(self[$0]) } }
+
+    fileprivate init(from row: inout SQLRow) throws(SQLError) {
+        self.init()
+        for meter in Meter.allCases { self[meter] = try row.integer() }
+    }
+}
+
+extension MeterDay {
+    fileprivate static let select = "SELECT tenant, day, project, plan, \(Quantities.columns) FROM billing_days"
+
+    fileprivate var cells: [SQLValue] { [.text(tenant), .number(day), .text(project), .text(plan)] + quantities.cells }
+
+    fileprivate init(row: SQLRow) throws(SQLError) {
+        var row = row
+        self.init(
+            tenant: try row.text(), day: try row.number(), project: try row.text(), plan: try row.text(),
+            try Quantities(from: &row))
+    }
+}

@@ -1,0 +1,27 @@
+/// A table whose rows are merged with those that have the same key.
+struct MergedTable: Sendable {
+    /// What becomes of a stored value.
+    enum Merge: Sendable { case replaced, added, greatest }
+
+    private let head: String
+    private let tail: String
+
+    /// Rows have the columns of the key, then the others.
+    init(_ name: String, key: [String], _ others: KeyValuePairs<String, Merge>) {
+        let changes = others.map { column, merge in
+            let (old, new) = ("\(name).\(column)", "excluded.\(column)")
+            return switch merge {
+            case .replaced: "\(column) = \(new)"
+            case .added: "\(column) = \(old) + \(new)"
+            case .greatest: "\(column) = CASE WHEN \(new) > \(old) THEN \(new) ELSE \(old) END"
+            }
+        }
+        head = "INSERT INTO \(name) (\((key + others.map(\.key)).joined(separator: ", "))) VALUES "
+        tail = " ON CONFLICT (\(key.joined(separator: ", "))) DO UPDATE SET " + changes.joined(separator: ", ")
+    }
+
+    /// Precondition: no two rows have the same key.
+    func merge(_ rows: [[SQLValue]], _ connection: any SQLConnection) throws(SQLError) {
+        try connection.run(each: rows) { head + $0 + tail }
+    }
+}

@@ -1,0 +1,86 @@
+internal import Analytics
+internal import Leaderboards
+
+extension MergedTable {
+    fileprivate static let players = MergedTable(
+        "history_players", key: ["player"], ["first_day": .replaced, "last_day": .replaced, "days": .replaced])
+    fileprivate static let days = MergedTable(
+        "history_days", key: ["project", "day"],
+        [
+            "players": .added, "new_players": .added, "week_change": .added, "month_change": .added, "back_1": .added,
+            "back_7": .added, "back_28": .added,
+        ])
+    fileprivate static let spans = MergedTable(
+        "history_spans", key: ["step", "start", "project", "leaderboard"],
+        ["scores": .added, "changes": .added, "new_entries": .added, "peak": .greatest])
+    fileprivate static let counted = MergedTable(
+        "history_counted", key: ["project"], ["as_of": .greatest, "position": .greatest])
+}
+
+extension SQLConnection {
+    /// Adds plays. Precondition: the transaction has the readers' turn.
+    func count(_ tally: PlayTally, at now: Timestamp, keepingHoursSince oldest: Timestamp) throws(SQLError) {
+        if tally.isEmpty { return }
+        let minutes = try sums(ofMinutes: tally.minutes)
+        if Set(minutes.keys.map(\.start)) != tally.minutes {
+            // Once a minute. Minutes only serve to find peaks.
+            try removeSpans(.minute, before: min(Int(now.hour - 48) * 60, tally.minutes.min() ?? .max))
+            try removeSpans(.hour, before: Int(oldest.hour - 24))
+        }
+        let changes = tally.changes(players: try days(of: tally.players), minutes: minutes)
+        try MergedTable.players.merge(
+            changes.players.sorted { $0.key < $1.key }.map { player, days in
+                [.text(player.text), .number(days.first), .number(days.last), .integer(Int64(bitPattern: days.bits))]
+            }, self)
+        try MergedTable.days.merge(
+            changes.days.flatMap { project, days in days.map { [.text(project), .number($0)] + $1.values } }, self)
+        try MergedTable.spans.merge(changes.spans.map { $0.values + $1.values }, self)
+        try MergedTable.counted.merge(
+            changes.progress.map {
+                [.text($0), .integer($1.asOf.milliseconds), .integer(Int64(bitPattern: $1.position.value))]
+            }, self)
+    }
+
+    private func days(of players: [PlayerDigest]) throws(SQLError) -> [PlayerDigest: PlayerDays] {
+        let rows = try run(each: players.map { [.text($0.text)] }) {
+            "SELECT player, first_day, last_day, days FROM history_players WHERE player IN (\($0))"
+        }
+        var found: [PlayerDigest: PlayerDays] = [:]
+        for var row in rows {
+            let player = PlayerDigest(text: try row.text())
+            found[player] = PlayerDays(
+                first: try row.number(), last: try row.number(), bits: UInt64(bitPattern: try row.integer()))
+        }
+        return found
+    }
+
+    private func sums(ofMinutes minutes: Set<Int>) throws(SQLError) -> [ScoreSpan: ScoreSums] {
+        let rows = try run([.number(ScoreSpan.Step.minute.rawValue)], each: minutes.map { [.number($0)] }) {
+            "SELECT start, project, scores FROM history_spans WHERE step = $1 AND start IN (\($0))"
+        }
+        var found: [ScoreSpan: ScoreSums] = [:]
+        for var row in rows {
+            let span = ScoreSpan(.minute, try row.number(), project: try row.text())
+            found[span] = ScoreSums(scores: try row.number())
+        }
+        return found
+    }
+
+    private func removeSpans(_ step: ScoreSpan.Step, before start: Int) throws(SQLError) {
+        try run("DELETE FROM history_spans WHERE step = $1 AND start < $2", .number(step.rawValue), .number(start))
+    }
+}
+
+extension DaySums {
+    fileprivate var values: [SQLValue] {
+        ([players, new, weekChange, monthChange] + Self.returnDays.map { self[backAfter: $0] }).map(SQLValue.number)
+    }
+}
+
+extension ScoreSpan {
+    fileprivate var values: [SQLValue] { [.number(step.rawValue), .number(start), .text(project), .text(leaderboard)] }
+}
+
+extension ScoreSums {
+    fileprivate var values: [SQLValue] { [scores, changes, newEntries, peak].map(SQLValue.number) }
+}

@@ -1,0 +1,81 @@
+import Cryptography
+
+/// The days on which a player has played: the first, the last, and a bit for each of the 64 up to the last.
+///
+/// That is enough to know what one more day changes in the sums of a project, in whatever order days come. So no
+/// question has to look at players.
+package struct PlayerDays: Hashable, Sendable {
+    package private(set) var first: Int
+    package private(set) var last: Int
+    /// Bit k: played k days before the last.
+    package private(set) var bits: UInt64
+
+    /// A day is counted up to so many days before the last one: the 27 days before it must still have their bits.
+    static let reach = UInt64.bitWidth - 28
+
+    package init(first: Int, last: Int, bits: UInt64) {
+        self.first = first
+        self.last = last
+        self.bits = bits
+    }
+
+    /// A new player.
+    init(_ day: Int, counting sums: inout [Int: DaySums]) {
+        self.init(first: day, last: day, bits: 0)
+        sums[day, default: DaySums()].new += 1
+        add(day, counting: &sums)
+    }
+
+    /// Notes a day, and adds what that changes to the sums of days. A day that is known changes nothing.
+    mutating func add(_ day: Int, counting sums: inout [Int: DaySums]) {
+        guard last - day <= Self.reach, !has(day) else { return }
+        sums[day, default: DaySums()].players += 1
+        if let days = uncovered(from: day, length: 7) {
+            sums[days.lowerBound, default: DaySums()].weekChange += 1
+            sums[days.upperBound, default: DaySums()].weekChange -= 1
+        }
+        if let days = uncovered(from: day, length: 28) {
+            sums[days.lowerBound, default: DaySums()].monthChange += 1
+            sums[days.upperBound, default: DaySums()].monthChange -= 1
+        }
+        if day < first {
+            countAsNew(-1, in: &sums)
+            first = day
+            countAsNew(1, in: &sums)
+        } else if DaySums.returnDays.contains(day - first) {
+            sums[first, default: DaySums()][backAfter: day - first] += 1
+        }
+        if day > last { (bits, last) = (bits << (day - last), day) }
+        bits |= 1 << (last - day)
+    }
+
+    private func has(_ day: Int) -> Bool { day <= last && bits >> (last - day) & 1 == 1 }
+
+    /// The days on which only `day` makes them a player of the last `length` days.
+    private func uncovered(from day: Int, length: Int) -> Range<Int>? {
+        let before = (1..<length).first { has(day - $0) } ?? length
+        let after = (1..<length).first { has(day + $0) } ?? length
+        return length - before < after ? day + length - before..<day + after : nil
+    }
+
+    private func countAsNew(_ count: Int, in sums: inout [Int: DaySums]) {
+        sums[first, default: DaySums()].new += count
+        for days in DaySums.returnDays where has(first + days) {
+            sums[first, default: DaySums()][backAfter: days] += count
+        }
+    }
+}
+
+/// Stands for a player of a project: 96 bits of SHA-256. So all rows are equally small, and none has a name.
+package struct PlayerDigest: Hashable, Comparable, Sendable {
+    package let text: String
+
+    package init(text: String) { self.text = text }
+
+    package init(of user: [UInt8], in project: String) {
+        // No project has a zero byte in its id.
+        text = base64URL(Array(SHA256.digest(of: Array(project.utf8) + [0] + user).bytes.prefix(12)))
+    }
+
+    package static func < (left: PlayerDigest, right: PlayerDigest) -> Bool { left.text < right.text }
+}

@@ -1,0 +1,58 @@
+import ArgumentParser
+
+struct Prices: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        abstract: "What plans cost: list, preview, set.", subcommands: [List.self, Preview.self, Set.self])
+
+    private static let columns = "plan version from base currency"
+
+    struct List: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "List the versions of a plan's prices. --json has their tiers.")
+        @Argument(help: "The id of the plan.") var plan: String
+        @OptionGroup var options: AdminOptions
+
+        func run() async throws {
+            try await options.run {
+                try options.show(await $0.send(.get, "plans/\(escaped(plan))/prices"), columns: columns)
+            }
+        }
+    }
+
+    struct Preview: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(abstract: "Show what each tenant of a plan would have paid.")
+        @Argument(help: "The id of the plan.") var plan: String
+        @Argument(help: "A file with prices in JSON, or - for standard input.") var file: String
+        @Option(help: "Such as 2026-11. Default: the last one.") var month: String?
+        @OptionGroup var options: AdminOptions
+
+        func run() async throws {
+            let body = try JSONFile.read(file).setting("month", to: month.map(JSONValue.string))
+            try await options.run {
+                try options.show(
+                    await $0.send(.post, "plans/\(escaped(plan))/prices/preview", body: body),
+                    columns: "tenant total currency new_total new_currency")
+            }
+        }
+    }
+
+    struct Set: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Add a version of a plan's prices.",
+            discussion:
+                "A plan's first prices count from this month on, others from the next, unless the file has a later \"from\"."
+        )
+        @Argument(help: "The id of the plan.") var plan: String
+        @Argument(help: "A file with prices in JSON, or - for standard input.") var file: String
+        @OptionGroup var options: AdminOptions
+
+        func run() async throws {
+            let body = try JSONFile.read(file)
+            try await options.run {
+                let version: Answer<[String: JSONValue]> = try await $0.send(
+                    .put, "plans/\(escaped(plan))/prices", body: body)
+                try options.show(Answer(Rows(items: [version.content]), document: version.document), columns: columns)
+            }
+        }
+    }
+}

@@ -1,0 +1,41 @@
+import HTTPConventions
+import JSON
+import Sheets
+
+/// The parameters and answers of routes that report on days.
+extension Exchange {
+    /// More than a year, so that a day can be compared with the same day of last year.
+    private static let dayCountMax = 400
+
+    /// The days that `from`, `to` and `days` name.
+    func days(until today: Int, usualCount: Int = 30) throws -> ClosedRange<Int> {
+        let (from, count) = (try day(.from), try integer(.days, in: 1...Self.dayCountMax))
+        guard from == nil || count == nil else {
+            throw AdminProblem(.invalidParameter, at: "days", "Give from or days, not both.")
+        }
+        let last = try day(.to) ?? today
+        let first = from ?? last - (count ?? usualCount) + 1
+        guard first <= last, last - first < Self.dayCountMax else {
+            throw AdminProblem(.invalidParameter, at: "from", "The range must have 1 to \(Self.dayCountMax) days.")
+        }
+        return first...last
+    }
+
+    /// The first of `words` if the parameter is missing.
+    func word(_ parameter: AdminParameter, of words: [String]) throws -> String {
+        let word = query[parameter.rawValue] ?? words[0]
+        guard words.contains(word) else {
+            throw AdminProblem(
+                .invalidParameter, at: parameter.rawValue, "One of \(words.joined(separator: ", ")) is allowed.")
+        }
+        return word
+    }
+
+    /// CSV if `format` says so. Otherwise the object `head`, with the rows as its `items`.
+    func answer(_ sheet: Sheet, _ head: JSONValue) throws -> AdminAnswer {
+        if try word(.format, of: ["json", "csv"]) == "csv" {
+            return AdminAnswer(Array(sheet.csv.utf8), type: "text/csv; charset=utf-8")
+        }
+        return AdminAnswer(head.merged(with: ["items": sheet.json]))
+    }
+}

@@ -1,0 +1,111 @@
+import Charges
+package import ControlPlane
+package import Feeds
+import Leaderboards
+package import Logging
+package import NodeCalls
+import ServiceLifecycle
+
+/// Reads the meters, warns of budgets and limits, and closes months.
+///
+/// One node of a cluster does it for all. Every step can be repeated, also by two nodes at once.
+package struct Bookkeeper: Service {
+    private static let interval = Duration.seconds(15)
+    /// Until the first reading has succeeded: for a log that is new to the store, counting begins with it.
+    private static let firstInterval = Duration.milliseconds(250)
+
+    private let control: any ControlStore
+    private let store: any BillingStore
+    private let meters: MeterReader
+    private let post: Notice.Post
+    private let isResponsible: @Sendable () async -> Bool
+    private let clock: any NodeClock
+    private let logger: Logger
+
+    package init(
+        _ control: any ControlStore, _ store: any BillingStore, reading meters: MeterReader,
+        post: @escaping Notice.Post,
+        isResponsible: @escaping @Sendable () async -> Bool, clock: any NodeClock, logger: Logger
+    ) {
+        self.control = control
+        self.store = store
+        self.meters = meters
+        self.post = post
+        self.isResponsible = isResponsible
+        self.clock = clock
+        self.logger = logger
+    }
+
+    /// What is remembered from one step to the next.
+    struct Memory {
+        var hasRead = false
+        /// Tenants whose usage has changed since they were checked.
+        var unchecked: Set<String> = []
+        var budgets: [String: [MonthlyBudget]] = [:]
+    }
+
+    /// Works until the service shuts down, and then reads the meters once more.
+    package func run() async {
+        await cancelWhenGracefulShutdown {
+            var (memory, problem) = (Memory(), String?.none)
+            while (try? await clock.sleep(for: memory.hasRead ? Self.interval : Self.firstInterval)) != nil,
+                !Task.isCancelled
+            {
+                do {
+                    if await isResponsible() { try await step(&memory) } else { memory = Memory() }
+                    problem = nil
+                } catch {
+                    // Shards don't answer while the node starts.
+                    if Task.isCancelled || error is ServiceError && !memory.hasRead { continue }
+                    if problem != "\(error)" { logger.warning("billing waits: \(error)") }
+                    problem = "\(error)"
+                }
+            }
+        }
+        guard !Task.isCancelled, await isResponsible() else { return }
+        do { _ = try await store.enter(meters.read(by: clock)) } catch {
+            logger.notice("the latest usage is counted with the next reading: \(error)")
+        }
+    }
+
+    func step(_ memory: inout Memory) async throws {
+        let round = try await meters.read(by: clock)
+        memory.unchecked.formUnion(try await store.enter(round))
+        if !memory.hasRead { memory.unchecked.formUnion(round.readings.map(\.tenant)) }
+        memory.hasRead = true
+        try await closeMonths(at: round.at)
+        try await warn(&memory, at: round.at)
+    }
+
+    private func closeMonths(at now: Timestamp) async throws {
+        while let month = try await store.firstOpenMonth(), month.closesAt <= now {
+            var count = 0
+            try await control.forAllTenants { tenants in
+                let statements = try await store.accounts(of: tenants, in: month).compactMap(\.statement)
+                try await store.add(statements.filter { $0.closedAt == nil }.map { $0.closed(at: now) })
+                count += statements.count
+            }
+            try await store.noteClosed(month)
+            if count > 0 { logger.notice("\(month) is closed, with \(count) statements") }
+        }
+    }
+
+    private func warn(_ memory: inout Memory, at now: Timestamp) async throws {
+        let customers = Dictionary(grouping: meters.customers().filter { !$0.project.isDeleted }, by: \.tenant.id.text)
+        let budgets = try await store.budgets(of: Array(customers.keys))
+        let due = customers.filter { memory.unchecked.contains($0.key) || budgets[$0.key] != memory.budgets[$0.key] }
+        let month = Month(day: now.day)
+        var rest = due.values.map { $0[0].tenant }[...]
+        while !rest.isEmpty {
+            let accounts = try await store.accounts(of: Array(rest.prefix(512)), in: month)
+            rest = rest.dropFirst(accounts.count)
+            let notices = accounts.flatMap { $0.warnings(for: customers[$0.tenant] ?? [], at: now) }
+            let given = try await store.givenWarnings(among: notices.map(\.id))
+            let new = notices.filter { !given.contains($0.id) }
+            // Before they are noted: after a crash in between they are sent again, with the same ids.
+            try await post(new)
+            try await store.noteWarnings(Set(new.map(\.id)), in: month)
+        }
+        (memory.unchecked, memory.budgets) = ([], budgets)
+    }
+}

@@ -1,0 +1,66 @@
+import Charges
+package import ControlPlane
+package import Leaderboards
+import NodeCalls
+package import Sharding
+
+/// Makes the five meters of what shards and webhooks have counted.
+package struct MeterReader: Sendable {
+    package typealias Customer = (tenant: Tenant, project: Project, quota: Quota)
+
+    private let source: String
+    private let start: Timestamp
+    let customers: @Sendable () -> [Customer]
+    private let accounts: @Sendable () async throws -> [String: ProjectUsage]
+    private let webhooks: @Sendable () async -> [String: Int64]
+
+    /// - Parameters:
+    ///   - source: names the log, the same after each start
+    ///   - start: when this process began
+    ///   - webhooks: totals by project, as far as they are known now
+    package init(
+        source: String, start: Timestamp, customers: @escaping @Sendable () -> [Customer],
+        accounts: @escaping @Sendable () async throws -> [String: ProjectUsage],
+        webhooks: @escaping @Sendable () async -> [String: Int64]
+    ) {
+        self.source = source
+        self.start = start
+        self.customers = customers
+        self.accounts = accounts
+        self.webhooks = webhooks
+    }
+
+    func read(by clock: any NodeClock) async throws -> MeterRound {
+        let (accounts, webhooks) = (try await accounts(), await webhooks())
+        var keys: [String: [String: Int64]] = [:]
+        for (name, usage) in accounts {
+            guard case (let project, let key?) = ReportedUsage.owner(ofAccount: name) else { continue }
+            keys[project, default: [:]][key] = Int64(clamping: usage.counters.requestsReported)
+        }
+        let readings = customers().map { tenant, project, _ in
+            let id = project.id.text
+            let totals = Quantities(accounts[id] ?? ProjectUsage(), webhooks: webhooks[id] ?? 0)
+            var reading = MeterRound.Reading(tenant: tenant.id.text, project: id, plan: tenant.plan.text, totals)
+            reading.requestsOfKeys = keys[id] ?? [:]
+            reading.isNew = project.createdAt >= start
+            reading.isDeleted = project.isDeleted || tenant.status == .deleted
+            return reading
+        }
+        return MeterRound(source: source, at: clock.now(), readings)
+    }
+}
+
+extension Quantities {
+    fileprivate init(_ usage: ProjectUsage, webhooks: Int64) {
+        let counters = usage.counters
+        self.init { meter in
+            switch meter {
+            case .requests: Int64(clamping: counters.requestsReported)
+            case .scores: Int64(clamping: counters.scoresAccepted &+ counters.scoresUnchanged)
+            case .entries: Int64(usage.holdings.entries)
+            case .storedBytes: Int64(usage.holdings.storedBytes)
+            case .webhooks: webhooks
+            }
+        }
+    }
+}

@@ -1,0 +1,165 @@
+import Charges
+import ControlPlane
+import HummingbirdCore
+import Invoices
+import Leaderboards
+import PageParts
+import Sheets
+
+/// The parts of the page Plan that are about money, and the page of an invoice.
+extension Visit {
+    func costs(_ account: Account, _ statement: Statement, before: Account, _ rule: String) -> HTML {
+        let (month, currency) = (statement.month, statement.currency)
+        let expected = statement.prices.total(of: account.usage.forecast(at: now))
+        let comparison: HTML? = account.moneyBudget.map { budget in
+            let excess = expected - currency.minorUnits(of: budget.amount)
+            return excess > 0
+                ? ", <strong>\(currency.words(excess))&nbsp;more</strong> than your budget" : ", within your budget"
+        }
+        let course = account.course.prefix(now.day - month.days.lowerBound + 1)
+        let earlier = before.statement?.currency == currency ? before.course : []
+        let steps = 0..<month.days.count
+        func name(_ step: Int) -> String { Words.shortDay(Timestamp(day: month.days.lowerBound + step)) }
+        let figures = Figures(
+            chart: "costs", caption: "Cost at the end of each day", columns: ["Day", month.name, month.previous.name],
+            rows: steps.map { step in
+                Figures.Row(
+                    name: name(step),
+                    values: [course, earlier[...]].map { step < $0.count ? currency.words($0[step]) : "–" })
+            })
+        let chart = Charts.landscape(
+            "costs", before: steps.map { Double(earlier.prefix($0 + 1).last ?? 0) }, now: course.map { Double($0) },
+            ticks: [4, 11, 18, 25].map { ($0, name($0)) },
+            "What \(month.name) costs, day by day, before what \(month.previous.name) did: \(currency.words(statement.total)) so far."
+        )
+        return """
+            <header class="field"><div class="wide">
+              <h1 class="say">\(month.name) will cost about <strong>\(currency.words(expected))</strong>\(comparison).</h1>
+              <p class="also">So far it’s <strong>\(currency.words(statement.total))</strong>. \(rule)</p>\(figures.table)</div>
+              \(chart)</header>
+            """
+    }
+
+    func lines(of statement: Statement, _ plan: Plan) -> HTML {
+        let currency = statement.currency
+        let rows: [HTML] = statement.lines.map { line in
+            let note: HTML? = line.meter.isLevel ? " <small>mean of the month’s days</small>" : nil
+            let included: HTML =
+                switch statement.prices[line.meter]?.included {
+                case nil: "<small>free</small>"
+                case 0?: "<small>none included</small>"
+                case let count?:
+                    "\(Charts.share(Double(line.quantity), of: Double(count)))<small>\(line.meter.words(count)) included</small>"
+                }
+            return """
+                <tr><th scope="row">\(line.meter.name)\(note)</th><td class="num">\(line.meter.words(line.quantity))</td>\
+                <td class="extra">\(included)</td><td class="num">\(line.amount == 0 ? "–" : currency.words(line.amount))</td></tr>
+                """
+        }
+        return """
+            <section aria-labelledby="what"><h2 id="what">What it’s for</h2><table class="list">
+              <thead><tr><th scope="col">So far, in all projects</th><th scope="col" class="num">Used</th><th scope="col" class="extra strip">Of what’s included</th><th scope="col" class="num">Cost</th></tr></thead>
+              <tbody>\(rows)</tbody>
+              <tfoot><tr><th scope="row">\(plan.name) plan, with what’s included</th><td></td><td class="extra"></td><td class="num">\(currency.words(statement.base))</td></tr>
+              <tr class="total"><th scope="row">Together</th><td></td><td class="extra"></td><td class="num">\(currency.words(statement.total))</td></tr></tfoot></table></section>
+            """
+    }
+
+    // MARK: Statements
+
+    func table(_ statements: [Statement]) -> HTML? {
+        if statements.isEmpty { return nil }
+        let rows: [HTML] = statements.prefix(36).map { statement in
+            let (address, name) = (
+                "\(home)/plan/\(statement.month)", "\(statement.month.name) \(statement.month.start.year)"
+            )
+            let badge: HTML? = statement.closedAt == nil ? " <span class=\"badge\">open</span>" : nil
+            let files: [HTML] = ["PDF", "CSV"].map {
+                " <a class=\"quiet\" href=\"\(address).\($0.lowercased())\">\($0)<span class=\"unseen\"> of \(name)</span></a>"
+            }
+            return
+                "<tr><th scope=\"row\"><a href=\"\(address)\">\(name)</a>\(badge)</th><td class=\"num\">\(statement.currency.words(statement.total))</td><td class=\"act\">\(files)</td></tr>"
+        }
+        return """
+            <section aria-labelledby="statements"><h2 id="statements">Statements</h2><table class="list">
+              <thead><tr><th scope="col">Month</th><th scope="col" class="num">Sum</th><th scope="col" class="act">Download</th></tr></thead><tbody>\(rows)</tbody></table>
+              <p class="small soft">A statement closes two days after its month, and never changes after that.</p></section>
+            """
+    }
+
+    /// - Parameter name: a month, with `.pdf` or `.csv` for a file
+    func invoice(_ name: String) async throws -> Response {
+        guard let project, let month = Month(String(name.prefix(7))),
+            let statement = try await desk.account(of: project.tenant, in: month).statement
+        else { throw DashboardProblem.notFound }
+        let invoice = Invoice(statement)
+        switch name.dropFirst(7) {
+        case ".csv":
+            return dashboard.download(
+                Array(statement.sheet.csv.utf8), type: "text/csv; charset=utf-8", as: "\(invoice.number).csv")
+        case ".pdf":
+            guard let bytes = invoice.pdf else { throw DashboardProblem(409, Invoice.pdfProblem) }
+            return dashboard.download(bytes, type: "application/pdf", as: "\(invoice.number).pdf")
+        case "":
+            let main: HTML = """
+                <header class="field"><div class="wide"><h1 class="say">\(invoice.title)</h1></div></header>
+                <div class="wide page">\(invoice.html)<p class="acts"><a class="button" href="\(home)/plan/\(name).pdf">Download as PDF</a></p></div>
+                """
+            return dashboard.page(frame(invoice.title, in: "Plan", main))
+        default: throw DashboardProblem.notFound
+        }
+    }
+
+    // MARK: The budget
+
+    func budget(_ account: Account, _ statement: Statement, _ project: Project) -> HTML? {
+        guard desk.may(.setBudgets, in: project) else { return nil }
+        let chosen = account.moneyBudget?.percents ?? MonthlyBudget.usualPercents
+        let marks: [HTML] = Set(MonthlyBudget.usualPercents + chosen).sorted().map {
+            "<label><input type=\"checkbox\" name=\"at\($0)\"\(chosen.contains($0) ? " checked" : "")> \($0)%</label>"
+        }
+        return """
+            <div class="beside"><section aria-labelledby="your-budget"><h2 id="your-budget">Your budget</h2>
+              <form class="stack" method="post" action="\(home)/plan">
+                <div class="input"><label for="budget">For a month, in \(statement.currency.rawValue)</label>
+                  <input id="budget" name="budget" inputmode="decimal" value="\(account.moneyBudget?.amount.rawValue ?? "")" aria-describedby="budget-hint">
+                  <p class="hint" id="budget-hint">It warns on Today and by webhook. Empty: no budget.</p></div>
+                <fieldset class="choices"><legend>Tell me at</legend>\(marks)</fieldset>
+                <button class="button">Save</button></form></section></div>
+            """
+    }
+
+    func changeBudget(of tenant: TenantID) async throws -> Response {
+        let account = try await desk.account(of: tenant, in: Month(day: now.day))
+        var budgets = account.budgets.filter { $0.meter != nil }
+        if let text = form["budget"]?.filter({ !$0.isWhitespace }), !text.isEmpty {
+            // With three digits behind it, nobody knows whether a comma parts thousands.
+            let isDecimalComma = text.suffix(3).contains(",")
+            guard let amount = DecimalAmount(rawValue: isDecimalComma ? text.replacing(",", with: ".") : text),
+                amount != .zero
+            else {
+                throw DashboardProblem(
+                    422, "A budget is a number above 0, such as 1200 or 49.50, without signs between its thousands.")
+            }
+            budgets.insert(MonthlyBudget(.money(amount: amount), percents: Self.percents(in: form)), at: 0)
+        }
+        try await desk.setBudgets(budgets, of: tenant)
+        let marks = (account.moneyBudget?.percents ?? []).map { "&at\($0)=on" }.joined()
+        return dashboard.redirect(to: "\(home)/plan?was=\(account.moneyBudget?.amount.rawValue ?? "")\(marks)")
+    }
+
+    func savedBudget() -> HTML? {
+        guard query.has("was") else { return nil }
+        let fields = [("budget", query["was"] ?? "")] + Self.percents(in: query).map { ("at\($0)", "on") }
+        return toast("Your budget is saved.", undo: button("Undo", to: "\(home)/plan", fields))
+    }
+
+    private static func percents(in form: Form) -> [Int] { Array((1...1000).filter { form.has("at\($0)") }.prefix(10)) }
+}
+
+extension Account {
+    fileprivate var moneyBudget: (amount: DecimalAmount, percents: [Int])? {
+        for budget in budgets { if case .money(let amount) = budget.limit { return (amount, budget.percents) } }
+        return nil
+    }
+}

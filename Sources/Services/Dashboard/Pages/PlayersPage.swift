@@ -1,0 +1,157 @@
+import Analytics
+import ControlPlane
+import Feeds
+import HummingbirdCore
+import Leaderboards
+import PageParts
+import Sheets
+
+/// Who plays, and do they come back?
+extension Visit {
+    private var zone: TimeZoneRules { project?.settings.zone ?? .utc }
+    private var today: Int { zone.day(at: now) }
+
+    func playersPage() async throws -> HTML {
+        guard let project else { throw DashboardProblem.notFound }
+        let id = project.id.text
+        guard let history = dashboard.history, let progress = try await history.countingProgress(of: id) else {
+            return nobodyPage(isCounted: dashboard.history != nil && project.settings.history != .nothing)
+        }
+        let course = try await history.players(of: id)
+        let days = course.days(today - 29...today)
+        let hours = try await history.scores(from: ScoreSpan(.hour, (today - 6) * 24, project: id), count: 7 * 24)
+        let trends = try await history.trends(of: id, today: today, limit: 10)
+        let asOf = Words.whenPast(zone.local(at: progress.asOf).asUTC, zone.local(at: now).asUTC)
+        return frame(
+            "Players", in: "Players",
+            """
+            <header class="field"><div class="wide"><h1 class="say">\(sentences(course, days[29]))</h1>
+            <p class="also"><strong>\(Words.number(days[29].players))</strong> today, and <strong>\(Words.number(course.playerCount))</strong> since the first score.</p></div></header>
+            <div class="wide page">
+              <section aria-labelledby="how-many"><h2 id="how-many" class="unseen">How many</h2>\(counts(days.dropLast()))</section>
+              <section aria-labelledby="new"><h2 id="new">New and returning, day by day</h2>\(chart(days.suffix(28)))</section>
+              <div class="half">
+                <section aria-labelledby="back"><h2 id="back">Who comes back</h2>\(cohorts(course))</section>
+                <section aria-labelledby="boards"><h2 id="boards">Where they play</h2>\(table(trends))</section>
+              </div>
+              <section aria-labelledby="when"><h2 id="when">When they play</h2>\(chart(hours))</section>
+              <section aria-labelledby="about"><h2 id="about">About these figures</h2>
+                <p>A player is somebody who sent a score. Days are those of \(zone.id). The last score that was counted came \(asOf).</p>
+                <p>As CSV: <a href="\(home)/players/players.csv">players</a>, <a href="\(home)/players/retention.csv">who comes back</a>, <a href="\(home)/players/leaderboards.csv">leaderboards</a>, <a href="\(home)/players/hours.csv">hours</a>.</p></section>
+            </div>
+            """)
+    }
+
+    func playersTable(_ name: String) async throws -> Response {
+        guard let id = project?.id.text, let history = dashboard.history else { throw DashboardProblem.notFound }
+        let year = today - 364...today
+        let sheet: Sheet =
+            switch name {
+            case "players.csv": Sheet(try await history.players(of: id).days(year))
+            case "retention.csv": Sheet(try await history.players(of: id).cohorts(year, byWeeks: false, today: today))
+            case "leaderboards.csv": Sheet(try await history.trends(of: id, today: today, limit: 1000))
+            case "hours.csv":
+                try await history.scores(from: ScoreSpan(.hour, (today - 27) * 24, project: id), count: 28 * 24).sheet
+            default: throw DashboardProblem.notFound
+            }
+        return dashboard.download(Array(sheet.csv.utf8), type: "text/csv; charset=utf-8", as: "\(id)-\(name)")
+    }
+
+    private func nobodyPage(isCounted: Bool) -> HTML {
+        let title: HTML =
+            isCounted ? "<strong>Nobody</strong> has played yet." : "Players <strong>aren’t counted</strong> here."
+        let reason =
+            isCounted
+            ? "With the first score you see here who plays, and who comes back."
+            : "That takes a history, and this project keeps none."
+        return frame(
+            "Players", in: "Players",
+            """
+            <header class="field"><div class="wide"><h1 class="say">\(title)</h1>
+            <p class="also">\(reason) <a href="/docs/guides/players">How it works</a></p></div></header>
+            """)
+    }
+
+    private func sentences(_ course: PlayerCourse, _ day: PlayerCourse.Day) -> HTML {
+        let played: HTML =
+            "<strong>\(Words.count(day.weekPlayers, "person", "people"))</strong> played in the last 7 days."
+        guard let share = course.cohort(today - 8...today - 2, today: today).shares[0] else { return played }
+        let whole = share < 10 ? 100 : 10
+        let part = Int((share * Double(whole) / 100).rounded())
+        return "\(played) <strong>\(part)&nbsp;in&nbsp;\(whole)</strong> newcomers came back the next day."
+    }
+
+    /// - Parameter days: 29, up to yesterday
+    private func counts(_ days: [PlayerCourse.Day]) -> HTML {
+        func item(_ title: String, _ values: [Int], back: Int, _ earlier: String) -> HTML {
+            let (count, before) = (values[28], values[28 - back])
+            let change = before == 0 ? 0 : Int((100 * Double(count - before) / Double(before)).rounded())
+            let words =
+                if before == 0 { "nobody \(earlier)" } else if change == 0 { "as many as \(earlier)" } else {
+                    "\(Words.number(abs(change)))% \(change > 0 ? "more" : "fewer") than \(earlier)"
+                }
+            return
+                "<li><h3>\(title)</h3><div><strong>\(Words.number(count))</strong> \(Charts.spark(values.suffix(14)))</div><p class=\"small soft\">\(words)</p></li>"
+        }
+        let weekday = Words.name(CivilDate(dayNumber: today - 1).weekday)
+        let items = [
+            item("Yesterday", days.map(\.players), back: 7, "the \(weekday) before"),
+            item("7 days to yesterday", days.map(\.weekPlayers), back: 7, "in the 7 before"),
+            item("28 days to yesterday", days.map(\.monthPlayers), back: 28, "in the 28 before"),
+        ]
+        return "<ul class=\"stats\">\(items)</ul>"
+    }
+
+    private func chart(_ days: [PlayerCourse.Day]) -> HTML {
+        Charts.bars(
+            "days", days.map { (Words.shortDay(Timestamp(day: $0.number)), [$0.returning, $0.new]) },
+            columns: ["Day", "returning", "new"], every: 7,
+            "People a day in the last four weeks: at most \(Words.number(days.map(\.players).max() ?? 0)).")
+    }
+
+    private func chart(_ hours: ScoreCourse) -> HTML {
+        var sums = [ScoreSums](repeating: ScoreSums(), count: 24)
+        for (index, hour) in hours.sums.enumerated() { sums[index % 24] += hour }
+        let peak = "The busiest minute of the last 7 days had \(Words.count(sums.map(\.peak).max() ?? 0, "score"))."
+        let bars = Charts.bars(
+            "hours", sums.enumerated().map { ("\($0):00", [$1.changes, $1.scores - $1.changes]) },
+            columns: ["Hour", "scores that changed an entry", "others"], every: 6,
+            "Scores of the last 7 days by the hour of the day.")
+        return "\(bars)<p class=\"small soft\">\(peak)</p>"
+    }
+
+    private func cohorts(_ course: PlayerCourse) -> HTML {
+        let weeks = course.cohorts(today - 49...today, byWeeks: true, today: today).filter { $0.players > 0 }
+        if weeks.isEmpty { return "<p class=\"soft\">Nobody was new in the last seven weeks.</p>" }
+        let rows: [HTML] = weeks.map { week in
+            let cells: [HTML] = week.shares.map { share in
+                guard let share else {
+                    return "<td class=\"num soft\"><span class=\"unseen\">not known yet</span></td>"
+                }
+                return "<td class=\"num h\(max(1, min(4, Int(share + 5) / 10)))\">\(Int(share.rounded()))%</td>"
+            }
+            return
+                "<tr><th scope=\"row\">\(Words.shortDay(Timestamp(day: week.start)))</th><td class=\"num extra\">\(Words.number(week.players))</td>\(cells)</tr>"
+        }
+        return """
+            <table class="list heat"><thead><tr><th scope="col">First played in the week of</th><th scope="col" class="num extra">People</th>\
+            <th scope="col" class="num">next day</th><th scope="col" class="num">after 7</th><th scope="col" class="num">after 28</th></tr></thead><tbody>\(rows)</tbody></table>
+            """
+    }
+
+    private func table(_ trends: [BoardTrend]) -> HTML {
+        if trends.isEmpty { return "<p class=\"soft\">No scores came in the last two weeks.</p>" }
+        let rows: [HTML] = trends.map { trend in
+            let change = trend.change.map { "\($0 < 0 ? "−" : "+")\(Words.number(Int(abs($0).rounded())))%" } ?? "new"
+            let badge: HTML? = trend.isDying ? " <span class=\"badge bad\">dying</span>" : nil
+            return """
+                <tr><th scope="row">\(link(toBoard: trend.leaderboard))\(badge)</th><td class="num extra">\(Words.number(trend.today))</td>\
+                <td class="num">\(Words.number(trend.week))</td><td class="num">\(change)</td></tr>
+                """
+        }
+        return """
+            <table class="list"><thead><tr><th scope="col">Scores on</th><th scope="col" class="num extra">Today</th>\
+            <th scope="col" class="num">7 days before</th><th scope="col" class="num">Change</th></tr></thead><tbody>\(rows)</tbody></table>
+            """
+    }
+}

@@ -149,6 +149,7 @@ let package = Package(
             name: "Invoices", dependencies: ["Charges", "Cryptography", "JSON", "Leaderboards", "PageParts", "Sheets"],
             path: "Sources/Core/Invoices", swiftSettings: shared),
 
+        .target(name: "Signals", dependencies: [], path: "Sources/Core/Signals", swiftSettings: shared),
         .target(name: "Markdown", dependencies: [], path: "Sources/Core/Markdown", swiftSettings: shared),
         // Text with a type, and what pages are made of.
         .target(
@@ -181,7 +182,20 @@ let package = Package(
             dependencies: ["Analytics", "JSON", "EventDocuments", "Leaderboards", "LogRecords", "Sharding"],
             path: "Sources/Ports/Feeds", swiftSettings: shared),
 
+        .target(
+            name: "Telemetry", dependencies: ["Randomness", "Signals"], path: "Sources/Ports/Telemetry",
+            swiftSettings: shared),
+
         // Adapters: the world.
+        .target(
+            name: "OTLPExport",
+            dependencies: [
+                "Admission", "Gzip", "HTTPConventions", "Leaderboards", "Randomness", "Signals", "Telemetry", logging,
+                lifecycle, nioCore, tls,
+                .product(name: "AsyncHTTPClient", package: "async-http-client"),
+                .product(name: "NIOHTTP1", package: "swift-nio"),
+            ],
+            path: "Sources/Adapters/OTLPExport", swiftSettings: shared),
         .target(
             name: "UringLog", dependencies: ["CommitLogs", "Leaderboards", "LogRecords", "CUring", "CIntrinsics"],
             path: "Sources/Adapters/UringLog", swiftSettings: rawMemory),
@@ -194,7 +208,8 @@ let package = Package(
         .target(
             name: "SQLDatabases",
             dependencies: [
-                "Charges", "Analytics", "ControlPlane", "Cryptography", "EventDocuments", "Feeds", "Leaderboards",
+                "Signals", "Telemetry", "Charges", "Analytics", "ControlPlane", "Cryptography", "EventDocuments",
+                "Feeds", "Leaderboards",
                 "LogRecords", "Randomness",
                 "Sharding", "CPostgres", "CSQLite", deque,
             ],
@@ -253,7 +268,8 @@ let package = Package(
         .target(
             name: "NodeRuntime",
             dependencies: [
-                "Analytics", "NodeCalls", "Outboxes", "Leaderboards", "LogRecords", "Sharding", "Placement",
+                "Signals", "Telemetry", "Analytics", "NodeCalls", "Outboxes", "Leaderboards", "LogRecords", "Sharding",
+                "Placement",
                 "CommitLogs", "Feeds",
                 "CheckpointStores", "Randomness", logging, lifecycle,
             ] + nio,
@@ -261,7 +277,10 @@ let package = Package(
 
         // The nodes of a cluster as if they were one…
         .target(
-            name: "Routing", dependencies: ["NodeCalls", "NodeRuntime", "Leaderboards", "Randomness", "Sharding"],
+            name: "Routing",
+            dependencies: [
+                "Signals", "Telemetry", "NodeCalls", "NodeRuntime", "Leaderboards", "Randomness", "Sharding",
+            ],
             path: "Sources/Runtime/Routing", swiftSettings: busy),
         // …and regions.
         .target(
@@ -293,7 +312,8 @@ let package = Package(
         .target(
             name: "HTTPGateway",
             dependencies: [
-                "NodeCalls", "Outboxes", "Watching", "Tenancy", "Admission", "ControlPlane", "Leaderboards", "Sharding",
+                "Signals", "Telemetry", "NodeCalls", "Outboxes", "Watching", "Tenancy", "Admission", "ControlPlane",
+                "Leaderboards", "Sharding",
                 "Gzip",
                 "Documentation", "EventDocuments", "Feeds", "JSON", "HTTPConventions", hummingbird, logging, lifecycle,
                 "Cryptography", tls,
@@ -311,7 +331,8 @@ let package = Package(
         .target(
             name: "RedisFrontend",
             dependencies: [
-                "NodeCalls", "Outboxes", "Tenancy", "Admission", "ControlPlane", "Leaderboards", "Sharding", "RESP",
+                "Signals", "Telemetry", "NodeCalls", "Outboxes", "Tenancy", "Admission", "ControlPlane", "Leaderboards",
+                "Sharding", "RESP",
                 "Randomness",
                 logging, lifecycle, tls,
                 .product(name: "NIOExtras", package: "swift-nio-extras"),
@@ -365,7 +386,8 @@ let package = Package(
         .target(
             name: "Webhooks",
             dependencies: [
-                "Admission", "ControlPlane", "EventDocuments", "Feeds", "HTTPConventions", "JSON", "Leaderboards",
+                "Signals", "Telemetry", "Admission", "ControlPlane", "EventDocuments", "Feeds", "HTTPConventions",
+                "JSON", "Leaderboards",
                 "NodeCalls", "Sharding", logging, lifecycle, tls, deque, heap,
                 .product(name: "AsyncHTTPClient", package: "async-http-client"),
                 .product(name: "NIOHTTP1", package: "swift-nio"),
@@ -390,6 +412,14 @@ let package = Package(
                 "Charges", "ControlPlane", "Feeds", "JSON", "Leaderboards", "NodeCalls", "Sharding", logging, lifecycle,
             ],
             path: "Sources/Services/Billing", swiftSettings: shared),
+        .target(
+            name: "Monitoring",
+            dependencies: [
+                "Gzip", "Signals", hummingbird, logging, lifecycle, nioCore,
+                .product(name: "HummingbirdCore", package: "hummingbird"),
+                .product(name: "HTTPTypes", package: "swift-http-types"),
+            ],
+            path: "Sources/Services/Monitoring", swiftSettings: shared),
         // Fetches tenants' keys over HTTPS.
         .target(
             name: "KeyFetching",
@@ -410,7 +440,8 @@ let package = Package(
         .executableTarget(
             name: "laureld",
             dependencies: [
-                "Billing", "Charges", "Analytics", "Sampling", "HTTPGateway", "RedisFrontend", "AdminAPI", "Dashboard",
+                "Monitoring", "OTLPExport", "Signals", "Telemetry", "Billing", "Charges", "Analytics", "Sampling",
+                "HTTPGateway", "RedisFrontend", "AdminAPI", "Dashboard",
                 "PublicPages", "KeyFetching", "Publishing",
                 "Reviewing", "Replaying", "Webhooks",
                 "NodeCalls",
@@ -574,6 +605,8 @@ let package = Package(
                 "PageParts", "PortConformance", "Randomness", "Sharding", logging,
             ],
             swiftSettings: shared),
+        .testTarget(
+            name: "TelemetryTests", dependencies: ["OTLPExport", "Signals", "Telemetry"], swiftSettings: shared),
         .testTarget(name: "MarkdownTests", dependencies: ["Markdown"], swiftSettings: shared),
         .testTarget(
             name: "DocumentationTests", dependencies: ["Documentation", "Markdown"], swiftSettings: shared),
@@ -707,7 +740,9 @@ let package = Package(
             ],
             exclude: [
                 "Dashboard/newcomer.py", "Dashboard/pages.py", "Dashboard/requirements.txt", "Quickstart/expected.py",
-                "Redis/differential.py", "Billing/months.py", "Live/demo.py", "Live/public.py",
+                "Redis/differential.py", "Billing/months.py", "Telemetry/collector.py", "Telemetry/drill.py",
+                "Telemetry/panels.py", "Telemetry/requirements.txt", "Telemetry/stage.py", "Telemetry/watching.py",
+                "Live/demo.py", "Live/public.py",
                 "Redis/Programs", "Transport/swap.py", "Webhooks/receiver.py", "Webhooks/requirements.txt",
             ],
             swiftSettings: shared),

@@ -96,6 +96,11 @@ func readCertificates(_ path: String) throws(CertificateError) -> [NIOSSLCertifi
     return chain
 }
 
+/// When the first of a file's certificates ends, in seconds since 1970. Blocks.
+package func expiry(ofCertificates path: String) -> Int? {
+    (try? readCertificates(path))?.map { Int($0.notValidAfter) }.min()
+}
+
 func readKey(_ path: String) throws(CertificateError) -> NIOSSLPrivateKey {
     do {
         return try NIOSSLPrivateKey(file: path, format: .pem)

@@ -43,3 +43,11 @@ package struct HTTPDate {
         return "\(days[time.weekday.rawValue - 1]), \(date) \(clock) GMT"
     }
 }
+
+extension HTTPDate {
+    /// The time that `Retry-After` names, in seconds or as a date.
+    package static func time(retryAfter text: String, at now: Timestamp) -> Timestamp? {
+        if let seconds = Int64(text), 0...1_000_000 ~= seconds { return now.advanced(by: .seconds(seconds)) }
+        return time(text)
+    }
+}

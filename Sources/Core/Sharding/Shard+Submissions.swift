@@ -102,6 +102,7 @@ extension Shard {
             }
         } catch {
             record.writer.truncate(to: start)
+            record.operationCount -= 1
             throw .score(error)
         }
     }

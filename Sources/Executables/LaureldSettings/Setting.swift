@@ -7,6 +7,7 @@ package struct Setting: Sendable {
         case address = "host:port"
         case boolean
         case duration
+        case fraction
         case integer
         case list
         case path
@@ -43,7 +44,7 @@ package struct Setting: Sendable {
     /// Stores the value. Returns what is wrong with the text, or nil if it was accepted.
     let apply: @Sendable (_ text: String, inout Settings) -> String?
 
-    package static let all = node + names + transport + cluster
+    package static let all = node + names + transport + telemetry + cluster
 
     /// `integer, bytes`
     package var type: String { unit.map { "\(kind.rawValue), \($0.rawValue)" } ?? kind.rawValue }

@@ -21,7 +21,10 @@ extension Settings {
 
     /// All addresses that a node with these settings listens on.
     package var listeningAddresses: [ListeningAddress] {
-        var addresses = [listening("http", (httpHost, httpPort)), listening("redis", redis), listening("admin", admin)]
+        var addresses = [
+            listening("http", (httpHost, httpPort)), listening("redis", redis), listening("admin", admin),
+            listening("telemetry", telemetry),
+        ]
         if self.cluster.name != nil {
             addresses += [
                 listening("cluster-listen", cluster.listen), listening("region-listen", cluster.regionListen),

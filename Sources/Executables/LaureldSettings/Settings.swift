@@ -66,6 +66,10 @@ package struct Settings: Sendable {
     package var httpStreamsPerAddress = 100
     package var webhookRanges: [AddressRange] = []
     package var hasDemonstration = false
+    package var telemetry: Address?
+    package var otlpURL: String?
+    package var traceRatio = 0.01
+    package var traceSlowMilliseconds = 250
     /// Addresses of frames for the dashboard.
     package var grafanaPanels: [String] = []
     package var redisConnectionsMax = 10_000

@@ -4,10 +4,12 @@ import Feeds
 import LaureldSettings
 import Leaderboards
 import NodeCalls
+import NodeLink
 import NodeRuntime
 import Publishing
 import Replaying
 import Reviewing
+import Routing
 import SQLDatabases
 import Sampling
 import ServiceLifecycle
@@ -75,10 +77,11 @@ extension OpenNode {
 
     /// Nil without a history.
     var sender: WebhookSender? {
-        let directory = control.directory
+        let (directory, traces) = (control.directory, EventTraces(node, links: talk?.links))
         return history.map { history in
             WebhookSender(
-                history.store, endpoints: { directory.endpoints }, rules: webhookRules, clock: SystemClock(),
+                history.store, endpoints: { directory.endpoints }, rules: webhookRules,
+                trace: { await traces.context(of: $0) }, clock: SystemClock(),
                 isResponsible: isResponsible, logger: context.logger)
         }
     }

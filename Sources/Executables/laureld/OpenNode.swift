@@ -76,13 +76,16 @@ struct OpenNode {
     var service: AnyNodeService { talk?.service ?? node }
 
     /// All services in the order in which they start. They stop in reverse order.
-    func services(within deadline: StopDeadline) async throws -> [ServiceGroupConfiguration.ServiceConfiguration] {
+    func services(within deadline: StopDeadline, _ telemetry: NodeTelemetry) async throws -> [ServiceGroupConfiguration
+        .ServiceConfiguration]
+    {
         // All nodes of a cluster have the same counters, so one of them writes.
         let usage = control.usageWriter(
             of: service, named: talk == nil ? context.directory.nodeName : "cluster", context.logger,
             isDue: isResponsible)
         let anomalies = control.anomalyWatch(of: service, named: context.directory.nodeName, context.logger)
-        var services = (transport.services + engine.services).map(Self.configuration)
+        var services = (telemetry.services(probing: probes, context, deadline) + transport.services + engine.services)
+            .map(Self.configuration)
         services += engine.mirrors?.services ?? []
         if let orders { services.append(.init(service: orders)) }
         if let talk { services.append(.init(service: talk.links)) }

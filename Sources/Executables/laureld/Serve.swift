@@ -21,7 +21,8 @@ struct Serve: ParsableCommand {
 
     private func serve(_ settings: Settings) async throws {
         let console = Console(isPatient: false)
-        var logger = Logger(label: "laurel")
+        let telemetry = NodeTelemetry(settings)
+        var logger = telemetry.logger
         logger.logLevel = settings.logLevel
         logger[metadataKey: "node"] = "\(settings.nodeName)"
         // Found before anything is created.
@@ -30,12 +31,13 @@ struct Serve: ParsableCommand {
         let transport = try Transport(settings, logger)
         let context = StartContext(
             settings: settings, directory: try DataDirectory(settings), console: console, logger: logger)
-        for remark in settings.remarks { console.say(remark) }
+        for remark in settings.remarks + telemetry.remarks { console.say(remark) }
         let deadline = StopDeadline(seconds: settings.shutdownSeconds)
         try await Closer.closing { closer in
             let node = try await OpenNode(context, transport, closing: &closer)
             var group = ServiceGroupConfiguration(
-                services: try await node.services(within: deadline), gracefulShutdownSignals: [.sigterm, .sigint],
+                services: try await node.services(within: deadline, telemetry),
+                gracefulShutdownSignals: [.sigterm, .sigint],
                 logger: logger)
             // Cancelled services have to end within the rest of the time.
             group.maximumGracefulShutdownDuration = .milliseconds(settings.shutdownSeconds * 800)

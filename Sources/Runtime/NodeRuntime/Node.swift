@@ -25,7 +25,7 @@ package final class Node: Service, Sendable {
     let cluster: NodeCluster?
     private let reportRecovery: @Sendable (RecoveryProgress) -> Void
     /// Nil if nothing reads the node's events.
-    private let feed: FeedKeeper?
+    let feed: FeedKeeper?
 
     private struct State {
         var shards: [ShardActor] = []

@@ -20,6 +20,8 @@ struct CheckpointProgress {
     var previousPosition: LogPosition?
     /// When the last one was taken.
     var lastTime: Timestamp?
+    /// When telemetry first saw a change that the last one lacks.
+    var changedAt: Timestamp?
     /// How much log was written since.
     var bytesSinceLast = 0
     /// How much the last checkpoint wrote, or the one under way.
@@ -95,6 +97,7 @@ extension ShardActor {
             }
             return false
         }
+        checkpoint.changedAt = nil
         await removePieces()
         return true
     }

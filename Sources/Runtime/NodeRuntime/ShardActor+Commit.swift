@@ -5,6 +5,7 @@ internal import Logging
 import NodeCalls
 internal import Placement
 internal import Sharding
+internal import Telemetry
 
 extension ShardActor {
     /// Appends records as they fill, one at a time, until the shard stops or fails. While nothing else is to be done, it
@@ -117,6 +118,7 @@ extension ShardActor {
 
     /// Gives the answers that waited for a record, which is now the last one in the log.
     func settle(_ record: SealedRecord) {
+        if let stopwatch = record.stopwatch { Instrument.appendDuration.add(stopwatch.seconds) }
         if let fingerprint = record.fingerprint { endFingerprints(fingerprint) }
         commits.settle()
         answerWaiters(upTo: commits.durable, .success(tail.position ?? .start))
@@ -248,4 +250,5 @@ struct SealedRecord {
     let encoded: EncodedRecord
     let startsCheckpoint: Bool
     let fingerprint: TakenFingerprint?
+    let stopwatch = Stopwatch()
 }

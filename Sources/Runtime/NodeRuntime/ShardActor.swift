@@ -202,10 +202,13 @@ actor ShardActor {
         _ body: (Shard, inout RecordBuilder) throws(Refusal) -> Value
     ) async throws(ServiceError) -> Positioned<Value> {
         var result: Result<Value, Refusal>?
+        var operations = 0..<0
         let number = step { record in
+            let first = record.operationCount
             do throws(Refusal) { result = .success(try body(shard, &record)) } catch { result = .failure(error) }
+            operations = first..<record.operationCount
         }
-        let position = try await durable(number)
+        let position = try await durable(number, tracing: operations)
         do {
             return Positioned(try result!.get(), at: position)
         } catch {

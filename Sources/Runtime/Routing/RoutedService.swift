@@ -154,7 +154,7 @@ package final class RoutedService: Sendable {
     package func ask<Request: PeerMessage, Value: PeerMessage>(
         _ node: UInt64, _ operation: PeerOperation, _ request: Request, within time: Duration
     ) async throws(ServiceError) -> Value {
-        let bytes = try await links.call(operation, request.encoded, to: node, within: time)
+        let bytes = try await links.callInTrace(operation, request.encoded, to: node, within: time)
         return try decodeAnswer(bytes)
     }
 

@@ -1,11 +1,14 @@
 import Leaderboards
 import NodeCalls
 import Sharding
+import Signals
+import Telemetry
 
 extension GatewayResponder {
-    /// Where work for a leaderboard is called; nil if another node is known to own it.
+    /// Where work for a leaderboard is called; nil if another node is known to own it, or if the request is traced:
+    /// its spans follow its task.
     func shard(of key: LeaderboardKey) -> (any SortedSetService, ShardPlace)? {
-        guard let shards = service.shardService else { return nil }
+        guard let shards = service.shardService, Tracer.shared == nil || Tracer.current == nil else { return nil }
         let place = shards.place(of: key)
         return shards.routing?.owner(at: place) == nil ? (shards, place) : nil
     }

@@ -17,6 +17,8 @@ package struct GatewayContext: InitializableFromSource, Sendable {
     var body: ByteBuffer?
     /// Collects what the access log and CORS need to know; nil if neither is in use.
     var exchange: RequestNotes?
+    /// Nil without telemetry.
+    var watch: RequestWatch?
 
     package init(source: ApplicationRequestContextSource) { self.init(peer: source.channel.remoteAddress) }
 

@@ -49,6 +49,7 @@ final class GatewayResponder: Sendable {
             switch Route.find(request.method, path) {
             case .match(let match):
                 context.exchange?.note { $0.route = match.route }
+                context.watch?.route = match.route
                 guard let scope = match.route.scope else { return begin(match, query, context, requestID, receiver) }
                 try begin(request, context, requestID, match, scope, query, receiver)
             case .notFound:

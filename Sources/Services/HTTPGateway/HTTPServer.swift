@@ -16,7 +16,7 @@ package func makeHTTPServer(
     onRunning: @escaping @Sendable (any Channel) async -> Void = { _ in }, logger: Logger
 ) -> Application<PublicResponder> {
     let gateway = GatewayResponder(configuration: configuration, service: service, gatekeeper: gatekeeper)
-    let publicResponder = PublicResponder(gateway: gateway, configuration: configuration)
+    let publicResponder = PublicResponder(gateway: gateway, configuration: configuration, logger: logger)
     return Application(
         responder: publicResponder,
         server: HTTPServerBuilder { responder in

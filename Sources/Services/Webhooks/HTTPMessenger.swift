@@ -83,7 +83,9 @@ final class HTTPMessenger: Messenger {
             let text = try await text(of: response)
             var answer = Answer(result: .init(status: Int(response.status.code), milliseconds: milliseconds()))
             answer.text = text
-            answer.retryAfter = response.headers["Retry-After"].first.flatMap(time)
+            answer.retryAfter = response.headers["Retry-After"].first.flatMap {
+                HTTPDate.time(retryAfter: $0, at: clock.now())
+            }
             return answer
         } catch {
             if Task.isCancelled { throw CancellationError() }
@@ -143,12 +145,6 @@ final class HTTPMessenger: Messenger {
             guard let text = try await group.next() ?? nil else { throw HTTPClientError.deadlineExceeded }
             return text
         }
-    }
-
-    /// `120` seconds, or a date.
-    private func time(_ text: String) -> Timestamp? {
-        if let seconds = Int64(text), 0...1_000_000 ~= seconds { return clock.now().advanced(by: .seconds(seconds)) }
-        return HTTPDate.time(text)
     }
 
     /// In words for the owner of the endpoint.

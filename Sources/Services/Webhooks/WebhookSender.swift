@@ -6,6 +6,7 @@ import Leaderboards
 package import Logging
 package import NodeCalls
 import ServiceLifecycle
+package import Signals
 
 /// Sends the events of projects to their endpoints, each at least once and always under the same id.
 ///
@@ -30,10 +31,12 @@ package struct WebhookSender: Service {
 
     package init(
         _ history: any History, endpoints: @escaping @Sendable () -> [(project: String, endpoint: WebhookEndpoint)],
-        rules: TargetRules, clock: any NodeClock, isResponsible: @escaping @Sendable () async -> Bool, logger: Logger
+        rules: TargetRules, trace: @escaping @Sendable (_ event: String) async -> TraceContext?, clock: any NodeClock,
+        isResponsible: @escaping @Sendable () async -> Bool, logger: Logger
     ) {
         self.init(
-            history, endpoints: endpoints, messenger: HTTPMessenger(rules, clock: clock), clock: clock,
+            history, endpoints: endpoints,
+            messenger: WatchedMessenger(base: HTTPMessenger(rules, clock: clock), trace: trace), clock: clock,
             isResponsible: isResponsible, logger: logger)
     }
 

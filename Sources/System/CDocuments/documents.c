@@ -72,6 +72,12 @@ static const embedded_document documents[] = {
     {"For operators", "docs/operations.md", (const char[]){
 #embed "../../../docs/operations.md" suffix(,)
     0}},
+    {"For operators", "docs/telemetry.md", (const char[]){
+#embed "../../../docs/telemetry.md" suffix(,)
+    0}},
+    {"For operators", "docs/operating/alerts.md", (const char[]){
+#embed "../../../docs/operating/alerts.md" suffix(,)
+    0}},
     {"For operators", "docs/configuration.md", (const char[]){
 #embed "../../../docs/configuration.md" suffix(,)
     0}},
@@ -275,6 +281,9 @@ static const embedded_document documents[] = {
     0}},
     {"", "docs/decisions/0041-meters-are-read.md", (const char[]){
 #embed "../../../docs/decisions/0041-meters-are-read.md" suffix(,)
+    0}},
+    {"", "docs/decisions/0042-telemetry.md", (const char[]){
+#embed "../../../docs/decisions/0042-telemetry.md" suffix(,)
     0}},
     {"", "docs/gossip/detection.csv", (const char[]){
 #embed "../../../docs/gossip/detection.csv" suffix(,)

@@ -143,3 +143,13 @@ extension Review {
         }
     }
 }
+
+extension SQLHistory {
+    /// Of all projects.
+    package func openReviewCount() async throws(FeedError) -> Int {
+        try await read { (connection) throws(SQLError) in
+            var rows = try connection.run("SELECT COUNT(*) FROM history_reviews WHERE state = 'open'")
+            return try rows[0].number()
+        }
+    }
+}

@@ -22,8 +22,10 @@ final class PostgresDatabase: SQLDatabase {
     func read<Value: Sendable>(
         _ body: @escaping @Sendable (any SQLConnection) throws(SQLError) -> Value
     ) async throws(SQLError) -> Value {
-        try await transact(
-            "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY", patience: configuration.statementTimeout, body)
+        try await measuring(isWrite: false) { () throws(SQLError) in
+            try await transact(
+                "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY", patience: configuration.statementTimeout, body)
+        }
     }
 
     // READ COMMITTED: each statement sees everything committed before it. Since all writers take the same lock first, a
@@ -31,7 +33,9 @@ final class PostgresDatabase: SQLDatabase {
     func write<Value: Sendable>(
         _ body: @escaping @Sendable (any SQLConnection) throws(SQLError) -> Value
     ) async throws(SQLError) -> Value {
-        try await transact("BEGIN", patience: configuration.statementTimeout, body)
+        try await measuring(isWrite: true) { () throws(SQLError) in
+            try await transact("BEGIN", patience: configuration.statementTimeout, body)
+        }
     }
 
     func migrate<Value: Sendable>(

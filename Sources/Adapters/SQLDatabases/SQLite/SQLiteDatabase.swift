@@ -77,7 +77,9 @@ final class SQLiteDatabase: SQLDatabase {
             return place
         }
         defer { calls.withLock { $0.readCounts[place] -= 1 } }
-        return try await readers[place].transaction("BEGIN", body)
+        return try await measuring(isWrite: false) { () throws(SQLError) in
+            try await readers[place].transaction("BEGIN", body)
+        }
     }
 
     func write<Value: Sendable>(
@@ -85,7 +87,9 @@ final class SQLiteDatabase: SQLDatabase {
     ) async throws(SQLError) -> Value {
         try begin()
         defer { end() }
-        return try await writer.transaction("BEGIN IMMEDIATE", body)
+        return try await measuring(isWrite: true) { () throws(SQLError) in
+            try await writer.transaction("BEGIN IMMEDIATE", body)
+        }
     }
 
     func migrate<Value: Sendable>(

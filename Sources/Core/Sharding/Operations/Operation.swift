@@ -73,6 +73,7 @@ package struct RecordBuilder: ~Copyable {
     static let closingByteCountMax = 256 << 10
     package let time: Timestamp
     private let room: RecordRoom
+    package internal(set) var operationCount = 0
 
     package init(time: Timestamp, room: RecordRoom = RecordRoom()) {
         self.time = time
@@ -89,5 +90,8 @@ package struct RecordBuilder: ~Copyable {
     package var isFull: Bool { writer.count > room.fullByteCount }
     package var payload: [UInt8] { writer.bytes }
 
-    mutating func begin(_ tag: OperationTag) { writer.write(tag.rawValue) }
+    mutating func begin(_ tag: OperationTag) {
+        operationCount += 1
+        writer.write(tag.rawValue)
+    }
 }

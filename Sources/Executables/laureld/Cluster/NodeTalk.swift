@@ -41,7 +41,9 @@ struct NodeTalk {
         // The handlers call the node itself, so that a forwarded request isn't forwarded again.
         let server = PeerServer(
             configuration: configuration,
-            handlers: [PeerService(node), RedisPeerService(node, configuration: redis)], eventLoops: loops,
+            handlers: [
+                PeerService(node), RedisPeerService(node, configuration: redis), TraceHandler(PeerService(node)),
+            ], eventLoops: loops,
             onRunning: { channel in
                 context.console.say(
                     "Laurel takes calls of other nodes on \(channel.localAddress.map(\.text) ?? "?")")

@@ -34,6 +34,10 @@ package struct PeerOperation: RawRepresentable, ExpressibleByStringLiteral, Hash
     package static let checkpoints: PeerOperation = "checkpoints"
     package static let checkpointChunk: PeerOperation = "checkpoint-chunk"
 
+    // Another call within a trace, and the trace of an event.
+    package static let traced: PeerOperation = "traced"
+    package static let traceOfEvent: PeerOperation = "trace-of-event"
+
     // For operators.
     package static let nodeReport: PeerOperation = "node-report"
     package static let ordersChanged: PeerOperation = "orders-changed"

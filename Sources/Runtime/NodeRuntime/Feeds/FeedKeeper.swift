@@ -18,10 +18,13 @@ final class FeedKeeper: Sendable {
     /// New records of a shared log.
     let inbox = FeedInbox()
     private let problem = Mutex<String?>(nil)
+    /// The reader has everything that was durable at this uptime.
+    private let caughtUp: Mutex<Duration>
 
     init(_ feed: NodeFeed, environment: ShardEnvironment) {
         self.feed = feed
         self.environment = environment
+        caughtUp = Mutex(environment.clock.uptime())
         hold = LogHold(
             byteCountMax: feed.heldBytesMax, isDiskNearlyFull: feed.isDiskNearlyFull, logger: environment.logger)
     }
@@ -38,7 +41,9 @@ final class FeedKeeper: Sendable {
             do throws(FeedError) {
                 var reading = try await begin(shards)
                 while !Task.isCancelled {
+                    let begun = environment.clock.uptime()
                     try await reading.readToEnd()
+                    caughtUp.withLock { $0 = begun }
                     note(nil)
                     wait = Self.patience.lowerBound
                     try? await environment.clock.sleep(for: Self.pause)
@@ -80,6 +85,8 @@ final class FeedKeeper: Sendable {
     }
 
     // MARK: Status
+
+    var lag: Duration { environment.clock.uptime() - caughtUp.withLock { $0 } }
 
     /// Says each new problem once, and its end.
     private func note(_ reason: String?) {

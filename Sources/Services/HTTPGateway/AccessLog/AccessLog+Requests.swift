@@ -69,6 +69,7 @@ private struct AccessEntry: Sendable {
         line.member("key", found.keyID)
         line.member("client", client?.description)
         line.member("agent", agent, countMax: 128)
+        if let trace = found.trace { line.member("trace_id", trace) }
         line.end()
         return line.bytes
     }

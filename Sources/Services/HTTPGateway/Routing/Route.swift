@@ -2,7 +2,7 @@ import ControlPlane
 import HTTPTypes
 
 /// The routes of the HTTP API. `docs/openapi.yaml` describes each.
-enum Route: CaseIterable {
+enum Route: Int, CaseIterable {
     case healthz, readyz
     case update, bulk
     case create, list, describe, change, delete

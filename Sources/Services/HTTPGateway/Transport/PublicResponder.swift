@@ -1,20 +1,24 @@
 import HTTPConventions
+import HTTPTypes
 import Hummingbird
 package import HummingbirdCore
-import HTTPTypes
+import Logging
 import NIOCore
 import Synchronization
 
-/// Wraps the gateway in everything that has nothing to do with leaderboards: the client's real address, CORS, packing
-/// and the access log.
+/// Wraps the gateway in everything that has nothing to do with leaderboards: the client's real address, CORS, packing,
+/// telemetry and the access log.
 package final class PublicResponder: HTTPResponder {
     package typealias Context = GatewayContext
 
     let gateway: GatewayResponder
     let configuration: HTTPConfiguration
     let log: AccessLog?
+    /// For requests that were slow or failed.
+    private let logger: Logger?
 
-    init(gateway: GatewayResponder, configuration: HTTPConfiguration) {
+    init(gateway: GatewayResponder, configuration: HTTPConfiguration, logger: Logger? = nil) {
+        self.logger = logger
         self.gateway = gateway
         self.configuration = configuration
         log = configuration.accessLog
@@ -27,7 +31,16 @@ package final class PublicResponder: HTTPResponder {
     }
 
     func begin(_ request: Request, _ context: GatewayContext, _ receiver: @escaping Progress.Receiver) {
+        let watch = RequestWatch.begin(request, isSecure: configuration.certificate != nil)
+        guard let traced = watch?.context else { return begin(request, context, watch, receiver) }
+        RequestWatch.within(traced, receiver) { begin(request, context, watch, $0) }
+    }
+
+    private func begin(
+        _ request: Request, _ context: GatewayContext, _ watch: RequestWatch?, _ receiver: @escaping Progress.Receiver
+    ) {
         var (request, context) = (request, context)
+        context.watch = watch
         context.client = configuration.trustedProxies.client(of: context.peer, request.headers)
         if let header = configuration.countryHeader {
             context.country = configuration.trustedProxies.country(of: context.peer, request.headers, header)
@@ -74,7 +87,9 @@ package final class PublicResponder: HTTPResponder {
         if let crossOrigin = configuration.crossOrigin {
             crossOrigin.complete(&response, for: request, project: context.exchange?.found.project)
         }
+        context.watch?.end(&response, logger)
         if let log, let exchange = context.exchange {
+            if let trace = context.watch?.traceID { exchange.note { $0.trace = trace } }
             log.note(&response, to: request, exchange, client: context.client, since: start)
         }
         return response
@@ -92,6 +107,7 @@ final class RequestNotes: Sendable {
         /// The id of the key, never the key itself.
         var keyID: String?
         var bytesIn = 0
+        var trace: String?
     }
 
     private let state = Mutex(Found())

@@ -355,6 +355,7 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
         if run.isDone {
             isRunning = false
             note(errors: run.errorCount)
+            run.measure()
             endRun()
             return resume()
         }

@@ -3,6 +3,7 @@ import NodeCalls
 internal import Outboxes
 internal import RESP
 internal import Synchronization
+internal import Telemetry
 
 /// Consecutive commands of one client that run together, each on the shard of its keys.
 ///
@@ -155,6 +156,13 @@ final class CommandRun: @unchecked Sendable {
 
     /// Number of errors among the replies, except those that were ready before the run.
     var errorCount: Int { parts.reduce(0) { $0 + $1.errorCount } }
+
+    /// Counts a run that is done.
+    func measure() {
+        guard Instrument.areOn else { return }
+        Instrument.redisBatches.add(1)
+        if parts.contains(where: \.hasFailed) { Instrument.redisFailures.add(1) }
+    }
 
     /// Takes the available replies in order, up to the first one that is missing.
     func takeReplies(into output: inout ByteBuffer) {

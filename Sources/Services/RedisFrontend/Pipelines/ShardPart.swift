@@ -80,11 +80,14 @@ final class ShardPart: ShardWork, @unchecked Sendable {
         filledCost = 0
         (takenCount, doneCount) = (0, 0)
         replies.errorCount = 0
+        hasFailed = false
     }
 
     /// Number of errors written here. If the results of a round were lost, its errors count again as the errors that
     /// replace them.
     var errorCount: Int { replies.errorCount }
+    /// Whether the shard, or the way to it, has failed its commands.
+    private(set) var hasFailed = false
 
     /// Multiplied by thousands of connections.
     private static let keptCommandCount = 64
@@ -252,12 +255,14 @@ final class ShardPart: ShardWork, @unchecked Sendable {
 
     /// Adds an error reply for each remaining command.
     func fail(_ reply: ByteBuffer) {
+        hasFailed = true
         while !isDone { if isNextAnswered { addAnswered() } else { add(reply: reply) } }
     }
 
     /// Replaces the replies of this round, and of all remaining commands, by an error: either nothing ran, or the
     /// results may be lost.
     private func failRound(_ error: CommandError) {
+        hasFailed = true
         replies.buffer.clear()
         ends = []
         for command in commands[takenCount...] {

@@ -1,0 +1,86 @@
+import ArgumentParser
+import Foundation
+import HostProcess
+import LaureldSettings
+import Logging
+import Monitoring
+import NIOCore
+import NodeCalls
+import OTLPExport
+import ServiceLifecycle
+import Signals
+import Telemetry
+
+/// What a node tells Prometheus and a collector.
+struct NodeTelemetry {
+    private let address: Settings.Address?
+    private let export: ExportSettings
+    private let lines = SignalQueue<LogLine>(.logs)
+
+    /// Turns the instruments of the process on, if anybody reads them.
+    init(_ settings: Settings) {
+        address = settings.telemetry
+        var resource = [
+            Attribute("service.name", "laurel"), Attribute("service.version", Laureld.configuration.version),
+            Attribute("service.instance.id", "\(settings.nodeName)"),
+        ]
+        if let cluster = settings.cluster.name { resource.append(Attribute("service.namespace", cluster)) }
+        let isTurnedOff = settings.otlpURL == nil && settings.sources["otlp"] != nil
+        export = ExportSettings(
+            url: settings.otlpURL,
+            Tracer.Sampling(ratio: settings.traceRatio, slowSeconds: Double(settings.traceSlowMilliseconds) / 1000),
+            keepsRatio: settings.sources["trace-ratio"] != nil, resource: resource,
+            variables: isTurnedOff ? [:] : ProcessInfo.processInfo.environment)
+        if address != nil || exports { Instrument.turnOn() }
+        if export.exports(.traces) { Tracer(export.sampling).install() }
+    }
+
+    private var exports: Bool { Signal.allCases.contains(where: export.exports) }
+
+    var remarks: [String] { export.remarks.sorted() }
+
+    var logger: Logger {
+        let plain = Logger(label: "laurel")
+        guard exports else { return plain }
+        return Logger(label: plain.label) { _ in
+            TracedLogHandler(plain.handler, exporting: export.exports(.logs) ? lines : nil)
+        }
+    }
+
+    /// They start first and stop last, so that a node is seen while it recovers, and its last lines are sent.
+    func services(probing probes: [Survey.Probe], _ context: StartContext, _ deadline: StopDeadline) -> [any Service] {
+        guard let uptime = Stopwatch() else { return [] }
+        let survey = Survey(probes)
+        let metrics: @Sendable () -> [MetricFamily] = { Self.process(uptime) + Instrument.families + survey.families }
+        var services: [any Service] = [survey]
+        if exports {
+            services.append(
+                OTLPExporter(export, lines: lines, logger: context.logger) {
+                    metrics().filter { !$0.metric.isOfProjects }
+                })
+        }
+        if let address {
+            let server = makeMetricsServer(
+                host: address.host, port: address.port, metrics: metrics,
+                onRunning: { context.console.say("Metrics are at http://\($0.localAddress?.text ?? "?")/metrics") },
+                logger: context.logger)
+            let listening = Listening(
+                server: server, address: context.settings.listeningAddresses.first { $0.setting == "telemetry" })
+            services.append(deadline.cutting(listening))
+        }
+        return services
+    }
+
+    private static func process(_ uptime: Stopwatch) -> [MetricFamily] {
+        var usage = rusage()
+        getrusage(RUSAGE_SELF.rawValue, &usage)
+        let times = [("user", usage.ru_utime), ("system", usage.ru_stime)].map {
+            ($0, Double($1.tv_sec) + Double($1.tv_usec) / 1e6)
+        }
+        return [
+            MetricFamily(.info, by: "version", [(Laureld.configuration.version, 1)]),
+            MetricFamily(.processorTime, by: "cpu.mode", times),
+            MetricFamily(.memory, Double(ProcessMemory.residentBytes)), MetricFamily(.uptime, uptime.seconds),
+        ]
+    }
+}

@@ -1,0 +1,91 @@
+import CommitLogs
+import ControlPlane
+import Glibc
+import LaureldSettings
+import Monitoring
+import NIOPosix
+import NodeCalls
+import NodeRuntime
+import SQLDatabases
+import Sharding
+import Signals
+import TLSCertificates
+import Watching
+
+extension OpenNode {
+    /// What is asked for metrics now and then: one probe for each thing that may not answer.
+    var probes: [Survey.Probe] {
+        let (node, service, boards, history) = (node, service, liveBoards, history?.store)
+        let (settings, isResponsible) = (context.settings, isResponsible)
+        let inspector = ClusterInspector(node, routed: talk?.service, clusterName: settings.cluster.name)
+        let disk = talk == nil ? context.directory.logPath : context.directory.path
+        return [
+            { await node.metrics() + [MetricFamily(.watchers, Double(boards.watcherCount))] },
+            {
+                try await NIOThreadPool.singleton.runIfActive {
+                    Self.metrics(ofDisk: disk) + [Self.certificates(settings)]
+                }
+            },
+            { Self.metrics(of: await inspector.logGroups()) },
+            { await isResponsible() ? Self.metrics(of: try await service.usageOfAll().value) : [] },
+            {
+                guard let history, await isResponsible() else { return [] }
+                let waiting = await node.feedStatus()?.waitingRecords.map { Double($0) }
+                return [
+                    MetricFamily(.readerRecords, by: "reader", [("history", waiting)]),
+                    MetricFamily(.reviews, Double(try await history.openReviewCount())),
+                ]
+            },
+        ]
+    }
+
+    private static func metrics(ofDisk path: String) -> [MetricFamily] {
+        var status = statvfs()
+        guard statvfs(path, &status) == 0 else { return [] }
+        let used = Double(status.f_blocks - status.f_bfree) * Double(status.f_frsize)
+        let limit = used + Double(status.f_bavail) * Double(status.f_frsize)
+        return [
+            MetricFamily(.logBytes, by: "log", [("disk", used)]), MetricFamily(.logLimit, by: "log", [("disk", limit)]),
+        ]
+    }
+
+    private static func certificates(_ settings: Settings) -> MetricFamily {
+        let names = ["tls-certificate", "cluster-certificate", "cluster-authority", "cluster-log-certificate"]
+        let files = [
+            settings.tlsCertificate, settings.cluster.certificate, settings.cluster.authority,
+            settings.cluster.logCertificate,
+        ]
+        return MetricFamily(
+            .certificateEnd, by: "setting", zip(names, files).map { ($0, $1.flatMap(expiry).map { Double($0) }) })
+    }
+
+    private static func metrics(of logs: [LogCondition]) -> [MetricFamily] {
+        let readers = logs.flatMap { log in
+            log.consumers.map { ("\(log.name)/\($0.name)", $0.unacknowledgedCount.map { Double($0) }) }
+        }
+        return [
+            MetricFamily(.logBytes, by: "log", logs.map { ($0.name, $0.byteCount.map { Double($0) }) }),
+            MetricFamily(.logLimit, by: "log", logs.map { ($0.name, $0.byteCountMax.map { Double($0) }) }),
+            MetricFamily(.readerRecords, by: "reader", readers),
+        ]
+    }
+
+    private static func metrics(of accounts: [String: ProjectUsage]) -> [MetricFamily] {
+        // Not the accounts of keys.
+        let projects = accounts.filter { ProjectID($0.key) != nil }.sorted { $0.key < $1.key }
+        let all = projects.reduce(into: ProjectUsage()) { $0 += $1.value }.counters
+        func family(_ metric: Metric, _ value: (ProjectUsage) -> Double) -> MetricFamily {
+            MetricFamily(metric, by: "project", projects.map { ($0.key, value($0.value)) })
+        }
+        let outcomes = [
+            ("accepted", all.scoresAccepted), ("unchanged", all.scoresUnchanged), ("plain_set", all.setEntriesChanged),
+        ]
+        return [
+            MetricFamily(.submissions, by: "outcome", outcomes.map { ($0, Double($1)) }),
+            family(.projectRequests) { Double($0.counters.requestsReported) },
+            family(.projectScores) { Double($0.counters.scoresAccepted &+ $0.counters.scoresUnchanged) },
+            family(.projectEntries) { Double($0.holdings.entries) },
+            family(.projectBytes) { Double($0.holdings.storedBytes) },
+        ]
+    }
+}

@@ -1,0 +1,78 @@
+import Glibc
+package import Signals
+import Synchronization
+
+/// Adds up a metric where it happens. Threads write to different stripes, which are summed when somebody asks.
+///
+/// Callers number their series, so that attributes are made only once. Nothing of a client may be in that number but
+/// what has few values.
+package final class Instrument: Sendable {
+    private final class Stripe: Sendable {
+        let points = Mutex<[Int: MetricFamily.Point]>([:])
+    }
+
+    private let metric: Metric
+    private let stripes = (0..<64).map { _ in Stripe() }
+
+    private static let isOn = Atomic(false)
+
+    /// Until then nothing is measured.
+    package static func turnOn() { isOn.store(true, ordering: .relaxed) }
+    package static var areOn: Bool { isOn.load(ordering: .relaxed) }
+
+    init(_ metric: Metric) { self.metric = metric }
+
+    /// - Parameter value: for a histogram, seconds
+    package func add(_ value: Double, to series: Int = 0, _ attributes: @autoclosure () -> [Attribute] = []) {
+        guard Self.areOn else { return }
+        let bucket = metric.kind == .histogram ? Metric.bounds.firstIndex { value <= $0 } ?? Metric.bounds.count : nil
+        func add(to point: inout MetricFamily.Point) {
+            point.value += value
+            if let bucket { point.buckets[bucket] += 1 }
+        }
+        // The highest six bits of a multiplicative hash.
+        stripes[Int((UInt64(pthread_self()) &* 0x9E37_79B9_7F4A_7C15) >> 58)].points.withLock { points in
+            add(to: &points[series, default: empty(attributes())])
+        }
+    }
+
+    package var family: MetricFamily {
+        var sums: [Int: MetricFamily.Point] = [:]
+        for stripe in stripes {
+            sums.merge(stripe.points.withLock { $0 }) { sum, other in
+                var sum = sum
+                sum.value += other.value
+                sum.buckets = zip(sum.buckets, other.buckets).map { $0 + $1 }
+                return sum
+            }
+        }
+        return MetricFamily(metric, sums.sorted { $0.key < $1.key }.map(\.value))
+    }
+
+    private func empty(_ attributes: [Attribute]) -> MetricFamily.Point {
+        var point = MetricFamily.Point(0, attributes)
+        if metric.kind == .histogram { point.buckets = Array(repeating: 0, count: Metric.bounds.count + 1) }
+        return point
+    }
+}
+
+/// Measures a duration for an instrument. Nil while instruments are off, so the clock isn't read.
+package struct Stopwatch: Sendable {
+    private let start: UInt64
+
+    package init?() {
+        guard Instrument.areOn else { return nil }
+        start = Self.nanoseconds(CLOCK_MONOTONIC)
+    }
+
+    package var seconds: Double { Double(Self.nanoseconds(CLOCK_MONOTONIC) - start) / 1e9 }
+
+    /// Nanoseconds since 1970.
+    package static var now: UInt64 { nanoseconds(CLOCK_REALTIME) }
+
+    private static func nanoseconds(_ clock: clockid_t) -> UInt64 {
+        var time = timespec()
+        clock_gettime(clock, &time)
+        return UInt64(clamping: time.tv_sec * 1_000_000_000 + time.tv_nsec)
+    }
+}

@@ -1,0 +1,56 @@
+internal import Leaderboards
+internal import NodeCalls
+internal import Placement
+internal import Sharding
+package import Signals
+internal import Telemetry
+
+extension Node {
+    /// What the node knows without asking any other.
+    package func metrics() async -> [MetricFamily] {
+        let sights = await report(on: []).shards
+        let states = sights.map { sight in
+            sight.log.quarantine != nil
+                ? "quarantined" : sight.role == .owner ? "owned" : sight.role == .follower ? "followed" : "vacant"
+        }
+        let counts = ["owned", "followed", "vacant", "quarantined"].map { state in
+            (state, Double(states.count { $0 == state }))
+        }
+        var age = 0.0
+        for shard in (try? shards()) ?? [] { age = max(age, await shard.secondsWithoutCheckpoint()) }
+        return [
+            MetricFamily(.ready, await readiness() == .ready ? 1 : 0), MetricFamily(.shards, by: "state", counts),
+            MetricFamily(.boardMemory, Double(sights.reduce(0) { $0 + $1.memoryBytes })),
+            MetricFamily(.checkpointAge, age),
+            MetricFamily(.readerLag, by: "reader", [("history", feed.map { $0.lag / .seconds(1) })]),
+        ]
+    }
+}
+
+extension ShardActor {
+    fileprivate func secondsWithoutCheckpoint() -> Double {
+        let now = environment.clock.now()
+        if role == .vacant {
+            checkpoint.changedAt = nil
+        } else if checkpoint.changedAt == nil, !isLent, shard.isDirty {
+            checkpoint.changedAt = now
+        }
+        return Double(now.milliseconds - (checkpoint.changedAt ?? now).milliseconds) / 1000
+    }
+
+    /// Waits for a record. For a traced request that is a span, which the events of its operations continue.
+    func durable(_ number: UInt64, tracing operations: Range<Int>) async throws(ServiceError) -> LogPosition {
+        guard let span = TraceSpan.begin("log append", .inner) else { return try await durable(number) }
+        // Those of the queue count from the start of the process, whose first record follows a claim.
+        let claimCount: UInt64 = tail.isClaimed || environment.ownership != nil ? 0 : 1
+        let record = tail.number + claimCount + max(number, commits.durable) - commits.durable
+        var hasFailed = true
+        defer { span.finish([Attribute("laurel.shard", Int(id.number))], hasFailed: hasFailed) }
+        let position = try await durable(number)
+        hasFailed = false
+        if !operations.isEmpty {
+            Tracer.shared?.operations.note(operations, ofRecord: record, shard: id.number, in: span.context)
+        }
+        return position
+    }
+}

@@ -1,0 +1,95 @@
+import HTTPConventions
+import HTTPTypes
+import Logging
+import Signals
+import Telemetry
+
+/// Measures and traces one request.
+///
+/// Sendable because only the request's current holder accesses it.
+final class RequestWatch: @unchecked Sendable {
+    var route: Route?
+    /// Set from the start if the request is sampled, and at its end if it was slow or failed.
+    private(set) var context: TraceContext?
+    private var parent: TraceContext?
+    private let stopwatch: Stopwatch
+    /// Its place in `methods`.
+    private let method: Int
+    private let isSecure: Bool
+
+    private static let methods: [HTTPRequest.Method] = [
+        .post, .get, .put, .patch, .delete, .head, .options, .connect, .trace,
+    ]
+    private static let header = HTTPField.Name("traceparent")!
+
+    /// Nil if nothing is measured.
+    static func begin(_ request: Request, isSecure: Bool) -> RequestWatch? {
+        Stopwatch().map { RequestWatch(request, $0, isSecure: isSecure) }
+    }
+
+    private init(_ request: Request, _ stopwatch: Stopwatch, isSecure: Bool) {
+        self.stopwatch = stopwatch
+        self.isSecure = isSecure
+        method = Self.methods.firstIndex(of: request.method) ?? Self.methods.count
+        if let tracer = Tracer.shared {
+            parent = request.headers.value(of: Self.header).flatMap { TraceContext(traceparent: $0) }
+            context = tracer.sample(parent: parent)
+        }
+        Instrument.httpActive.add(1, to: method, attributes)
+    }
+
+    // Also if the connection has ended before the answer.
+    deinit { Instrument.httpActive.add(-1, to: method, attributes) }
+
+    var traceID: String? { (context ?? parent)?.traceID }
+
+    /// Lets what `begin` does, and what it leaves to a task, happen within a span.
+    static func within(
+        _ context: TraceContext, _ receiver: @escaping Progress.Receiver, _ begin: (@escaping Progress.Receiver) -> Void
+    ) {
+        Tracer.$current.withValue(context) {
+            begin { progress in
+                guard case .unfinished(let rest) = progress else { return receiver(progress) }
+                receiver(.unfinished { try await Tracer.$current.withValue(context) { try await rest() } })
+            }
+        }
+    }
+
+    func end(_ response: inout Response, _ logger: Logger?) {
+        let (seconds, status) = (stopwatch.seconds, response.status.code)
+        let series = ((route?.rawValue ?? -1) * 16 + method) * 1000 + status
+        Instrument.httpDuration.add(seconds, to: series, attributes(status))
+        guard let tracer = Tracer.shared else { return }
+        // These take their time, or say with 503 what they were asked.
+        let isNotable =
+            (status >= 500 && route != .readyz)
+            || (seconds > tracer.sampling.slowSeconds && route != .bulk && status != 429)
+        let noticed = isNotable ? tracer.notice(parent: parent) : nil
+        context = context ?? noticed?.context
+        guard let context else { return }
+        let name =
+            (method < Self.methods.count ? Self.methods[method].rawValue : "HTTP")
+            + (route.map { " \($0.template)" } ?? "")
+        TraceSpan(name, .server, context, parent: parent?.span, start: Stopwatch.now - UInt64(seconds * 1e9))
+            .finish(attributes(status), hasFailed: status >= 500)
+        response.headers[Self.header] = context.description
+        guard noticed?.isFirst == true else { return }
+        Tracer.$current.withValue(context) {
+            logger?.warning("\(name) was answered with \(status) after \(Int(seconds * 1000)) ms")
+        }
+    }
+
+    private var attributes: [Attribute] {
+        [
+            Attribute("http.request.method", method < Self.methods.count ? Self.methods[method].rawValue : "_OTHER"),
+            Attribute("url.scheme", isSecure ? "https" : "http"),
+        ]
+    }
+
+    private func attributes(_ status: Int) -> [Attribute] {
+        var all = attributes + [Attribute("http.response.status_code", status)]
+        if let route { all.append(Attribute("http.route", route.template)) }
+        if status >= 500 { all.append(Attribute("error.type", String(status))) }
+        return all
+    }
+}

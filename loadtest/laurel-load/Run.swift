@@ -9,6 +9,8 @@ struct Run: ParsableCommand {
     @OptionGroup var targetOptions: TargetOptions
     @Option(help: "Write PATH.json, PATH.md and PATH.html as well.")
     var report: String?
+    @Option(help: "Report what the server saw, from the address of its metrics: http://127.0.0.1:9464.")
+    var metrics: String?
     @Option(help: "Run on this processor core.")
     var core: Int?
     @Flag(help: "Use the leaderboards and members of an earlier run.")
@@ -20,7 +22,8 @@ struct Run: ParsableCommand {
         if let core { try Cores.pin(to: core) }
         Interruption.listen()
         let display = ProgressDisplay()
-        let result = try LoadRun(scenario, target) { display.show($0) }.run(prepares: !skipPreparation)
+        let result = try LoadRun(scenario, target) { display.show($0) }.run(
+            prepares: !skipPreparation, metrics: metrics.map { try Target($0.replacing(/\/metrics$/, with: "")) })
         display.finish()
         let markdown = MarkdownReport(result).text
         print(markdown, terminator: "")

@@ -16,9 +16,21 @@ package struct LoadRun: Sendable {
         self.progress = progress
     }
 
-    /// - Parameter prepares: whether to create the leaderboards and add the members first.
-    package func run(prepares: Bool = true) throws -> RunResult {
+    /// - Parameters:
+    ///   - prepares: whether to create the leaderboards and add the members first.
+    ///   - metrics: where the server's metrics are read before and after the measurement.
+    package func run(prepares: Bool = true, metrics: Target? = nil) throws -> RunResult {
         if prepares { try Preparation(scenario, target, progress: progress).run() }
+        guard let metrics else { return try measure() }
+        let before = try ServerMetrics(of: metrics)
+        var result = try measure()
+        do { result.server = try ServerMetrics(of: metrics).growth(since: before) } catch {
+            result.errors.append("\(error)")
+        }
+        return result
+    }
+
+    private func measure() throws -> RunResult {
         switch target.wire {
         case .resp:
             var run = TypedRun<RESPReplyReader, RESPRequestWriter>(self, RESPRequestWriter(scenario))

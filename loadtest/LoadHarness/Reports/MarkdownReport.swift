@@ -21,6 +21,13 @@ package struct MarkdownReport {
         if let batch = result.batch {
             lines += ["", "A batch of \(result.pipeline), from sending it to its last reply: \(latencies(batch))."]
         }
+        if let server = result.server {
+            lines += ["", "| what the server saw | count | mean |", "|---|---:|---:|"]
+            lines += server.map { growth in
+                let count = Int(exactly: growth.count).map(Figures.count) ?? Figures.digits(growth.count)
+                return "| `\(growth.series)` | \(count) | \(growth.meanMicroseconds.map(Figures.latency) ?? "") |"
+            }
+        }
         lines.append("")
         lines += result.remarks.map { "- \($0)" }
         return lines.joined(separator: "\n") + "\n"

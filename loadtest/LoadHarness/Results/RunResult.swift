@@ -30,6 +30,8 @@ package struct RunResult: Codable, Hashable, Sendable {
     package var errors: [String]
     /// Why the run ended early; nil if it didn't.
     package var endedEarly: String?
+    /// What the server measured meanwhile, if it was asked.
+    package var server: [ServerMetrics.Growth]?
 
     package struct OperationResult: Codable, Hashable, Sendable {
         package var name: String

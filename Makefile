@@ -6,8 +6,8 @@ SHELL := /bin/bash
 packages := binutils ca-certificates curl libc6-dev libpq-dev librocksdb-dev libsqlite3-dev liburing-dev libssl-dev tzdata \
 	zlib1g-dev
 test_packages := $(packages) btrfs-progs chromium e2fsprogs fonts-noto-core gcc gzip iproute2 libhiredis-dev mount \
-	nftables nginx-light openssl pgbouncer poppler-utils postgresql python3 python3-hiredis python3-pip python3-redis redis-server redis-tools \
-	systemd util-linux
+	nftables nginx-light openssl pgbouncer poppler-utils postgresql prometheus python3 python3-hiredis python3-pip python3-redis \
+	redis-server redis-tools systemd util-linux
 
 # Also affects the code that Swift generates: without AVX2, counting and comparing in a tree's nodes takes twice as long.
 cpu := $(shell [ "$$(uname -m)" = x86_64 ] && grep -qm1 avx2 /proc/cpuinfo && echo -Xcc -march=x86-64-v3)
@@ -38,7 +38,7 @@ dashboard = $(if $(LAUREL_ADMIN)$(LAUREL_CONFIG)$(findstring --admin,$(ARGS))$(f
 
 .PHONY: help run demo cli settings cluster test lint check format bench bench-http bench-tenants bench-leaderboards bench-redis
 .PHONY: bench-cluster gossip-curves load torture
-.PHONY: torture-analytics torture-cluster fuzz walkthrough clean
+.PHONY: torture-analytics torture-cluster drill fuzz walkthrough clean
 
 help: ## List these targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-18s  %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -191,6 +191,13 @@ torture-cluster: ## Inject faults into a cluster under load: ROUNDS=100 kills of
 	$(build) $(release) --product laureld
 	python3 cluster/faults/play.py .build-release/release/laureld .build-nats/nats-server \
 		--rounds $(ROUNDS) --log-rounds $(LOG_ROUNDS) --power-cuts $(POWER_CUTS) $(ARGS)
+
+drill: ## Play a fault for each alert on three nodes that Prometheus watches, and mend it by its runbook (root)
+	.ci/install $(packages) openssl postgresql prometheus python3 python3-pip util-linux
+	.ci/install-nats
+	$(build) $(release) --product laureld
+	$(build) $(release) --product laurel
+	python3 -B Tests/LaureldTests/Telemetry/drill.py .build-release/release .build-nats/nats-server
 
 fuzz: ## Feed random bytes to the parsers of the Redis protocol (SECONDS=3600)
 	.ci/install $(packages)

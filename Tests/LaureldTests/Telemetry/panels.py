@@ -1,0 +1,93 @@
+#!/usr/bin/env python3
+"""Checks the files of deploy/ with promtool and Grafana's models, and each panel with a node under load.
+
+    panels.py LAURELD LAUREL_LOAD DIRECTORY
+"""
+
+import contextlib
+import functools
+import json
+import pathlib
+import re
+import subprocess
+import sys
+from typing import Any
+
+import dashboards
+from grafana_foundation_sdk.cog.encoder import JSONEncoder
+from grafana_foundation_sdk.cog.plugins import register_default_plugins
+from grafana_foundation_sdk.models.dashboard import Dashboard
+from node import Node
+from watching import FILES, ROOT, Prometheus, fetch, until
+
+
+def lost(ours: Any, theirs: Any, path: str = "") -> list[str]:
+    """What a model has dropped or changed."""
+    if isinstance(ours, dict) and isinstance(theirs, dict):
+        return [found for name, value in ours.items() for found in lost(value, theirs.get(name), f"{path}/{name}")]
+    if isinstance(ours, list) and isinstance(theirs, list) and len(ours) == len(theirs):
+        return [found for one, other in zip(ours, theirs) for found in lost(one, other, path)]
+    return [] if ours == theirs else [path]
+
+
+def checked_queries() -> list[str]:
+    register_default_plugins()
+    queries = []
+    for path, text in dashboards.files().items():
+        assert path.read_text() == text, f"{path.name} is outdated: run deploy/grafana/dashboards.py"
+        board = json.loads(text) | {"canary": 1}
+        assert (found := lost(board, json.loads(JSONEncoder().encode(Dashboard.from_json(board))))) == ["/canary"], found
+        queries += [panel["targets"][0]["expr"] for panel in board["panels"]]
+    return [query.replace("$__rate_interval", "5m").replace("$cluster", "local") for query in queries]
+
+
+def check_rules() -> None:
+    for command in ("check config prometheus.yaml", "check rules rules.yaml alerts.yaml", "test rules tests.yaml"):
+        subprocess.run(["promtool", *command.split()], cwd=FILES, check=True)
+    alerts = (FILES / "alerts.yaml").read_text()
+    names = re.findall(r"alert: (\w+)", alerts)
+    assert names == re.findall(r"(?m)^## (\w+)", (ROOT / "docs/operating/alerts.md").read_text()), "an alert has no runbook"
+    assert [name.lower() for name in names] == re.findall(r"alerts#(\w+)", alerts), "an alert has another's runbook"
+    assert set(names) == set(re.findall(r'alertname="(\w+)"', (FILES / "tests.yaml").read_text())), "an alert fires in no test"
+
+
+def check_metrics(address: str) -> None:
+    general, projects = fetch(f"http://{address}/metrics"), fetch(f"http://{address}/metrics/projects")
+    subprocess.run(["promtool", "check", "metrics"], input=general + projects, text=True, check=True)
+    assert 'project="default"' in projects and "default" not in general
+    assert not re.search("secret|key_|lrl_|PURGE", general + projects), "something of a client is in a label"
+    listed = set(re.findall(r"(?m)^\| `([a-z_]+)` \|", (ROOT / "docs/telemetry.md").read_text()))
+    # These need a webhook, a certificate and a cluster.
+    absent = {"http_client_request_duration_seconds", "laurel_certificate_expiry_timestamp_seconds", "laurel_reader_lag_records"}
+    assert (found := set(re.findall(r"# TYPE (\w+)", general + projects)) ^ listed) == absent, found
+    assert sum(name.startswith("laurel_") for name in listed) <= 24
+
+
+def main() -> None:
+    laureld, harness, directory = sys.argv[1:]
+    check_rules()
+    queries = checked_queries()
+    with contextlib.ExitStack() as stack:
+        node = Node(laureld, f"{directory}/data", "--set", "telemetry=127.0.0.1:0", "--set", "shards=4")
+        stack.callback(node.process.kill)
+        address = node.said("Metrics are at").split("/")[2]
+        prometheus = stack.enter_context(contextlib.closing(Prometheus(pathlib.Path(directory), [address])))
+        until("the node is scraped", lambda: prometheus.ask("laurel_ready == 1"))
+        for method, path in (("GET", "/v1/leaderboards/secret/rank/secret"), ("PURGE", "/secret")):
+            assert node.request(node.connect(), method, path)[0] == 404
+        for target, series in ((f"http://127.0.0.1:{node.port}", "http"), ("redis://" + node.said("Laurel speaks").split()[-1], "redis")):
+            load = ["steady-game", "--members=100", "--rate=200", "--duration=6", f"--target={target}", f"--key={node.key}"]
+            subprocess.run([harness, "run", *load, f"--metrics=http://{address}", f"--report={directory}/run"], cwd=ROOT, check=True)
+            report = json.loads(pathlib.Path(f"{directory}/run.json").read_text())
+            seen = {growth["series"]: growth["count"] for growth in report["server"]}
+            assert seen[f'laurel_requests_total{{protocol="{series}"}}'] == report["all"]["count"], (seen, report["all"])
+        for query in queries:
+            until(f"series of {query}", functools.partial(prometheus.ask, query), 60)
+        assert prometheus.ask('laurel:objective_misses:ratio5m{objective="latency"}'), "the rules don't fit the metrics"
+        check_metrics(address)
+        node.stop()
+        assert node.process.returncode == 0
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,133 @@
+# The objectives, over 30 days: 99.9 % of the requests succeed, and 99 % of the scores are answered within 100 ms.
+# Each node serves the runbooks. Prometheus's external label docs has the address of one.
+groups:
+  - name: laurel-alerts
+    rules:
+      - alert: LaurelRequestsFail
+        expr: |
+          laurel:objective_misses:ratio1h{objective="availability"} > 14.4 * 0.001
+            and laurel:objective_misses:ratio5m > 14.4 * 0.001 and laurel:objective_requests:increase1h >= 100
+          or
+          laurel:objective_misses:ratio6h{objective="availability"} > 6 * 0.001
+            and laurel:objective_misses:ratio30m > 6 * 0.001 and laurel:objective_requests:increase6h >= 100
+        for: 2m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $value | humanizePercentage }} of the requests fail."
+          runbook_url: "{{ $externalLabels.docs }}/operating/alerts#laurelrequestsfail"
+
+      - alert: LaurelRequestsKeepFailing
+        expr: |
+          laurel:objective_misses:ratio1d{objective="availability"} > 3 * 0.001
+            and laurel:objective_misses:ratio2h > 3 * 0.001 and laurel:objective_requests:increase1d >= 100
+          or
+          laurel:objective_misses:ratio3d{objective="availability"} > 1 * 0.001
+            and laurel:objective_misses:ratio6h > 1 * 0.001 and laurel:objective_requests:increase3d >= 100
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $value | humanizePercentage }} of the requests have failed for a day or more."
+          runbook_url: "{{ $externalLabels.docs }}/operating/alerts#laurelrequestskeepfailing"
+
+      - alert: LaurelScoresSlow
+        expr: |
+          laurel:objective_misses:ratio1h{objective="latency"} > 14.4 * 0.01
+            and laurel:objective_misses:ratio5m > 14.4 * 0.01 and laurel:objective_requests:increase1h >= 100
+          or
+          laurel:objective_misses:ratio6h{objective="latency"} > 6 * 0.01
+            and laurel:objective_misses:ratio30m > 6 * 0.01 and laurel:objective_requests:increase6h >= 100
+        for: 2m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $value | humanizePercentage }} of the scores take more than 100 ms."
+          runbook_url: "{{ $externalLabels.docs }}/operating/alerts#laurelscoresslow"
+
+      - alert: LaurelScoresOftenSlow
+        expr: |
+          laurel:objective_misses:ratio1d{objective="latency"} > 3 * 0.01
+            and laurel:objective_misses:ratio2h > 3 * 0.01 and laurel:objective_requests:increase1d >= 100
+          or
+          laurel:objective_misses:ratio3d{objective="latency"} > 1 * 0.01
+            and laurel:objective_misses:ratio6h > 1 * 0.01 and laurel:objective_requests:increase3d >= 100
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $value | humanizePercentage }} of the scores have taken more than 100 ms for a day or more."
+          runbook_url: "{{ $externalLabels.docs }}/operating/alerts#laurelscoresoftenslow"
+
+      - alert: LaurelFailsQuietly
+        expr: sum by (cluster) (increase(laurel_request_failures_total[6h])) >= 20
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $value | humanize }} requests have failed in six hours."
+          runbook_url: "{{ $externalLabels.docs }}/operating/alerts#laurelfailsquietly"
+
+      - alert: LaurelDown
+        expr: up{job="laurel"} == 0 or laurel_ready == 0 or absent(up{job="laurel"})
+        for: 3m
+        labels: {severity: page}
+        annotations:
+          summary: "Node {{ $labels.instance }} does not serve."
+          runbook_url: "{{ $externalLabels.docs }}/operating/alerts#laureldown"
+
+      - alert: LaurelLogFull
+        expr: |
+          laurel_log_bytes / laurel_log_limit_bytes > 0.8 and predict_linear(laurel_log_bytes[1h], 4 * 3600) > laurel_log_limit_bytes
+          or
+          laurel_log_bytes / laurel_log_limit_bytes > 0.9
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: "Log {{ $labels.log }} is {{ $value | humanizePercentage }} full."
+          runbook_url: "{{ $externalLabels.docs }}/operating/alerts#laurellogfull"
+
+      - alert: LaurelShardQuarantined
+        expr: max by (cluster) (laurel_shards{state="quarantined"}) > 0
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $value }} shards are quarantined."
+          runbook_url: "{{ $externalLabels.docs }}/operating/alerts#laurelshardquarantined"
+
+      - alert: LaurelShardsUnowned
+        expr: |
+          max by (cluster) (sum by (cluster, instance) (laurel_shards{state!="quarantined"}))
+            - sum by (cluster) (laurel_shards{state="owned"}) > 0
+        for: 2m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $value }} shards have no owner."
+          runbook_url: "{{ $externalLabels.docs }}/operating/alerts#laurelshardsunowned"
+
+      - alert: LaurelReaderBehind
+        expr: max by (cluster, reader) (laurel_reader_lag_seconds) > 600
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "The {{ $labels.reader }} is {{ $value | humanizeDuration }} behind."
+          runbook_url: "{{ $externalLabels.docs }}/operating/alerts#laurelreaderbehind"
+
+      - alert: LaurelCheckpointOld
+        expr: laurel_checkpoint_age_seconds > 1800
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "Node {{ $labels.instance }} has had a change without a checkpoint for {{ $value | humanizeDuration }}."
+          runbook_url: "{{ $externalLabels.docs }}/operating/alerts#laurelcheckpointold"
+
+      - alert: LaurelCertificateEnds
+        expr: laurel_certificate_expiry_timestamp_seconds - time() < 14 * 86400
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: "The {{ $labels.setting }} of node {{ $labels.instance }} ends in {{ $value | humanizeDuration }}."
+          runbook_url: "{{ $externalLabels.docs }}/operating/alerts#laurelcertificateends"
+
+      - alert: LaurelVersionsDiffer
+        expr: count by (cluster) (count by (cluster, version) (laurel_info)) > 1
+        for: 2h
+        labels: {severity: ticket}
+        annotations:
+          summary: "The nodes have {{ $value }} different versions."
+          runbook_url: "{{ $externalLabels.docs }}/operating/alerts#laurelversionsdiffer"

@@ -1,0 +1,297 @@
+# promtool test rules tests.yaml. Each case lists all alerts that fire after 150 minutes: no other may.
+rule_files: [rules.yaml, alerts.yaml]
+group_eval_order: [laurel-objectives, laurel-alerts]
+evaluation_interval: 1m
+tests:
+  - name: A tenth of the requests fail
+    interval: 1m
+    input_series:
+      - &up {series: 'up{job="laurel"}', values: 1x200}
+      - {series: 'laurel_requests_total{job="laurel"}', values: 0+100x200}
+      - {series: 'laurel_request_failures_total{job="laurel"}', values: 0+10x200}
+    promql_expr_test:
+      - expr: &firing count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 150m
+        exp_samples:
+          - {labels: '{alertname="LaurelRequestsFail"}', value: 1}
+          - {labels: '{alertname="LaurelRequestsKeepFailing"}', value: 1}
+          - {labels: '{alertname="LaurelFailsQuietly"}', value: 1}
+  - name: One in 250 fails
+    interval: 1m
+    input_series:
+      - *up
+      - {series: 'laurel_requests_total{job="laurel"}', values: 0+1000x200}
+      - {series: 'laurel_request_failures_total{job="laurel"}', values: 0+4x200}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 150m
+        exp_samples:
+          - {labels: '{alertname="LaurelRequestsKeepFailing"}', value: 1}
+          - {labels: '{alertname="LaurelFailsQuietly"}', value: 1}
+  - name: A few of many fail
+    interval: 1m
+    input_series:
+      - *up
+      - {series: 'laurel_requests_total{job="laurel"}', values: 0+1000x200}
+      - {series: 'laurel_request_failures_total{job="laurel"}', values: 0+0.1x200}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 150m
+        exp_samples: []
+  - name: Three requests at night fail
+    interval: 1m
+    input_series:
+      - *up
+      - {series: 'laurel_requests_total{job="laurel"}', values: 0+0.02x200}
+      - {series: 'laurel_request_failures_total{job="laurel"}', values: 0+0.02x200}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 150m
+        exp_samples: []
+  - name: Few requests fail for hours
+    interval: 1m
+    input_series:
+      - *up
+      - {series: 'laurel_requests_total{job="laurel"}', values: 0+0.2x200}
+      - {series: 'laurel_request_failures_total{job="laurel"}', values: 0+0.2x200}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 150m
+        exp_samples:
+          - {labels: '{alertname="LaurelFailsQuietly"}', value: 1}
+  - name: An outage is over
+    interval: 1m
+    input_series:
+      - *up
+      - {series: 'laurel_requests_total{job="laurel"}', values: 0+100x200}
+      - {series: 'laurel_request_failures_total{job="laurel"}', values: 0+100x20 2000x180}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 150m
+        exp_samples:
+          - {labels: '{alertname="LaurelRequestsKeepFailing"}', value: 1}
+          - {labels: '{alertname="LaurelFailsQuietly"}', value: 1}
+  - name: Half of the scores are slow
+    interval: 1m
+    input_series:
+      - *up
+      - {series: 'http_server_request_duration_seconds_count{job="laurel", http_route="/v1/scores/update", http_response_status_code="200"}', values: 0+100x200}
+      - {series: 'http_server_request_duration_seconds_bucket{job="laurel", http_route="/v1/scores/update", http_response_status_code="200", le="0.1"}', values: 0+50x200}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 150m
+        exp_samples:
+          - {labels: '{alertname="LaurelScoresSlow"}', value: 1}
+          - {labels: '{alertname="LaurelScoresOftenSlow"}', value: 1}
+  - name: One score in 25 is slow
+    interval: 1m
+    input_series:
+      - *up
+      - {series: 'http_server_request_duration_seconds_count{job="laurel", http_route="/v1/scores/update", http_response_status_code="200"}', values: 0+100x200}
+      - {series: 'http_server_request_duration_seconds_bucket{job="laurel", http_route="/v1/scores/update", http_response_status_code="200", le="0.1"}', values: 0+96x200}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 150m
+        exp_samples:
+          - {labels: '{alertname="LaurelScoresOftenSlow"}', value: 1}
+  - name: One score in 200 is slow
+    interval: 1m
+    input_series:
+      - *up
+      - {series: 'http_server_request_duration_seconds_count{job="laurel", http_route="/v1/scores/update", http_response_status_code="200"}', values: 0+1000x200}
+      - {series: 'http_server_request_duration_seconds_bucket{job="laurel", http_route="/v1/scores/update", http_response_status_code="200", le="0.1"}', values: 0+995x200}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 150m
+        exp_samples: []
+  - name: Three scores at night are slow
+    interval: 1m
+    input_series:
+      - *up
+      - {series: 'http_server_request_duration_seconds_count{job="laurel", http_route="/v1/scores/update", http_response_status_code="200"}', values: 0+0.02x200}
+      - {series: 'http_server_request_duration_seconds_bucket{job="laurel", http_route="/v1/scores/update", http_response_status_code="200", le="0.1"}', values: 0+0.0x200}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 150m
+        exp_samples: []
+  - name: A node is gone
+    interval: 1m
+    input_series:
+      - {series: 'up{job="laurel"}', values: 1x140 0x60}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 150m
+        exp_samples:
+          - {labels: '{alertname="LaurelDown"}', value: 1}
+  - name: A node is not ready
+    interval: 1m
+    input_series:
+      - *up
+      - {series: 'laurel_ready{job="laurel"}', values: 0x200}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 150m
+        exp_samples:
+          - {labels: '{alertname="LaurelDown"}', value: 1}
+  - name: A node restarts
+    interval: 1m
+    input_series:
+      - {series: 'up{job="laurel"}', values: 1x148 0 0 1x50}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 150m
+        exp_samples: []
+  - name: A log fills
+    interval: 1m
+    input_series:
+      - *up
+      - {series: 'laurel_log_bytes{job="laurel"}', values: 700+1x200}
+      - {series: 'laurel_log_limit_bytes{job="laurel"}', values: 1000x200}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 150m
+        exp_samples:
+          - {labels: '{alertname="LaurelLogFull"}', value: 1}
+  - name: A log is nearly full and stays so
+    interval: 1m
+    input_series:
+      - *up
+      - {series: 'laurel_log_bytes{job="laurel"}', values: 930x200}
+      - {series: 'laurel_log_limit_bytes{job="laurel"}', values: 1000x200}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 150m
+        exp_samples:
+          - {labels: '{alertname="LaurelLogFull"}', value: 1}
+  - name: A log grows towards its usual cut
+    interval: 1m
+    input_series:
+      - *up
+      - {series: 'laurel_log_bytes{job="laurel"}', values: 0+4x200}
+      - {series: 'laurel_log_limit_bytes{job="laurel"}', values: 1000x200}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 150m
+        exp_samples: []
+  - name: A log is large and level
+    interval: 1m
+    input_series:
+      - *up
+      - {series: 'laurel_log_bytes{job="laurel"}', values: 850x200}
+      - {series: 'laurel_log_limit_bytes{job="laurel"}', values: 1000x200}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 150m
+        exp_samples: []
+  - name: A shard is quarantined
+    interval: 1m
+    input_series:
+      - *up
+      - {series: 'laurel_shards{job="laurel", state="owned"}', values: 7x200}
+      - {series: 'laurel_shards{job="laurel", state="quarantined"}', values: 1x200}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 150m
+        exp_samples:
+          - {labels: '{alertname="LaurelShardQuarantined"}', value: 1}
+  - name: A shard has no owner
+    interval: 1m
+    input_series:
+      - *up
+      - {series: 'laurel_shards{job="laurel", state="owned"}', values: 7x200}
+      - {series: 'laurel_shards{job="laurel", state="followed"}', values: 1x200}
+      - {series: 'laurel_shards{job="laurel", state="quarantined"}', values: 0x200}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 150m
+        exp_samples:
+          - {labels: '{alertname="LaurelShardsUnowned"}', value: 1}
+  - name: A shard changes its owner
+    interval: 1m
+    input_series:
+      - *up
+      - {series: 'laurel_shards{job="laurel", state="owned"}', values: 8x149 7 8x50}
+      - {series: 'laurel_shards{job="laurel", state="followed"}', values: 0x149 1 0x50}
+      - {series: 'laurel_shards{job="laurel", state="quarantined"}', values: 0x200}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 150m
+        exp_samples: []
+  - name: The history stands still
+    interval: 1m
+    input_series:
+      - *up
+      - {series: 'laurel_reader_lag_seconds{job="laurel"}', values: 0+60x200}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 150m
+        exp_samples:
+          - {labels: '{alertname="LaurelReaderBehind"}', value: 1}
+  - name: The history is a minute behind
+    interval: 1m
+    input_series:
+      - *up
+      - {series: 'laurel_reader_lag_seconds{job="laurel"}', values: 60x200}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 150m
+        exp_samples: []
+  - name: Checkpoints fail
+    interval: 1m
+    input_series:
+      - *up
+      - {series: 'laurel_checkpoint_age_seconds{job="laurel"}', values: 0+60x200}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 150m
+        exp_samples:
+          - {labels: '{alertname="LaurelCheckpointOld"}', value: 1}
+  - name: Checkpoints are taken
+    interval: 1m
+    input_series:
+      - *up
+      - {series: 'laurel_checkpoint_age_seconds{job="laurel"}', values: 59x200}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 150m
+        exp_samples: []
+  - name: A certificate has a week
+    interval: 1m
+    input_series:
+      - *up
+      - {series: 'laurel_certificate_expiry_timestamp_seconds{job="laurel"}', values: 604800x200}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 150m
+        exp_samples:
+          - {labels: '{alertname="LaurelCertificateEnds"}', value: 1}
+  - name: A certificate has a month
+    interval: 1m
+    input_series:
+      - *up
+      - {series: 'laurel_certificate_expiry_timestamp_seconds{job="laurel"}', values: 2592000x200}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 150m
+        exp_samples: []
+  - name: An upgrade was left halfway
+    interval: 1m
+    input_series:
+      - *up
+      - {series: 'laurel_info{job="laurel", version="1"}', values: 1x200}
+      - {series: 'laurel_info{job="laurel", version="2"}', values: 1x200}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 150m
+        exp_samples:
+          - {labels: '{alertname="LaurelVersionsDiffer"}', value: 1}
+  - name: An upgrade is under way
+    interval: 1m
+    input_series:
+      - *up
+      - {series: 'laurel_info{job="laurel", version="1"}', values: 1x200}
+      - {series: 'laurel_info{job="laurel", version="2"}', values: _x120 1x80}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 150m
+        exp_samples: []

@@ -10,8 +10,7 @@ extension SQLHistory: EventHistory {
             var page = EventPage(end: start, hasMore: false)
             for volume in try connection.volumes(from: start) {
                 let wanted = query.limit - page.events.count
-                let cut = query.isSelective ? try connection.cut(query, behind: page.end, in: volume) : nil
-                let found = try connection.events(query, behind: page.end, upTo: cut, in: volume, limit: wanted + 1)
+                let (found, cut) = try connection.search(query, behind: page.end, in: volume, limit: wanted + 1)
                 page.events += found.prefix(wanted).map(\.event)
                 page.places += found.prefix(wanted).map(\.place)
                 if found.count > wanted {
@@ -89,7 +88,7 @@ extension SQLConnection {
         return volumes.dropFirst(first).map(\.number)
     }
 
-    fileprivate func events(
+    private func events(
         _ query: EventQuery, behind place: EventPlace, upTo cut: EventPlace?, in volume: Int64, limit: Int
     ) throws(SQLError) -> [(place: EventPlace, event: EventDocument)] {
         let end = cut ?? EventPlace(turn: .max, number: .max)
@@ -102,12 +101,27 @@ extension SQLConnection {
         return events
     }
 
-    /// The place at which a search that may find little ends for now. Nil if it can go through the rest of the volume.
-    fileprivate func cut(
-        _ query: EventQuery, behind place: EventPlace, in volume: Int64
+    /// The next events of a volume, and the place at which a search that finds little ends for now.
+    fileprivate func search(
+        _ query: EventQuery, behind place: EventPlace, in volume: Int64, limit: Int
+    ) throws(SQLError) -> (found: [(place: EventPlace, event: EventDocument)], cut: EventPlace?) {
+        var (found, start) = ([(place: EventPlace, event: EventDocument)](), place)
+        // Finding the end of a stretch takes a walk through it, and most pages are full after a short one.
+        var (length, left) = (2 * limit, EventStatements.scanMax)
+        while true {
+            let cut = query.isSelective ? try cut(query, min(length, left), behind: start, in: volume) : nil
+            found += try events(query, behind: start, upTo: cut, in: volume, limit: limit - found.count)
+            guard let cut, found.count < limit, length < left else { return (found, cut) }
+            (start, length, left) = (cut, 4 * length, left - length)
+        }
+    }
+
+    /// The place of the last of so many events. Nil if the volume has fewer.
+    private func cut(
+        _ query: EventQuery, _ count: Int, behind place: EventPlace, in volume: Int64
     ) throws(SQLError) -> EventPlace? {
         let statement = EventStatements.cut(volume, ofMember: query.user != nil)
-        var row = try run(statement, query.range(place) + [.count(EventStatements.scanMax - 1)]).first
+        var row = try run(statement, query.range(place) + [.count(count - 1)]).first
         return try row?.place()
     }
 

@@ -243,7 +243,7 @@ extension PostgresConfiguration {
 
     /// libpq's messages don't contain the password. This makes sure.
     func withoutPassword(_ message: String) -> String {
-        let message = message.split(separator: "\n").joined(separator: " ")
+        let message = message.split(separator: "\n").map { $0.trimmingPrefix("\t") }.joined(separator: " ")
         guard let password = parameters["password"] else { return message }
         return message.replacing(password, with: "…")
     }

@@ -97,7 +97,7 @@ groups:
         for: 2m
         labels: {severity: page}
         annotations:
-          summary: "{{ $value }} shards have no owner."
+          summary: "{{ $value }} shards have no owner that can write."
           runbook_url: "{{ $externalLabels.docs }}/operating/alerts#laurelshardsunowned"
 
       - alert: LaurelReaderBehind

@@ -100,7 +100,7 @@ def main() -> None:
     options = parser.parse_args()
     collector = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Collector)
     threading.Thread(target=collector.serve_forever, daemon=True).start()
-    telemetry = ("--telemetry", "127.0.0.1:0", "--otlp", f"http://127.0.0.1:{collector.server_port}")
+    telemetry = ("--set", "telemetry=127.0.0.1:0", "--set", f"otlp=http://127.0.0.1:{collector.server_port}")
     with running(options.laureld, *telemetry) as node:
         scrape_projects(node, options.projects)
     with running(options.laureld) as off, running(options.laureld, *telemetry) as on:

@@ -28,7 +28,8 @@ extension Metric {
         "laurel.log", .gauge, .bytes, "Size of a cluster's stream, or what is used of the node's disk.")
     package static let logLimit = Metric("laurel.log.limit", .gauge, .bytes, "The size at which it is full.")
     package static let shards = Metric(
-        "laurel.shards", .gauge, .none, "Shards that the node has owned, followed, vacant or quarantined.")
+        "laurel.shards", .gauge, .none, "Shards: owned, stalled (waiting for the log), followed, vacant or quarantined."
+    )
     package static let boardMemory = Metric(
         "laurel.leaderboard.memory", .level, .bytes, "Memory of the loaded leaderboards.")
     package static let checkpointAge = Metric(

@@ -48,6 +48,8 @@ actor ShardActor {
 
     /// Commands on their way to the log, and the answers that wait for them.
     var commits: CommitQueue
+    /// The first record that wasn't durable when metrics were taken last, and since when that is known.
+    var awaited: (record: UInt64, since: Duration)?
     /// The last record in the log.
     var tail: ShardTail { commits.tail }
     /// Projects and commands that wait for their turn.

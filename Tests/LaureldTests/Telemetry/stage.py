@@ -25,7 +25,7 @@ class Stage:
         self.postgres("init", "-o", "--auth=trust --encoding=UTF8")
         self.start_database()
         stack.callback(self.postgres, "stop", "-m", "immediate")
-        subprocess.run(["openssl", "genpkey", "-algorithm", "ed25519", "-out", directory / "key.pem"], check=True)
+        subprocess.run(["openssl", "ecparam", "-genkey", "-noout", "-name", "prime256v1", "-out", directory / "key.pem"], check=True)
         self.certify(days=90)
         self.launch = [sys.executable, str(ROOT / "cluster/launch.py"), f"--directory={directory}"]
         ports = [f"--http={self.http}", f"--redis={self.http + 3}", f"--admin={self.admin}"]

@@ -9,15 +9,19 @@ extension Node {
     /// What the node knows without asking any other.
     package func metrics() async -> [MetricFamily] {
         let sights = await report(on: []).shards
-        let states = sights.map { sight in
-            sight.log.quarantine != nil
-                ? "quarantined" : sight.role == .owner ? "owned" : sight.role == .follower ? "followed" : "vacant"
+        var (age, stalled) = (0.0, Set<ShardID>())
+        for shard in (try? shards()) ?? [] {
+            age = max(age, await shard.secondsWithoutCheckpoint())
+            if await shard.isStalled() { stalled.insert(shard.id) }
         }
-        let counts = ["owned", "followed", "vacant", "quarantined"].map { state in
+        let states = sights.map { sight in
+            if sight.log.quarantine != nil { return "quarantined" }
+            if sight.role == .owner { return stalled.contains(sight.shard) ? "stalled" : "owned" }
+            return sight.role == .follower ? "followed" : "vacant"
+        }
+        let counts = ["owned", "stalled", "followed", "vacant", "quarantined"].map { state in
             (state, Double(states.count { $0 == state }))
         }
-        var age = 0.0
-        for shard in (try? shards()) ?? [] { age = max(age, await shard.secondsWithoutCheckpoint()) }
         return [
             MetricFamily(.ready, await readiness() == .ready ? 1 : 0), MetricFamily(.shards, by: "state", counts),
             MetricFamily(.boardMemory, Double(sights.reduce(0) { $0 + $1.memoryBytes })),
@@ -28,6 +32,13 @@ extension Node {
 }
 
 extension ShardActor {
+    /// An owner stays one while its log is away.
+    fileprivate func isStalled() -> Bool {
+        let (next, now) = (commits.durable + 1, environment.clock.uptime())
+        if awaited?.record != next { awaited = next <= commits.newest ? (next, now) : nil }
+        return awaited.map { next <= commits.newest && now - $0.since >= .seconds(5) } ?? false
+    }
+
     fileprivate func secondsWithoutCheckpoint() -> Double {
         let now = environment.clock.now()
         if role == .vacant {

@@ -10,6 +10,7 @@ free ports of 127.0.0.1 only.
 
 import argparse
 import datetime
+import multiprocessing
 import shutil
 import threading
 import time
@@ -87,9 +88,14 @@ def main() -> None:
         ready = time.time()
         print(f"{options.count} leaderboards are ready {end.timestamp() - ready:.0f} s before their end at {end:%H:%M}", flush=True)
         time.sleep(max(0, end.timestamp() - 40 - time.time()))
+        # In a process of its own: while Python decodes a page of events, the player's thread would have to wait.
+        processes = multiprocessing.get_context("fork")
+        result, sender = processes.Pipe()
+        processes.Process(target=lambda: sender.send(ended(node, options.count, end.timestamp(), options.patience))).start()
+        sender.close()
         player = Player(node)
         player.start()
-        count, seconds = ended(node, options.count, end.timestamp(), options.patience)
+        count, seconds = result.recv()
         player.is_over = True
         print(f"{count} ends were told, each once, within {seconds:.0f} s")
         print(f"before: {player.summary(0, end.timestamp())}")

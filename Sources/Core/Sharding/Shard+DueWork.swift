@@ -4,7 +4,7 @@ package import Leaderboards
 // leaderboards are found once and worked on a few at a time.
 extension Shard {
     /// So many leaderboards are worked on at once. A command that comes meanwhile waits for them.
-    private static let dueCountMax = 64
+    private static let dueCountMax = 16
 
     /// The next time at which `doDueWork` has something to do.
     package var nextDeadline: Timestamp? { leaderboards.values.lazy.compactMap(\.nextDue).min() }

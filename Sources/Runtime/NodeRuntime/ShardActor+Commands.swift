@@ -42,7 +42,7 @@ extension ShardActor {
     }
 
     /// The rest after work that is due, as a multiple of it.
-    private static var restFactor: Int { 2 }
+    private static var restFactor: Int { 4 }
 }
 
 extension ShardActor {

@@ -13,10 +13,12 @@ struct ReplayRun {
     /// Somebody else has changed the replay.
     private struct Overtaken: Error {}
 
-    /// So many scores wait for each other in a shard.
-    private static let batchCount = 500
+    /// So many scores are read and entered at once. A live score waits for them.
+    private static let batchCount = 125
     /// The place is stored after so many scores: each time other scores wait for the same disk.
     private static let savedCount = 50_000
+    /// The rest after each page of events, as a multiple of the work: live scores come first.
+    private static let restFactor = 0.6
     private static let types: Set<EventType> = [
         .scoreChanged, .scoreKept, .entryRemoved, .entryExpired, .entryHidden, .entryShown, .leaderboardCreated,
         .leaderboardChanged, .leaderboardReplaced,
@@ -114,9 +116,10 @@ struct ReplayRun {
     private mutating func read() async throws -> Bool {
         let start = replay
         var query = EventQuery(project: replay.key.project)
-        (query.leaderboard, query.types, query.limit) = (replay.key.id, Self.types, 2000)
+        (query.leaderboard, query.types, query.limit) = (replay.key.id, Self.types, Self.batchCount)
         var hasMore = true
         while hasMore, !Task.isCancelled, replay.progress.scoreCount < start.progress.scoreCount + Self.savedCount {
+            let begun = ContinuousClock.now
             query.after = replay.progress.place
             let page = try await replayer.history.events(query)
             for (event, place) in zip(page.events, page.places) {
@@ -131,6 +134,7 @@ struct ReplayRun {
             }
             replay.progress.place = page.end
             hasMore = page.hasMore
+            if hasMore { try? await Task.sleep(for: begun.duration(to: .now) * Self.restFactor) }
         }
         try await enterScores()
         let needsMark = replay.progress.stage == .filling || replay.progress.isExchanging

@@ -38,7 +38,7 @@ dashboard = $(if $(LAUREL_ADMIN)$(LAUREL_CONFIG)$(findstring --admin,$(ARGS))$(f
 
 .PHONY: help run demo cli settings cluster test lint check format bench bench-http bench-tenants bench-leaderboards bench-redis
 .PHONY: bench-cluster gossip-curves load torture
-.PHONY: torture-analytics torture-cluster drill fuzz walkthrough clean
+.PHONY: torture-analytics torture-webhooks torture-cluster drill fuzz walkthrough clean
 
 help: ## List these targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-18s  %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -179,6 +179,12 @@ torture: ## Run kill -9 on laureld under load ROUNDS times, and compare its data
 	.ci/install $(test_packages)
 	$(build) --build-tests
 	LAUREL_TORTURE_ROUNDS=$(ROUNDS) swift test --skip-build --disable-xctest --filter Torture
+
+torture-webhooks: ## Deliver 100,000 events while receiver and node are killed ten times each
+	.ci/install $(test_packages)
+	.ci/install-clients
+	$(build) --build-tests
+	LAUREL_TORTURE_ROUNDS=10 LAUREL_TORTURE_EVENTS=5000 .ci/test --filter WebhookTests/kills
 
 torture-analytics: ## Compare analytics with a plain count of ten million generated scores
 	.ci/install $(test_packages)

@@ -8,6 +8,9 @@ extension RealProcess {
     struct WebhookTests {
         private static let rounds =
             ProcessInfo.processInfo.environment["LAUREL_TORTURE_ROUNDS"].flatMap { Int($0) } ?? 3
+        /// The fewest events between two kills. `make torture-webhooks` has 100,000 in all.
+        private static let eventCount =
+            ProcessInfo.processInfo.environment["LAUREL_TORTURE_EVENTS"].flatMap { Int($0) } ?? 200
         /// On this machine only.
         private static let settings = ["webhook-allow=127.0.0.1"]
 
@@ -31,6 +34,8 @@ extension RealProcess {
                 process.signal(SIGKILL)
                 try process.wait()
             }
+
+            var byteCount: Int { FileManager.default.contents(atPath: list)?.count ?? 0 }
 
             /// The ids that came, each with the digests of its bodies.
             func taken() throws -> [String: Set<String>] {
@@ -116,12 +121,12 @@ extension RealProcess {
                 var receiver = try Receiver(in: directory.path, port: port, secrets: [secret])
                 var last = 0
                 for round in 0..<(2 * Self.rounds) {
-                    let next = last + 200 + random.below(1000)
+                    let next = last + Self.eventCount + random.below(1000)
                     try lead(laureld.client(), (last + 1)...next)
                     last = next
-                    let before = try receiver.taken().count
+                    let before = receiver.byteCount
                     // In the midst of its work, if there is any left.
-                    try eventually("something comes") { try receiver.taken().count > before ? () : nil }
+                    try eventually("something comes") { receiver.byteCount > before ? () : nil }
                     if round.isMultiple(of: 2) {
                         try receiver.kill()
                         receiver = try Receiver(in: directory.path, port: port, secrets: [secret])

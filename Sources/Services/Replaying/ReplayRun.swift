@@ -18,7 +18,7 @@ struct ReplayRun {
     /// The place is stored after so many scores: each time other scores wait for the same disk.
     private static let savedCount = 50_000
     /// The rest after each page of events, as a multiple of the work: live scores come first.
-    private static let restFactor = 0.6
+    private static let restFactor = 0.25
     private static let types: Set<EventType> = [
         .scoreChanged, .scoreKept, .entryRemoved, .entryExpired, .entryHidden, .entryShown, .leaderboardCreated,
         .leaderboardChanged, .leaderboardReplaced,

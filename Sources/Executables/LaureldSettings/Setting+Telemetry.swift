@@ -8,7 +8,7 @@ extension Setting {
             "Address at which Prometheus reads metrics. Port 0 takes a free port and prints it."),
         Setting(
             key: "otlp", kind: .url, values: "off, or an http:// or https:// URL", defaultText: "off", scope: .node,
-            meaning: "Collector that gets metrics, traces and logs by OTLP over HTTP, such as http://127.0.0.1:4318."
+            meaning: "Collector that gets metrics, traces and logs by OTLP over HTTP, usually at port 4318."
         ) { text, settings in
             settings.otlpURL = WebAddress(text)?.text
             return text == "off" || settings.otlpURL != nil

@@ -69,6 +69,38 @@ paths:
                             - $ref: "#/components/schemas/Outcome"
                             - $ref: "#/components/schemas/ProblemElement"
         default: {$ref: "#/components/responses/Problem"}
+  /v1/scores/atomic:
+    post:
+      operationId: submitAtomically
+      summary: Enter several scores, all or none.
+      description: >-
+        They may be for 16 leaderboards, of which one may have a tournament, and for each user once in a leaderboard.
+        If a score is refused, its error is the answer, and errors names the element.
+      parameters:
+        - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/IdempotencyAge"
+        - $ref: "#/components/parameters/Signature"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [updates]
+              properties:
+                updates: {type: array, minItems: 1, maxItems: 100, items: {$ref: "#/components/schemas/Submission"}}
+      responses:
+        "200":
+          description: What became of each score, in the same order.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [results]
+                properties:
+                  results: {type: array, items: {$ref: "#/components/schemas/Outcome"}}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/scores/bulk:
     post:
       operationId: uploadScores
@@ -829,6 +861,175 @@ paths:
       responses:
         "200": {description: "Window by window, the next first.", content: {application/json: {schema: {$ref: "#/components/schemas/Resets"}}}}
         default: {$ref: "#/components/responses/Problem"}
+  /v1/leaderboards/{id}/receipts/{key}:
+    parameters:
+      - $ref: "#/components/parameters/id"
+      - $ref: "#/components/parameters/key"
+    get:
+      operationId: getReceipt
+      summary: What became of the score with an idempotency key.
+      description: >-
+        Needs the scope write. Element n of a list has the key of the request with /n after it.
+      responses:
+        "200": {description: "The answer that the score got.", content: {application/json: {schema: {$ref: "#/components/schemas/Receipt"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/leaderboards/{id}/tournament:
+    parameters:
+      - $ref: "#/components/parameters/id"
+    get:
+      operationId: getTournament
+      summary: The present season of a tournament, and where a user stands in it.
+      parameters:
+        - {$ref: "#/components/parameters/query_user", description: "Whose standing is given as me. With a player's token, the player by default."}
+      responses:
+        "200": {description: "The season.", content: {application/json: {schema: {$ref: "#/components/schemas/Standing"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/leaderboards/{id}/tournament/players/{user}:
+    parameters:
+      - $ref: "#/components/parameters/id"
+      - $ref: "#/components/parameters/user"
+    put:
+      operationId: joinTournament
+      summary: Join the present season of a tournament. Can be repeated.
+      parameters:
+        - $ref: "#/components/parameters/query_match"
+      responses:
+        "200": {description: "The season, and the user in it.", content: {application/json: {schema: {$ref: "#/components/schemas/Standing"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/leaderboards/{id}/tournament/players/{user}/attempts:
+    parameters:
+      - $ref: "#/components/parameters/id"
+      - $ref: "#/components/parameters/user"
+    put:
+      operationId: grantAttempts
+      summary: Set how many more attempts than others a player has in this season. Can be repeated.
+      parameters:
+        - $ref: "#/components/parameters/query_extra"
+      responses:
+        "200": {description: "The season, and the user in it.", content: {application/json: {schema: {$ref: "#/components/schemas/Standing"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/leaderboards/{id}/rewards:
+    parameters:
+      - $ref: "#/components/parameters/id"
+    get:
+      operationId: listRewards
+      summary: The winners of a season, the best first, and whether they have claimed.
+      description: >-
+        A page looks at limit places of the ranking, so with cohorts or leagues it may have fewer winners, or none.
+      parameters:
+        - {$ref: "#/components/parameters/query_window", description: "Required. A window's name."}
+        - {$ref: "#/components/parameters/query_season", description: "A season of the window, or current; previous by default."}
+        - {$ref: "#/components/parameters/query_user", description: "Only this user."}
+        - {$ref: "#/components/parameters/query_limit", description: "Places to look at, 100 by default."}
+        - $ref: "#/components/parameters/query_cursor"
+      responses:
+        "200": {description: "A page of them.", content: {application/json: {schema: {$ref: "#/components/schemas/Winners"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/leaderboards/{id}/rewards/{user}/claim:
+    parameters:
+      - $ref: "#/components/parameters/id"
+      - $ref: "#/components/parameters/user"
+    post:
+      operationId: claimReward
+      summary: Claim a user's reward for a season that is final. It succeeds once.
+      description: >-
+        A request with the Idempotency-Key of the first claim gets the same answer, however much later. Any other gets
+        already_claimed.
+      parameters:
+        - $ref: "#/components/parameters/IdempotencyKey"
+        - {$ref: "#/components/parameters/query_window", description: "Required. A window's name."}
+        - {$ref: "#/components/parameters/query_season", description: "Required. A season's id, not current or previous."}
+      responses:
+        "200": {description: "The reward.", content: {application/json: {schema: {$ref: "#/components/schemas/Claim"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/leaderboards/{id}/groups:
+    parameters:
+      - $ref: "#/components/parameters/id"
+    get:
+      operationId: listGroups
+      summary: A page of the ranking of groups, such as clans or countries.
+      parameters:
+        - $ref: "#/components/parameters/query_by"
+        - $ref: "#/components/parameters/query_window"
+        - $ref: "#/components/parameters/query_season"
+        - $ref: "#/components/parameters/query_limit"
+        - $ref: "#/components/parameters/query_from_rank"
+      responses:
+        "200": {description: "The groups, the best first.", content: {application/json: {schema: {$ref: "#/components/schemas/Groups"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/leaderboards/{id}/groups/{group}:
+    parameters:
+      - $ref: "#/components/parameters/id"
+      - $ref: "#/components/parameters/group"
+    get:
+      operationId: getGroup
+      summary: A group's place, and a page of what its members contribute.
+      parameters:
+        - $ref: "#/components/parameters/query_by"
+        - $ref: "#/components/parameters/query_window"
+        - $ref: "#/components/parameters/query_season"
+        - $ref: "#/components/parameters/query_limit"
+        - $ref: "#/components/parameters/query_from_rank"
+      responses:
+        "200": {description: "The group.", content: {application/json: {schema: {$ref: "#/components/schemas/Contributions"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/leaderboards/{id}/memberships/{user}:
+    parameters:
+      - $ref: "#/components/parameters/id"
+      - $ref: "#/components/parameters/user"
+    put:
+      operationId: joinGroup
+      summary: Put a user into a group, without a score. They leave their former one.
+      parameters:
+        - $ref: "#/components/parameters/query_by"
+        - $ref: "#/components/parameters/query_group"
+      responses:
+        "204": {description: They are in it.}
+        default: {$ref: "#/components/responses/Problem"}
+    delete:
+      operationId: leaveGroup
+      summary: Take a user out of their group.
+      parameters:
+        - $ref: "#/components/parameters/query_by"
+      responses:
+        "204": {description: They are in none.}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/leaderboards/{id}/clock:
+    parameters:
+      - $ref: "#/components/parameters/id"
+    get:
+      operationId: getClock
+      summary: The time by which a leaderboard's scores and seasons go.
+      responses:
+        "200": {description: "The time.", content: {application/json: {schema: {$ref: "#/components/schemas/Clock"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+    post:
+      operationId: setClock
+      summary: Set or advance a leaderboard's clock, in a test project. Seasons that are over then close at once.
+      description: >-
+        Give to, seconds, or both. The clock runs on from there. It goes back only while the leaderboard is empty.
+      parameters:
+        - $ref: "#/components/parameters/query_to"
+        - $ref: "#/components/parameters/query_seconds"
+      responses:
+        "200": {description: "The new time.", content: {application/json: {schema: {$ref: "#/components/schemas/Clock"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/leaderboards/{id}/fill:
+    parameters:
+      - $ref: "#/components/parameters/id"
+    post:
+      operationId: fill
+      summary: Enter random scores of made-up players, in a test project.
+      description: >-
+        The players are player-1, player-2 and so on. Each dimension gets five values, such as country-1 to country-5.
+      parameters:
+        - $ref: "#/components/parameters/query_players"
+        - $ref: "#/components/parameters/query_seed"
+        - {$ref: "#/components/parameters/query_min_score", description: "The least score, a whole number; 0 by default."}
+        - {$ref: "#/components/parameters/query_max_score", description: "The greatest score, a whole number; 10,000 more than the least by default."}
+      responses:
+        "200": {description: "At least one score was entered.", content: {application/json: {schema: {$ref: "#/components/schemas/Filling"}}}}
+        default: {$ref: "#/components/responses/Problem"}
 components:
   securitySchemes:
     apiKey: {type: apiKey, in: header, name: X-Api-Key}
@@ -838,6 +1039,8 @@ components:
     id: {name: id, in: path, required: true, description: "A leaderboard's id, or the key of a sorted set, which may be any text.", schema: {type: string, minLength: 1, maxLength: 512}}
     replay: {name: replay, in: path, required: true, schema: {type: string}}
     user: {name: user, in: path, required: true, schema: {$ref: "#/components/schemas/User"}}
+    key: {name: key, in: path, required: true, description: The Idempotency-Key of a score., schema: {type: string, minLength: 1}}
+    group: {name: group, in: path, required: true, description: A value of the dimension., schema: {type: string, minLength: 1, maxLength: 64}}
     Signature: {name: Laurel-Signature, in: header, description: "t=seconds,n=nonce,v1=HMAC-SHA256, where the project wants scores signed.", schema: {type: string}}
     query_limit: {name: limit, in: query, description: "Rows, 1 to 1000, default 10; leaderboards, 1 to 100, default 100; events, 1 to 1000, default 100.", schema: {type: integer, minimum: 1, maximum: 1000}}
     query_cursor: {name: cursor, in: query, description: next or prev of a page of the same list., schema: {type: string}}
@@ -873,6 +1076,14 @@ components:
     query_scores: {name: scores, in: query, description: "Instead, the scores that they take.", schema: {type: string}}
     query_sorted: {name: sorted, in: query, description: "Whether entries are in the order of their ranks, and have relative_rank.", schema: {type: boolean, default: false}}
     query_at_least: {name: at_least, in: query, description: "The position of an earlier answer of this leaderboard, which an old answer must include.", schema: {type: string}}
+    query_match: {name: match, in: query, description: "The user's value of the tournament's matching dimension; the one that they have by default.", schema: {type: string, minLength: 1, maxLength: 64}}
+    query_extra: {name: extra, in: query, required: true, description: "Attempts beyond those of everybody. It replaces an earlier number.", schema: {type: integer, minimum: 0, maximum: 1000000}}
+    query_by: {name: by, in: query, description: "The dimension whose values are the groups; the first in the definition's groups by default.", schema: {type: string}}
+    query_group: {name: group, in: query, required: true, description: "The group's name.", schema: {type: string, minLength: 1, maxLength: 64}}
+    query_to: {name: to, in: query, description: "A time in the years 1970 to 2099.", schema: {type: string, format: date-time}}
+    query_seconds: {name: seconds, in: query, description: "How far to advance, after to if that is given.", schema: {type: integer, minimum: 0, maximum: 1000000000}}
+    query_players: {name: players, in: query, description: "How many.", schema: {type: integer, minimum: 1, maximum: 100000, default: 100}}
+    query_seed: {name: seed, in: query, description: "The same seed gives the same scores.", schema: {type: integer, minimum: 0, default: 1}}
     IdempotencyKey: {name: Idempotency-Key, in: header, description: Names the request so that it is done once however often it is sent., schema: {type: string, minLength: 1, maxLength: 128, pattern: "^[!-~]+$"}}
     IdempotencyAge: {name: Idempotency-Age, in: header, description: "Of a repeated request: the seconds since it was first sent. A score that might count twice is refused.", schema: {type: integer, minimum: 0, maximum: 4294967295}}
     IfMatch: {name: If-Match, in: header, description: "The ETag of the version that is to be changed or deleted, or several, or *.", schema: {type: string}}
@@ -903,14 +1114,53 @@ components:
       required: [id, type, timestamp, data]
       properties:
         id: {type: string, pattern: "^evt_[0-9a-z_]+$", description: The same wherever the event appears.}
-        type: {enum: [score.changed, score.kept, leader.changed, entry.removed, entry.expired, entry.hidden, entry.shown, user.hidden, user.shown, user.erased, season.opened, season.closed, season.removed, leaderboard.created, leaderboard.changed, leaderboard.replaced, leaderboard.deleted]}
+        type: {enum: [score.changed, score.kept, leader.changed, entry.removed, entry.expired, entry.hidden, entry.shown, user.hidden, user.shown, user.erased, season.opened, season.closed, season.removed, leaderboard.created, leaderboard.changed, leaderboard.replaced, leaderboard.deleted, reward.claimed, group.changed]}
         timestamp: {type: string, format: date-time}
-        data:
-          type: object
-          description: docs/events.md lists the further members of each type.
-          required: [leaderboard]
+        data: {$ref: "#/components/schemas/EventData"}
+    EventData:
+      description: events.md says which members each type has.
+      allOf:
+        - $ref: "#/components/schemas/ScoreMembers"
+        - type: object
           properties:
-            leaderboard: {$ref: "#/components/schemas/ID"}
+            leaderboard: {$ref: "#/components/schemas/ID", description: Absent if the event is about the whole project.}
+            user: {$ref: "#/components/schemas/User"}
+            accepted: {type: boolean}
+            previous_score: {type: [number, string, "null"]}
+            previous_score_string: {type: string}
+            previous_scores: {type: [array, "null"], items: {type: number}}
+            previous_score_strings: {type: array, items: {type: string}}
+            rank: {type: [integer, "null"]}
+            previous_rank: {type: [integer, "null"]}
+            windows: {type: array, items: {$ref: "#/components/schemas/WindowOutcome"}}
+            hidden: {type: boolean}
+            submitted: {$ref: "#/components/schemas/ScoreMembers"}
+            build: {type: string}
+            operator: {type: string}
+            reached_at: {type: string, format: date-time}
+            dimensions: {type: object, additionalProperties: {type: string}}
+            metadata: {type: object}
+            window: {type: string}
+            season: {type: string}
+            starts_at: {type: string, format: date-time}
+            ends_at: {type: [string, "null"], format: date-time}
+            entries: {type: integer, minimum: 0}
+            hash: {type: string}
+            first: {type: array, maxItems: 100, items: {$ref: "#/components/schemas/FinalEntry"}}
+            version: {type: integer}
+            digest: {type: string}
+            reward: {type: string}
+            prize: {type: [object, "null"]}
+            claimed_at: {type: string, format: date-time}
+            dimension: {type: string}
+            group: {type: [string, "null"], description: Null if the user has left theirs.}
+    FinalEntry:
+      allOf:
+        - $ref: "#/components/schemas/ScoreMembers"
+        - type: object
+          required: [rank, user]
+          properties:
+            rank: {type: integer, minimum: 1}
             user: {$ref: "#/components/schemas/User"}
     Rules:
       type: object
@@ -1012,6 +1262,20 @@ components:
         at: {type: [string, "null"], format: date-time, description: When the score was reached; now by default.}
         metadata: {type: [object, "null"], description: At most 1 KiB without white space.}
         dimensions: {type: [object, "null"], maxProperties: 4, additionalProperties: {type: [string, "null"], minLength: 1, maxLength: 64}}
+        build: {type: [string, "null"], minLength: 1, maxLength: 64, description: "The version of the game, which a leaderboard can refuse."}
+        operator: {enum: [set, best, sum, min, max, null], description: "Combines this score with the entry, in place of the columns' operators. Needs the scope admin too."}
+        if: {$ref: "#/components/schemas/Condition"}
+    Condition:
+      type: [object, "null"]
+      description: The state that the entry must have before, or the score gets condition_failed. All members must hold, and one besides window is required. A comparison fails without an entry.
+      additionalProperties: false
+      properties:
+        window: {type: string, description: Whose entry is meant; all-time by default.}
+        exists: {type: boolean}
+        score: {$ref: "#/components/schemas/Score", description: The first column is equal to it.}
+        scores: {type: array, minItems: 1, maxItems: 5, items: {$ref: "#/components/schemas/Score"}, description: "Instead, the first columns are equal to these."}
+        min_score: {$ref: "#/components/schemas/Score", description: The first column is at least this.}
+        max_score: {$ref: "#/components/schemas/Score", description: The first column is at most this.}
     ScoreMembers:
       type: object
       description: score where there is one column, scores where there are several; strings beside them beyond ±2^53.
@@ -1020,14 +1284,13 @@ components:
         score_string: {type: string}
         scores: {type: array, items: {type: number}}
         score_strings: {type: array, items: {type: string}}
-    Outcome:
+    Receipt:
       allOf:
         - $ref: "#/components/schemas/ScoreMembers"
         - type: object
-          required: [leaderboard, user, accepted, rank, previous_rank, windows, position]
+          required: [leaderboard, accepted, rank, previous_rank, windows, position]
           properties:
             leaderboard: {type: string}
-            user: {type: string}
             accepted: {type: boolean, description: Whether the entry changed.}
             previous_score: {type: [number, string, "null"]}
             previous_score_string: {type: string}
@@ -1036,8 +1299,15 @@ components:
             rank: {type: [integer, "null"]}
             previous_rank: {type: [integer, "null"]}
             windows: {type: array, items: {$ref: "#/components/schemas/WindowOutcome"}}
-            replayed: {type: boolean}
             position: {$ref: "#/components/schemas/Position"}
+    Outcome:
+      allOf:
+        - $ref: "#/components/schemas/Receipt"
+        - type: object
+          required: [user]
+          properties:
+            user: {type: string}
+            replayed: {type: boolean}
     Season:
       type: object
       required: [window, season, begin, end, entries, final]
@@ -1160,6 +1430,106 @@ components:
               season: {type: string}
               begin: {type: string, format: date-time}
               end: {type: string, format: date-time}
+    Standing:
+      type: object
+      required: [window, season, begin, join_until, play_until, players, cohorts, position]
+      properties:
+        window: {type: string}
+        season: {type: string}
+        begin: {type: string, format: date-time}
+        join_until: {type: string, format: date-time}
+        play_until: {type: string, format: date-time, description: "For the user, if they have joined."}
+        players: {type: integer, minimum: 0, description: How many have joined.}
+        cohorts: {type: integer, minimum: 0}
+        me:
+          type: object
+          description: If the request names a user.
+          required: [joined_at, league, cohort, attempts_used, attempts_left]
+          properties:
+            joined_at: {type: [string, "null"], format: date-time, description: Null before joining.}
+            league: {type: [string, "null"], description: "Before joining, the one that they would play in."}
+            cohort: {type: [integer, "null"], minimum: 1, description: "Its ranking is that of the window with dimension=cohort:1."}
+            attempts_used: {type: integer, minimum: 0}
+            attempts_left: {type: [integer, "null"], minimum: 0, description: Null without a limit.}
+        position: {$ref: "#/components/schemas/Position"}
+    Winner:
+      type: object
+      required: [user, reward, rank, prize, claimed_at]
+      properties:
+        user: {$ref: "#/components/schemas/User"}
+        reward: {type: string, description: The reward's name.}
+        rank: {type: integer, minimum: 1, description: "Where there are cohorts, within the user's."}
+        prize: {type: [object, "null"]}
+        claimed_at: {type: [string, "null"], format: date-time}
+    Winners:
+      type: object
+      required: [season, final, winners, next, position]
+      properties:
+        season: {type: [string, "null"]}
+        final: {type: boolean, description: Whether rewards can be claimed.}
+        winners: {type: array, items: {$ref: "#/components/schemas/Winner"}}
+        next: {type: [string, "null"]}
+        position: {$ref: "#/components/schemas/Position"}
+    Claim:
+      allOf:
+        - $ref: "#/components/schemas/Winner"
+        - type: object
+          required: [season, position]
+          properties:
+            season: {type: string}
+            position: {$ref: "#/components/schemas/Position"}
+    Group:
+      allOf:
+        - $ref: "#/components/schemas/ScoreMembers"
+        - type: object
+          required: [rank, group, score, members]
+          properties:
+            rank: {type: integer, minimum: 1, description: Groups with equal scores share it.}
+            group: {type: string}
+            members: {type: integer, minimum: 1, description: How many have an entry in this ranking.}
+    GroupContext:
+      type: object
+      required: [by, total, season, position]
+      properties:
+        by: {type: string, description: The dimension whose values are the groups.}
+        total: {type: integer, minimum: 0, description: How many groups there are.}
+        season: {type: [string, "null"]}
+        position: {$ref: "#/components/schemas/Position"}
+    Groups:
+      allOf:
+        - $ref: "#/components/schemas/GroupContext"
+        - type: object
+          required: [groups]
+          properties:
+            groups: {type: array, items: {$ref: "#/components/schemas/Group"}}
+    Contributions:
+      allOf:
+        - $ref: "#/components/schemas/Group"
+        - $ref: "#/components/schemas/GroupContext"
+        - type: object
+          required: [contributions]
+          properties:
+            contributions: {type: array, items: {$ref: "#/components/schemas/Contribution"}, description: "The members' entries, with their ranks in the group."}
+    Contribution:
+      allOf:
+        - $ref: "#/components/schemas/Entry"
+        - type: object
+          required: [counts]
+          properties:
+            counts: {type: boolean, description: Whether it is part of the group's score.}
+    Clock:
+      type: object
+      required: [now, position]
+      properties:
+        now: {type: string, format: date-time}
+        position: {$ref: "#/components/schemas/Position"}
+    Filling:
+      type: object
+      required: [players, refused, position]
+      properties:
+        players: {type: integer, minimum: 1, description: How many scores were entered.}
+        refused: {type: integer, minimum: 0, description: How many the leaderboard's rules refused.}
+        position: {$ref: "#/components/schemas/Position"}
     Context:
       type: object
       required: [total, season, next_reset, position]
@@ -1253,6 +1623,64 @@ components:
           properties:
             idle_days: {type: [integer, "null"], minimum: 1, maximum: 3650, description: Entries of users without a score for so many days leave the open rankings.}
             seasons_kept: {type: [integer, "null"], minimum: 1, maximum: 1000, description: How many ended seasons each window keeps.}
+        builds: {$ref: "#/components/schemas/Builds"}
+        tournament: {$ref: "#/components/schemas/Tournament"}
+        rewards: {type: [array, "null"], maxItems: 64, items: {$ref: "#/components/schemas/Reward"}, description: A player gets the first one that they qualify for.}
+        groups: {type: [array, "null"], maxItems: 4, items: {$ref: "#/components/schemas/GroupRule"}, description: At most one for each dimension.}
+    Builds:
+      type: [object, "null"]
+      description: Which builds of a game may send scores.
+      additionalProperties: false
+      properties:
+        refused: {type: array, maxItems: 100, items: {type: string, minLength: 1, maxLength: 64}, description: Scores of these builds get build_refused.}
+        required: {type: boolean, default: false, description: Whether scores without a build get it too.}
+    Tournament:
+      type: [object, "null"]
+      description: Makes each season of a window a tournament. The leaderboard takes only scores that the running season admits. A limit that is null doesn't apply.
+      additionalProperties: false
+      properties:
+        window: {type: string, description: "One with seasons. By default the first without snapshots."}
+        join_required: {type: boolean, default: false, description: "If false, a player's first score joins."}
+        join_seconds: {type: [integer, "null"], minimum: 1, maximum: 1000000000, description: "For how long after a season's start players can join."}
+        duration_seconds: {type: [integer, "null"], minimum: 1, maximum: 1000000000, description: "For how long after a season's start they can play."}
+        play_seconds: {type: [integer, "null"], minimum: 1, maximum: 1000000000, description: "For how long a player can play after joining."}
+        capacity: {type: [integer, "null"], minimum: 1, maximum: 1000000000, description: "Players in a season."}
+        attempts: {type: [integer, "null"], minimum: 1, maximum: 1000000000, description: "Scores of a player in a season."}
+        cohort_size: {type: [integer, "null"], minimum: 1, maximum: 1000000000, description: "Players who are ranked with each other. Cohorts fill in the order of joining, and add the dimension cohort."}
+        match: {type: [string, "null"], description: "A dimension of the player, of which all in a cohort have the same value. Needs cohort_size."}
+        leagues: {$ref: "#/components/schemas/Leagues"}
+    Leagues:
+      type: [object, "null"]
+      description: Players move between them from season to season, by their place in their cohort. Needs cohort_size.
+      additionalProperties: false
+      required: [names]
+      properties:
+        names: {type: array, minItems: 2, maxItems: 32, items: {type: string, pattern: "^[A-Za-z0-9_-]{1,64}$"}, description: The lowest first. New players begin there.}
+        promote: {type: integer, minimum: 0, maximum: 1000000, default: 0, description: How many of a cohort go up.}
+        demote: {type: integer, minimum: 0, maximum: 1000000, default: 0, description: How many go down.}
+        idle_seasons: {type: [integer, "null"], minimum: 1, maximum: 30, description: A player drops one league for so many seasons that they miss in a row.}
+    Reward:
+      type: object
+      description: A prize for the best of a season, or of each cohort. It has either rank or percent.
+      additionalProperties: false
+      required: [name]
+      properties:
+        name: {type: string, pattern: "^[A-Za-z0-9_-]{1,64}$"}
+        window: {type: string, description: "The tournament's by default. Without one, the first without snapshots."}
+        rank: {type: [integer, "null"], minimum: 1, maximum: 1000000000, description: "The last rank that gets it."}
+        percent: {type: [number, "null"], minimum: 0.0001, maximum: 100, description: "The share of players who get it, rounded up."}
+        league: {type: [string, "null"], description: Only for cohorts of this league.}
+        prize: {type: [object, "null"], description: "For the game, at most 512 bytes."}
+    GroupRule:
+      type: object
+      description: Ranks the values of a dimension, such as clans or countries, by the first column of their members.
+      additionalProperties: false
+      required: [dimension]
+      properties:
+        dimension: {type: string, description: A dimension of the player.}
+        score: {enum: [sum, average], default: sum}
+        top: {type: [integer, "null"], minimum: 1, maximum: 1000, description: How many of the best members count. Null for all.}
+        switching: {enum: [at_once, next_season], default: at_once, description: "With next_season, a season's entry stays with its first group."}
     Dimension:
       description: A name alone is a dimension of the player. One of the run has a ranking of its own for each value.
       oneOf:

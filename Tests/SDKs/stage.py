@@ -100,7 +100,7 @@ class Stage(unittest.TestCase):
         while len(ports) < 3:
             ports.update(re.findall(r"(listens|administered|Redis)\D*127.0.0.1:(\d+)", node.line()))
         self.port, self.admin = int(ports["listens"]), f"http://127.0.0.1:{ports['administered']}"
-        self.redis = int(ports["Redis"])
+        self.redis, self.project = int(ports["Redis"]), "default"
         self.key = (self.folder / "laurel-data/admin.key").read_text().strip()
         self.environment = {**os.environ, "LAUREL_KEY": self.key, "LAUREL_TOKEN": token("ann")}
         eventually(lambda: "leaderboards" in self.ask("GET", "/v1/leaderboards"))
@@ -113,8 +113,25 @@ class Stage(unittest.TestCase):
         self.addCleanup(self.proxy.close)
 
     def configure(self, **settings: object) -> None:
-        run(PROGRAMS / "laurel", "settings", "set", "default", "--file", "-", "--admin", self.admin,
+        run(PROGRAMS / "laurel", "settings", "set", self.project, "--file", "-", "--admin", self.admin,
             input=json.dumps(settings), cwd=self.folder)
+
+    def administer(self, method: str, path: str, body: object = None) -> Any:
+        operator = (self.folder / "laurel-data/operator.key").read_text().strip()
+        with contextlib.closing(http.client.HTTPConnection(self.admin.removeprefix("http://"), timeout=PATIENCE)) as node:
+            fields = {"Authorization": f"Bearer {operator}", "Content-Type": "application/json"}
+            node.request(method, f"/admin/v1{path}", json.dumps(body) if body else None, fields)
+            return json.loads(node.getresponse().read())
+
+    def make_key(self, *scopes: str, **more: object) -> str:
+        key = str(self.administer("POST", f"/projects/{self.project}/keys", {"name": "test", "scopes": scopes, **more})["key"])
+        eventually(lambda: self.ask("GET", "/v1/leaderboards", None, {"Authorization": f"Bearer {key}"}).get("status") != 401)
+        return key
+
+    def enter_test_project(self) -> None:
+        """From here on, keys and settings are those of a project whose clocks can be set."""
+        self.project = self.administer("POST", "/tenants/default/projects", {"id": "lab", "name": "Lab", "environment": "test"})["id"]
+        self.key = self.environment["LAUREL_KEY"] = self.make_key("read", "write", "admin")
 
     def ask(self, method: str, path: str, body: object = None, headers: dict[str, str] | None = None) -> Any:
         """Asks the node itself."""

@@ -67,7 +67,10 @@ class Documents(Stage):
         for language in ["bash", *SDKS]:
             self.doCleanups()
             self.setUp()
+            self.enter_test_project()
             self.configure(public_boards=[{"slug": "race", "leaderboard": "race"}])
+            self.create("cup", json.loads(self.blocks("docs/api.md", "json")[0]))
+            self.ask("POST", "/v1/leaderboards/cup/clock?to=2026-11-18T12:00:00Z")
             start, *cases = self.blocks("docs/api.md", language)
             command = examples(language, start, [case.replace("curl ", "curl -s ") for case in cases])
             for index, (method, route) in enumerate(re.findall(r"### `(\w+) (\S+)`", page)):
@@ -92,6 +95,8 @@ class Documents(Stage):
             self.submit("race", "cheat", self.scores("race").get("cheat", 900) + 1)
             return self.ask("GET", "/v1/reviews")["reviews"]
 
+        if "/receipts/" in route:
+            self.ask("POST", "/v1/scores/update", {"leaderboard": "race", "user": "ann", "score": 1}, {"Idempotency-Key": "run-17"})
         if "{replay}" in route:
             self.proxy.names["REPLAY_ID"] = eventually(replay)
         if (method, route) == ("POST", "/v1/reviews/{id}"):

@@ -1,6 +1,7 @@
 # The sections of docs/api.md, and an example for each operation of docs/openapi.yaml. Tests run them in this order.
 #
-# An example has a `query`, a `body` and its `type`, or none of them. SDKs with a call of their own for it have their lines here.
+# An example has a `query`, a `body` and its `type`, or none of them, and the `id` of a leaderboard other than race.
+# SDKs with a call of their own for it have their lines here.
 Leaderboards:
   createLeaderboard:
     body: {id: race, windows: [{name: weekly, every: week}]}
@@ -23,6 +24,9 @@ Scores:
     swift: |
       let place = try await race.submit(user: "ann", score: 120)
       print(place.rank ?? 0)
+  submitAtomically:
+    body: {updates: [{leaderboard: race, user: ann, score: 125}, {leaderboard: cup, user: ann, score: 125}]}
+  getReceipt:
   uploadScores:
     query: leaderboard=race
     type: text/csv
@@ -95,6 +99,55 @@ Seasons:
   listResets:
   endSeason:
     query: window=weekly
+Tournaments:
+  joinTournament:
+    id: cup
+  getTournament:
+    id: cup
+    query: user=ann
+  grantAttempts:
+    id: cup
+    query: extra=2
+Groups:
+  joinGroup:
+    id: cup
+    query: group=owls
+  listGroups:
+    id: cup
+    query: window=weekly
+  getGroup:
+    id: cup
+  leaveGroup:
+    id: cup
+Test projects:
+  getClock:
+    id: cup
+  setClock:
+    id: cup
+    query: seconds=604800
+  fill:
+    id: cup
+    query: players=20
+Rewards:
+  listRewards:
+    id: cup
+    query: window=weekly
+  claimReward:
+    bash: |
+      curl -X POST "$LAUREL/v1/leaderboards/cup/rewards/ann/claim?window=weekly&season=2026-W47" -H "X-Api-Key: $LAUREL_KEY" \
+        -H "Idempotency-Key: payout-81"
+    javascript: |
+      const answer = await laurel.request('POST', '/v1/leaderboards/cup/rewards/ann/claim?window=weekly&season=2026-W47',
+        undefined, { headers: { 'Idempotency-Key': 'payout-81' } })
+    python: |
+      answer = laurel.request("POST", "/v1/leaderboards/cup/rewards/ann/claim?window=weekly&season=2026-W47",
+                              headers={"Idempotency-Key": "payout-81"})
+    csharp: |
+      var answer = await laurel.RequestAsync("POST", "/v1/leaderboards/cup/rewards/ann/claim?window=weekly&season=2026-W47",
+          null, new Dictionary<string, string> { ["Idempotency-Key"] = "payout-81" });
+    swift: |
+      let answer = try await laurel.request(
+          "POST", "/v1/leaderboards/cup/rewards/ann/claim?window=weekly&season=2026-W47", headers: ["Idempotency-Key": "payout-81"])
 Hidden users:
   hideUser:
   listHidden:

@@ -13,7 +13,7 @@ from snippets import WRITERS, Request
 Node = dict[str, Any]
 HERE = Path(__file__).resolve().parent
 API: Node = yaml.safe_load((HERE / "../../docs/openapi.yaml").read_text())
-NAMES = {"id": "race", "user": "ann", "slug": "race", "replay": "REPLAY_ID"}
+NAMES = {"id": "race", "user": "ann", "slug": "race", "replay": "REPLAY_ID", "key": "run-17", "group": "owls"}
 BOUNDS = {"minimum": "From {}.", "maximum": "Up to {}.", "maxItems": "Up to {}.", "default": "Default `{}`."}
 
 
@@ -21,7 +21,7 @@ def resolved(node: Node) -> Node:
     if "$ref" not in node:
         return node
     *_, kind, name = node["$ref"].split("/")
-    return dict(API["components"][kind][name])
+    return dict(API["components"][kind][name]) | {key: value for key, value in node.items() if key == "description"}
 
 
 def cell(text: str) -> str:
@@ -33,7 +33,7 @@ def type_of(schema: Node) -> str:
         name = schema["$ref"].split("/")[-1]
         return f"[{name}](#{name.lower()}-type)"
     if "enum" in schema:
-        return ", ".join(f"`{value}`" for value in schema["enum"])
+        return ", ".join(f"`{value}`" for value in schema["enum"] if value is not None)
     if "items" in schema:
         return "list of " + type_of(schema["items"])
     if "oneOf" in schema and "type" not in schema:
@@ -71,7 +71,7 @@ def route(method: str, path: str, example: Node) -> Iterator[str]:
     answers = {status: resolved(answer) for status, answer in operation["responses"].items() if status != "default"}
     yield f"### `{method.upper()} {path}`"
     yield cell(operation["summary"] + " " + operation.get("description", ""))
-    target = (example.get("path") or path.format(**NAMES)) + ("?" + example["query"] if "query" in example else "")
+    target = (example.get("path") or path.format(**NAMES | {"id": example.get("id", "race")})) + ("?" + example["query"] if "query" in example else "")
     is_stream = "text/event-stream" in answers.get("200", {}).get("content", {})
     request = Request(method.upper(), target, example.get("body"), example.get("type"), is_stream, operation.get("security") != [])
     for language, write in WRITERS.items():

@@ -1,0 +1,111 @@
+"""A real node that can be stopped, killed and started again, with a key of a test project."""
+
+import contextlib
+import http.client
+import json
+import re
+import subprocess
+import tempfile
+import threading
+import unittest
+from pathlib import Path
+from typing import Any
+from urllib.parse import urlencode
+
+from stage import PATIENCE, PROGRAMS, Child, Document, eventually
+
+JSON = "application/json"
+
+
+class Node:
+    def __init__(self, folder: Path) -> None:
+        self.folder, self.key = folder, ""
+        self.running = contextlib.ExitStack()
+        self.connections: dict[tuple[int, int], http.client.HTTPConnection] = {}
+
+    def start(self) -> None:
+        settings = ["--http", "127.0.0.1:0", "--admin", "127.0.0.1:0", "--set", "shards=4", "--set", "log-segment-bytes=16777216"]
+        self.child = self.running.enter_context(Child(PROGRAMS / "laureld", *settings, cwd=self.folder, stderr=subprocess.STDOUT))
+        ports: dict[str, str] = {}
+        while len(ports) < 2:
+            ports.update(re.findall(r"(listens|administered)\D*127.0.0.1:(\d+)", self.child.line()))
+        self.port, self.admin = int(ports["listens"]), f"127.0.0.1:{ports['administered']}"
+        self.live_key = (self.folder / "laurel-data/admin.key").read_text().strip()
+        eventually(lambda: "leaderboards" in self.ask("GET", "/v1/leaderboards", key=self.live_key))
+
+    def restart(self, *, orderly: bool) -> None:
+        """After an orderly stop the node loads checkpoints. After a kill it replays the log."""
+        if orderly:
+            self.child.process.terminate()
+            assert self.child.process.wait(PATIENCE) == 0
+        self.running.close()
+        self.start()
+
+    def close(self) -> None:
+        self.running.close()
+        for connection in self.connections.values():
+            connection.close()
+
+    def administer(self, method: str, path: str, body: Document) -> Any:
+        token = (self.folder / "laurel-data/operator.key").read_text().strip()
+        with contextlib.closing(http.client.HTTPConnection(self.admin, timeout=PATIENCE)) as admin:
+            admin.request(method, f"/admin/v1{path}", json.dumps(body), {"Authorization": f"Bearer {token}", "Content-Type": JSON})
+            answer = json.load(admin.getresponse())
+        assert "code" not in answer, answer
+        return answer
+
+    def make_key(self, project: str, *scopes: str) -> str:
+        key = str(self.administer("POST", f"/projects/{project}/keys", {"name": "test", "scopes": scopes})["key"])
+        eventually(lambda: self.ask("GET", "/v1/leaderboards", key=key).get("code") != "invalid_api_key")
+        return key
+
+    def ask(self, method: str, path: str, body: object = None, *, key: str | None = None, once: str | None = None) -> Document:
+        """An answer without a body is an empty document. `once` is the idempotency key. Each thread has a connection of its own."""
+        headers = {"Authorization": f"Bearer {key or self.key}", "Content-Type": JSON}
+        if once:
+            headers["Idempotency-Key"] = once
+        connection = self.connections.setdefault(
+            (threading.get_ident(), self.child.process.pid), http.client.HTTPConnection("127.0.0.1", self.port, timeout=PATIENCE))
+        try:
+            connection.port = self.port
+            connection.request(method, path, None if body is None else json.dumps(body).encode(), headers)
+            return dict(json.loads(connection.getresponse().read() or "{}"))
+        except (OSError, http.client.HTTPException):
+            connection.close()
+            raise
+
+    def on(self, board: str, request: str, body: object = None, *, key: str | None = None, once: str | None = None,
+           **query: object) -> Document:
+        """Asks about a leaderboard. `request` is a method and the rest of the path, such as `GET /top`."""
+        method, _, rest = request.partition(" ")
+        parameters = urlencode({name: value for name, value in query.items() if value is not None})
+        return self.ask(method, f"/v1/leaderboards/{board}{rest}?{parameters}".rstrip("?"), body, key=key, once=once)
+
+
+class NodeTest(unittest.TestCase):
+    """The tests of a class share one node, so each has leaderboards of its own."""
+
+    maxDiff = None
+    node: Node
+
+    @classmethod
+    def setUpClass(cls) -> None:
+        cls.node = Node(Path(cls.enterClassContext(tempfile.TemporaryDirectory(prefix="laurel-api-"))))
+        cls.addClassCleanup(cls.node.close)
+        cls.node.start()
+        cls.node.administer("POST", "/tenants/default/projects", {"id": "play", "name": "Play", "environment": "test"})
+        cls.node.key = cls.node.make_key("play", "read", "write", "admin")
+
+    def create(self, board: str, **definition: object) -> None:
+        """With `now`, it also sets the clock."""
+        now = definition.pop("now", None)
+        created = self.node.ask("POST", "/v1/leaderboards", {"id": board, **definition})
+        self.assertEqual(created.get("id"), board, created)
+        if now:
+            self.assertIn("now", self.node.on(board, "POST /clock", to=now))
+
+    def submit(self, board: str, user: str, score: float, **more: object) -> Document:
+        return self.node.ask("POST", "/v1/scores/update", {"leaderboard": board, "user": user, "score": score, **more})
+
+    def scores(self, board: str, **query: Any) -> dict[str, float]:
+        return {entry["user"]: entry["score"] for entry in self.node.on(board, "GET /top", limit=1000, **query)["entries"]}

@@ -1,0 +1,114 @@
+"""Who plays in a tournament, with whom, and in which league."""
+
+from collections import Counter, defaultdict
+from collections.abc import Callable
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+
+from stage import Document
+
+from twin.entries import RefusedError, row_of, text
+from twin.seasons import Season, Window
+
+Rivals = Callable[[Season, str], list[Document]]
+"""Returns the visible rows of a user's cohort."""
+
+
+@dataclass
+class Seat:
+    season: Season
+    joined_at: datetime
+    league: int
+    match: str | None
+    cohort: int | None = None
+    used: int = 0
+    extra: int = 0
+
+
+class Tournament:
+    def __init__(self, rules: Document, window: Window, rivals: Rivals, seen: Counter[str]) -> None:
+        self.rules, self.window, self.rivals, self.seen = rules, window, rivals, seen
+        self.last_seats: dict[str, Seat] = {}
+        self.seats: dict[str, list[Seat]] = defaultdict(list)
+        """By season. The seat of an erased player stays taken."""
+
+    def seat(self, user: str, now: datetime) -> Seat | None:
+        seat = self.last_seats.get(user)
+        return seat if seat and seat.season is self.window.at(now) else None
+
+    def until(self, season: Season, **starts: datetime | None) -> datetime:
+        limits = {"duration_seconds": season.start, **starts}
+        return min([season.end] + [start + timedelta(seconds=self.rules[name]) for name, start in limits.items()
+                                   if start and name in self.rules])
+
+    def attempts_left(self, seat: Seat | None) -> int | None:
+        return max(0, self.rules["attempts"] + (seat.extra - seat.used if seat else 0)) if "attempts" in self.rules else None
+
+    def join(self, user: str, match: str | None, now: datetime) -> Seat:
+        if seat := self.seat(user, now):
+            return seat
+        season = self.window.at(now)
+        others = self.seats[season.id]
+        if now >= self.until(season, join_seconds=season.start):
+            raise RefusedError("joining_closed")
+        if len(others) == self.rules.get("capacity"):
+            raise RefusedError("tournament_full")
+        seat = Seat(season, now, self.next_league(user, season), match if "match" in self.rules else None)
+        if "cohort_size" in self.rules:
+            alike = Counter(other.cohort for other in others if (other.league, other.match) == (seat.league, seat.match))
+            with_room = [cohort for cohort, count in alike.items() if count < self.rules["cohort_size"]]
+            seat.cohort = with_room[0] if with_room else len({other.cohort for other in others}) + 1
+            self.seen["cohort filled"] += bool(alike and not with_room)
+        others.append(seat)
+        self.last_seats[user] = seat
+        return seat
+
+    def play(self, user: str, match: str | None, at: datetime, now: datetime) -> Seat:
+        season, seat = self.window.at(now), self.seat(user, now)
+        if now >= self.until(season, play_seconds=seat.joined_at if seat else None) or self.window.at(at) is not season:
+            raise RefusedError("tournament_closed")
+        if not seat and self.rules.get("join_required"):
+            raise RefusedError("not_joined")
+        seat = self.join(user, match, now)
+        if self.attempts_left(seat) == 0:
+            raise RefusedError("no_attempts_left")
+        seat.used += 1
+        return seat
+
+    def next_league(self, user: str, season: Season) -> int:
+        leagues, last = self.rules.get("leagues"), self.last_seats.get(user)
+        if not leagues or not last:
+            return 0
+        league = last.league
+        if last.season.seals_at:
+            rows = self.rivals(last.season, user)
+            own = row_of(user, rows)
+            ahead = sum(row["rank"] < own["rank"] for row in rows) if own else len(rows)
+            if own and ahead < leagues["promote"]:
+                league = min(league + 1, len(leagues["names"]) - 1)
+            elif leagues["demote"] and len(rows) - ahead <= leagues["demote"]:
+                league = max(league - 1, 0)
+        missed = 0
+        while (season := self.window.before(season)) is not last.season:
+            missed += 1
+        decay = min(league, missed // leagues.get("idle_seasons", 10**6))
+        self.seen.update({"promoted": league > last.league, "demoted": league < last.league, "decayed": decay > 0})
+        return int(league - decay)
+
+    def league_name(self, league: int) -> str | None:
+        return str(self.rules["leagues"]["names"][league]) if "leagues" in self.rules else None
+
+    def league_of(self, season: Season, cohort: str | None) -> str | None:
+        return next((self.league_name(seat.league) for seat in self.seats[season.id] if str(seat.cohort) == cohort), None)
+
+    def standing(self, user: str, now: datetime) -> Document:
+        season, seat = self.window.at(now), self.seat(user, now)
+        return {
+            "window": self.rules["window"], "season": season.id, "begin": text(season.start),
+            "join_until": text(self.until(season, join_seconds=season.start)),
+            "play_until": text(self.until(season, play_seconds=seat.joined_at if seat else None)),
+            "players": len(self.seats[season.id]), "cohorts": len({other.cohort for other in self.seats[season.id]} - {None}),
+            "me": {
+                "joined_at": text(seat.joined_at) if seat else None, "cohort": seat.cohort if seat else None,
+                "league": self.league_name(seat.league if seat else self.next_league(user, season)),
+                "attempts_used": seat.used if seat else 0, "attempts_left": self.attempts_left(seat)}}

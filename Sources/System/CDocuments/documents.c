@@ -30,6 +30,21 @@ static const embedded_document documents[] = {
     {"For games", "docs/http-api.md", (const char[]){
 #embed "../../../docs/http-api.md" suffix(,)
     0}},
+    {"For games", "docs/atomic.md", (const char[]){
+#embed "../../../docs/atomic.md" suffix(,)
+    0}},
+    {"For games", "docs/tournaments.md", (const char[]){
+#embed "../../../docs/tournaments.md" suffix(,)
+    0}},
+    {"For games", "docs/rewards.md", (const char[]){
+#embed "../../../docs/rewards.md" suffix(,)
+    0}},
+    {"For games", "docs/groups.md", (const char[]){
+#embed "../../../docs/groups.md" suffix(,)
+    0}},
+    {"For games", "docs/test-clock.md", (const char[]){
+#embed "../../../docs/test-clock.md" suffix(,)
+    0}},
     {"For games", "docs/events.md", (const char[]){
 #embed "../../../docs/events.md" suffix(,)
     0}},
@@ -56,6 +71,12 @@ static const embedded_document documents[] = {
     0}},
     {"For games", "docs/guides/live-boards.md", (const char[]){
 #embed "../../../docs/guides/live-boards.md" suffix(,)
+    0}},
+    {"For games", "docs/guides/tournaments.md", (const char[]){
+#embed "../../../docs/guides/tournaments.md" suffix(,)
+    0}},
+    {"For games", "docs/guides/clans.md", (const char[]){
+#embed "../../../docs/guides/clans.md" suffix(,)
     0}},
     {"For games", "docs/guides/rewards.md", (const char[]){
 #embed "../../../docs/guides/rewards.md" suffix(,)
@@ -329,6 +350,12 @@ static const embedded_document documents[] = {
     0}},
     {"", "docs/decisions/0044-followers-ask-for-the-tail.md", (const char[]){
 #embed "../../../docs/decisions/0044-followers-ask-for-the-tail.md" suffix(,)
+    0}},
+    {"", "docs/decisions/0045-notes-beside-entries.md", (const char[]){
+#embed "../../../docs/decisions/0045-notes-beside-entries.md" suffix(,)
+    0}},
+    {"", "docs/decisions/0046-atomic-submissions.md", (const char[]){
+#embed "../../../docs/decisions/0046-atomic-submissions.md" suffix(,)
     0}},
     {"", "docs/gossip/detection.csv", (const char[]){
 #embed "../../../docs/gossip/detection.csv" suffix(,)

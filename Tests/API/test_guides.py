@@ -1,0 +1,29 @@
+"""The commands of the guides to contests print what the guides say."""
+
+import os
+import re
+import subprocess
+
+from restartable import NodeTest
+from stage import PROGRAMS, REPOSITORY, run
+
+END = "-- end of a step --"
+
+
+class Guides(NodeTest):
+    def follow(self, guide: str, count: int) -> None:
+        """All steps run in one shell, as a reader's do."""
+        text = (REPOSITORY / f"docs/guides/{guide}.md").read_text().replace("127.0.0.1:8080", f"127.0.0.1:{self.node.port}")
+        steps = re.findall(r"```sh\n(.*?)```\n+(?:```(?:text|json)\n(.*?)```)?", text, re.DOTALL)
+        self.assertEqual(len(steps), count)
+        script = "".join(f"{commands}echo '{END}'\n" for commands, _ in steps).replace("curl ", "curl --silent --show-error ")
+        environment = {**os.environ, "PATH": f"{PROGRAMS}:{os.environ['PATH']}", "LAUREL_ADMIN": f"http://{self.node.admin}"}
+        printed = run("bash", "-c", script, cwd=self.node.folder, env=environment, stdin=subprocess.DEVNULL).split(END)
+        for (commands, expected), output in zip(steps, printed[:-1], strict=True):
+            self.assertRegex(output.strip(), "^" + re.escape(expected.strip()).replace("…", '[^"]*') + "$", commands)
+
+    def test_tournaments(self) -> None:
+        self.follow("tournaments", 9)
+
+    def test_clans(self) -> None:
+        self.follow("clans", 6)

@@ -43,11 +43,11 @@ def eventually(find: Callable[[], Any]) -> Any:
     return found
 
 
-def token(user: str, seconds: int = 3600) -> str:
+def token(user: str, seconds: int = 3600, project: str = "default") -> str:
     def part(data: bytes) -> bytes:
         return base64.urlsafe_b64encode(data).rstrip(b"=")
 
-    claims = {"sub": user, "prj": "default", "exp": int(time.time()) + seconds}
+    claims = {"sub": user, "prj": project, "exp": int(time.time()) + seconds}
     signed = part(b'{"alg":"HS256","kid":"k"}') + b"." + part(json.dumps(claims).encode())
     return (signed + b"." + part(hmac.digest(SECRET.encode(), signed, "sha256"))).decode()
 
@@ -96,6 +96,7 @@ class Stage(unittest.TestCase):
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="laurel-sdks-")))
         settings = ["--admin", "127.0.0.1:0", "--redis", "127.0.0.1:0", "--set", "shards=2", "--set", "log-segment-bytes=16777216"]
         node = self.enterContext(Child(PROGRAMS / "laureld", "--http", "127.0.0.1:0", *settings, cwd=self.folder, stderr=subprocess.STDOUT))
+        self.output = node.lines
         ports: dict[str, str] = {}
         while len(ports) < 3:
             ports.update(re.findall(r"(listens|administered|Redis)\D*127.0.0.1:(\d+)", node.line()))
@@ -113,8 +114,7 @@ class Stage(unittest.TestCase):
         self.addCleanup(self.proxy.close)
 
     def configure(self, **settings: object) -> None:
-        run(PROGRAMS / "laurel", "settings", "set", self.project, "--file", "-", "--admin", self.admin,
-            input=json.dumps(settings), cwd=self.folder)
+        self.assertNotIn("code", self.administer("PATCH", f"/projects/{self.project}/settings", settings))
 
     def administer(self, method: str, path: str, body: object = None) -> Any:
         operator = (self.folder / "laurel-data/operator.key").read_text().strip()

@@ -61,6 +61,11 @@ class Documents(Stage):
             run(*examples(language, block, []), env=self.environment, cwd=self.folder)
         self.assertEqual(self.scores("race"), {"ann": 480})
 
+    def test_a_player_joins_a_tournament_and_reads_their_cohort(self) -> None:
+        self.create("cup", json.loads(self.blocks("docs/api.md", "json")[0]))
+        block = self.blocks("docs/sdks.md", "javascript")[1].replace("\n\n", f"\n{FETCH_TOKEN['javascript']}\n", 1)
+        self.assertEqual(run(*examples("javascript", block, []), env=self.environment), "ann\n")
+
     def test_the_reference_is_current_and_each_example_succeeds_on_its_route(self) -> None:
         page = (REPOSITORY / "docs/api.md").read_text()
         self.assertTrue(run(sys.executable, "-B", REPOSITORY / "sdks/reference/generate.py") == page, "run make reference")

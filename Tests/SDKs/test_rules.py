@@ -96,6 +96,8 @@ class Rules(Stage):
         self.proxy.faults = ["lose"]
         with Driver(self.client, self.options(secret=SECRET)) as driver:
             self.assertEqual(driver.call("submit", user="änn").get("replayed"), True)
+            updates = [{"leaderboard": "race", "user": "bob", "score": 1}]
+            self.assertIn("answer", driver.call("request", method="POST", path="/v1/scores/atomic", body={"updates": updates}))
 
     def test_an_unknown_certificate_gets_no_key(self) -> None:
         certificate, key = self.folder / "certificate", self.folder / "key"

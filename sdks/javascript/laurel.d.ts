@@ -68,6 +68,8 @@ export interface Details {
   /** At most 1 KiB as JSON. */
   metadata?: Record<string, unknown>
   dimensions?: Record<string, string>
+  /** The version of the game, which a leaderboard can refuse. */
+  build?: string
 }
 
 /** Which ranking to read. By default the all-time one. */

@@ -129,7 +129,7 @@ export class Laurel {
         await Promise.race([asked, aborted])
           .then(text => text && init.headers.set('Authorization', `Bearer ${text.trim()}`))
           .catch(error => (forget(), fail('no_token')(error)))
-        if (secret && path === '/v1/scores/update') init.headers.set('Laurel-Signature', await sign(secret, `${init.body}`))
+        if (secret && path.startsWith('/v1/scores/')) init.headers.set('Laurel-Signature', await sign(secret, `${init.body}`))
         const response = await fetch(url.replace(/\/+$/, '') + path, { ...init, signal, redirect: 'manual' }).catch(fail('network'))
         if (!onLine || !response.ok || !response.body) {
           const text = await response.text().catch(fail('network'))
@@ -352,8 +352,8 @@ export const browserStore = player => {
 }
 
 /** @param {string} leaderboard @param {string} user @param {Scores} score @param {Details} details */
-function submission(leaderboard, user, score, { at, metadata, dimensions }) {
-  return JSON.stringify({ leaderboard, user, scores: [score].flat().map(String), at: at?.toISOString(), metadata, dimensions })
+function submission(leaderboard, user, score, { at, metadata, dimensions, build }) {
+  return JSON.stringify({ leaderboard, user, scores: [score].flat().map(String), at: at?.toISOString(), metadata, dimensions, build })
 }
 
 /** @param {Laurel} laurel @param {string} body @param {RequestOptions} options */

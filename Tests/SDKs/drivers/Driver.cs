@@ -73,7 +73,7 @@ static class Driver
         var scores = step.At<string>("score").Split(',').Select(Number).ToArray();
         var details = new Details
         {
-            Metadata = step.At<Document>("metadata"), Key = step.At<string>("key"),
+            Metadata = step.At<Document>("metadata"), Build = step.At<string>("build"), Key = step.At<string>("key"),
             Dimensions = step.At<Document>("dimensions")?.ToDictionary(pair => pair.Key, pair => (string)pair.Value),
         };
         if (step.ContainsKey("at")) details.At = DateTimeOffset.FromUnixTimeMilliseconds(step.At<long>("at"));

@@ -83,8 +83,8 @@ struct Driver {
         switch step["call"] {
         case "submit":
             let place = try await board.submit(
-                user: user!, scores: scores, at: at, metadata: metadata, dimensions: dimensions, key: step["key"].string
-            )
+                user: user!, scores: scores, at: at, metadata: metadata, dimensions: dimensions,
+                build: step["build"].string, key: step["key"].string)
             return try [
                 "rank": json(place.rank), "previous_rank": json(place.previousRank), "score": json(text(place.scores)),
                 "previous_score": json(text(place.previousScores)), "accepted": json(place.accepted),
@@ -127,7 +127,8 @@ struct Driver {
         case "stop": watching?.cancel()
         case "enqueue":
             try await laurel.queue!.submit(
-                to: board.id, user: user!, scores: scores, at: at ?? .now, metadata: metadata, dimensions: dimensions)
+                to: board.id, user: user!, scores: scores, at: at ?? .now, metadata: metadata, dimensions: dimensions,
+                build: step["build"].string)
         case "flush": try await laurel.queue!.flush()
         default: break
         }

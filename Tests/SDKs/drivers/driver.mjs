@@ -38,7 +38,7 @@ async function call(step) {
   const { user, limit } = step
   const board = laurel.leaderboard(step.board)
   const scores = String(step.score).split(',').map(text => (/^-?\d{16,}$/.test(text) ? BigInt(text) : Number(text)))
-  const details = { at: step.at && new Date(step.at), metadata: step.metadata, dimensions: step.dimensions, key: step.key }
+  const details = { at: step.at && new Date(step.at), metadata: step.metadata, dimensions: step.dimensions, build: step.build, key: step.key }
   const ranking = { window: step.window, season: step.season, dimension: step.dimension, metadata: true }
   switch (step.call) {
     case 'submit': {

@@ -65,7 +65,8 @@ class Driver:
     async def call(self, step: Document) -> Document:
         board, user = self.laurel.leaderboard(step["board"]), step.get("user")
         scores = json.loads(f"[{step['score']}]")
-        details, ranking = pick(step, "metadata", "dimensions", "key"), pick(step, "window", "season", "dimension") | {"metadata": True}
+        details = pick(step, "metadata", "dimensions", "build", "key")
+        ranking = pick(step, "window", "season", "dimension") | {"metadata": True}
         if "at" in step:
             details["at"] = datetime.fromtimestamp(step["at"] / 1000, UTC)
         match step["call"]:

@@ -116,7 +116,7 @@ class Session:
         for _ in range(2 if "token" in self._options else 1):
             if token := await self._credential(refused=token):
                 fields["authorization"] = f"Bearer {token.strip()}"
-            if "secret" in self._options and path == "/v1/scores/update":
+            if "secret" in self._options and path.startswith("/v1/scores/"):
                 now, nonce = int(time.time()), secrets.token_hex(16)
                 digest = hmac.digest(self._options["secret"].encode(), f"{now}.{nonce}.".encode() + content, "sha256")
                 fields["laurel-signature"] = f"t={now},n={nonce},v1={digest.hex()}"

@@ -16,6 +16,7 @@ class Details(TypedDict, total=False):
     at: datetime  # When the score was reached; local time if it has no zone. By default now.
     metadata: Mapping[str, Any]  # At most 1 KiB as JSON.
     dimensions: Mapping[str, str]
+    build: str  # The version of the game, which a leaderboard can refuse.
 
 
 class Ranking(TypedDict, total=False):

@@ -14,6 +14,8 @@ namespace Laurel
         /// <summary>At most 1 KiB as JSON.</summary>
         public Dictionary<string, object> Metadata;
         public Dictionary<string, string> Dimensions;
+        /// <summary>The version of the game, which a leaderboard can refuse.</summary>
+        public string Build;
         /// <summary>The idempotency key. By default, and in the queue, a random one.</summary>
         public string Key;
     }
@@ -121,6 +123,7 @@ namespace Laurel
                 ["at"] = at?.UtcDateTime.ToString("o", CultureInfo.InvariantCulture),
                 ["metadata"] = details?.Metadata,
                 ["dimensions"] = details?.Dimensions,
+                ["build"] = details?.Build,
             });
     }
 }

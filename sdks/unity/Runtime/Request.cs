@@ -19,7 +19,7 @@ namespace Laurel
             Path = path;
             Body = body;
             if (body != null) Headers["Content-Type"] = "application/json";
-            if (path.StartsWith("/v1/scores/", StringComparison.Ordinal)) Headers["Idempotency-Key"] = RandomKey();
+            if (HasScores) Headers["Idempotency-Key"] = RandomKey();
             foreach (var header in headers ?? new Dictionary<string, string>()) Headers[header.Key] = header.Value;
             if (Headers.Values.Any(value => value.Any(letter => letter < ' ' || letter > '~')))
                 throw new ArgumentException("Keys and other headers must be visible ASCII characters.");
@@ -27,6 +27,8 @@ namespace Laurel
 
         public static long Now => DateTimeOffset.UtcNow.ToUnixTimeMilliseconds();
         public static string RandomKey() => Guid.NewGuid().ToString("N");
+
+        public bool HasScores => Path.StartsWith("/v1/scores/", StringComparison.Ordinal);
 
         public string Key => Headers.TryGetValue("Idempotency-Key", out var key) ? key : null;
 

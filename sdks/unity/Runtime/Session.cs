@@ -135,7 +135,7 @@ namespace Laurel
                 var credential = await asked;
                 cancel.ThrowIfCancellationRequested();
                 if (!string.IsNullOrEmpty(credential)) request.Headers["Authorization"] = "Bearer " + string.Concat(credential.Split());
-                if (options.Secret != null && request.Path == Request.Update) request.Sign(options.Secret);
+                if (options.Secret != null && request.HasScores) request.Sign(options.Secret);
                 ResponseHead head;
                 try { head = await options.Transport.SendAsync(request.Method, url + request.Path, request.Headers, content, body.Receive, cancel); }
                 catch (Exception error) { throw new LaurelException("network", error.GetBaseException().Message, null, error); }

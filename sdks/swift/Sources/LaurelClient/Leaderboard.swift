@@ -30,22 +30,23 @@ public struct Leaderboard: Sendable {
     ///
     /// - Parameters:
     ///   - at: when the score was reached; by default now
+    ///   - build: the version of the game, which a leaderboard can refuse
     ///   - key: the idempotency key; by default a random one
     @discardableResult
     public func submit(
         user: String, score: some Numeric & LosslessStringConvertible, at: Date? = nil, metadata: [String: JSON]? = nil,
-        dimensions: [String: String] = [:], key: String? = nil
+        dimensions: [String: String] = [:], build: String? = nil, key: String? = nil
     ) async throws -> Place {
-        try await session.submit(submission(id, user, [score], at, metadata, dimensions), key: key)
+        try await session.submit(submission(id, user, [score], at, metadata, dimensions, build), key: key)
     }
 
     /// The same with a score for each column.
     @discardableResult
     public func submit(
         user: String, scores: [Score], at: Date? = nil, metadata: [String: JSON]? = nil,
-        dimensions: [String: String] = [:], key: String? = nil
+        dimensions: [String: String] = [:], build: String? = nil, key: String? = nil
     ) async throws -> Place {
-        try await session.submit(submission(id, user, scores, at, metadata, dimensions), key: key)
+        try await session.submit(submission(id, user, scores, at, metadata, dimensions, build), key: key)
     }
 
     /// - Parameter user: whose entry is `me`
@@ -110,8 +111,7 @@ public struct Leaderboard: Sendable {
 
 func submission(
     _ leaderboard: String, _ user: String, _ scores: [some CustomStringConvertible], _ at: Date?,
-    _ metadata: [String: JSON]?,
-    _ dimensions: [String: String]
+    _ metadata: [String: JSON]?, _ dimensions: [String: String], _ build: String?
 ) throws -> String {
     var body: [String: JSON] = [
         "leaderboard": .string(leaderboard), "user": .string(user), "scores": .array(scores.map { "\($0)" }),
@@ -120,6 +120,7 @@ func submission(
     body["at"] = at.map { .string(Date.ISO8601FormatStyle(includingFractionalSeconds: true).format($0 + 0.0001)) }
     body["metadata"] = metadata.map(JSON.object)
     body["dimensions"] = dimensions.isEmpty ? nil : .object(dimensions.mapValues(JSON.string))
+    body["build"] = build.map(JSON.string)
     return try JSON.object(body).text()
 }
 

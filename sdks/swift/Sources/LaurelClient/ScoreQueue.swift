@@ -58,15 +58,15 @@ public actor ScoreQueue {
     public func submit(
         to leaderboard: String, user: String, score: some Numeric & LosslessStringConvertible & Sendable,
         at: Date = .now,
-        metadata: [String: JSON]? = nil, dimensions: [String: String] = [:]
-    ) throws -> String { try add(submission(leaderboard, user, [score], at, metadata, dimensions)) }
+        metadata: [String: JSON]? = nil, dimensions: [String: String] = [:], build: String? = nil
+    ) throws -> String { try add(submission(leaderboard, user, [score], at, metadata, dimensions, build)) }
 
     /// The same with a score for each column.
     @discardableResult
     public func submit(
         to leaderboard: String, user: String, scores: [Score], at: Date = .now, metadata: [String: JSON]? = nil,
-        dimensions: [String: String] = [:]
-    ) throws -> String { try add(submission(leaderboard, user, scores, at, metadata, dimensions)) }
+        dimensions: [String: String] = [:], build: String? = nil
+    ) throws -> String { try add(submission(leaderboard, user, scores, at, metadata, dimensions, build)) }
 
     /// Sends now. Returns when the queue is empty, or throws the reason why it isn't.
     public func flush() async throws {

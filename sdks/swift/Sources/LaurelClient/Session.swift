@@ -86,7 +86,7 @@ struct Session: Sendable {
         var request = request
         let token = try await credential.value(refused: refused ?? "")
         if !token.isEmpty { request.headers["authorization"] = "Bearer " + token.filter { !$0.isWhitespace } }
-        if let sign = options.sign, request.path == "/v1/scores/update" {
+        if let sign = options.sign, request.path.hasPrefix("/v1/scores/") {
             let (time, nonce) = (Int64(Date.now.timeIntervalSince1970), randomKey())
             request.headers["laurel-signature"] =
                 "t=\(time),n=\(nonce),v1=" + hex(sign(Data("\(time).\(nonce).\(request.body ?? "")".utf8)))

@@ -74,7 +74,8 @@ class Contests(NodeTest):
         for request, group in [("PUT", "owls"), ("PUT", "owls"), ("DELETE", None)]:
             self.node.on("told", f"{request} /memberships/ann", group=group)
         about = {"leaderboard": "told", "user": "ann"}
-        self.assertEqual(self.events("told", "group.changed", 2), [about | {"dimension": "clan", "group": name} for name in ("owls", None)])
+        self.assertEqual([event | {"reached_at": event["reached_at"][:10]} for event in self.events("told", "group.changed", 2)],
+                         [about | {"dimension": "clan", "group": name, "reached_at": "2031-03-04"} for name in ("owls", None)])
         self.assertEqual(self.events("told", "reward.claimed", 1), [
             about | FIRST_DAY | {"reward": "medal", "rank": 1, "prize": {"coins": 5}, "claimed_at": claims[1]["claimed_at"]}])
         self.assertEqual([(event["build"], event["operator"]) for event in self.events("told", "score.changed", 1)], [("1.0", "set")])

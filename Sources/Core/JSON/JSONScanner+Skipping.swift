@@ -140,7 +140,7 @@ private struct JSONCopy {
 
     init(output: [UInt8], countMax: Int) {
         self.output = output
-        end = output.count + countMax
+        end = output.count + min(countMax, .max - output.count)
     }
 
     mutating func append(_ byte: UInt8) throws(JSONError) {

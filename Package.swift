@@ -273,7 +273,7 @@ let package = Package(
             name: "NodeCalls",
             dependencies: [
                 "Leaderboards", "Placement", "LogRecords", "Sharding", "Regions", "CommitLogs", "EventDocuments",
-                "Feeds", "HTTPConventions", nioCore,
+                "Feeds", "HTTPConventions", "Randomness", nioCore,
             ],
             path: "Sources/Runtime/NodeCalls", swiftSettings: busy),
 
@@ -582,7 +582,7 @@ let package = Package(
         .testTarget(name: "RankTreesTests", dependencies: ["RankTrees", "TestSupport"], swiftSettings: shared),
         .testTarget(
             name: "ShardingTests",
-            dependencies: ["Sharding", "Leaderboards", "LogRecords", "RankTrees", "TestSupport"],
+            dependencies: ["Sharding", "Leaderboards", "LogRecords", "Randomness", "RankTrees", "TestSupport"],
             exclude: ["Transcripts"], swiftSettings: shared),
         .testTarget(
             name: "CommitLogsTests",

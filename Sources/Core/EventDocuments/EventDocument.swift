@@ -51,6 +51,17 @@ package struct EventDocument: Hashable, Sendable {
 }
 
 extension EventDocument {
+    /// What an event of the type `groupChanged` says.
+    package var membership: GroupMembership? {
+        let fields = Array("{\(details)}".utf8).withUnsafeBytes { try? JSONValue($0) }
+        guard let user = user.flatMap(Self.name(of:)), case .string(let dimension)? = fields?["dimension"] else {
+            return nil
+        }
+        let group = if case .string(let name)? = fields?["group"] { name } else { "" }
+        let at = if case .string(let text)? = fields?["reached_at"] { Timestamp(rfc3339: text) } else { self.at }
+        return GroupMembership(user: user, dimension: dimension, group: Array(group.utf8), at: at)
+    }
+
     /// The member whom `text(of:)` writes so.
     package static func name(of text: String) -> [UInt8]? { UserName.decoded(Array(text.utf8)) }
 }
@@ -135,8 +146,24 @@ extension JSONWriter {
         case .definition(let version): member("version", Int(version))
         // By which others find what they have of a person.
         case .erasure(let user): member("digest", SHA256.digest(of: user).bytes.hexadecimal)
+        case .claim(_, let season, let claim):
+            member("window", claim.reward.window)
+            member("season", season)
+            members(of: claim)
+        case .membership(let membership):
+            member("dimension", membership.dimension)
+            member("group", membership.group.isEmpty ? nil : String(decoding: membership.group, as: UTF8.self))
+            if let at = membership.at, at != event.at { member("reached_at", at) }
         case .deletion, .mark: break
         }
+    }
+
+    package mutating func members(of claim: Claim) {
+        member("reward", claim.reward.name)
+        member("rank", claim.rank)
+        name("prize")
+        if let prize = claim.reward.prize { json(prize) } else { null() }
+        member("claimed_at", claim.claimedAt)
     }
 
     /// As in the answer to a submission, with what was submitted if it isn't the score itself.
@@ -152,6 +179,8 @@ extension JSONWriter {
             name("submitted")
             object { $0.score(run.submitted) }
         }
+        if let build = run.build { member("build", build) }
+        if let other = run.override { member("operator", other.rawValue) }
         if run.reachedAt != time { member("reached_at", run.reachedAt) }
         if !outcome.windows.isEmpty {
             name("windows")

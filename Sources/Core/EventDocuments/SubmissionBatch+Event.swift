@@ -54,6 +54,12 @@ extension SubmissionBatch {
                 let start = bytes.count
                 try scanner.copyValue(to: &bytes, countMax: .max)
                 submission.metadata = Submission.Slice(offset: start, count: bytes.count - start)
+            } else if name.equals("build") {
+                let build = try scanner.string().string
+                changeTerms(of: &submission) { $0.build = build }
+            } else if name.equals("operator") {
+                let other = SubmissionTerms.Override(rawValue: try scanner.string().string)
+                changeTerms(of: &submission) { $0.override = other }
             } else if name.equals("dimensions") {
                 submission.attributes = try attributes(&scanner)
             } else {

@@ -54,6 +54,14 @@ package struct Column: Hashable, Sendable {
     package enum Value: Hashable, Sendable {
         case integer(Int64)
         case decimal(Double)
+
+        /// The nearest double.
+        package var double: Double {
+            switch self {
+            case .integer(let integer): Double(integer)
+            case .decimal(let decimal): decimal
+            }
+        }
     }
 }
 

@@ -60,6 +60,9 @@ package struct LeaderboardDefinition: Hashable, Sendable {
     /// The dimensions that describe the run, such as `car`: each value has entries of its own.
     package var runDimensions: Set<String>
     package var expiry: Expiry
+    package var contest = Contest()
+    /// How far the test clock is ahead of the real one. Only `Shard.setClock` changes it.
+    package var clockOffsetMilliseconds: Int64 = 0
     /// 1 at creation, incremented with each change.
     package var version: UInt32
 
@@ -85,6 +88,16 @@ package struct LeaderboardDefinition: Hashable, Sendable {
     /// Maximum length of a dimension's value in UTF-8.
     package static let dimensionValueByteCountMax = 64
     package static let metadataByteCountMax = 1024
+
+    /// What the leaderboard's clock shows at a real time. Scores and seasons go by it.
+    package func time(at now: Timestamp) -> Timestamp {
+        Timestamp(milliseconds: now.milliseconds &+ clockOffsetMilliseconds)
+    }
+
+    /// The real time at which its clock shows `time`.
+    package func realTime(of time: Timestamp) -> Timestamp {
+        Timestamp(milliseconds: time.milliseconds &- clockOffsetMilliseconds)
+    }
 
     /// Whether equal scores have equal ranks.
     package var sharesRanks: Bool { tie == .sharedWithGap || tie == .sharedDense }
@@ -138,10 +151,10 @@ extension LeaderboardDefinition {
                 problem("dimensions[\(index)]", "duplicate", "Another dimension has the same name.")
             }
         }
-        return problems + expiry.problems()
+        return problems + expiry.problems() + contest.problems(in: self)
     }
 
-    private func isName(_ name: String) -> Bool {
+    func isName(_ name: String) -> Bool {
         (1...Self.nameByteCountMax).contains(name.utf8.count) && name.utf8.allSatisfy(isNameByte)
     }
 

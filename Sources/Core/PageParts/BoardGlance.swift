@@ -13,6 +13,8 @@ package struct BoardGlance: Sendable {
 
     package var id: String { description.key.id }
     package var definition: LeaderboardDefinition { description.definition }
+    /// The real time at which the season ends, also with a test clock.
+    package var end: Timestamp? { page.nextReset.map(definition.realTime) }
     package var leader: Entry? { page.entries.first }
 
     /// The first column as numbers, which are better the larger they are.
@@ -39,15 +41,6 @@ package struct BoardGlance: Sendable {
 
     private func gap(_ first: Int, _ second: Int) -> String {
         Words.difference(page.entries[first].score.value(0), page.entries[second].score.value(0))
-    }
-}
-
-extension Column.Value {
-    package var double: Double {
-        switch self {
-        case .integer(let number): Double(number)
-        case .decimal(let number): number
-        }
     }
 }
 

@@ -52,7 +52,10 @@ package struct ByteWriter: ~Copyable {
     }
 
     package mutating func writeRun(_ bytes: [UInt8]) { bytes.withUnsafeBytes { writeRun($0) } }
-    package mutating func writeRun(_ text: String) { writeRun(Array(text.utf8)) }
+    package mutating func writeRun(_ text: String) {
+        var text = text
+        text.withUTF8 { writeRun(UnsafeRawBufferPointer($0)) }
+    }
 
     /// Overwrites earlier bytes at `offset`.
     package mutating func overwrite<Integer: FixedWidthInteger>(_ value: Integer, at offset: Int) {

@@ -65,6 +65,8 @@ package struct Submission: Sendable {
     package var attributes = Slice.absent
     /// The client's idempotency key: a repeated submission returns the stored outcome.
     package var requestKey = Slice.absent
+    /// Encoded `SubmissionTerms`.
+    package var terms = Slice.absent
     /// 1-based line number in an upload; 0 without one.
     package var line: UInt64 = 0
 
@@ -147,4 +149,18 @@ package enum Refusal: Error, Sendable, Hashable {
     case planLimit(what: String, limit: Int)
     /// An earlier part of the same upload contained this line.
     case alreadyUploaded
+    case objection(Objection)
+}
+
+/// A refusal by the terms of a submission or the rules of a contest. Sent between nodes, so add new ones at the end.
+package enum Objection: UInt8, Sendable {
+    case conditionFailed, buildRefused, unknownReceipt
+    case noTournament, notJoined, joiningClosed, tournamentClosed, tournamentFull, noAttemptsLeft
+    case noReward, seasonNotFinal, alreadyClaimed
+    case unknownGroup, clockGoesBack
+    /// A transaction is in the way, or was given up. Unlike other refusals, this one passes.
+    case busy
+    /// A tournament can't promise to take a score later, so it must be the leaderboard that decides a transaction.
+    case mustDecide
+    case plainSet, olderNodes
 }

@@ -56,8 +56,16 @@ package enum PageRequest: Sendable, Hashable {
     case around(user: [UInt8], radius: Int)
 }
 
+/// An answer about one season.
+package protocol SeasonAnswer: Sendable {
+    /// The season's end.
+    var nextReset: Timestamp? { get set }
+    /// Whether that has passed. Nil if the real time decides.
+    var isOverByTestClock: Bool? { get set }
+}
+
 /// Rows of one ranking, with their context.
-package struct Page: Sendable {
+package struct Page: SeasonAnswer {
     package var entries: [Entry]
     /// 0-based index of the first row.
     package var offset: Int
@@ -67,6 +75,7 @@ package struct Page: Sendable {
     package var season: String?
     package var nextReset: Timestamp?
     package var columns: [String]
+    package var isOverByTestClock: Bool?
 
     package init(entries: [Entry], offset: Int, total: Int, season: String?, nextReset: Timestamp?, columns: [String]) {
         self.entries = entries
@@ -96,5 +105,22 @@ package struct LeaderboardDescription: Sendable, Hashable {
         self.createdAt = createdAt
         self.updatedAt = updatedAt
         self.entryCount = entryCount
+    }
+}
+
+// A row: varint rank, run user, the score, u8 1 and i64 milliseconds or 0, u8 1 and the metadata as a run or 0.
+extension Entry: ByteCoded {
+    package func write(to writer: inout ByteWriter) {
+        writer.writeCount(rank.number)
+        writer.writeRun(user)
+        score.write(to: &writer)
+        writer.writeOptional(updatedAt)
+        writer.writeOptional(metadata)
+    }
+
+    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        self.init(
+            rank: Rank(try reader.readCount()), user: try reader.readArray(), score: try Score(from: &reader),
+            updatedAt: try reader.readOptionalTime(), metadata: try reader.readOptionalArray())
     }
 }

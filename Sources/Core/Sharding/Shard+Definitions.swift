@@ -23,6 +23,7 @@ extension Shard {
         var definition = definition
         definition.version = 1
         definition.expiry.idleSince = 0
+        definition.clockOffsetMilliseconds = 0
         let operation = DefineOperation(leaderboard: nextNumber, key: key, seed: seed, definition: definition)
         begin(.define, in: &record)
         operation.write(to: &record.writer)
@@ -49,10 +50,11 @@ extension Shard {
         try checkUpgrade(definition)
         var definition = definition
         definition.version = current.version + 1
+        definition.clockOffsetMilliseconds = current.clockOffsetMilliseconds
         // Whoever was there before isn't known to have been idle.
         definition.expiry.idleSince =
             current.expiry.idleDays == nil && definition.expiry.idleDays != nil
-            ? record.time.day : current.expiry.idleSince
+            ? current.time(at: record.time).day : current.expiry.idleSince
         let operation = RedefineOperation(leaderboard: leaderboard.number, definition: definition)
         begin(.redefine, in: &record)
         operation.write(to: &record.writer)
@@ -68,6 +70,10 @@ extension Shard {
         if let version {
             let current = residentLeaderboard(number).definition.version
             if current != version { throw .versionConflict(current: current) }
+        }
+        // Other leaderboards may have yet to learn what this one has decided.
+        if case .resident(let leaderboard)? = leaderboards[number], leaderboard.promises.contains(where: \.isDecided) {
+            throw .objection(.busy)
         }
         deleteParts(of: number, into: &record)
         begin(.deleteLeaderboard, in: &record)
@@ -104,6 +110,8 @@ extension Shard {
         }
         leaderboard.redefine(operation.definition, at: time)
         changed(leaderboard)
+        // Something may be due earlier now.
+        leaderboard.enlist()
     }
 
     /// - Parameter isCounted: false if the leaderboard goes on in another shard
@@ -139,6 +147,7 @@ extension Shard {
             let message = "\(what) after all nodes have been upgraded."
             return .invalidDefinition([DefinitionProblem(field: field, code: "upgrade", message: message)])
         }
+        if !definition.contest.isEmpty { throw refusal("", "Tournaments, rewards, groups and builds are available") }
         if !definition.expiry.isEmpty { throw refusal("expire", "Entries and seasons can expire") }
         guard definition.windows.allSatisfy({ $0.snapshotsKept == nil }) else {
             throw refusal("windows", "Snapshots are available")
@@ -164,6 +173,7 @@ extension Shard {
             Column(name: column.name, type: column.type, order: column.order, operator: column.operator)
         }
         if current.columns.map(shape) != new.columns.map(shape) { throw .immutable(field: "columns") }
+        if current.cohortWindow != new.cohortWindow { throw .immutable(field: "tournament.cohort_size") }
         if current.tie != new.tie { throw .immutable(field: "tie") }
         if current.dimensions != new.dimensions || current.runDimensions != new.runDimensions {
             throw .immutable(field: "dimensions")

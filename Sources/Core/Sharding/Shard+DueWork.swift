@@ -50,16 +50,21 @@ extension Shard {
             if case .resident(let leaderboard)? = leaderboards[number], let due = leaderboard.nextDue,
                 due <= record.time, !moves.isAway(whole(of: leaderboard.key))
             {
-                for slot in leaderboard.seasons where !slot.isClosed && slot.closesAt <= record.time {
-                    if record.byteCount >= RecordBuilder.closingByteCountMax { return count }
-                    close(slot, of: leaderboard, into: &record)
-                    count += 1
-                }
-                count += removeExpired(from: leaderboard, into: &record)
+                count += doDueWork(in: leaderboard, into: &record)
                 if record.byteCount >= RecordBuilder.closingByteCountMax { return count }
             }
             dueNumbers.removeLast()
         }
         return count
+    }
+
+    func doDueWork(in leaderboard: Leaderboard, into record: inout RecordBuilder) -> Int {
+        var count = findOverdue(in: leaderboard, into: &record)
+        for slot in leaderboard.seasons where !slot.isClosed && slot.closesAt <= leaderboard.time(at: record.time) {
+            if record.byteCount >= RecordBuilder.closingByteCountMax { return count }
+            close(slot, of: leaderboard, into: &record)
+            count += 1
+        }
+        return count + removeExpired(from: leaderboard, into: &record)
     }
 }

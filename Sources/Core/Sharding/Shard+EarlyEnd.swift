@@ -16,13 +16,13 @@ extension Shard {
         }
         if window.snapshotsKept != nil { throw Self.cannotEnd("Snapshots are taken when their time has come.") }
         if !mayUseNewOperations { throw Self.cannotEnd("This is possible after all nodes have been upgraded.") }
-        guard let index = leaderboard.index(ofSeasonAt: record.time, window: name),
+        guard let index = leaderboard.index(ofSeasonAt: leaderboard.time(at: record.time), window: name),
             !leaderboard.seasons[index].isClosed, id.map({ $0 == leaderboard.seasons[index].season.id }) ?? true
         else { throw .unknownSeason }
         leaderboard.tail = nil
         let slot = leaderboard.seasons[index]
         // What has come in this millisecond is in the season, and belongs there.
-        let end = record.time.advanced(by: .milliseconds(1))
+        let end = leaderboard.time(at: record.time).advanced(by: .milliseconds(1))
         for number in [leaderboard.number] + partNumbers(of: leaderboard) {
             let board = residentLeaderboard(number)
             guard let index = board.index(ofSeason: slot.season.id, window: name), !board.seasons[index].isClosed else {

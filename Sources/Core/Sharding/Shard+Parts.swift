@@ -50,11 +50,11 @@ extension Shard {
     /// Otherwise the whole might still count the run, and a part not: if the whole was on disk when the season ended,
     /// the part may have been sealed first.
     func closeDueSeasons(of whole: Leaderboard, at instant: Timestamp, into record: inout RecordBuilder) {
-        guard let next = whole.nextClosing, next <= record.time else { return }
+        guard let next = whole.nextClosing, next <= whole.time(at: record.time) else { return }
         for window in whole.definition.windows {
             guard let index = whole.index(ofSeasonAt: instant, window: window.name) else { continue }
             let slot = whole.seasons[index]
-            if !slot.isClosed, slot.closesAt <= record.time { close(slot, of: whole, into: &record) }
+            if !slot.isClosed, slot.closesAt <= whole.time(at: record.time) { close(slot, of: whole, into: &record) }
         }
     }
 
@@ -86,12 +86,12 @@ extension Shard {
         return leaderboard
     }
 
-    private func redefine(
-        _ part: Leaderboard, _ definition: LeaderboardDefinition, into record: inout RecordBuilder
+    func redefine(
+        _ leaderboard: Leaderboard, _ definition: LeaderboardDefinition, into record: inout RecordBuilder
     ) {
         var definition = definition
-        definition.version = part.definition.version + 1
-        let operation = RedefineOperation(leaderboard: part.number, definition: definition)
+        definition.version = leaderboard.definition.version + 1
+        let operation = RedefineOperation(leaderboard: leaderboard.number, definition: definition)
         begin(.redefine, in: &record)
         operation.write(to: &record.writer)
         apply(operation)

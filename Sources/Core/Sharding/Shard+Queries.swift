@@ -34,6 +34,7 @@ extension Shard {
         var page = Page(
             entries: [], offset: range.lowerBound, total: view.total, season: view.season?.id,
             nextReset: view.season?.end, columns: leaderboard.definition.columns.map(\.name))
+        page.isOverByTestClock = isOverByTestClock(view.season, of: key, now: now)
         page.entries = view.entries(range, metadata: metadata)
         return page
     }
@@ -53,18 +54,22 @@ extension Shard {
         return (entries, view.total, view.season)
     }
 
-    private func view(
+    func view(
         of whole: Leaderboard, _ selector: BoardSelector, now: Timestamp
     ) throws(Refusal) -> BoardView {
         if selector == BoardSelector() {
             return BoardView(board: whole.allTime, season: nil, sharesRanks: whole.form.definition.sharesRanks)
         }
+        let now = whole.time(at: now)
         var view = try view(of: whole, in: whole, selector, now: now)
         guard let dimension = selector.dimension else { return view }
         guard let index = whole.definition.dimensions.firstIndex(of: dimension) else { throw .unknownDimension }
+        if whole.definition.isCohort(dimension), selector.window != whole.definition.cohortWindow {
+            throw .unknownWindow
+        }
         if whole.definition.runDimensions.contains(dimension) {
             let part = partNumber(of: selector, in: whole).map(residentLeaderboard)
-            return try self.view(of: whole, in: part, selector, now: now)
+            return try self.view(of: whole, in: part, whole.naming(selector, now: now), now: now)
         }
         view.dimension = index
         view.tree = whole.members.number(of: Array((selector.value ?? "").utf8), dimension: index) ?? .max
@@ -95,7 +100,7 @@ extension Shard {
 }
 
 /// The ranking for a query: a whole board, or one dimension value of it. Empty if there is no board yet.
-private struct BoardView {
+struct BoardView {
     let board: Board?
     let season: Season?
     let sharesRanks: Bool

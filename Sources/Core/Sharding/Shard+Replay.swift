@@ -121,10 +121,18 @@ extension Shard {
             try require(operation.draft, load)
             guard apply(operation) else { throw ReplayError.outcomeDiffers("exchange with another leaderboard") }
         case .move: try replayMove(from: &reader, list)
+        case .note: try replay(try NoteOperation(from: &reader), load)
+        case .claim: try replay(try ClaimOperation(from: &reader), load)
+        case .membership: try replay(try MembershipOperation(from: &reader), load)
         case .user: apply(try UserOperation(from: &reader))
         case .advanceUpload: apply(try UploadOperation(from: &reader))
         case .reportUsage: apply(try ReportOperation(from: &reader))
         }
+    }
+
+    private func replay(_ operation: some SimpleOperation, _ load: Load) throws {
+        try require(operation.leaderboard, load)
+        apply(operation)
     }
 
     private func replayDeletion(from reader: inout ByteReader, _ list: List) throws {

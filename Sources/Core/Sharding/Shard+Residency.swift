@@ -6,13 +6,39 @@ package enum MissingPiece: Hashable, Sendable {
     case leaderboard(StoredLeaderboard)
     /// The board of a sealed season of a leaderboard in memory.
     case season(leaderboard: UInt32, window: String, season: String)
+    /// A transaction has yet to decide about a user's entries. There is nothing to load, only to wait for.
+    case hold(leaderboard: UInt32, user: [UInt8])
 }
 
 extension Shard {
     /// What must be loaded for a batch of submissions.
-    package func missing(for batch: SubmissionBatch, at indices: some Sequence<Int>, project: String) -> [MissingPiece]
+    package func missing(for batch: SubmissionBatch, at indices: some Collection<Int>, project: String)
+        -> [MissingPiece]
     {
-        guard hasStored else { return [] }
+        let stored = hasStored ? missingLeaderboards(for: batch, at: indices, project: project) : []
+        return stored.isEmpty && mayHaveNotes ? missingByNotes(for: batch, at: indices, project: project) : stored
+    }
+
+    private func missingByNotes(for batch: SubmissionBatch, at indices: some Sequence<Int>, project: String)
+        -> [MissingPiece]
+    {
+        batch.bytes.withUnsafeBytes { bytes in
+            for index in indices {
+                let submission = batch.submissions[index]
+                guard let leaderboard = try? target(bytes[submission.leaderboard], project: project, at: time),
+                    leaderboard.hasNotes
+                else { continue }
+                let user = bytes[submission.user]
+                if leaderboard.isHeld(user) { return [.hold(leaderboard: leaderboard.number, user: Array(user))] }
+                if let season = leaderboard.missingLastSeason(of: user) { return [season] }
+            }
+            return []
+        }
+    }
+
+    private func missingLeaderboards(for batch: SubmissionBatch, at indices: some Sequence<Int>, project: String)
+        -> [MissingPiece]
+    {
         var missing: [MissingPiece] = []
         var last = Submission.Slice.absent
         for index in indices {
@@ -61,15 +87,15 @@ extension Shard {
         switch leaderboards[number] {
         case .stored(let stored): return [.leaderboard(stored)]
         case .resident(let whole):
-            var leaderboard = whole
+            var (leaderboard, selector) = (whole, selector)
             if let part = partNumber(of: selector, in: whole) {
                 guard case .resident(let resident)? = leaderboards[part] else {
                     if case .stored(let stored)? = leaderboards[part] { return [.leaderboard(stored)] }
                     return []
                 }
-                leaderboard = resident
+                (leaderboard, selector) = (resident, whole.naming(selector, now: whole.time(at: now)))
             }
-            guard selector.window != nil, let index = try? leaderboard.index(of: selector, now: now),
+            guard selector.window != nil, let index = try? leaderboard.index(of: selector, now: whole.time(at: now)),
                 leaderboard.seasons[index].board == nil
             else { return [] }
             let slot = leaderboard.seasons[index]

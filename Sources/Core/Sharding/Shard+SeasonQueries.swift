@@ -30,7 +30,7 @@ extension Shard {
         leaderboard.lastUse = now
         let windows = leaderboard.definition.windows.filter { window == nil || $0.name == window }
         if windows.isEmpty, window != nil { throw .unknownWindow }
-        return windows.flatMap { window in leaderboard.seasons(of: window, now: now) }
+        return windows.flatMap { window in leaderboard.seasons(of: window, now: leaderboard.time(at: now)) }
     }
 }
 
@@ -63,6 +63,14 @@ extension Leaderboard {
         return try season(of: selector, now: now).flatMap { index(ofSeason: $0.id, window: window) }
     }
 
+    /// The selector for a part, which doesn't know of a season that was ended early without a run of its own.
+    func naming(_ selector: BoardSelector, now: Timestamp) -> BoardSelector {
+        guard let window = selector.window, !showsAllTime(window) else { return selector }
+        var named = selector
+        named.season = (try? season(of: selector, now: now))?.id ?? selector.season
+        return named
+    }
+
     /// The selected season, whether it had scores or not. Nil if there is none.
     func season(of selector: BoardSelector, now: Timestamp) throws(Refusal) -> Season? {
         guard let window = definition.windows.first(where: { $0.name == selector.window }) else { throw .unknownWindow }
@@ -80,6 +88,10 @@ extension Leaderboard {
         case let id?:
             if let index = index(ofSeason: id, window: window.name) { return seasons[index].season }
             if let current = season(of: window, at: now), current.id == id { return current }
+            // The rest of a season that was ended early.
+            for slot in seasons where slot.window == window.name && id.contains(".") {
+                if let rest = slot.season.end.flatMap({ season(of: window, at: $0) }), rest.id == id { return rest }
+            }
             guard let season = window.season(withID: id) else { throw .unknownSeason }
             return season
         }

@@ -14,14 +14,19 @@ extension Shard {
         begin(operation.tag, in: &record)
         operation.write(to: &record.writer)
         apply(operation)
+        fixRewards(of: slot, in: leaderboard, into: &record)
         dropSeasons(of: slot.window, leaderboard, into: &record)
     }
 
     /// Takes the snapshots that are due, before a change of the all-time ranking.
     func takeDueSnapshots(of leaderboard: Leaderboard, into record: inout RecordBuilder) {
-        guard leaderboard.form.hasSnapshots, let next = leaderboard.nextClosing, next <= record.time else { return }
+        guard leaderboard.form.hasSnapshots, let next = leaderboard.nextClosing,
+            next <= leaderboard.time(at: record.time)
+        else { return }
         for slot in leaderboard.seasons
-        where !slot.isClosed && slot.closesAt <= record.time && leaderboard.showsAllTime(slot.window) {
+        where !slot.isClosed && slot.closesAt <= leaderboard.time(at: record.time)
+            && leaderboard.showsAllTime(slot.window)
+        {
             close(slot, of: leaderboard, into: &record)
         }
     }
@@ -90,7 +95,8 @@ extension Shard {
         _ season: Season, of window: WindowDefinition, in leaderboard: Leaderboard, into record: inout RecordBuilder
     ) {
         var closesAt = window.closing(of: season) ?? .never
-        if closesAt <= record.time { closesAt = record.time.advanced(by: settings.backfillGrace) }
+        let now = leaderboard.time(at: record.time)
+        if closesAt <= now { closesAt = now.advanced(by: settings.backfillGrace) }
         if leaderboard.isDraft, closesAt != .never { closesAt = closesAt.advanced(by: Self.draftGrace) }
         let operation = OpenSeasonOperation(
             leaderboard: leaderboard.number, window: window.name, season: season.id, start: season.start,

@@ -49,6 +49,7 @@ extension Leaderboard {
             if isOrderedByTime { writer.writeRun("by time") }
             if !members.withdrawn.isEmpty { writer.writeVarint(UInt64(members.withdrawn.count)) }
             if members.daysFingerprint != 0 { writer.write(members.daysFingerprint) }
+            if hasNotes { members.notes.content.write(to: &writer) }
             // Whom the project hides isn't part of a leaderboard: one on disk doesn't know it.
             for name in members.hiddenNames {
                 writer.writeRun(name)

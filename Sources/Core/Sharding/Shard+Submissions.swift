@@ -1,4 +1,4 @@
-package import Leaderboards
+import Leaderboards
 
 extension Shard {
     /// Enters scores, in order. Refused ones aren't logged.
@@ -50,41 +50,104 @@ extension Shard {
         return outcomes
     }
 
-    private func submit(
-        _ submission: Submission, in bytes: UnsafeRawBufferPointer, project: String, known: UInt32?,
-        into record: inout RecordBuilder
+    /// How far a submission goes, and what may stop it.
+    enum Passage {
+        case usual
+        /// Everything is checked, and nothing changes.
+        case trial
+        /// It has passed its trial in the same step.
+        case decided
+        /// It has passed its trial earlier, and counts even if rules or limits have changed since.
+        case promised
+
+        var isChecked: Bool { self == .usual || self == .trial }
+    }
+
+    func submit(
+        _ submission: Submission, in bytes: UnsafeRawBufferPointer, project: String, known: UInt32? = nil,
+        _ passage: Passage = .usual, into record: inout RecordBuilder
     ) throws(Refusal) -> SubmissionOutcome {
         let leaderboard = try target(bytes[submission.leaderboard], project: project, at: record.time)
         // No member can have such a name. Services check this first, with better error messages.
         guard 1...LeaderboardDefinition.userByteCountMax ~= Int(submission.user.count) else { throw .unknownUser }
-        if let at = submission.at, at > record.time.advanced(by: settings.futureTolerance) { throw .timeInFuture }
-        let score: Score
-        do { score = try leaderboard.form.definition.score(of: submission.score) } catch { throw .score(error) }
+        let now = leaderboard.time(at: record.time)
+        if let at = submission.at, at > now.advanced(by: settings.futureTolerance), passage.isChecked {
+            throw .timeInFuture
+        }
+        var score = submission.score
+        if passage.isChecked {
+            do { score = try leaderboard.form.definition.score(of: score) } catch { throw .score(error) }
+        } else {
+            score = try leaderboard.typed(score)
+        }
+
         var operation = SubmissionOperation(
             leaderboard: leaderboard.number, version: leaderboard.form.definition.version,
-            at: submission.at ?? record.time, user: bytes[submission.user], score: score)
+            at: submission.at ?? now, user: bytes[submission.user], score: score)
         operation.metadata = bytes[submission.metadata]
         operation.attributes = bytes[submission.attributes]
+        operation.terms = bytes[submission.terms]
         if !operation.attributes.isEmpty { try check(operation.attributes, leaderboard) }
         if !submission.requestKey.isEmpty {
             operation.requestKey = bytes[submission.requestKey]
             operation.fingerprint = fingerprint(of: submission, in: bytes)
-            if let outcome = try remembered(operation, project: project, at: record.time) { return outcome }
+            if passage.isChecked, let outcome = try remembered(operation, project: project, at: record.time) {
+                return outcome
+            }
+        }
+        if passage.isChecked { try requireLeave(for: operation, in: leaderboard, at: record.time) }
+        if passage == .trial { return try rehearse(operation, in: leaderboard, at: now) }
+        // The scores of a draft were admitted before, and name their cohorts.
+        if leaderboard.form.isTournament, !leaderboard.isPart, passage != .promised {
+            return try play(operation, in: leaderboard, into: &record)
+        }
+        return try admit(&operation, to: leaderboard, known: known, into: &record)
+    }
+
+    /// Throws unless transactions, terms and limits allow a submission.
+    @inline(__always)
+    private func requireLeave(for operation: SubmissionOperation, in leaderboard: Leaderboard, at now: Timestamp)
+        throws(Refusal)
+    {
+        if mayHaveNotes, leaderboard.isHeld(operation.user) { throw .objection(.busy) }
+        if !operation.terms.isEmpty || leaderboard.form.definition.contest.builds.isRequired {
+            try defined(leaderboard.key, at: now).checkTerms(of: operation)
         }
         // A draft is there for a while, and takes the place of what was counted.
         if !leaderboard.isPart { try requireBudget(for: operation, in: leaderboard) }
+        if !leaderboard.form.definition.runDimensions.isEmpty { try requireParts(for: operation, of: leaderboard) }
+    }
+
+    /// Throws what `play` or `admit` would.
+    private func rehearse(_ operation: SubmissionOperation, in leaderboard: Leaderboard, at now: Timestamp)
+        throws(Refusal) -> SubmissionOutcome
+    {
+        if leaderboard.form.isTournament { _ = try Round(of: leaderboard, at: now).seat(for: operation) }
+        for window in leaderboard.definition.windows {
+            _ = try seasonToOpen(of: window, at: operation.at, in: leaderboard, now: now)
+        }
+        do { try leaderboard.check(operation) } catch { throw .score(error) }
+        return SubmissionOutcome(status: .unchanged)
+    }
+
+    /// Opens the seasons of a submission that is allowed, and enters it everywhere.
+    func admit(
+        _ operation: inout SubmissionOperation, to leaderboard: Leaderboard, known: UInt32? = nil,
+        into record: inout RecordBuilder
+    ) throws(Refusal) -> SubmissionOutcome {
         let hasParts = !leaderboard.form.definition.runDimensions.isEmpty
-        if hasParts { try requireParts(for: operation, of: leaderboard) }
         if mayUseNewOperations, !leaderboard.isOrderedByTime, !leaderboard.isPlainSet {
             orderByTime(leaderboard, into: &record)
         }
         if hasParts { closeDueSeasons(of: leaderboard, at: operation.at, into: &record) }
         takeDueSnapshots(of: leaderboard, into: &record)
         operation.goesByTime = leaderboard.isOrderedByTime
-        if !leaderboard.form.definition.windows.isEmpty { try openSeasons(for: operation, leaderboard, into: &record) }
+        if !leaderboard.form.definition.windows.isEmpty, leaderboard.openSeasons(at: operation.at) == nil {
+            try openSeasons(for: operation, leaderboard, into: &record)
+        }
         let outcome = try enter(operation, into: leaderboard, known: known, &record)
         if hasParts { try submitToParts(operation, of: leaderboard, into: &record) }
-        if leaderboard.tail != nil { leaderboard.tail!.append(operation, score: submission.score) }
+        if leaderboard.tail != nil { leaderboard.tail!.append(operation) }
         return outcome
     }
 
@@ -135,7 +198,7 @@ extension Shard {
         var missing: [(window: WindowDefinition, season: Season)] = []
         for window in leaderboard.definition.windows {
             if let season = try seasonToOpen(
-                of: window, at: operation.at, in: leaderboard, now: record.time)
+                of: window, at: operation.at, in: leaderboard, now: leaderboard.time(at: record.time))
             {
                 missing.append((window, season))
             }
@@ -201,59 +264,11 @@ extension Shard {
     private func check(_ attributes: UnsafeRawBufferPointer, _ leaderboard: Leaderboard) throws(Refusal) {
         var unknown = false
         let isWellFormed = forEachAttribute(in: attributes) { name, _ in
-            if !leaderboard.definition.dimensions.contains(where: { name.elementsEqual($0.utf8) }) { unknown = true }
+            if !leaderboard.form.definition.dimensions.contains(where: { name.elementsEqual($0.utf8) }) {
+                unknown = true
+            }
         }
         if unknown || !isWellFormed { throw .unknownDimension }
-    }
-
-    private func remembered(
-        _ operation: SubmissionOperation, project: String, at now: Timestamp
-    ) throws(Refusal) -> SubmissionOutcome? {
-        guard let answer = requests.answer(to: requestName(operation.requestKey, project: project), at: now) else {
-            return nil
-        }
-        guard answer.fingerprint == operation.fingerprint else { throw .requestKeyReused }
-        guard case .resident(let leaderboard)? = leaderboards[answer.leaderboard] else { return nil }
-        let outcome = answer.outcome.withUnsafeBytes { bytes -> SubmissionOutcome? in
-            var reader = ByteReader(bytes)
-            return try? SubmissionOutcome(
-                from: &reader, types: leaderboard.definition.columns.map(\.type),
-                windows: leaderboard.definition.windows)
-        }
-        guard var outcome else { return nil }
-        outcome.isReplay = true
-        return outcome
-    }
-
-    /// Whether a submission counts once if it is sent again now: its outcome is remembered, or would be if it had arrived, or the
-    /// leaderboard adds nothing up.
-    ///
-    /// - Parameter age: the time since it was first sent
-    package func mayRepeat(
-        _ requestKey: [UInt8], sentAgo age: Duration, to key: LeaderboardKey, now: Timestamp
-    ) throws(Refusal) -> Bool {
-        let columns = try resident(key, at: now).definition.columns
-        guard columns.contains(where: { $0.operator == .sum || $0.operator == .count }) else { return true }
-        let name = requestKey.withUnsafeBytes { requestName($0, project: key.project) }
-        let sent = requests.answer(to: name, at: now)?.time ?? now.advanced(by: .zero - age)
-        // The margin is for the request's way here, and for the submission that follows this question.
-        return sent > requests.completeSince(at: now).advanced(by: .seconds(2))
-    }
-
-    /// Each project has its own request keys.
-    private func requestName(_ key: UnsafeRawBufferPointer, project: String) -> [UInt8] {
-        Array(project.utf8) + [0] + Array(key)
-    }
-
-    /// Distinguishes different submissions that were sent with the same key by mistake.
-    private func fingerprint(of submission: Submission, in bytes: UnsafeRawBufferPointer) -> UInt64 {
-        var hasher = ContentHasher(seed: 0)
-        for slice in [submission.leaderboard, submission.user, submission.metadata, submission.attributes] {
-            hasher.combine(checksum(of: Array(bytes[slice])))
-        }
-        for index in 0..<submission.score.count { hasher.combine(submission.score[index]) }
-        hasher.combine(UInt64(bitPattern: submission.at?.milliseconds ?? .min))
-        return hasher.finalize().low
     }
 }
 

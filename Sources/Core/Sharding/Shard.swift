@@ -33,6 +33,10 @@ package final class Shard {
     var deadlines = Deadlines()
     /// The leaderboards that `doDueWork` is working on, the next one last.
     var dueNumbers: [UInt32] = []
+    /// False as long as no leaderboard in memory has had notes, so that submissions needn't look.
+    var mayHaveNotes = false
+    /// Transactions that `doDueWork` has found unfinished. The node takes them, and settles them.
+    package var overdue: [OverduePromise] = []
     var usage = UsageTable()
     package internal(set) var moves = MoveState()
     /// The record that has changed `moves` last. The node sets it to nil when it has taken note.

@@ -54,6 +54,15 @@ extension OpenNode {
         return duties
     }
 
+    /// Unlike the others, each node does this for its own shards.
+    var settler: any Service {
+        let (node, service) = (node, service)
+        return SoleDuty(
+            complaint: "transactions are settled later", pause: .milliseconds(250), logger: context.logger, start: (),
+            isResponsible: { true },
+            step: { _ in await service.settle(node.takeOverduePromises()) })
+    }
+
     var bookkeeper: any Service {
         let (directory, service, history, sender) = (control.directory, service, history?.store, sender)
         let cluster = context.settings.cluster

@@ -101,11 +101,12 @@ package struct SubmissionAnswer: Sendable {
     }
 }
 
-package struct UserEntries: Sendable {
+package struct UserEntries: SeasonAnswer {
     package var entries: [Entry?]
     package var total: Int
     package var season: String?
     package var nextReset: Timestamp?
+    package var isOverByTestClock: Bool?
 
     package init(entries: [Entry?], total: Int, season: String?, nextReset: Timestamp?) {
         self.entries = entries

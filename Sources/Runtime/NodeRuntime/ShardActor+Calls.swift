@@ -8,6 +8,7 @@ extension ShardActor {
         _ change: Change
     ) async throws(ServiceError) -> Positioned<Change.Answer> {
         try await turn(of: change.key.project)
+        if (change as? TransactionStep)?.kind == .prepare { try await yieldToHoldWaiters(of: change.key) }
         try admitWrite()
         while true {
             let missing = change.missing(in: shard, at: environment.clock.now())

@@ -31,8 +31,12 @@ extension ShardActor {
                 do throws(ServiceError) { try await load([piece]) } catch { continue }
             }
             guard mayDoOwnWork else { return }
-            let done = try await write { shard, record in shard.doDueWork(into: &record) }
-            if done.value == 0 { return }
+            let done = try await write { shard, record in
+                (count: shard.doDueWork(into: &record), overdue: exchange(&shard.overdue, with: []))
+            }
+            // Only now is it certain that the log has them.
+            environment.overdue.add(done.value.overdue)
+            if done.value.count == 0 { return }
             if shard.isDueWorkLeft { await rest(after: environment.clock.uptime() - begun) }
         }
     }

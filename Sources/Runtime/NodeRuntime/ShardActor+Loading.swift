@@ -12,6 +12,7 @@ extension ShardActor {
     /// this waits for it.
     func load(_ pieces: [MissingPiece]) async throws(ServiceError) {
         for piece in pieces {
+            if case .hold(let leaderboard, _) = piece { return try await outlast(piece, in: leaderboard) }
             if loading[piece] != nil {
                 await withCheckedContinuation { loading[piece]!.append($0) }
                 continue
@@ -57,6 +58,7 @@ extension ShardActor {
         switch piece {
         case .leaderboard(let stored):
             shard.install(try await onThread { () throws(LoadError) in try loader.load(stored) })
+        case .hold: break
         case .season(let leaderboard, let window, let season):
             guard let sealed = shard.season(season, of: window, leaderboard: leaderboard) else { return }
             try await onThread { () throws(LoadError) in try loader.read(sealed) }

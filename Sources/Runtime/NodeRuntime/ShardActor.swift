@@ -80,6 +80,8 @@ actor ShardActor {
     var isCallScheduled = false
     private var seeds: SplitMix64
     var loading: [MissingPiece: [CheckedContinuation<Void, Never>]] = [:]
+    /// How many requests wait for transactions, by leaderboard.
+    var holdWaiters: [UInt32: Int] = [:]
     var checkpoint = CheckpointProgress()
     var isTakingCheckpoint = false
     var keeping = CheckpointKeeping()
@@ -256,6 +258,7 @@ struct ShardEnvironment: Sendable {
     let configuration: NodeConfiguration
     let table: ShardTable
     let homes = MovedHomes()
+    let overdue = OverduePromises()
     let clock: any NodeClock
     let log: any CommitLog
     /// How shards are shared with other nodes; nil if all are this node's own.

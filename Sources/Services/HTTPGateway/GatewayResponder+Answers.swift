@@ -2,6 +2,7 @@ import HTTPConventions
 import HTTPTypes
 import Hummingbird
 import JSON
+import Leaderboards
 import NIOCore
 import NIOHTTP1
 import NodeCalls
@@ -37,6 +38,16 @@ extension GatewayResponder {
         var all = Self.ofJSON
         if !headers.isEmpty { all.append(contentsOf: headers) }
         return Response(status: status, headers: all, body: .complete(writer.buffer))
+    }
+
+    /// An object that ends with the position in the log that it reflects.
+    func answer(at position: LogPosition, _ members: (inout JSONWriter) -> Void) -> Response {
+        var writer = JSONWriter()
+        writer.object {
+            members(&$0)
+            $0.member("position", position)
+        }
+        return answer(writer)
     }
 
     private static let ofJSON: HTTPFields = [.contentType: "application/json"]

@@ -185,7 +185,7 @@ final class GatewayResponder: Sendable {
         let query = try Query(text, for: match.route)
         if !query.isEmpty { try inspect(query, of: inquiry) }
         guard query[.at] != nil || query[.atLeast] != nil else { return try begin(inquiry, match, query, receiver) }
-        let key = LeaderboardKey(project: inquiry.project, id: try match.leaderboardID())
+        let key = try inquiry.key(match)
         receiver(
             .unfinished {
                 let timed = query[.at] == nil ? query : try await self.resolvingTime(query, of: key)
@@ -251,6 +251,20 @@ final class GatewayResponder: Sendable {
         case .dropReplay: try await dropReplay(inquiry, match)
         case .adoptReplay: try await exchange(inquiry, match, isAdopted: true)
         case .undoReplay: try await exchange(inquiry, match, isAdopted: false)
+        case .atomic: try await atomic(inquiry)
+        case .receipt: try await receipt(inquiry, match)
+        case .tournament: try await tournament(inquiry, match, query)
+        case .join: try await join(inquiry, match, query)
+        case .grantAttempts: try await grantAttempts(inquiry, match, query)
+        case .rewards: try await rewards(inquiry, match, query)
+        case .claim: try await claim(inquiry, match, query)
+        case .groups: try await groups(inquiry, match, query)
+        case .group: try await group(inquiry, match, query)
+        case .joinGroup: try await setGroup(inquiry, match, query)
+        case .leaveGroup: try await setGroup(inquiry, match, query)
+        case .clock: try await showClock(inquiry, match)
+        case .setClock: try await setClock(inquiry, match, query)
+        case .fill: try await fill(inquiry, match, query)
         }
     }
 
@@ -292,4 +306,8 @@ final class Inquiry: Sendable {
 
     /// The project whose leaderboards the request is about.
     var project: String { access.caller.project.text }
+
+    func key(_ match: Route.Match) throws(Problem) -> LeaderboardKey {
+        LeaderboardKey(project: project, id: try match.leaderboardID())
+    }
 }

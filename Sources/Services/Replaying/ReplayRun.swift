@@ -21,7 +21,7 @@ struct ReplayRun {
     private static let restFactor = 0.25
     private static let types: Set<EventType> = [
         .scoreChanged, .scoreKept, .entryRemoved, .entryExpired, .entryHidden, .entryShown, .leaderboardCreated,
-        .leaderboardChanged, .leaderboardReplaced,
+        .leaderboardChanged, .leaderboardReplaced, .groupChanged,
     ]
 
     private var replay: Replay
@@ -172,6 +172,7 @@ struct ReplayRun {
         case .entryExpired where replay.draft.expiry.idleDays != nil: _ = try await carryOut(.remove(user: user))
         case .entryHidden, .entryShown:
             _ = try await carryOut(.setHidden(event.type == .entryHidden, user: user))
+        case .groupChanged: if let membership = event.membership { _ = try await carryOut(.setGroup(membership)) }
         case .leaderboardCreated:
             replay.progress.hasBeginning = true
             // An earlier one had the same name.
@@ -246,6 +247,7 @@ extension LeaderboardDefinition {
     fileprivate func hasSameRules(as other: LeaderboardDefinition) -> Bool {
         var other = other
         (other.version, other.expiry.idleSince) = (version, expiry.idleSince)
+        other.clockOffsetMilliseconds = clockOffsetMilliseconds
         return self == other
     }
 }

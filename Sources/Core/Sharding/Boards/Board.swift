@@ -206,7 +206,9 @@ final class Board {
 
     private func moveInSlices(_ slot: UInt32, key: UInt64, _ placement: RankForest.Placement) {
         for slice in slices where slice.forest.contains(slot) {
+            slice.groups?.count(slot, isLeaving: true, in: slice)
             slice.forest.update(slot, key: key, placing: placement)
+            slice.groups?.count(slot, isLeaving: false, in: slice)
         }
     }
 

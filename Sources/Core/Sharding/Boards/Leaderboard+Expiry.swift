@@ -8,7 +8,7 @@ extension Leaderboard {
     /// Notes that a member has sent a score.
     func noteScore(of user: UnsafeRawBufferPointer, at time: Timestamp) {
         guard form.expires, let member = members.table.find(user) else { return }
-        members.setDay(UInt16(clamping: time.day), of: member)
+        members.setDay(UInt16(clamping: self.time(at: time).day), of: member)
         // All others expire earlier or at the same time.
         if nextExpiry == nil { nextExpiry = expiry(of: member) }
     }
@@ -65,6 +65,8 @@ extension Leaderboard {
     func dropSeason(at index: Int, metadataBytes: Int) {
         members.size.entries -= seasons[index].entryCount
         members.size.storedBytes -= seasons[index].entryCount * rules.entryBytes + metadataBytes
+        let prefix = seasons[index].note.prefix
+        changeNotes { $0.removeAll(withPrefix: prefix) }
         removeSeason(at: index)
         forgetDeparted()
     }

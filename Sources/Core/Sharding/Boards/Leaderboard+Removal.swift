@@ -11,7 +11,7 @@ extension Leaderboard {
         if wasThere, !seasons.contains(where: \.isClosed) {
             members.release(member)
         } else if wasThere, form.expires {
-            members.setDay(UInt16(clamping: time.day), of: member)
+            members.setDay(UInt16(clamping: self.time(at: time).day), of: member)
         }
         return wasThere
     }
@@ -33,7 +33,7 @@ extension Leaderboard {
         }
         let staysHidden = !forgetting && members.isHiddenHere(member)
         members.withdraw(member)
-        if form.expires { members.setDay(UInt16(clamping: time.day), of: member) }
+        if form.expires { members.setDay(UInt16(clamping: self.time(at: time).day), of: member) }
         for slot in seasons where slot.isClosed { slot.board?.leaveOut(member) }
         // The old slot has lost its name.
         if staysHidden {

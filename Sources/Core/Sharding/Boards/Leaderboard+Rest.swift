@@ -26,8 +26,9 @@ extension Leaderboard {
     /// Whether the leaderboard can be folded as soon as nothing else refers to its boards.
     var isSmall: Bool {
         guard let (members, allTime) = awake else { return true }
-        // Removed and hidden members are stored separately. They are rare, so they aren't folded.
+        // Notes and removed or hidden members are stored separately. They are rare, so they aren't folded.
         guard members.table.slotCapacity <= Self.restingSlotsMax, members.withdrawn.isEmpty, !members.hasMarks,
+            members.notes.isEmpty,
             (0..<rules.dimensionCount).allSatisfy({ members.valueCount(dimension: $0) <= Self.restingSlotsMax })
         else { return false }
         let rows = seasonSlots.reduce(allTime.count) { $0 + ($1.isFolded ? $1.board?.count ?? 0 : 0) }

@@ -17,10 +17,11 @@ extension Leaderboard {
         let seasons = try seasonPlans(operation, for: member)
         let isAccepted = plan.change.isAccepted || seasons.contains { $0.isAccepted }
         let known = member ?? addMember(named: operation.user)
-        if !definition.runDimensions.isEmpty { noteRunValues(operation.attributes) }
+        if !form.definition.runDimensions.isEmpty { noteRunValues(operation.attributes) }
         // In older records every run changed the member's dimensions, even if it wasn't accepted.
-        if isAccepted || !operation.goesByTime { applyAttributes(operation.attributes, to: known) }
+        if isAccepted || !operation.goesByTime { applyAttributes(of: operation, to: known) }
         var outcome = enter(plan, operation, known, intoAllTime: allTime)
+        outcome.windows.reserveCapacity(seasons.count)
         for season in seasons {
             switch season {
             case .open(let board, let plan): outcome.windows.append(enter(plan, operation, known, intoSeason: board))
@@ -60,6 +61,12 @@ extension Leaderboard {
             return Plan(old: nil, change: try form.definition.combine(operation.score, at: operation.at, with: nil))
         }
         let old = board.score(of: slot)
+        if !operation.terms.isEmpty, let other = SubmissionTerms(checked: operation.terms).override {
+            let current = EntryState(score: old, at: board.updateTime(of: slot) ?? operation.at)
+            return Plan(
+                old: old,
+                change: try form.definition.combine(operation.score, at: operation.at, with: current, by: other))
+        }
         guard operation.goesByTime, let at = board.updateTime(of: slot) else {
             let new = try form.definition.combine(operation.score, with: old)
             let change = EntryChange(
@@ -75,6 +82,14 @@ extension Leaderboard {
         _ operation: SubmissionOperation, for member: UInt32?
     ) throws(ScoreError) -> [SeasonPlan] {
         var plans: [SeasonPlan] = []
+        if let indices = openSeasons(at: operation.at) {
+            plans.reserveCapacity(indices.count)
+            for index in indices {
+                guard let board = seasonSlots[index].board else { continue }
+                plans.append(.open(board, try plan(operation, for: member, in: board)))
+            }
+            return plans
+        }
         for window in definition.windows where window.snapshotsKept == nil {
             guard let index = index(ofSeasonAt: operation.at, window: window.name) else { continue }
             if let board = seasons[index].board, !seasons[index].isClosed {
@@ -117,50 +132,69 @@ extension Leaderboard {
         let content = Board.Content(
             score: standing.score, at: standing.at, metadata: plan.change.takesMetadata ? operation.metadata : nil,
             isOrderedByTime: operation.goesByTime, isSameScore: plan.old == standing.score)
-        let placed = board.enter(member, content, values: values(of: member))
+        let placed = board.enter(member, content, values: plan.old == nil ? values(of: member) : [])
         return (placed.rank, placed.previousRank)
-    }
-
-    /// Looks up several users, and prefetches the memory that their submissions will access. `slots[i]` becomes the
-    /// slot of the name at `names[i]`, or `MemberTable.noSlot`.
-    func prefetch(
-        _ bytes: UnsafeRawBufferPointer, names: UnsafeBufferPointer<Range<Int>>, scores: (Int) -> UInt64,
-        into slots: UnsafeMutableBufferPointer<UInt32>
-    ) {
-        members.table.find(bytes, at: names, into: slots)
-        let column = rules.first
-        withUnsafeTemporaryAllocation(of: RankForest.Change.self, capacity: names.count) { changes in
-            for index in names.indices {
-                // A sum ends up at another place than the submitted value would, so only half of the prefetched lines
-                // help.
-                let slot = slots[index] == MemberTable.noSlot ? UInt32(members.table.slotCapacity) : slots[index]
-                changes[index] = RankForest.Change(slot: slot, tree: 0, key: column.key(ofBits: scores(index)))
-            }
-            allTime.ranking.forest.prefetch(changes: UnsafeBufferPointer(changes))
-        }
-        for slot in slots where slot != MemberTable.noSlot { allTime.prefetch(slot) }
     }
 
     private func values(of member: UInt32) -> [UInt32] {
         if form.definition.dimensions.isEmpty { return [] }
-        return (0..<definition.dimensions.count).map { members.value(of: member, dimension: $0) }
+        return (0..<form.definition.dimensions.count).map { members.value(of: member, dimension: $0) }
     }
 
     /// Sets a member's dimension values, which apply to every open board from now on.
-    private func applyAttributes(_ attributes: UnsafeRawBufferPointer, to member: UInt32) {
-        guard !attributes.isEmpty else { return }
-        _ = forEachAttribute(in: attributes) { name, value in
-            guard let dimension = definition.dimensions.firstIndex(where: { name.elementsEqual($0.utf8) }),
-                !definition.runDimensions.contains(definition.dimensions[dimension])
+    private func applyAttributes(of operation: SubmissionOperation, to member: UInt32) {
+        guard !operation.attributes.isEmpty else { return }
+        _ = forEachAttribute(in: operation.attributes) { name, value in
+            guard let dimension = form.definition.dimensions.firstIndex(where: { name.elementsEqual($0.utf8) }),
+                !form.definition.runDimensions.contains(form.definition.dimensions[dimension])
             else { return }
-            let number = value.isEmpty ? 0 : members.intern(Array(value), dimension: dimension)
-            guard members.value(of: member, dimension: dimension) != number else { return }
-            members.setValue(number, of: member, dimension: dimension)
-            allTime.move(member, toValue: number, ofDimension: dimension)
-            for slot in seasons where !slot.isClosed {
-                slot.board?.move(member, toValue: number, ofDimension: dimension)
+            setValue(value, of: member, dimension: dimension, at: operation.at)
+        }
+    }
+
+    /// - Parameter value: empty for none
+    func setValue(_ value: UnsafeRawBufferPointer, of member: UInt32, dimension: Int, at time: Timestamp) {
+        if members.valueName(of: member, dimension: dimension).elementsEqual(value) { return }
+        let number = value.isEmpty ? 0 : members.intern(Array(value), dimension: dimension)
+        members.setValue(number, of: member, dimension: dimension)
+        allTime.move(member, toValue: number, ofDimension: dimension)
+        let stays = form.definition.staysInSeason(form.definition.dimensions[dimension])
+        for season in seasons where !season.isClosed {
+            guard let board = season.board, let slot = board.slot(of: member) else { continue }
+            // A draft's past seasons are open while it is filled, though they were final when the change came.
+            if isDraft, let window = form.definition.windows.first(where: { $0.name == season.window }),
+                window.closing(of: season.season) ?? .never <= time
+            {
+                continue
+            }
+            if !stays || !board.slices[dimension].forest.contains(slot) {
+                board.move(member, toValue: number, ofDimension: dimension)
             }
         }
+    }
+
+    /// The indices of the seasons at an instant, if every window has an open one, as is usual. They are the same for many
+    /// scores in a row.
+    func openSeasons(at instant: Timestamp) -> [Int]? {
+        let members = members
+        if let known = members.openSeasons, known.times.contains(instant) { return known.indices }
+        if form.hasSnapshots { return nil }
+        var found = (times: Timestamp(milliseconds: .min)..<Timestamp.never, indices: [Int]())
+        for window in form.windowNames {
+            guard let index = index(ofSeasonAt: instant, window: window), !seasonSlots[index].isClosed else {
+                return nil
+            }
+            let season = seasonSlots[index].season
+            // Seasons overlap only if the rules of a time zone have changed. The later one counts then.
+            let isOverlapped = seasonSlots[(index + 1)...].contains {
+                $0.window == window && $0.season.start < season.end ?? .never && season.start < $0.season.end ?? .never
+            }
+            if isOverlapped { return nil }
+            found.times = found.times.clamped(to: season.start..<(season.end ?? .never))
+            found.indices.append(index)
+        }
+        members.openSeasons = found
+        return found.indices
     }
 }
 
@@ -169,9 +203,8 @@ extension Leaderboard {
     func writeValues(of user: UnsafeRawBufferPointer, to writer: inout ByteWriter) {
         if form.definition.dimensions.isEmpty { return }
         let member = members.table.find(user)
-        for dimension in definition.dimensions.indices {
-            let value = member.map { members.value(of: $0, dimension: dimension) } ?? 0
-            writer.writeRun(value == 0 ? [] : members.valueNames(dimension: dimension)[Int(value) - 1])
+        for dimension in form.definition.dimensions.indices {
+            writer.writeRun(member.map { members.valueName(of: $0, dimension: dimension) } ?? [])
         }
     }
 }

@@ -109,6 +109,7 @@ final class Leaderboard {
         set { (awakeMembers, awakeAllTime) = (newValue?.members, newValue?.allTime) }
     }
     var isResting: Bool { awakeMembers == nil }
+    var hasNotes: Bool { awakeMembers?.notes.isEmpty == false }
     private(set) var seasons: [SeasonSlot] {
         get {
             if isResting { _ = wake() }
@@ -116,6 +117,7 @@ final class Leaderboard {
         }
         _modify {
             if isResting { _ = wake() }
+            awakeMembers?.openSeasons = nil
             yield &seasonSlots
         }
     }
@@ -180,6 +182,7 @@ final class Leaderboard {
         let form = LeaderboardForm(definition, limits: rules.limits)
         share(account?.shared(form) ?? form)
         updatedAt = time
+        awakeMembers?.openSeasons = nil
         findNextExpiry()
     }
 
@@ -192,7 +195,8 @@ final class Leaderboard {
     /// The season of a window that contains `instant`, if it was opened.
     func index(ofSeasonAt instant: Timestamp, window: String) -> Int? {
         // From the latest, because most scores belong there.
-        seasons.lastIndex { $0.window == window && $0.season.contains(instant) }
+        let seasons = seasons
+        return seasons.indices.last { seasons[$0].window == window && seasons[$0].season.contains(instant) }
     }
 
     func openSeason(_ operation: OpenSeasonOperation) {
@@ -233,11 +237,15 @@ final class Leaderboard {
         seasonSlots.lazy.filter { !$0.isClosed }.map(\.closesAt).min().flatMap { $0 == .never ? nil : $0 }
     }
 
-    /// When a season may be sealed or an entry expires.
+    /// The real time at which a season may be sealed, an entry expires, or a promise is overdue.
     var nextDue: Timestamp? {
-        guard let nextExpiry else { return nextClosing }
-        return min(nextClosing ?? nextExpiry, nextExpiry)
+        let own = min(nextClosing ?? .never, nextExpiry ?? .never).orNil
+        let real = own.map { form.definition.realTime(of: $0) }
+        return min(real ?? .never, awakeMembers?.nextSettling ?? .never).orNil
     }
+
+    /// What its clock shows at a real time.
+    func time(at now: Timestamp) -> Timestamp { form.definition.time(at: now) }
 
     func openSeasonCount(of window: String) -> Int {
         seasons.count { $0.window == window && !$0.isClosed }

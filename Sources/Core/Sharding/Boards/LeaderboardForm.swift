@@ -10,11 +10,15 @@ final class LeaderboardForm {
     let hasSnapshots: Bool
     /// Whether entries expire: a submission must be noted then.
     let expires: Bool
+    let isTournament: Bool
+    let windowNames: [String]
 
     init(_ definition: LeaderboardDefinition, limits: RankForest.Limits) {
         self.definition = definition
         rules = BoardRules(definition, limits: limits)
         hasSnapshots = definition.windows.contains { $0.snapshotsKept != nil }
+        isTournament = definition.contest.tournament != nil
+        windowNames = definition.windows.map(\.name)
         expires = definition.expiry.idleDays != nil
     }
 }

@@ -37,7 +37,9 @@ extension LeaderboardKey {
 extension LeaderboardDefinition {
     /// The definition of a part: the same rankings without dimensions.
     func definitionOfPart(version: UInt32) -> LeaderboardDefinition {
-        LeaderboardDefinition(columns: columns, tie: tie, windows: windows, expiry: expiry, version: version)
+        var part = LeaderboardDefinition(columns: columns, tie: tie, windows: windows, expiry: expiry, version: version)
+        part.clockOffsetMilliseconds = clockOffsetMilliseconds
+        return part
     }
 }
 

@@ -1,4 +1,5 @@
 internal import CIntrinsics
+internal import Leaderboards
 import RankTrees
 
 /// The members of one leaderboard: their names, shared by all its boards, and their values of its dimensions.
@@ -22,6 +23,12 @@ final class Members {
     var days = PagedColumn<UInt16>(absent: 0)
     /// Whether any day is known.
     var hasDays = false
+    /// Stored here, so that a folded leaderboard pays nothing for them.
+    var notes = Notes()
+    /// When the first promise among the notes is overdue.
+    var nextSettling: Timestamp?
+    /// The last result of `Leaderboard.openSeasons`, until seasons or windows change.
+    var openSeasons: (times: Range<Timestamp>, indices: [Int])?
     /// During a checkpoint: the chunks written so far, with their serials.
     var snapshot: MemberSnapshot?
 
@@ -31,7 +38,9 @@ final class Members {
         dictionaries = Array(repeating: ValueDictionary(), count: dimensionCount)
     }
 
-    var memoryBytes: Int { table.memoryBytes + values.memoryBytes + days.memoryBytes + withdrawn.capacity * 16 }
+    var memoryBytes: Int {
+        table.memoryBytes + values.memoryBytes + days.memoryBytes + withdrawn.capacity * 16 + notes.memoryBytes
+    }
 
     func nameHash(of member: UInt32) -> UInt64 {
         if !withdrawn.isEmpty, let hash = withdrawn[member] { return hash }
@@ -145,6 +154,15 @@ final class Members {
     func valueCount(dimension: Int) -> Int { dictionaries[dimension].names.count }
 
     func valueNames(dimension: Int) -> [[UInt8]] { dictionaries[dimension].names }
+
+    /// Empty for the number 0.
+    func valueName(_ value: UInt32, dimension: Int) -> [UInt8] {
+        value == 0 ? [] : dictionaries[dimension].names[Int(value) - 1]
+    }
+
+    func valueName(of member: UInt32, dimension: Int) -> [UInt8] {
+        valueName(value(of: member, dimension: dimension), dimension: dimension)
+    }
 
     func restoreValueNames(_ names: [[UInt8]], dimension: Int) {
         for name in names { _ = dictionaries[dimension].intern(name) }

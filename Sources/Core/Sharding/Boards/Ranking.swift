@@ -13,6 +13,8 @@ final class Ranking {
     private var representatives: RankForest
     /// The entries of hidden members. Nil if there are none.
     var hidden: HiddenEntries?
+    /// The order of its trees, once somebody has asked for it.
+    var groups: GroupRanking?
     private let limits: RankForest.Limits
 
     init(rules: BoardRules) {
@@ -24,6 +26,7 @@ final class Ranking {
 
     var memoryBytes: Int {
         forest.memoryBytes + (isDense ? representatives.memoryBytes : 0) + (hidden?.forest.memoryBytes ?? 0)
+            + (groups?.memoryBytes ?? 0)
     }
 
     /// The place of an entry among equal ones.
@@ -56,10 +59,12 @@ final class Ranking {
         } else if isDense {
             represent(slot, key: key, tree: tree, in: board)
         }
+        groups?.count(slot, isLeaving: false, in: self)
         return index
     }
 
     func remove(_ slot: UInt32, in board: Board) {
+        groups?.count(slot, isLeaving: true, in: self)
         if isHidden(slot) {
             removeHidden(slot)
         } else if isDense {
@@ -74,14 +79,7 @@ final class Ranking {
     func rank(of slot: UInt32, in board: Board) -> Rank {
         switch board.rules.tie {
         case .first, .last, .member: return Rank(index: index(of: slot)!)
-        case .sharedWithGap:
-            let tree = forest.tree(of: slot)!
-            let key = forest.key(of: slot)!
-            if board.rules.hasOneColumn { return Rank(index: count(below: key, in: tree)) }
-            let isBetter = { (other: UInt32) in board.compareFurther(other, slot) < 0 }
-            let ofAll = forest.count(before: key, in: tree, orderedBy: isBetter)
-            return Rank(
-                index: ofAll - (hidden.map { $0.forest.count(before: key, in: tree, orderedBy: isBetter) } ?? 0))
+        case .sharedWithGap: return Rank(index: count(aheadOf: slot, in: board))
         case .sharedDense:
             let tree = forest.tree(of: slot)!
             return Rank(
@@ -90,11 +88,23 @@ final class Ranking {
         }
     }
 
+    /// How many visible entries have a better rank. Precondition: the slot has an entry.
+    func count(aheadOf slot: UInt32, in board: Board) -> Int {
+        if board.rules.ranksAreUnique { return index(of: slot)! }
+        let tree = forest.tree(of: slot)!
+        let key = forest.key(of: slot)!
+        if board.rules.hasOneColumn { return count(below: key, in: tree) }
+        let isBetter = { (other: UInt32) in board.compareFurther(other, slot) < 0 }
+        let ofAll = forest.count(before: key, in: tree, orderedBy: isBetter)
+        return ofAll - (hidden.map { $0.forest.count(before: key, in: tree, orderedBy: isBetter) } ?? 0)
+    }
+
     // MARK: Hiding
 
     /// Takes an entry out of the visible ones. It keeps its place in `forest`.
     func hide(_ slot: UInt32, in board: Board) {
         guard !isHidden(slot), let tree = forest.tree(of: slot), let key = forest.key(of: slot) else { return }
+        groups?.count(slot, isLeaving: true, in: self)
         if isDense { unrepresent(slot, in: board) }
         addHidden(slot, key: key, tree: tree)
     }
@@ -102,6 +112,7 @@ final class Ranking {
     func show(_ slot: UInt32, in board: Board) {
         guard isHidden(slot), let tree = forest.tree(of: slot), let key = forest.key(of: slot) else { return }
         removeHidden(slot)
+        groups?.count(slot, isLeaving: false, in: self)
         if isDense { represent(slot, key: key, tree: tree, in: board) }
     }
 

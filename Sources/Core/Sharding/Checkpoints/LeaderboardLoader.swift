@@ -78,10 +78,20 @@ package struct LeaderboardLoader: Sendable {
         }
         leaderboard.deadline = manifest.deadline
         leaderboard.findNextExpiry()
+        try restoreNotes(of: leaderboard, manifest)
         try restoreSize(of: leaderboard, stored.size)
         leaderboard.stored = manifest.pieces(serial: stored.manifest)
         leaderboard.isClean = true
         return LoadedLeaderboard(leaderboard: leaderboard, manifest: stored.manifest)
+    }
+
+    private func restoreNotes(of leaderboard: Leaderboard, _ manifest: LeaderboardManifest) throws(LoadError) {
+        for serial in manifest.noteChunks {
+            leaderboard.members.notes.restore(
+                try bytes(of: StoredPiece(kind: .entryChunk, serial: serial)), serial: serial)
+        }
+        guard leaderboard.members.notes.content == manifest.noteContent else { throw .contentDiffers("notes") }
+        leaderboard.findNextSettling()
     }
 
     /// Sets the size of a leaderboard. Measures it only if it was never counted, because that takes as long as

@@ -3,7 +3,7 @@ import RankTrees
 
 // A leaderboard in a checkpoint:
 //
-//   u8      layout version (2, or 3 or 4 if the last parts are needed)
+//   u8      layout version (2, or 3 to 5 if the last parts are needed)
 //   varint  leaderboard number
 //   run     project, run id
 //   u64     seed of the member table
@@ -25,13 +25,15 @@ import RankTrees
 //   from version 4 on:
 //   varint  hidden members, then for each: varint slot, u8 mark as in operation 16
 //   varint  hidden entries of the all-time board
+//   in version 5:
+//   varint  pages of notes, then the serial of each as varint; u64 × 2 their content hash
 // where a board is
 //   varint  entries
 //   u64 × 2 content hash
 //   varint  chunks, then the serial of each as varint, in rank order
 struct LeaderboardManifest: Hashable {
     private static let plainVersion: UInt8 = 2
-    static let layoutVersion: UInt8 = 4
+    static let layoutVersion: UInt8 = 5
 
     struct StoredBoard: Hashable {
         var entryCount = 0
@@ -69,12 +71,16 @@ struct LeaderboardManifest: Hashable {
     var marks: [UInt32: UInt8] = [:]
     /// Number of their all-time entries.
     var hiddenEntryCount = 0
+    /// Stored as chunks of entries.
+    var noteChunks: [UInt64] = []
+    var noteContent = ContentHash.zero
 
     /// The oldest that has everything.
     private var version: UInt8 {
-        if !marks.isEmpty { return Self.layoutVersion }
+        if !noteChunks.isEmpty { return 5 }
+        if !marks.isEmpty { return 4 }
         let needsLastPart = isOrderedByTime || !withdrawn.isEmpty || seasons.contains { $0.closing != nil }
-        return needsLastPart ? Self.layoutVersion - 1 : Self.plainVersion
+        return needsLastPart ? 3 : Self.plainVersion
     }
 
     func encoded() -> [UInt8] {
@@ -124,13 +130,17 @@ struct LeaderboardManifest: Hashable {
             writer.writeVarint(UInt64(seasons[index].closing!.entryCount))
             seasons[index].closing!.content.write(to: &writer)
         }
-        guard version == Self.layoutVersion else { return }
+        guard version >= 4 else { return }
         writer.writeVarint(UInt64(marks.count))
         for slot in marks.keys.sorted() {
             writer.writeVarint(UInt64(slot))
             writer.write(marks[slot]!)
         }
         writer.writeVarint(UInt64(hiddenEntryCount))
+        guard version >= 5 else { return }
+        writer.writeCount(noteChunks.count)
+        for serial in noteChunks { writer.writeVarint(serial) }
+        noteContent.write(to: &writer)
     }
 
     private mutating func readLastPart(from reader: inout ByteReader, _ version: UInt8) throws(ByteReader.Problem) {
@@ -143,11 +153,12 @@ struct LeaderboardManifest: Hashable {
             seasons[index].closing = Leaderboard.BoardSum(
                 entryCount: try reader.readCount(atMost: 1 << 31), content: try ContentHash(from: &reader))
         }
-        guard version == Self.layoutVersion else { return }
+        guard version >= 4 else { return }
         for _ in 0..<(try reader.readCount(atMost: memberSlots)) {
             marks[UInt32(try reader.readCount(atMost: memberSlots - 1))] = try reader.read()
         }
         hiddenEntryCount = try reader.readCount(atMost: min(marks.count, allTime.entryCount))
+        if version >= 5 { (noteChunks, noteContent) = (try readSerials(&reader), try ContentHash(from: &reader)) }
     }
 
     init(_ bytes: UnsafeRawBufferPointer) throws(ByteReader.Problem) {
@@ -199,7 +210,7 @@ struct LeaderboardManifest: Hashable {
         self.deadline = deadline
     }
 
-    var entryChunks: [UInt64] { seasons.reduce(into: allTime.chunks) { $0 += $1.board.chunks } }
+    var entryChunks: [UInt64] { seasons.reduce(into: allTime.chunks) { $0 += $1.board.chunks } + noteChunks }
 }
 
 extension LeaderboardManifest.StoredBoard {

@@ -52,6 +52,7 @@ package struct PieceList: Sendable {
     package func renumbered(by offset: UInt64) throws(ByteReader.Problem) -> [UInt8] {
         var renumbered = manifest
         renumbered.memberChunks = try raise(manifest.memberChunks, by: offset)
+        renumbered.noteChunks = try raise(manifest.noteChunks, by: offset)
         renumbered.allTime.chunks = try raise(manifest.allTime.chunks, by: offset)
         for index in renumbered.seasons.indices {
             renumbered.seasons[index].board.chunks = try raise(manifest.seasons[index].board.chunks, by: offset)

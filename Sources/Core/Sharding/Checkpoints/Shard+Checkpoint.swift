@@ -202,6 +202,8 @@ extension Leaderboard {
         manifest.isOrderedByTime = isOrderedByTime
         manifest.withdrawn = members.withdrawn
         manifest.marks = members.marks
+        members.snapshot!.notes = members.notes.takeChanged(since: stored?.entryChunks ?? [], nextSerial: &nextSerial)
+        (manifest.noteChunks, manifest.noteContent) = (members.notes.serials, members.notes.content)
         manifest.hiddenEntryCount = allTime.count - allTime.visibleCount
         isClean = true
         return ShardSnapshot.Part(
@@ -213,6 +215,9 @@ extension Leaderboard {
 
     /// Takes the chunks written so far.
     func collect(into pieces: inout [(piece: StoredPiece, bytes: [UInt8])], _ boards: [Board]) {
+        if let page = members.snapshot?.notes.popLast() {
+            pieces.append((StoredPiece(kind: .entryChunk, serial: page.serial), page.bytes))
+        }
         if let snapshot = members.snapshot, !snapshot.written.isEmpty {
             for chunk in snapshot.written {
                 pieces.append((StoredPiece(kind: .memberChunk, serial: chunk.serial), chunk.bytes))

@@ -51,6 +51,7 @@ extension Shard {
         loaded.leaderboard.settle()
         leaderboards[number] = .resident(loaded.leaderboard)
         storedCount -= 1
+        if loaded.leaderboard.hasNotes { mayHaveNotes = true }
     }
 
     /// Whether a piece is still only on disk. It may have been loaded or deleted in the meantime.
@@ -60,6 +61,9 @@ extension Shard {
             guard case .stored(stored)? = leaderboards[stored.number] else { return false }
             return true
         case .season(let number, let window, let id): return season(id, of: window, leaderboard: number) != nil
+        case .hold(let number, let user):
+            guard case .resident(let leaderboard)? = leaderboards[number] else { return false }
+            return leaderboard.isHeld(user)
         }
     }
 

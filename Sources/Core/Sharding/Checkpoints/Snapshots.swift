@@ -13,6 +13,8 @@ struct BoardSnapshot {
 }
 
 struct MemberSnapshot {
+    /// The changed pages of notes that are left to take.
+    var notes: [(serial: UInt64, bytes: [UInt8])] = []
     /// The serial of each chunk in slot order.
     var contents: [UInt64] = []
     var written: [(serial: UInt64, bytes: [UInt8])] = []

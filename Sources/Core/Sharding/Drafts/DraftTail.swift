@@ -13,15 +13,15 @@ struct DraftTail {
 
     var count: Int { batch.count - first }
 
-    /// - Parameter score: as it was submitted
-    mutating func append(_ operation: SubmissionOperation, score: Score) {
+    mutating func append(_ operation: SubmissionOperation) {
         guard count <= Self.countMax, filter.admits(operation.user, at: operation.at) else { return }
         var submission = Submission()
         submission.user = batch.append(operation.user)
-        submission.score = score
+        submission.score = operation.score
         submission.at = operation.at
         if !operation.metadata.isEmpty { submission.metadata = batch.append(operation.metadata) }
         if !operation.attributes.isEmpty { submission.attributes = batch.append(operation.attributes) }
+        if !operation.terms.isEmpty { submission.terms = batch.append(operation.terms) }
         batch.submissions.append(submission)
     }
 

@@ -19,6 +19,12 @@ extension LeaderboardDefinition {
         guard (windows + new.windows).allSatisfy({ $0.snapshotsKept == nil }) else {
             return problem("windows", "Snapshots show how a ranking was, which can't be made again.")
         }
+        if cohortWindow != new.cohortWindow { return problem("tournament", "Players stay in their cohorts.") }
+        // Claims and seats are kept by the names of seasons.
+        let contested = contest.rewards.map(\.window) + [contest.tournament?.window].compactMap(\.self)
+        guard windows.allSatisfy({ !contested.contains($0.name) || new.windows.contains($0) }) else {
+            return problem("windows", "A window with rewards or a tournament stays as it is.")
+        }
         return []
     }
 }

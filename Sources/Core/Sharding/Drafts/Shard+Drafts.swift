@@ -23,7 +23,8 @@ extension Shard {
         dropDraft(of: key, into: &record)
         var definition = definition
         definition.version = current.version
-        definition.expiry.idleSince = definition.expiry.idleDays == nil ? 0 : record.time.day
+        definition.expiry.idleSince = definition.expiry.idleDays == nil ? 0 : current.time(at: record.time).day
+        definition.clockOffsetMilliseconds = current.clockOffsetMilliseconds
         // With the same seed, equal contents have equal hashes.
         let operation = DefineOperation(
             leaderboard: nextNumber, key: leaderboard.key.draft, seed: leaderboard.seed, definition: definition)
@@ -72,6 +73,14 @@ extension Shard {
         }
     }
 
+    package func setGroupInDraft(
+        _ membership: GroupMembership, of key: LeaderboardKey, into record: inout RecordBuilder
+    )
+        throws(Refusal)
+    {
+        try setGroup(membership, key.draft, into: &record)
+    }
+
     /// Lets the draft follow the leaderboard from now on: what is submitted is kept for it.
     ///
     /// The definition gets another version and stays the same. So whoever reads the log knows where this was.
@@ -112,10 +121,12 @@ extension Shard {
         let leaderboard = try resident(key, at: record.time)
         guard let number = numbers[key.draft] else { throw .unknownLeaderboard }
         let draft = residentLeaderboard(number)
+        // Only its own seasons get rewards when they are sealed.
+        if !leaderboard.definition.contest.rewards.isEmpty { _ = doDueWork(in: leaderboard, into: &record) }
         // Under the leaderboard's name they would end once more, and everybody would hear of it.
         for slot in draft.seasons where !slot.isClosed {
             let window = draft.definition.windows.first { $0.name == slot.window }
-            guard let end = window?.closing(of: slot.season), end <= record.time else { continue }
+            guard let end = window?.closing(of: slot.season), end <= draft.time(at: record.time) else { continue }
             close(slot, of: draft, into: &record)
         }
         let operation = ExchangeOperation(
@@ -139,6 +150,7 @@ extension Shard {
         definition.version = operation.version
         draft.redefine(definition, at: time)
         leaderboard.tail = nil
+        draft.takeNotes(of: leaderboard)
         draft.scheduleClosings(grace: .zero)
         leaderboard.scheduleClosings(grace: Self.draftGrace)
         (lastTarget, lastAsked) = (nil, nil)

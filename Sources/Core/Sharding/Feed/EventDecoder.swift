@@ -136,6 +136,18 @@ package struct EventDecoder: Sendable {
         case .move:
             if case .divide(let division) = try MoveOperation(from: &reader) { self.division = division }
             try ArrivedBoards.read(try reader.readRun(), into: &boards)
+        case .claim:
+            let claimed = try ClaimOperation(from: &reader)
+            guard let board = try boards.board(claimed.leaderboard) else { return }
+            add(.rewardClaimed, of: board, .claim(user: claimed.user, season: claimed.season, claimed.claim))
+        case .membership:
+            let change = try MembershipOperation(from: &reader)
+            guard let board = try boards.board(change.leaderboard) else { return }
+            add(
+                .groupChanged, of: board,
+                .membership(
+                    GroupMembership(user: change.user, dimension: change.dimension, group: change.group, at: change.at))
+            )
         case .user: read(try UserOperation(from: &reader))
         // It is told when it is sealed.
         case .endSeason: _ = try EndSeasonOperation(from: &reader)
@@ -143,6 +155,7 @@ package struct EventDecoder: Sendable {
         case .setEntry:
             _ = try SetEntryOperation(from: &reader)
             _ = try reader.readVarint()
+        case .note: _ = try NoteOperation(from: &reader)
         case .setDeadline: _ = try DeadlineOperation(from: &reader)
         case .advanceUpload: _ = try UploadOperation(from: &reader)
         case .reportUsage: _ = try ReportOperation(from: &reader)
@@ -242,9 +255,11 @@ extension EventDecoder {
         let dimensions = zip(board.definition.dimensions, values).compactMap { name, value in
             value.isEmpty ? nil : FeedEvent.Dimension(name: name, value: String(decoding: value, as: UTF8.self))
         }
-        let run = FeedEvent.Run(
+        var run = FeedEvent.Run(
             user: user, submitted: submission.score, reachedAt: submission.at, outcome: outcome,
             metadata: Array(submission.metadata), dimensions: dimensions)
+        let terms = SubmissionTerms(checked: submission.terms)
+        (run.build, run.override) = (terms.build, terms.override)
         add(isChange ? .scoreChanged : .scoreKept, of: board, .score(run))
         // Nobody else sees the place of a hidden member.
         if isChange, !outcome.isHidden { addLeads(of: run, on: board) }

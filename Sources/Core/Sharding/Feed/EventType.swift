@@ -25,6 +25,9 @@ package enum EventType: Character, CaseIterable, Sendable {
     /// All scores were ranked again by other rules.
     case leaderboardReplaced = "a"
     case leaderboardDeleted = "d"
+    case rewardClaimed = "w"
+    /// A user joined or left a group without a score.
+    case groupChanged = "m"
 
     package var name: String {
         switch self {
@@ -45,6 +48,8 @@ package enum EventType: Character, CaseIterable, Sendable {
         case .leaderboardChanged: "leaderboard.changed"
         case .leaderboardReplaced: "leaderboard.replaced"
         case .leaderboardDeleted: "leaderboard.deleted"
+        case .rewardClaimed: "reward.claimed"
+        case .groupChanged: "group.changed"
         }
     }
 

@@ -35,6 +35,8 @@ package struct FeedEvent: Hashable, Sendable {
         case deletion
         /// Everything about a person was removed. Nobody is told the name, but its digest.
         case erasure(user: [UInt8])
+        case claim(user: [UInt8], season: String, Claim)
+        case membership(GroupMembership)
     }
 
     /// A submitted score, and what came of it.
@@ -48,6 +50,8 @@ package struct FeedEvent: Hashable, Sendable {
         package var metadata: [UInt8]
         /// The dimensions of which the member has a value. Unknown in older records.
         package var dimensions: [Dimension]
+        package var build: String?
+        package var override: SubmissionTerms.Override?
 
         package init(
             user: [UInt8], submitted: Score, reachedAt: Timestamp, outcome: SubmissionOutcome, metadata: [UInt8] = [],
@@ -130,7 +134,8 @@ package struct FeedEvent: Hashable, Sendable {
         case .score(let run): run.user
         case .leader(let lead): lead.user
         case .removal(let removal): removal.user
-        case .mark(let user): user
+        case .mark(let user), .claim(let user, _, _): user
+        case .membership(let membership): membership.user
         case .seasonOpened, .seasonClosed, .seasonRemoved, .definition, .deletion, .erasure: nil
         }
     }

@@ -224,6 +224,7 @@ extension Shard {
         leaderboards[number] = .resident(leaderboard)
         numbers[leaderboard.key] = number
         deadlines[number] = leaderboard.deadline
+        if leaderboard.hasNotes { mayHaveNotes = true }
         changed(leaderboard)
     }
 

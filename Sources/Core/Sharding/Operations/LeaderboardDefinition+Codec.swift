@@ -2,7 +2,7 @@ import Leaderboards
 
 // A definition, in operations and manifests:
 //
-//   u8      layout version (1, or 2 if the last part is needed)
+//   u8      layout version (1, or 2 or 3 if the last parts are needed)
 //   varint  definition version
 //   u8      tie rule
 //   u8      columns, then for each: run name, u8 type, u8 order, u8 operator,
@@ -14,14 +14,16 @@ import Leaderboards
 //             3 fixed: i64 from, i64 until
 //             Plus 128 for a window of snapshots: then varint how many are kept
 //   u8      dimensions, then for each: run name, followed by a byte 1 if it describes the run
-//   in version 2: varint days after which idle members expire, varint the day since when that holds, varint seasons kept;
+//   from version 2 on: varint days after which idle members expire, varint the day since when that holds, varint seasons kept;
 //           0 for none
+//   in version 3: the contest (Contest+Codec), i64 milliseconds that the test clock is ahead
 extension LeaderboardDefinition {
     private static let plainVersion: UInt8 = 1
-    private static let layoutVersion: UInt8 = 2
+    private static let layoutVersion: UInt8 = 3
 
     package func write(to writer: inout ByteWriter) {
-        writer.write(expiry.isEmpty ? Self.plainVersion : Self.layoutVersion)
+        let hasLastPart = !contest.isEmpty || clockOffsetMilliseconds != 0
+        writer.write(hasLastPart ? Self.layoutVersion : expiry.isEmpty ? Self.plainVersion : 2)
         writer.writeVarint(UInt64(version))
         writer.write(tie.rawValue)
         writer.write(UInt8(columns.count))
@@ -32,7 +34,10 @@ extension LeaderboardDefinition {
         for dimension in dimensions {
             writer.writeRun(runDimensions.contains(dimension) ? dimension + Self.runMark : dimension)
         }
-        if !expiry.isEmpty { expiry.write(to: &writer) }
+        if hasLastPart || !expiry.isEmpty { expiry.write(to: &writer) }
+        guard hasLastPart else { return }
+        contest.write(to: &writer)
+        writer.write(clockOffsetMilliseconds)
     }
 
     package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
@@ -45,6 +50,9 @@ extension LeaderboardDefinition {
         for _ in 0..<(try reader.read(UInt8.self)) { windows.append(try WindowDefinition(from: &reader)) }
         for _ in 0..<(try reader.read(UInt8.self)) { try readDimension(from: &reader) }
         if layout > Self.plainVersion { expiry = try Expiry(from: &reader) }
+        if layout == Self.layoutVersion {
+            (contest, clockOffsetMilliseconds) = (try reader.readValue(), try reader.read())
+        }
         // Other checks may depend on the version of the time zone data; these never do.
         guard 1...Score.columnCountMax ~= columns.count, windows.count <= Self.windowCountMax,
             dimensions.count <= Self.dimensionCountMax

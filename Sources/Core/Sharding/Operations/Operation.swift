@@ -31,6 +31,9 @@ enum OperationTag: UInt8 {
     case dropSeason = 25
     case endSeason = 26
     case move = 27
+    case note = 28
+    case claim = 29
+    case membership = 30
 }
 
 /// The start of a data record's payload.

@@ -5,12 +5,13 @@ import Leaderboards
 //   varint  leaderboard number
 //   varint  definition version at that time
 //   i64     time of the score, milliseconds since 1970
-//   u8      flags: 1 metadata, 2 attributes, 4 request key
+//   u8      flags: 1 metadata, 2 attributes, 4 request key, 8 terms
 //   run     user
 //   u8      columns, then 8 bytes each: the submitted value in the column's type
 //   run     metadata, if flagged
 //   run     attributes, if flagged: pairs of name and value, each after a length byte
 //   run     request key, if flagged, then u64 fingerprint of the submission
+//   run     terms, if flagged (SubmissionTerms+Codec)
 //   then    the outcome (SubmissionOutcome+Codec)
 //   12 only: a run for each dimension: the member's value afterwards, empty for none
 //
@@ -25,6 +26,7 @@ struct SubmissionOperation {
     var attributes = UnsafeRawBufferPointer(start: nil, count: 0)
     var requestKey = UnsafeRawBufferPointer(start: nil, count: 0)
     var fingerprint: UInt64 = 0
+    var terms = UnsafeRawBufferPointer(start: nil, count: 0)
     /// Whether the score's time decides about its place and about `latest` columns, and only accepted runs change the
     /// member's dimensions.
     var goesByTime = false
@@ -37,7 +39,7 @@ struct SubmissionOperation {
         writer.write(at.milliseconds)
         let flags: UInt8 =
             (metadata.isEmpty ? 0 : 1) | (attributes.isEmpty ? 0 : 2) | (requestKey.isEmpty ? 0 : 4)
-        writer.write(flags)
+        writer.write(terms.isEmpty ? flags : flags | 8)
         writer.writeRun(user)
         writer.write(UInt8(score.count))
         for index in 0..<score.count { writer.write(score[index]) }
@@ -47,6 +49,7 @@ struct SubmissionOperation {
             writer.writeRun(requestKey)
             writer.write(fingerprint)
         }
+        if !terms.isEmpty { writer.writeRun(terms) }
     }
 
     init(
@@ -83,6 +86,10 @@ struct SubmissionOperation {
             if flags & 4 != 0 {
                 requestKey = try reader.readRun()
                 fingerprint = try reader.read()
+            }
+            if flags & 8 != 0 {
+                terms = try reader.readRun()
+                _ = try SubmissionTerms.decode(Array(terms))
             }
         } catch let problem as ByteReader.Problem {
             throw .malformed(problem)

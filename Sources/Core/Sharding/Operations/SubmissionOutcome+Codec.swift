@@ -25,8 +25,9 @@ extension SubmissionOutcome {
         writer.writeVarint(UInt64(rank?.number ?? 0))
         writer.writeVarint(UInt64(previousRank?.number ?? 0))
         writer.write(UInt8(windows.count))
-        for window in windows {
-            writer.write(UInt8(names.firstIndex { $0.name == window.window } ?? 255))
+        for (place, window) in windows.enumerated() {
+            let isInPlace = place < names.count && names[place].name == window.window
+            writer.write(UInt8(isInPlace ? place : names.firstIndex { $0.name == window.window } ?? 255))
             writer.writeRun(window.season)
             writer.write(UInt8(window.accepted ? 1 : 0))
             for index in 0..<score.count { writer.write(window.score[index]) }

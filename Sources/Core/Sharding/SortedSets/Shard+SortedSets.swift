@@ -144,6 +144,8 @@ extension Shard {
         _ member: UnsafeRawBufferPointer, _ score: Column.Value, to set: SortedSet, into record: inout RecordBuilder
     ) throws(Refusal) -> SetChange {
         guard 1...LeaderboardDefinition.userByteCountMax ~= member.count else { throw .unknownUser }
+        // A tournament may need sealed seasons, which nobody has loaded for this command.
+        if set.leaderboard.form.isTournament { throw .leaderboardExists }
         let key = set.leaderboard.key
         var batch = SubmissionBatch()
         var submission = Submission()

@@ -8,6 +8,7 @@ internal import RankTrees
 ///     a member of it                16 and the bytes of the name, once for all its boards
 ///     a row of a board              32, 8 for each column after the first, 4 for each dimension, and its metadata's
 ///     bytes
+///     a note                        its bytes
 enum StoredBytes {
     static func ofLeaderboard(_ key: LeaderboardKey) -> Int { 512 + key.id.utf8.count }
 
@@ -32,7 +33,7 @@ extension Leaderboard {
     /// Measures the size again, as a check of `members.size`. For sealed seasons that are only on disk, counts the
     /// entries without metadata.
     func measureSize() -> LeaderboardSize {
-        var size = LeaderboardSize(storedBytes: StoredBytes.ofLeaderboard(key))
+        var size = LeaderboardSize(storedBytes: StoredBytes.ofLeaderboard(key) + members.notes.byteCount)
         for member in 0..<UInt32(members.table.slotCapacity) where members.table.contains(member) {
             size.storedBytes += StoredBytes.ofMember(nameByteCount: members.table.withName(of: member) { $0.count })
         }

@@ -41,9 +41,10 @@ extension Shard {
         }
         try requireNewOperations()
         leaderboard.tail = nil
+        let hadNotes = eraseNotes(of: user, in: leaderboard, &record)
         return user.withUnsafeBytes { user in
             let numbers = [leaderboard.number] + partNumbers(of: leaderboard)
-            return numbers.reduce(false) { erase(user, from: residentLeaderboard($1), into: &record) || $0 }
+            return numbers.reduce(hadNotes) { erase(user, from: residentLeaderboard($1), into: &record) || $0 }
         }
     }
 

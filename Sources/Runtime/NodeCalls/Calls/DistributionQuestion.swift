@@ -39,7 +39,9 @@ package struct DistributionQuestion: LeaderboardQuestion, Hashable {
             let rank = isFromOtherEnd ? Rank(total + 1 - entry.rank.number) : entry.rank
             marks.append(ScoreDistribution.Mark(percent: percent, rank: rank, score: entry.score))
         }
-        return ScoreDistribution(marks: marks, total: total, season: page.season, nextReset: page.nextReset)
+        var found = ScoreDistribution(marks: marks, total: total, season: page.season, nextReset: page.nextReset)
+        found.isOverByTestClock = page.isOverByTestClock
+        return found
     }
 
     package func write(to writer: inout ByteWriter) {
@@ -70,7 +72,7 @@ extension LeaderboardService {
 ///
 ///   varint  marks, best first, then for each: varint percent, varint rank, the score
 ///   varint  total, season and next reset as for a page
-package struct ScoreDistribution: PeerMessage, Hashable {
+package struct ScoreDistribution: SeasonAnswer, PeerMessage, Hashable {
     /// The last entry that is among the best `percent` percent.
     package struct Mark: Hashable, Sendable {
         package var percent: Int
@@ -91,6 +93,7 @@ package struct ScoreDistribution: PeerMessage, Hashable {
     package var total: Int
     package var season: String?
     package var nextReset: Timestamp?
+    package var isOverByTestClock: Bool?
 
     package init(marks: [Mark], total: Int, season: String?, nextReset: Timestamp?) {
         self.marks = marks
@@ -113,7 +116,7 @@ package struct ScoreDistribution: PeerMessage, Hashable {
         }
         writer.writeCount(total)
         writer.writeOptional(season)
-        writer.writeOptional(nextReset)
+        writeReset(to: &writer)
     }
 
     package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
@@ -126,6 +129,6 @@ package struct ScoreDistribution: PeerMessage, Hashable {
         }
         total = try reader.readCount()
         season = try reader.readOptionalString()
-        nextReset = try reader.readOptionalTime()
+        try readReset(from: &reader)
     }
 }

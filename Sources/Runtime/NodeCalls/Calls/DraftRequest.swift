@@ -5,7 +5,8 @@ package import Sharding
 ///
 ///   the leaderboard's name
 ///   u8      0 make: the definition; 1 drop; 2 fill: scores, as for other nodes; 3 follow: varint users and each as
-///           a run, then u8 1 and i64 time, or 0; 4 adopt: varint version; 5 remove: run user; 6 hide, 7 show: run user
+///           a run, then u8 1 and i64 time, or 0; 4 adopt: varint version; 5 remove: run user; 6 hide, 7 show: run user;
+///           8 set group: the membership
 package struct DraftRequest: LeaderboardChange {
     package typealias Answer = DraftState
     package static let operation: PeerOperation = "draft"
@@ -23,6 +24,7 @@ package struct DraftRequest: LeaderboardChange {
         /// Changes of the draft alone.
         case remove(user: [UInt8])
         case setHidden(Bool, user: [UInt8])
+        case setGroup(GroupMembership)
     }
 
     package var key: LeaderboardKey
@@ -55,6 +57,7 @@ package struct DraftRequest: LeaderboardChange {
             state.waitingCount = try shard.catchUpDraft(of: key, since: version, into: &record)
             if state.waitingCount > 0 { return state }
             state.version = try shard.adoptDraft(of: key, into: &record).definition.version
+        case .setGroup(let membership): try shard.setGroupInDraft(membership, of: key, into: &record)
         case .remove(let user): try shard.removeFromDraft(of: key, user: user, into: &record)
         case .setHidden(let isHidden, let user):
             try shard.setHiddenInDraft(isHidden, of: key, user: user, into: &record)
@@ -68,6 +71,9 @@ package struct DraftRequest: LeaderboardChange {
         case .make(let definition):
             writer.write(UInt8(0))
             definition.write(to: &writer)
+        case .setGroup(let membership):
+            writer.write(UInt8(8))
+            membership.write(to: &writer)
         case .drop: writer.write(UInt8(1))
         case .fill(let batch, let upload):
             writer.write(UInt8(2))
@@ -109,6 +115,7 @@ package struct DraftRequest: LeaderboardChange {
         case 5: step = .remove(user: try reader.readArray())
         case 6: step = .setHidden(true, user: try reader.readArray())
         case 7: step = .setHidden(false, user: try reader.readArray())
+        case 8: step = .setGroup(try reader.readValue())
         default: throw .invalid("draft")
         }
     }

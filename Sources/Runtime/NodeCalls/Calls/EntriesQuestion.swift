@@ -24,8 +24,10 @@ package struct EntriesQuestion: LeaderboardQuestion, Hashable {
 
     package func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> UserEntries {
         let found = try shard.entries(key, board, users: users, metadata: options.metadata, now: now)
-        return UserEntries(
+        var answer = UserEntries(
             entries: found.entries, total: found.total, season: found.season?.id, nextReset: found.season?.end)
+        answer.isOverByTestClock = shard.isOverByTestClock(found.season, of: key, now: now)
+        return answer
     }
 
     package func write(to writer: inout ByteWriter) {

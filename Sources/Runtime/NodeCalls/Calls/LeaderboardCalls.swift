@@ -11,7 +11,9 @@ package enum LeaderboardCalls {
         UserRequest.self, BannedQuestion.self, ErasureRequest.self, SeasonEndRequest.self,
         DraftRequest.self, DraftQuestion.self, ModulusQuestion.self, DepartureRequest.self, RepetitionQuestion.self,
         SearchQuestion<ScoreSearch>.self, SearchQuestion<RangeSearch>.self, SearchQuestion<HistogramSearch>.self,
-        SearchQuestion<TierSearch>.self,
+        SearchQuestion<TierSearch>.self, GroupQuestion.self, MembershipRequest.self, RewardQuestion.self,
+        ClaimRequest.self, TournamentRequest.self, ClockRequest.self, ReceiptQuestion.self, TransactionStep.self,
+        DecisionRequest.self,
     ]
 
     static let byOperation = Dictionary(uniqueKeysWithValues: all.map { ($0.operation, $0) })

@@ -2,7 +2,7 @@ package import Leaderboards
 package import Sharding
 
 /// Asks whether a submission may be sent again: the leaderboard's name, run the request key, u32 the seconds since it was first
-/// sent. The answer is 1, or 0 if it might count twice.
+/// sent, and u8 1 only if it has an operator of its own. The answer is 1, or 0 if it might count twice.
 package struct RepetitionQuestion: LeaderboardQuestion, Hashable {
     package typealias Answer = PeerNumber
     package static let operation: PeerOperation = "may-repeat"
@@ -10,6 +10,7 @@ package struct RepetitionQuestion: LeaderboardQuestion, Hashable {
     package var key: LeaderboardKey
     package var requestKey: [UInt8]
     package var ageSeconds: UInt32
+    package var isOverriding = false
 
     package init(_ key: LeaderboardKey, requestKey: [UInt8], ageSeconds: UInt32) {
         self.key = key
@@ -18,18 +19,23 @@ package struct RepetitionQuestion: LeaderboardQuestion, Hashable {
     }
 
     package func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> PeerNumber {
-        PeerNumber(try shard.mayRepeat(requestKey, sentAgo: .seconds(ageSeconds), to: key, now: now) ? 1 : 0)
+        PeerNumber(
+            try shard.mayRepeat(
+                requestKey, sentAgo: .seconds(ageSeconds), isOverriding: isOverriding, to: key, now: now) ? 1 : 0)
     }
 
     package func write(to writer: inout ByteWriter) {
         key.write(to: &writer)
         writer.writeRun(requestKey)
         writer.write(ageSeconds)
+        if isOverriding { writer.write(flag: true) }
     }
 
     package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         key = try LeaderboardKey(from: &reader)
         requestKey = try reader.readArray()
         ageSeconds = try reader.read()
+        isOverriding = !reader.isAtEnd
+        if isOverriding, try !reader.readFlag() { throw .invalid("flag") }
     }
 }

@@ -1,23 +1,6 @@
 internal import Leaderboards
 package import Sharding
 
-// A row: varint rank, run user, the score, u8 1 and i64 milliseconds or 0, u8 1 and the metadata as a run or 0.
-extension Entry: PeerMessage {
-    package func write(to writer: inout ByteWriter) {
-        writer.writeCount(rank.number)
-        writer.writeRun(user)
-        score.write(to: &writer)
-        writer.writeOptional(updatedAt)
-        writer.writeOptional(metadata)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        self.init(
-            rank: Rank(try reader.readCount()), user: try reader.readArray(), score: try Score(from: &reader),
-            updatedAt: try reader.readOptionalTime(), metadata: try reader.readOptionalArray())
-    }
-}
-
 // Rows of a ranking: varint entries and each, varint offset, varint total, u8 1 and the season as a run or 0, u8 1 and i64
 // milliseconds until the next reset or 0, varint columns and each as a run.
 extension Page: PeerMessage {
@@ -26,7 +9,7 @@ extension Page: PeerMessage {
         writer.writeCount(offset)
         writer.writeCount(total)
         writer.writeOptional(season)
-        writer.writeOptional(nextReset)
+        writeReset(to: &writer)
         writer.writeVarint(UInt64(columns.count))
         for column in columns { writer.writeRun(column) }
     }
@@ -35,7 +18,8 @@ extension Page: PeerMessage {
         self.init(
             entries: try PeerList<Entry>(from: &reader).elements, offset: try reader.readCount(),
             total: try reader.readCount(), season: try reader.readOptionalString(),
-            nextReset: try reader.readOptionalTime(), columns: [])
+            nextReset: nil, columns: [])
+        try readReset(from: &reader)
         for _ in 0..<(try reader.readCount(atMost: 255)) { columns.append(try reader.readString()) }
     }
 }
@@ -50,7 +34,7 @@ extension UserEntries: PeerMessage {
         }
         writer.writeCount(total)
         writer.writeOptional(season)
-        writer.writeOptional(nextReset)
+        writeReset(to: &writer)
     }
 
     package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
@@ -60,6 +44,23 @@ extension UserEntries: PeerMessage {
         }
         self.init(
             entries: entries, total: try reader.readCount(), season: try reader.readOptionalString(),
-            nextReset: try reader.readOptionalTime())
+            nextReset: nil)
+        try readReset(from: &reader)
+    }
+}
+
+// The next reset: u8 0 for none; or 1, 2 (running by a test clock) or 3 (over by it), and i64 milliseconds.
+extension SeasonAnswer {
+    func writeReset(to writer: inout ByteWriter) {
+        guard let nextReset else { return writer.write(UInt8(0)) }
+        writer.write(UInt8(isOverByTestClock.map { $0 ? 3 : 2 } ?? 1))
+        writer.write(nextReset.milliseconds)
+    }
+
+    mutating func readReset(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        let kind: UInt8 = try reader.read()
+        guard kind < 4 else { throw .invalid("flag") }
+        nextReset = kind == 0 ? nil : try reader.readTime()
+        isOverByTestClock = kind < 2 ? nil : kind == 3
     }
 }

@@ -8,7 +8,8 @@ package import Sharding
 //           4 immutable: run field, 5 unknown user, 6 unknown window, 7 unknown season, 8 unknown dimension,
 //           9 score: u8 0 column count, 1 type, 2 bounds, 3 overflow; varint the expected count or the column,
 //           10 season closed: run window, run season, 11 time in future, 12 request key reused,
-//           13 limit reached: run what, varint limit, 14 plan limit: run what, varint limit, 15 already uploaded
+//           13 limit reached: run what, varint limit, 14 plan limit: run what, varint limit, 15 already uploaded,
+//           16 objection: u8 which
 extension Refusal: PeerMessage {
     package func write(to writer: inout ByteWriter) {
         writer.write(number)
@@ -21,6 +22,7 @@ extension Refusal: PeerMessage {
                 writer.writeRun(problem.code)
                 writer.writeRun(problem.message)
             }
+        case .objection(let objection): writer.write(objection.rawValue)
         case .immutable(let field): writer.writeRun(field)
         case .score(let error): error.write(to: &writer)
         case .seasonClosed(let window, let season):
@@ -53,6 +55,7 @@ extension Refusal: PeerMessage {
         case .limitReached: 13
         case .planLimit: 14
         case .alreadyUploaded: 15
+        case .objection: 16
         }
     }
 
@@ -82,6 +85,9 @@ extension Refusal: PeerMessage {
         case 13: self = .limitReached(what: try reader.readString(), limit: try reader.readCount())
         case 14: self = .planLimit(what: try reader.readString(), limit: try reader.readCount())
         case 15: self = .alreadyUploaded
+        case 16:
+            guard let objection = Objection(rawValue: try reader.read()) else { throw .invalid("objection") }
+            self = .objection(objection)
         default: throw .invalid("refusal")
         }
     }

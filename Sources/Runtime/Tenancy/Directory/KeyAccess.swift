@@ -24,7 +24,8 @@ final class KeyAccess: Sendable {
             tenant: project.project.tenant, project: record.project, key: record.id, scopes: record.grant.scopes,
             leaderboards: record.grant.leaderboards.map(LeaderboardFilter.init),
             mustSign: project.project.settings.submitSecret != nil, filter: project.filter,
-            traffic: [project.state.traffic, use.traffic], expiresAt: record.expiresAt)
+            traffic: [project.state.traffic, use.traffic], expiresAt: record.expiresAt,
+            isForTests: project.project.environment == .test)
     }
 }
 

@@ -16,6 +16,8 @@ package final class Caller: Sendable {
     package let expiresAt: Timestamp?
     /// Whether scores need a signature.
     package let mustSign: Bool
+    /// Whether it is a key of a test project.
+    package let isForTests: Bool
     /// The filter for the caller's texts; nil if there is none.
     package let filter: ProjectFilter?
     private let leaderboards: LeaderboardFilter?
@@ -27,9 +29,11 @@ package final class Caller: Sendable {
     init(
         tenant: TenantID, project: ProjectID, key: KeyID?, scopes: Scopes, leaderboards: LeaderboardFilter? = nil,
         mustSign: Bool, user: String? = nil, authoritative: LeaderboardFilter? = nil,
-        filter: ProjectFilter? = nil, traffic: [TrafficCounter] = [], expiresAt: Timestamp? = nil
+        filter: ProjectFilter? = nil, traffic: [TrafficCounter] = [], expiresAt: Timestamp? = nil,
+        isForTests: Bool = false
     ) {
         self.expiresAt = expiresAt
+        self.isForTests = isForTests
         self.tenant = tenant
         self.project = project
         self.key = key

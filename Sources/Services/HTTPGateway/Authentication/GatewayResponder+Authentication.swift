@@ -1,7 +1,9 @@
+import Admission
 import ControlPlane
 import HTTPConventions
 import HTTPTypes
 import Hummingbird
+import Leaderboards
 import NIOCore
 import NodeCalls
 import Sharding
@@ -49,6 +51,14 @@ extension GatewayResponder {
         return token
     }
 
+    /// The user of a path, if the caller could send a score for them.
+    func player(_ inquiry: Inquiry, _ match: Route.Match) throws(Problem) -> [UInt8] {
+        let (user, caller) = (try match.userName(), inquiry.access.caller)
+        if let denial = caller.denial(ofScoreOn: try match.leaderboardID().utf8, for: user) { throw Problem(denial) }
+        try Screen(gatekeeper, caller)?.check(String(decoding: user, as: UTF8.self), as: .user, at: "user")
+        return user
+    }
+
     /// Throws if the project requires signed submissions and this one has no valid signature.
     ///
     /// - Returns: a request key by which the signature is remembered, for a submission without a key of its own
@@ -73,7 +83,16 @@ struct Access: Sendable {
 
 extension Caller {
     func denial(of submission: Submission, in batch: SubmissionBatch) -> Denial? {
-        denial(ofScoreOn: batch.text(submission.leaderboard), for: batch.text(submission.user))
+        // Keys that can only write are built into games, and must not be able to lower a score.
+        if !submission.terms.isEmpty, !scopes.contains(.admin), batch.terms(of: submission).override != nil {
+            return .missingScope(.admin)
+        }
+        return denial(ofScoreOn: batch.text(submission.leaderboard), for: batch.text(submission.user))
+    }
+
+    /// Whether it is plain, without a closer look, that nothing of a batch is denied.
+    func maySubmitAll(of batch: SubmissionBatch) -> Bool {
+        isUnrestricted && batch.submissions.allSatisfy(\.terms.isEmpty)
     }
 }
 

@@ -26,6 +26,7 @@ struct DefinitionReader {
             dimension(value, at: "dimensions[\(index)]", in: &definition)
         }
         definition.expiry = expiry(fields.take("expire"), at: "expire")
+        readContest(&fields, into: &definition)
         refuse(fields, at: "")
         if let id, !LeaderboardDefinition.isID(Array(id.utf8)) {
             problem("id", .invalidName, "An id has 1 to 128 of the characters A-Z a-z 0-9 _ - . :")

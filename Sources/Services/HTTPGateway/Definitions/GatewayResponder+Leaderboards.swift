@@ -99,7 +99,7 @@ extension GatewayResponder {
 
     /// `GET /v1/leaderboards/{id}`
     func describe(_ inquiry: Inquiry, _ match: Route.Match) async throws -> Response {
-        let key = LeaderboardKey(project: inquiry.project, id: try match.leaderboardID())
+        let key = try inquiry.key(match)
         let known = try TagCondition(inquiry.request.headers, .ifNoneMatch)
         let description = try await service.describe(key)
         let tag = EntityTag.description(description)
@@ -109,7 +109,7 @@ extension GatewayResponder {
 
     /// `PATCH /v1/leaderboards/{id}`: a merge patch, applied to the definition as `GET` shows it.
     func change(_ inquiry: Inquiry, _ match: Route.Match) async throws -> Response {
-        let key = LeaderboardKey(project: inquiry.project, id: try match.leaderboardID())
+        let key = try inquiry.key(match)
         let expected = try TagCondition(inquiry.request.headers, .ifMatch)
         let patch = try await document(
             of: inquiry, type: "application/merge-patch+json", "application/json")
@@ -136,7 +136,7 @@ extension GatewayResponder {
 
     /// `DELETE /v1/leaderboards/{id}`
     func delete(_ inquiry: Inquiry, _ match: Route.Match) async throws -> Response {
-        let key = LeaderboardKey(project: inquiry.project, id: try match.leaderboardID())
+        let key = try inquiry.key(match)
         var version: UInt32?
         if let expected = try TagCondition(inquiry.request.headers, .ifMatch) {
             let current = try await service.describe(key).value.definition.version

@@ -14,7 +14,7 @@ extension LeaderboardDefinition {
             JSONValue.Member("tie", word(tie, DefinitionReader.ties)),
             JSONValue.Member("windows", .array(windows.map(\.json))),
             JSONValue.Member("dimensions", .array(dimensions.map(json(ofDimension:)))),
-        ] + (expiry.isEmpty ? [] : [JSONValue.Member("expire", expiry.json)])
+        ] + (expiry.isEmpty ? [] : [JSONValue.Member("expire", expiry.json)]) + contest.members
     }
 
     private func json(ofDimension name: String) -> JSONValue {
@@ -76,7 +76,7 @@ extension WindowSchedule {
     }
 }
 
-private func word<Value: Equatable>(_ value: Value, _ choices: [(String, Value)]) -> JSONValue {
+func word<Value: Equatable>(_ value: Value, _ choices: [(String, Value)]) -> JSONValue {
     .optional(choices.first { $0.1 == value }?.0)
 }
 

@@ -20,7 +20,7 @@ extension GatewayResponder {
 
     /// `GET /v1/leaderboards/{id}/live`
     func live(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
-        let key = LeaderboardKey(project: inquiry.project, id: try match.leaderboardID())
+        let key = try inquiry.key(match)
         return try await live(inquiry, query, [key])
     }
 
@@ -84,7 +84,7 @@ extension GatewayResponder {
                 var writer = JSONWriter(capacity: 128 * page.value.entries.count + 512)
                 writer.page(
                     page, of: key.id, cursors: PageCursors(page.value, list: list, board: board), reader, me: .unasked,
-                    isOver: self.isOver(page.value.nextReset), nil)
+                    isOver: self.isOver(page.value), nil)
                 return writer.buffer
             },
             entries: { users in try await self.entries(of: users, key, board, reader, query) },

@@ -42,6 +42,7 @@ extension Problem {
         case .unknownSeason: self.init(.unknownSeason, "The window has no season of this id.")
         case .unknownDimension: self.init(.unknownDimension, "The leaderboard's definition lists its dimensions.")
         case .score(let error): self.init(error)
+        case .objection(let objection): self.init(objection: objection)
         case .seasonClosed(let window, let season):
             self.init(.seasonClosed, "Season \(season) of window \(window) takes no more scores.")
         case .timeInFuture: self.init(.timeInFuture, "`at` is more than five minutes ahead of the server's clock.")
@@ -65,6 +66,44 @@ extension Problem {
                 "An integer must be between \(Int64.min) and \(Int64.max).")
         } else {
             self.init(refusal)
+        }
+    }
+
+    private init(objection: Objection) {
+        switch objection {
+        case .conditionFailed: self.init(.conditionFailed, "Nothing was changed. Read the entry, and decide again.")
+        case .buildRefused:
+            self.init(.buildRefused, "The leaderboard refuses this build, or scores without one. Update the game.")
+        case .unknownReceipt:
+            self.init(
+                .unknownReceipt,
+                "The score hasn't arrived, was refused, or is forgotten: keys are kept for a day at most.")
+        case .noTournament: self.init(.noTournament, "Add tournament to the leaderboard's definition.")
+        case .notJoined: self.init(.notJoined, "The user has to join this season of the tournament first.")
+        case .joiningClosed: self.init(.joiningClosed, "The time for joining this season is over.")
+        case .tournamentClosed:
+            self.init(.tournamentClosed, "Play hasn't begun or is over, or the score is from another season.")
+        case .tournamentFull: self.init(.tournamentFull, "This season has as many players as its capacity allows.")
+        case .noAttemptsLeft: self.init(.noAttemptsLeft, "The user has used all their attempts of this season.")
+        case .noReward: self.init(.noReward, "The user's place in this season has no reward.")
+        case .seasonNotFinal:
+            self.init(.seasonNotFinal, "Rewards can be claimed after the season's end and its grace period.")
+        case .alreadyClaimed:
+            self.init(
+                .alreadyClaimed, "Only a request with the Idempotency-Key of the first claim gets its answer again.")
+        case .unknownGroup:
+            self.init(
+                .unknownGroup,
+                "The definition has no groups by this dimension, or no member of the group has an entry in this ranking."
+            )
+        case .clockGoesBack: self.init(.clockGoesBack, "A clock goes back only while its leaderboard is empty.")
+        case .busy:
+            self.init(
+                .unavailable, "An atomic submission is in the way, or took too long. Nothing was changed.",
+                retryAfter: 1)
+        case .mustDecide: self.init(.tooMany, "An atomic submission may be for one tournament at most.")
+        case .plainSet: self.init(.invalidValue, "This needs a leaderboard with a definition, not a plain sorted set.")
+        case .olderNodes: self.init(.invalidValue, "This is possible after all nodes have been upgraded.")
         }
     }
 

@@ -74,6 +74,23 @@ package enum ProblemCode: String, CaseIterable, ErrorCode {
     case limitReached = "limit_reached"
     case alreadyUploaded = "already_uploaded"
 
+    // Refusals by the terms of a score, and by the rules of a contest.
+    case conditionFailed = "condition_failed"
+    case buildRefused = "build_refused"
+    case unknownReceipt = "unknown_receipt"
+    case noTournament = "no_tournament"
+    case notJoined = "not_joined"
+    case joiningClosed = "joining_closed"
+    case tournamentClosed = "tournament_closed"
+    case tournamentFull = "tournament_full"
+    case noAttemptsLeft = "no_attempts_left"
+    case noReward = "no_reward"
+    case seasonNotFinal = "season_not_final"
+    case alreadyClaimed = "already_claimed"
+    case unknownGroup = "unknown_group"
+    case clockGoesBack = "clock_goes_back"
+    case liveProject = "live_project"
+
     // What the client can do nothing about but wait.
     case overloaded
     case unavailable
@@ -89,23 +106,28 @@ extension ProblemCode {
             .unknownParameter, .invalidHeader, .invalidCursor, .invalidEncoding:
             400
         case .missingAPIKey, .invalidAPIKey, .signatureInvalid, .signatureReplayed: 401
-        case .missingScope, .foreignLeaderboard, .foreignUser, .tenantSuspended, .addressDenied, .planLimit,
+        case .missingScope, .liveProject, .foreignLeaderboard, .foreignUser, .tenantSuspended, .addressDenied,
+            .planLimit,
             .requestBlocked:
             403
-        case .notFound, .unknownLeaderboard, .unknownUser, .unknownReview, .unknownReplay, .unknownWindow,
+        case .notFound, .unknownReceipt, .noTournament, .noReward, .unknownGroup, .unknownLeaderboard, .unknownUser,
+            .unknownReview, .unknownReplay, .unknownWindow,
             .unknownSeason, .unknownDimension,
             .noHistory:
             404
         case .methodNotAllowed: 405
         case .slowBody: 408
-        case .leaderboardExists, .versionConflict, .limitReached, .alreadyUploaded, .replayFailed,
+        case .leaderboardExists, .conditionFailed, .notJoined, .joiningClosed, .tournamentClosed, .tournamentFull,
+            .noAttemptsLeft, .seasonNotFinal, .alreadyClaimed, .clockGoesBack, .versionConflict, .limitReached,
+            .alreadyUploaded, .replayFailed,
             .idempotencyKeyForgotten:
             409
         case .preconditionFailed: 412
         case .bodyTooLarge: 413
         case .pathTooLong: 414
         case .unsupportedMediaType: 415
-        case .unknownField, .missingField, .duplicateField, .wrongType, .numberOutOfRange, .invalidName, .invalidTime,
+        case .unknownField, .buildRefused, .missingField, .duplicateField, .wrongType, .numberOutOfRange, .invalidName,
+            .invalidTime,
             .invalidValue, .tooLong, .tooMany, .lineTooLong, .invalidDefinition, .immutableField, .scoreColumnCount,
             .scoreType, .scoreOutOfBounds, .scoreOverflow, .seasonClosed, .timeInFuture, .idempotencyKeyReused:
             422
@@ -183,6 +205,21 @@ extension ProblemCode {
         case .idempotencyKeyForgotten: "The idempotency key may have been forgotten"
         case .limitReached: "A limit is reached"
         case .alreadyUploaded: "The line was uploaded before"
+        case .conditionFailed: "The entry isn't as the condition says"
+        case .buildRefused: "The build may not send scores"
+        case .unknownReceipt: "No score with this key is remembered"
+        case .noTournament: "The leaderboard has no tournament"
+        case .notJoined: "The user hasn't joined"
+        case .joiningClosed: "It is too late to join"
+        case .tournamentClosed: "The tournament takes no scores now"
+        case .tournamentFull: "The tournament is full"
+        case .noAttemptsLeft: "The user has no attempts left"
+        case .noReward: "The user has no reward"
+        case .seasonNotFinal: "The season isn't final yet"
+        case .alreadyClaimed: "The reward was claimed before"
+        case .unknownGroup: "There is no such group"
+        case .clockGoesBack: "The clock can't go back"
+        case .liveProject: "This is for test projects only"
         case .overloaded: "The service is overloaded"
         case .unavailable: "The service is not available now"
         case .outcomeUnknown: "The outcome is unknown"

@@ -8,7 +8,7 @@ import Sharding
 extension GatewayResponder {
     /// `GET /v1/leaderboards/{id}/distribution`: the scores that it takes to be among the best.
     func distribution(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
-        let key = LeaderboardKey(project: inquiry.project, id: try match.leaderboardID())
+        let key = try inquiry.key(match)
         let options = try query.readOptions()
         let found = try await service.distribution(
             key, query.board(), options, isFromOtherEnd: try await isReversed(key, query))
@@ -23,7 +23,7 @@ extension GatewayResponder {
                 }
             }
             $0.member("total", found.value.total)
-            $0.seasonMembers(found.value.season, found.value.nextReset, isOver: isOver(found.value.nextReset))
+            $0.seasonMembers(found.value.season, found.value.nextReset, isOver: isOver(found.value))
             $0.positionMembers(found, options)
         }
         return answer(writer, headers: options.headers(of: found))

@@ -97,7 +97,7 @@ extension GatewayResponder {
         wanted.types = try query.eventTypes()
         wanted.since = try query.time(.since)
         wanted.user = try query.user().map(EventDocument.text(of:))
-        if let id = query[.leaderboard] {
+        if let id = try query.leaderboard() {
             guard inquiry.access.caller.mayUse(leaderboard: id.utf8) else { throw Problem(Denial.foreignLeaderboard) }
             wanted.leaderboard = id
         }

@@ -13,14 +13,14 @@ extension GatewayResponder {
 
     /// `PUT` and `DELETE /v1/leaderboards/{id}/hidden/{user}`
     func setHidden(_ isHidden: Bool, _ inquiry: Inquiry, _ match: Route.Match) async throws -> Response {
-        let key = LeaderboardKey(project: inquiry.project, id: try match.leaderboardID())
+        let key = try inquiry.key(match)
         _ = try await service.setHidden(isHidden, key, user: match.userName())
         return Response(status: .noContent)
     }
 
     /// `GET /v1/leaderboards/{id}/hidden`
     func hidden(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
-        let key = LeaderboardKey(project: inquiry.project, id: try match.leaderboardID())
+        let key = try inquiry.key(match)
         return try await page("\(key.project)\n\(key.id)\nhidden", query) { last, limit in
             try await service.answer(HiddenQuestion(key, after: last, limit: limit)).value.names
         }

@@ -19,7 +19,7 @@ extension GatewayResponder {
     func top(
         _ inquiry: Inquiry, _ match: Route.Match, _ query: Query, _ receiver: @escaping Progress.Receiver
     ) throws {
-        let key = LeaderboardKey(project: inquiry.project, id: try match.leaderboardID())
+        let key = try inquiry.key(match)
         var selector = try query.board()
         let options = try query.readOptions()
         let user = try query.user()
@@ -74,7 +74,7 @@ extension GatewayResponder {
         var writer = JSONWriter(capacity: 128 * page.value.entries.count + 512)
         writer.page(
             page, cursors: PageCursors(page.value, list: list, board: board), options, me: me,
-            isOver: isOver(page.value.nextReset), moves)
+            isOver: isOver(page.value), moves)
         return answer(writer, headers: options.headers(of: page))
     }
 
@@ -146,8 +146,10 @@ extension GatewayResponder {
         return query.replacing(.ageMax, by: []).replacing(.ageMaxOnError, by: [])
     }
 
-    /// Whether a season with this end is over.
-    func isOver(_ end: Timestamp?) -> Bool { end.map { $0 <= clock.now() } ?? false }
+    /// Whether the season of an answer is over.
+    func isOver(_ answer: some SeasonAnswer) -> Bool {
+        answer.isOverByTestClock ?? answer.nextReset.map { $0 <= clock.now() } ?? false
+    }
 
     /// `GET /v1/leaderboards/{id}/rank/{user}`
     func rank(
@@ -177,7 +179,7 @@ extension GatewayResponder {
             $0.member("total", page.value.total)
             $0.member("percentile", percentile(place: page.value.offset, of: page.value.total))
             $0.seasonMembers(
-                page.value.season, page.value.nextReset, isOver: self.isOver(page.value.nextReset))
+                page.value.season, page.value.nextReset, isOver: self.isOver(page.value))
             $0.positionMembers(page, options)
         }
         return self.answer(writer, headers: options.headers(of: page))
@@ -200,7 +202,7 @@ extension GatewayResponder {
     private func neighbours(
         _ inquiry: Inquiry, _ match: Route.Match, _ query: Query, radius: Int
     ) throws(Problem) -> PageQuestion {
-        let key = LeaderboardKey(project: inquiry.project, id: try match.leaderboardID())
+        let key = try inquiry.key(match)
         let user = try match.userName()
         let options = try query.readOptions()
         return PageQuestion(key, try query.board(), .around(user: user, radius: radius), options)
@@ -208,7 +210,7 @@ extension GatewayResponder {
 
     /// `POST /v1/leaderboards/{id}/ranks`
     func ranks(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
-        let key = LeaderboardKey(project: inquiry.project, id: try match.leaderboardID())
+        let key = try inquiry.key(match)
         let board = try query.board()
         let options = try query.readOptions()
         let body = try await body(of: inquiry, types: ["application/json"])
@@ -227,7 +229,7 @@ extension GatewayResponder {
             $0.name("not_found")
             $0.array(zip(users, answers.value.entries).lazy.filter { $0.1 == nil }) { $0.user($1.0[...]) }
             $0.member("total", answers.value.total)
-            $0.seasonMembers(answers.value.season, answers.value.nextReset, isOver: isOver(answers.value.nextReset))
+            $0.seasonMembers(answers.value.season, answers.value.nextReset, isOver: isOver(answers.value))
             $0.positionMembers(answers, options)
         }
         return answer(writer, headers: options.headers(of: answers))
@@ -279,7 +281,7 @@ extension GatewayResponder {
 
     /// `DELETE /v1/leaderboards/{id}/entries/{user}`
     func removeEntry(_ inquiry: Inquiry, _ match: Route.Match) async throws -> Response {
-        let key = LeaderboardKey(project: inquiry.project, id: try match.leaderboardID())
+        let key = try inquiry.key(match)
         _ = try await service.removeEntry(key, user: match.userName())
         return Response(status: .noContent)
     }

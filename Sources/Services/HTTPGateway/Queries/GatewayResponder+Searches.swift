@@ -32,7 +32,7 @@ extension GatewayResponder {
 
     /// `GET /v1/leaderboards/{id}/range`
     func range(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
-        let key = LeaderboardKey(project: inquiry.project, id: try match.leaderboardID())
+        let key = try inquiry.key(match)
         let list = try listName(key, query.board(), query) + "\n\(query[.scoreMin] ?? "")\n\(query[.scoreMax] ?? "")"
         let cursor = try query[.cursor].map { text throws(Problem) in try Cursor(text, for: list) }
         let offset = if case .forward(let offset)? = cursor?.place { max(offset, 0) } else { 0 }
@@ -91,7 +91,7 @@ extension GatewayResponder {
         _ search: Search, _ inquiry: Inquiry, _ match: Route.Match, _ query: Query,
         _ write: (inout JSONWriter, Search.Finding, _ frame: Page) -> Void
     ) async throws -> Response {
-        let key = LeaderboardKey(project: inquiry.project, id: try match.leaderboardID())
+        let key = try inquiry.key(match)
         var question = try SearchQuestion(key, query.board(), query.readOptions(), search)
         question.isReversed = try await isReversed(key, query)
         question.viewer = try query.user() ?? inquiry.access.caller.userName
@@ -101,7 +101,7 @@ extension GatewayResponder {
         writer.object {
             write(&$0, found.value.finding, frame)
             $0.member("total", frame.total)
-            $0.seasonMembers(frame.season, frame.nextReset, isOver: isOver(frame.nextReset))
+            $0.seasonMembers(frame.season, frame.nextReset, isOver: isOver(frame))
             $0.positionMembers(found, question.options)
         }
         return answer(writer, headers: question.options.headers(of: found))

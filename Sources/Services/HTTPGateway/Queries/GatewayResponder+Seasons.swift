@@ -11,7 +11,7 @@ extension GatewayResponder {
 
     /// `GET /v1/leaderboards/{id}/seasons`: the seasons that have begun, window by window, the latest first.
     func seasons(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
-        let key = LeaderboardKey(project: inquiry.project, id: try match.leaderboardID())
+        let key = try inquiry.key(match)
         let limit = try query.integer(.limit, in: 1...Self.seasonLimitMax) ?? Self.seasonLimitDefault
         let list = "\(key.project)\n\(key.id)\nseasons\n\(query[.window] ?? "")"
         let cursor = try query[.cursor].map { text throws(Problem) in try Cursor(text, for: list) }
@@ -35,13 +35,14 @@ extension GatewayResponder {
 
     /// `GET /v1/leaderboards/{id}/resets`: the seasons to come, window by window, the next first.
     func resets(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
-        let key = LeaderboardKey(project: inquiry.project, id: try match.leaderboardID())
+        let key = try inquiry.key(match)
         let limit = try query.integer(.limit, in: 1...SeasonCalendar.upcomingMax) ?? Self.limitDefault
-        let windows = try await service.describe(key).value.definition.windows.filter {
+        let definition = try await service.describe(key).value.definition
+        let windows = definition.windows.filter {
             query[.window] ?? $0.name == $0.name
         }
         if windows.isEmpty, query[.window] != nil { throw Problem(Refusal.unknownWindow) }
-        let now = clock.now()
+        let now = definition.time(at: clock.now())
         let coming = windows.flatMap { window in
             window.upcoming(limit, after: now).map { (window: window.name, season: $0) }
         }
@@ -55,7 +56,7 @@ extension GatewayResponder {
 
     /// `POST /v1/leaderboards/{id}/seasons/end`: the running season of a window ends now. Returns it.
     func endSeason(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
-        let key = LeaderboardKey(project: inquiry.project, id: try match.leaderboardID())
+        let key = try inquiry.key(match)
         guard let window = query[.window] else {
             throw Problem(.invalidParameter, at: "window", "Say which window's season is to end: add window=…")
         }

@@ -12,7 +12,7 @@ import Sharding
 extension GatewayResponder {
     /// `GET /v1/leaderboards/{id}/replays`
     func replays(_ inquiry: Inquiry, _ match: Route.Match) async throws -> Response {
-        let key = LeaderboardKey(project: inquiry.project, id: try match.leaderboardID())
+        let key = try inquiry.key(match)
         _ = try await service.describe(key)
         let found = try await reading { try await $0.replay(of: key) }
         var writer = JSONWriter()
@@ -25,7 +25,7 @@ extension GatewayResponder {
 
     /// `POST /v1/leaderboards/{id}/replays`: a merge patch of the definition, and whose scores don't count.
     func startReplay(_ inquiry: Inquiry, _ match: Route.Match) async throws -> Response {
-        let key = LeaderboardKey(project: inquiry.project, id: try match.leaderboardID())
+        let key = try inquiry.key(match)
         let document = try await document(of: inquiry, type: "application/json", "application/merge-patch+json")
         let current = try await service.describe(key).value.definition
         var reader = DefinitionReader()
@@ -67,7 +67,7 @@ extension GatewayResponder {
     }
 
     private func wantedReplay(_ inquiry: Inquiry, _ match: Route.Match) async throws -> Replay {
-        let key = LeaderboardKey(project: inquiry.project, id: try match.leaderboardID())
+        let key = try inquiry.key(match)
         _ = try await service.describe(key)
         let found = try await reading { try await $0.replay(of: key) }
         guard let found, found.id == match.user else { throw Problem.unknown(String(match.user)) }

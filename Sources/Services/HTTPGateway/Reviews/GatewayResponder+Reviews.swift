@@ -17,14 +17,14 @@ extension GatewayResponder {
 
     /// `GET /v1/leaderboards/{id}/rules`
     func rules(_ inquiry: Inquiry, _ match: Route.Match) async throws -> Response {
-        let key = LeaderboardKey(project: inquiry.project, id: try match.leaderboardID())
+        let key = try inquiry.key(match)
         _ = try await service.describe(key)
         return answer(try await reading { try await $0.reviewRules()[key] ?? [] })
     }
 
     /// `PUT /v1/leaderboards/{id}/rules`
     func setRules(_ inquiry: Inquiry, _ match: Route.Match) async throws -> Response {
-        let key = LeaderboardKey(project: inquiry.project, id: try match.leaderboardID())
+        let key = try inquiry.key(match)
         let rules = try await wantedRules(inquiry)
         _ = try await service.describe(key)
         try await reading { try await $0.setReviewRules(rules, of: key) }
@@ -33,7 +33,7 @@ extension GatewayResponder {
 
     /// `POST /v1/leaderboards/{id}/rules/try`: whom rules would have found.
     func tryRules(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
-        let key = LeaderboardKey(project: inquiry.project, id: try match.leaderboardID())
+        let key = try inquiry.key(match)
         let rules = try await wantedRules(inquiry)
         guard var judge = try await ScoreJudge(rules, of: key, service) else {
             throw Problem(Refusal.unknownLeaderboard)
@@ -73,7 +73,7 @@ extension GatewayResponder {
         let limit = try query.integer(.limit, in: 1...Self.hiddenLimitMax) ?? Self.hiddenLimitDefault
         // One more than requested shows whether there is a next page.
         wanted.limit = limit + 1
-        wanted.leaderboard = query[.leaderboard]
+        wanted.leaderboard = try query.leaderboard()
         wanted.user = try query.user().map(EventDocument.text(of:))
         if let text = query[.state] {
             guard let state = Review.State(rawValue: text) else {
@@ -108,6 +108,7 @@ extension GatewayResponder {
         guard let state, reader.problems.isEmpty else { throw Problem(Refusal.invalidDefinition(reader.problems)) }
         var query = ReviewQuery(project: inquiry.project)
         query.id = try match.leaderboardID()
+        if query.id?.utf8.contains(0) == true { throw Problem(.unknownReview, "No id has a zero byte.") }
         let caller = inquiry.access.caller
         let known = try await reading { [query] in try await $0.reviews(query).first }
         guard let review = known, caller.mayUse(leaderboard: review.key.id.utf8) else {

@@ -8,6 +8,7 @@ enum Parameter: String, CaseIterable {
     case leaderboard, decimal, limit, cursor, user, radius, window, season, dimension, order, metadata, relaxed
     case at, since, type, format, state
     case ticket
+    case match, extra, by, group, to, seconds, players, seed
     case score, buckets, ranks, percents, scores, sorted
     case scoreMin = "min_score"
     case scoreMax = "max_score"
@@ -76,6 +77,30 @@ extension Query {
                     : "It must be a whole number from \(range.lowerBound) to \(range.upperBound).")
         }
         return number
+    }
+
+    func required(_ parameter: Parameter) throws(Problem) -> String {
+        guard let text = self[parameter] else {
+            throw Problem(.invalidParameter, at: parameter.rawValue, "The parameter is required.")
+        }
+        return text
+    }
+
+    /// The leaderboard whose part of the history is wanted. A database can't be asked for a zero byte.
+    func leaderboard() throws(Problem) -> String? {
+        guard self[.leaderboard]?.utf8.contains(0) == true else { return self[.leaderboard] }
+        throw Problem(.invalidParameter, at: "leaderboard", "No leaderboard has a zero byte in its id.")
+    }
+
+    /// A value of a dimension.
+    func attribute(_ parameter: Parameter) throws(Problem) -> [UInt8] {
+        let (bytes, countMax) = (Array(try required(parameter).utf8), LeaderboardDefinition.dimensionValueByteCountMax)
+        guard (1...countMax).contains(bytes.count), !bytes.withUnsafeBytes(containsControl) else {
+            throw Problem(
+                .invalidParameter, at: parameter.rawValue,
+                "It must have 1 to \(countMax) bytes without control characters.")
+        }
+        return bytes
     }
 
     func flag(_ parameter: Parameter) throws(Problem) -> Bool {

@@ -14,20 +14,26 @@ enum Route: Int, CaseIterable {
     case banned, ban, pardon, erase
     case rules, setRules, tryRules, reviews, decide
     case replays, startReplay, replay, dropReplay, adoptReplay, undoReplay
+    case atomic, receipt
+    case tournament, join, grantAttempts, rewards, claim
+    case groups, group, joinGroup, leaveGroup
+    case clock, setClock, fill
 
     var method: HTTPRequest.Method {
         switch self {
         case .healthz, .readyz, .list, .describe, .top, .rank, .around, .seasons, .distribution, .place, .range,
             .histogram, .tiers, .resets,
             .live, .liveBoards, .publicLive, .events, .exportEvents, .hidden, .banned, .rules, .reviews, .replays,
+            .receipt, .tournament, .rewards, .groups, .group, .clock,
             .replay:
             .get
-        case .hide, .ban, .setRules: .put
-        case .update, .bulk, .create, .ranks, .endSeason, .makeTicket, .tryRules, .decide, .startReplay, .adoptReplay,
+        case .hide, .ban, .setRules, .join, .grantAttempts, .joinGroup: .put
+        case .update, .bulk, .create, .atomic, .claim, .setClock, .fill, .ranks, .endSeason, .makeTicket, .tryRules,
+            .decide, .startReplay, .adoptReplay,
             .undoReplay:
             .post
         case .change: .patch
-        case .delete, .removeEntry, .show, .pardon, .erase, .dropReplay: .delete
+        case .delete, .removeEntry, .show, .pardon, .erase, .dropReplay, .leaveGroup: .delete
         }
     }
 
@@ -72,6 +78,20 @@ enum Route: Int, CaseIterable {
         case .replay, .dropReplay: "/v1/leaderboards/{id}/replays/{replay}"
         case .adoptReplay: "/v1/leaderboards/{id}/replays/{replay}/adopt"
         case .undoReplay: "/v1/leaderboards/{id}/replays/{replay}/undo"
+        case .atomic: "/v1/scores/atomic"
+        case .receipt: "/v1/leaderboards/{id}/receipts/{key}"
+        case .tournament: "/v1/leaderboards/{id}/tournament"
+        case .join: "/v1/leaderboards/{id}/tournament/players/{user}"
+        case .grantAttempts: "/v1/leaderboards/{id}/tournament/players/{user}/attempts"
+        case .rewards: "/v1/leaderboards/{id}/rewards"
+        case .claim: "/v1/leaderboards/{id}/rewards/{user}/claim"
+        case .groups: "/v1/leaderboards/{id}/groups"
+        case .group: "/v1/leaderboards/{id}/groups/{group}"
+        case .joinGroup: "/v1/leaderboards/{id}/memberships/{user}"
+        case .leaveGroup: "/v1/leaderboards/{id}/memberships/{user}"
+        case .clock: "/v1/leaderboards/{id}/clock"
+        case .setClock: "/v1/leaderboards/{id}/clock"
+        case .fill: "/v1/leaderboards/{id}/fill"
         }
     }
 
@@ -79,6 +99,18 @@ enum Route: Int, CaseIterable {
     var parameters: [Parameter] {
         switch self {
         case .create: [.dryRun]
+        case .atomic, .receipt, .clock: []
+        case .tournament: [.user]
+        case .join: [.match]
+        case .grantAttempts: [.extra]
+        case .rewards: [.window, .season, .user, .limit, .cursor]
+        case .claim: [.window, .season]
+        case .groups: [.by, .window, .season, .limit, .fromRank]
+        case .group: Route.groups.parameters
+        case .joinGroup: [.by, .group]
+        case .leaveGroup: [.by]
+        case .setClock: [.to, .seconds]
+        case .fill: [.players, .seed, .scoreMin, .scoreMax]
         case .healthz, .readyz, .update, .describe, .change, .delete, .removeEntry, .hide, .show, .ban,
             .pardon, .rules, .setRules, .decide, .makeTicket, .replays, .startReplay, .replay, .dropReplay,
             .adoptReplay, .undoReplay:
@@ -115,12 +147,12 @@ enum Route: Int, CaseIterable {
         case .live, .liveBoards, .makeTicket, .list, .describe, .top, .rank, .around, .ranks, .seasons, .distribution,
             .place, .range, .histogram, .tiers, .resets,
             .events,
-            .exportEvents:
+            .exportEvents, .tournament, .rewards, .groups, .group, .clock:
             .read
-        case .update, .bulk: .write
+        case .update, .bulk, .atomic, .receipt, .join, .claim, .joinGroup, .leaveGroup: .write
         case .create, .change, .delete, .removeEntry, .endSeason, .hidden, .hide, .show, .banned, .ban, .pardon, .erase,
             .rules, .setRules, .tryRules, .reviews, .decide, .replays, .startReplay, .replay, .dropReplay, .adoptReplay,
-            .undoReplay:
+            .undoReplay, .grantAttempts, .setClock, .fill:
             .admin
         }
     }
@@ -130,7 +162,7 @@ extension Route {
     /// The route of a request.
     struct Match {
         var route: Route
-        /// The leaderboard's id, and the user's name or a replay's id, still percent-encoded.
+        /// The leaderboard's id, and the name of a user or of something else in it, still percent-encoded.
         var id: Substring = ""
         var user: Substring = ""
     }
@@ -203,7 +235,7 @@ extension Route {
                 route,
                 segments.map {
                     ["{id}", "{slug}"].contains($0)
-                        ? .id : ["{user}", "{replay}"].contains($0) ? .user : .fixed(Array($0.utf8))
+                        ? .id : $0.hasPrefix("{") ? .user : .fixed(Array($0.utf8))
                 }
             )
         }, by: \.pattern.count)

@@ -1,11 +1,23 @@
 import HTTPConventions
 import HTTPTypes
+import JSON
 import Leaderboards
 import NodeCalls
 import Sharding
 
 /// Scores that are sent again, so much later that their keys may be forgotten (docs/decisions/0008).
 extension GatewayResponder {
+    /// `GET /v1/leaderboards/{id}/receipts/{key}`
+    func receipt(_ inquiry: Inquiry, _ match: Route.Match) async throws -> Response {
+        let key = try inquiry.key(match)
+        let found = try await service.answer(
+            ReceiptQuestion(key, requestKey: Array(try percentDecoded(match.user).utf8)))
+        return answer(at: found.position) {
+            $0.member("leaderboard", key.id)
+            $0.members(of: found.value)
+        }
+    }
+
     func idempotencyAge(_ headers: HTTPFields) throws(Problem) -> UInt32? {
         guard let text = headers.value(of: .idempotencyAge) else { return nil }
         guard let seconds = UInt32(text) else {
@@ -21,8 +33,9 @@ extension GatewayResponder {
         var hasOlderNodes = false
         for submission in batch.submissions {
             let key = LeaderboardKey(project: project, id: batch.string(submission.leaderboard))
-            let question = RepetitionQuestion(
+            var question = RepetitionQuestion(
                 key, requestKey: Array(batch.text(submission.requestKey)), ageSeconds: age)
+            question.isOverriding = batch.terms(of: submission).override != nil
             var mayRepeat = Duration.seconds(age) < ShardSettings().requestHorizon
             do throws(ServiceError) {
                 if !hasOlderNodes { mayRepeat = try await service.answer(question).value.number == 1 }

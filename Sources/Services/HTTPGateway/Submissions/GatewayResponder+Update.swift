@@ -28,7 +28,7 @@ extension GatewayResponder {
             })
     }
 
-    private func updates(in body: ByteBuffer, _ key: String?, _ inquiry: Inquiry) throws -> Updates {
+    func updates(in body: ByteBuffer, _ key: String?, _ inquiry: Inquiry) throws -> Updates {
         let signature = try checkSignature(inquiry, body, hasKey: key != nil)
         // The signature is over the bytes as they were sent.
         var updates = try utf8(body).withUnsafeReadableBytes { bytes throws(JSONError) in
@@ -76,7 +76,7 @@ extension GatewayResponder {
         shards.enqueue(work, at: place)
     }
 
-    private func answer(_ answers: [SubmissionAnswer], to updates: Updates) throws -> Response {
+    func answer(_ answers: [SubmissionAnswer], to updates: Updates) throws -> Response {
         let submissions = updates.batch.submissions
         guard updates.isList else {
             let result = answers[0].result(of: submissions[0], isKnownBySignature: updates.areKnownBySignature)
@@ -99,7 +99,7 @@ extension GatewayResponder {
     }
 
     /// Reports the accepted scores to the anomaly detection: the first column, as it was submitted.
-    private func sample(_ batch: SubmissionBatch, _ answers: [SubmissionAnswer], _ project: String) {
+    func sample(_ batch: SubmissionBatch, _ answers: [SubmissionAnswer], _ project: String) {
         func score(_ index: Int) -> Double? {
             let score = batch.submissions[index].score
             guard answers[index].hasEntered, score.count > 0 else { return nil }
@@ -125,15 +125,6 @@ extension GatewayResponder {
         var writer = JSONWriter()
         writer.outcome(outcome, of: updates.batch.submissions[0], in: updates.batch, at: position)
         return answer(writer, headers: outcome.isReplay ? [.idempotencyReplayed: "true"] : [:])
-    }
-}
-
-extension Column.Value {
-    var double: Double {
-        switch self {
-        case .integer(let integer): Double(integer)
-        case .decimal(let decimal): decimal
-        }
     }
 }
 
@@ -168,7 +159,7 @@ struct Updates {
     /// Their request key was made of the signature, so a second request with it is a replay attack and not a retry.
     var areKnownBySignature = false
     /// The elements that aren't in the batch, in the order of the list.
-    private var failures: [(index: Int, problem: Problem)] = []
+    private(set) var failures: [(index: Int, problem: Problem)] = []
 
     init(_ bytes: UnsafeRawBufferPointer, requestKey: String?, countMax: Int) throws(JSONError) {
         var scanner = JSONScanner(bytes)
@@ -237,7 +228,7 @@ struct Updates {
     /// Removes the submissions that the caller may not enter. In a list each gets its own error; a single one throws
     /// it.
     mutating func refuseForeign(to caller: Caller) throws(Problem) {
-        guard !caller.isUnrestricted else { return }
+        guard !caller.maySubmitAll(of: batch) else { return }
         try remove { submission, batch, _ in caller.denial(of: submission, in: batch).map { Problem($0) } }
     }
 

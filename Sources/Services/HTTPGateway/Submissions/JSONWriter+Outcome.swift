@@ -14,16 +14,21 @@ extension JSONWriter {
             $0.string(batch.bytes[submission.leaderboard])
             $0.name("user")
             $0.user(batch.bytes[submission.user])
-            $0.member("accepted", outcome.status == .accepted)
-            $0.score(outcome.score)
-            $0.previousScore(outcome.previousScore, columnCount: outcome.score.count)
-            $0.member("rank", outcome.rank)
-            $0.member("previous_rank", outcome.previousRank)
-            $0.name("windows")
-            $0.array(outcome.windows) { $0.window($1) }
+            $0.members(of: outcome)
             if outcome.isReplay { $0.member("replayed", true) }
             $0.member("position", position)
         }
+    }
+
+    @inline(__always)
+    mutating func members(of outcome: SubmissionOutcome) {
+        member("accepted", outcome.status == .accepted)
+        score(outcome.score)
+        previousScore(outcome.previousScore, columnCount: outcome.score.count)
+        member("rank", outcome.rank)
+        member("previous_rank", outcome.previousRank)
+        name("windows")
+        array(outcome.windows) { $0.window($1) }
     }
 }
 

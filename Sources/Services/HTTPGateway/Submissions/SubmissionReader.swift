@@ -25,7 +25,7 @@ struct SubmissionReader {
     }
 
     private enum Field: UInt8 {
-        case leaderboard, user, score, scores, at, metadata, dimensions
+        case leaderboard, user, score, scores, at, metadata, dimensions, build, `operator`, `if`
 
         @inline(__always)
         init?(_ name: JSONString) {
@@ -37,6 +37,9 @@ struct SubmissionReader {
             case 8 where name.equals("metadata"): self = .metadata
             case 10 where name.equals("dimensions"): self = .dimensions
             case 11 where name.equals("leaderboard"): self = .leaderboard
+            case 2 where name.equals("if"): self = .if
+            case 5 where name.equals("build"): self = .build
+            case 8 where name.equals("operator"): self = .operator
             default:
                 guard name.hasEscapes else { return nil }
                 self.init(plain: name.decoded())
@@ -51,7 +54,7 @@ struct SubmissionReader {
         }
 
         var name: String { "\(self)" }
-        var bit: UInt8 { 1 << rawValue }
+        var bit: UInt16 { 1 << rawValue }
         var isRequired: Bool { self == .leaderboard || self == .user }
     }
 
@@ -59,9 +62,9 @@ struct SubmissionReader {
         _ scanner: inout JSONScanner, _ batch: inout SubmissionBatch
     ) throws(JSONError) -> Submission {
         var submission = Submission()
-        var seen: UInt8 = 0
+        var seen: UInt16 = 0
         // Many languages write null for a field that isn't set.
-        var given: UInt8 = 0
+        var given: UInt16 = 0
         var isFirst = true
         try scanner.beginObject()
         while let name = try scanner.nextName(&isFirst) {
@@ -101,7 +104,7 @@ struct SubmissionReader {
     }
 
     @inline(__always)
-    private func require(_ field: Field, _ seen: UInt8) throws(JSONError) {
+    private func require(_ field: Field, _ seen: UInt16) throws(JSONError) {
         guard seen & field.bit != 0 else { throw JSONError(.missingField, at: field.name, "The field is required.") }
     }
 
@@ -113,10 +116,18 @@ struct SubmissionReader {
         case .leaderboard: submission.leaderboard = try leaderboard(scanner.string(), &batch)
         case .user: submission.user = try user(scanner.string(), &batch)
         case .score: submission.score.append(try score(&scanner))
-        case .scores: try scores(&scanner, &submission)
+        case .scores: try scores(&scanner, &submission.score)
         case .at: submission.at = try time(scanner.string())
         case .metadata: submission.metadata = try metadata(&scanner, &batch)
         case .dimensions: submission.attributes = try dimensions(&scanner, &batch)
+        case .build, .operator, .if:
+            var terms = batch.terms(of: submission)
+            switch field {
+            case .build: terms.build = try build(scanner.string())
+            case .operator: terms.override = try otherOperator(scanner.string())
+            default: terms.condition = try condition(&scanner)
+            }
+            submission.terms = batch.append(terms.encoded)
         }
     }
 }
@@ -162,25 +173,25 @@ extension SubmissionReader {
         return Submission.Slice(offset: start, count: name.count)
     }
 
-    private func scores(_ scanner: inout JSONScanner, _ submission: inout Submission) throws(JSONError) {
+    func scores(_ scanner: inout JSONScanner, _ values: inout Score) throws(JSONError) {
         try scanner.beginArray()
         var isFirst = true
         while try scanner.nextElement(&isFirst) {
-            guard submission.score.count < Score.columnCountMax else {
+            guard values.count < Score.columnCountMax else {
                 throw JSONError(.tooMany, "A leaderboard has at most \(Score.columnCountMax) columns.")
             }
             do {
-                submission.score.append(try score(&scanner))
+                values.append(try score(&scanner))
             } catch {
-                throw error.inField("[\(submission.score.count)]")
+                throw error.inField("[\(values.count)]")
             }
         }
-        if submission.score.count == 0 { throw JSONError(.invalidValue, "Give a value for each column.") }
+        if values.count == 0 { throw JSONError(.invalidValue, "Give a value for each column.") }
     }
 
     /// A number, or a string with one.
     @inline(__always)
-    private func score(_ scanner: inout JSONScanner) throws(JSONError) -> Column.Value {
+    func score(_ scanner: inout JSONScanner) throws(JSONError) -> Column.Value {
         scanner.skipSpace()
         guard scanner.offset < scanner.bytes.count, scanner.bytes[scanner.offset] == UInt8(ascii: "\"") else {
             return Column.Value(try scanner.number())

@@ -25,7 +25,7 @@ struct UploadPart: Sendable {
 
     /// Removes the submissions that the caller may not enter.
     mutating func refuseForeign(to caller: Caller) {
-        guard !caller.isUnrestricted else { return }
+        guard !caller.maySubmitAll(of: batch) else { return }
         var allowed: [Submission] = []
         for submission in batch.submissions {
             if let denial = caller.denial(of: submission, in: batch) {

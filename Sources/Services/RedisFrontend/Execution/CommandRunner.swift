@@ -179,6 +179,9 @@ extension CommandError {
             self.init("LIMIT the project's plan allows at most \(limit) \(what): delete some, or get a larger plan")
         case .limitReached(let what, let limit): self.init("ERR limit of \(limit) reached: \(what)")
         case .seasonClosed(let window, let season): self.init("ERR season \(season) of \(window) is closed")
+        case .objection(.busy): self.init("TRYAGAIN an atomic submission for this member is under way")
+        case .objection(.buildRefused):
+            self.init("ERR the leaderboard needs the build of each score: submit scores over HTTP")
         default: self.init("ERR refused: \(refusal)")
         }
     }

@@ -3,6 +3,7 @@ package import NIOCore
 package import NodeCalls
 internal import Outboxes
 internal import RESP
+internal import Sharding
 
 /// Runs commands from clients of other nodes on this node's shards.
 ///

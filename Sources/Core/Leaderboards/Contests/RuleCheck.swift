@@ -1,0 +1,46 @@
+/// Collects the problems of a contest.
+struct RuleCheck {
+    let definition: LeaderboardDefinition
+    private(set) var problems: [DefinitionProblem] = []
+
+    mutating func fail(_ field: String, _ code: String, _ message: String) {
+        problems.append(DefinitionProblem(field: field, code: code, message: message))
+    }
+
+    mutating func expect(_ number: Int?, in range: ClosedRange<Int> = 1...1_000_000_000, at field: String) {
+        guard let number, !range.contains(number) else { return }
+        fail(field, "range", "The number must be from \(range.lowerBound) to \(range.upperBound).")
+    }
+
+    mutating func expectName(_ name: String, at field: String) {
+        if !definition.isName(name) {
+            fail(field, "name", "A name must have 1 to 64 of the characters A-Z a-z 0-9 _ -.")
+        }
+    }
+
+    mutating func expectDifferent(_ names: [String], at field: String) {
+        if Set(names).count < names.count { fail(field, "duplicate", "A name occurs twice.") }
+    }
+
+    mutating func expectWindow(_ name: String, at field: String) {
+        if definition.windows.contains(where: { $0.name == name && $0.snapshotsKept == nil && $0.schedule != .allTime })
+        {
+            return
+        }
+        fail(
+            field, "unknown_window", "It must be one of the leaderboard's windows, with seasons and without snapshots.")
+    }
+
+    mutating func expectDimension(_ name: String?, at field: String) {
+        guard let name else { return }
+        if !definition.describesPlayer(name) || definition.isCohort(name) {
+            fail(field, "unknown_dimension", "It must be one of the leaderboard's dimensions that describe the player.")
+        }
+    }
+}
+
+extension LeaderboardDefinition {
+    package func describesPlayer(_ dimension: String) -> Bool {
+        dimensions.contains(dimension) && !runDimensions.contains(dimension)
+    }
+}

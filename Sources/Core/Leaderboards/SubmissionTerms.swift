@@ -1,0 +1,66 @@
+/// What a submission says beyond its score. Most say nothing.
+package struct SubmissionTerms: Hashable, Sendable {
+    /// The version of the game that made the score.
+    package var build: String?
+    package var override: Override?
+    package var condition: Condition?
+
+    package init() {}
+
+    /// How this one score is combined with the entry, whatever the columns say. Names are stored.
+    package enum Override: String, CaseIterable, Sendable {
+        case set, best, sum, min, max
+
+        fileprivate var `operator`: Column.Operator {
+            switch self {
+            case .set: .latest
+            case .best: .best
+            case .sum: .sum
+            case .min: .min
+            case .max: .max
+            }
+        }
+    }
+
+    /// What the entry must be like before. Everything that is set must hold.
+    package struct Condition: Hashable, Sendable {
+        /// Whose entry is meant; nil for all-time.
+        package var window: String?
+        package var exists: Bool?
+        /// Values of the first columns. If there are any, the entry must exist.
+        package var equal = Score()
+        package var minimum = Score()
+        package var maximum = Score()
+
+        package init() {}
+
+        package func holds(for entry: Score?, columns: [Column]) throws(ScoreError) -> Bool {
+            var holds = exists.map { $0 == (entry != nil) } ?? true
+            let tests: [(Score, (UInt64, UInt64) -> Bool)] = [
+                (equal, { $0 == $1 }), (minimum, { $0 >= $1 }), (maximum, { $0 <= $1 }),
+            ]
+            for (bound, passes) in tests {
+                if bound.count > columns.count { throw .columnCount(expected: columns.count) }
+                for (index, column) in columns.prefix(bound.count).enumerated() {
+                    guard let bits = column.bits(of: bound.value(index)) else { throw .type(column: index) }
+                    guard let entry else { return false }
+                    if !passes(column.magnitude(ofBits: entry[index]), column.magnitude(ofBits: bits)) { holds = false }
+                }
+            }
+            return holds
+        }
+    }
+}
+
+extension LeaderboardDefinition {
+    /// Combines an entry with a result by another operator. Columns that count runs go on doing that.
+    package func combine(
+        _ submitted: Score, at: Timestamp, with current: EntryState, by override: SubmissionTerms.Override
+    ) throws(ScoreError) -> EntryChange {
+        var other = self
+        for index in columns.indices where columns[index].operator != .count {
+            other.columns[index].operator = override.operator
+        }
+        return try other.combine(submitted, at: override == .set ? max(at, current.at) : at, with: current)
+    }
+}

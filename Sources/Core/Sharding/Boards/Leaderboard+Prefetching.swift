@@ -1,0 +1,87 @@
+import Leaderboards
+import RankTrees
+
+extension Leaderboard {
+    /// Looks up several users, and prefetches the memory that their submissions will access. `slots[i]` becomes the
+    /// slot of the name at `names[i]`, or `MemberTable.noSlot`.
+    func prefetch(
+        _ bytes: UnsafeRawBufferPointer, names: UnsafeBufferPointer<Range<Int>>, scores: (Int) -> UInt64,
+        into slots: UnsafeMutableBufferPointer<UInt32>
+    ) {
+        members.table.find(bytes, at: names, into: slots)
+        guard form.windowNames.isEmpty, form.rules.dimensionCount == 0 else {
+            allTime.prefetch(UnsafeBufferPointer(slots), scores)
+            for index in members.openSeasons?.indices ?? [] {
+                seasonSlots[index].board?.prefetch(UnsafeBufferPointer(slots), scores)
+            }
+            return
+        }
+        let column = rules.first
+        withUnsafeTemporaryAllocation(of: RankForest.Change.self, capacity: names.count) { changes in
+            for index in names.indices {
+                // A sum ends up at another place than the submitted value would, so only half of the prefetched lines
+                // help.
+                let slot = slots[index] == MemberTable.noSlot ? UInt32(members.table.slotCapacity) : slots[index]
+                changes[index] = RankForest.Change(slot: slot, tree: 0, key: column.key(ofBits: scores(index)))
+            }
+            allTime.ranking.forest.prefetch(changes: UnsafeBufferPointer(changes))
+        }
+        for slot in slots where slot != MemberTable.noSlot { allTime.prefetch(slot) }
+    }
+}
+
+extension Board {
+    /// Prefetches where the entries of members are and will be, in all rankings. Each pass reads what the one before has asked
+    /// for.
+    fileprivate func prefetch(_ players: UnsafeBufferPointer<UInt32>, _ scores: (Int) -> UInt64) {
+        withUnsafeTemporaryAllocation(of: UInt32.self, capacity: players.count) { slots in
+            withUnsafeTemporaryAllocation(of: RankForest.Change.self, capacity: players.count) { changes in
+                var count = 0
+                for index in players.indices where players[index] != MemberTable.noSlot {
+                    slots[count] = isAllTime ? players[index] : slotOfMember[Int(players[index])]
+                    changes[count] = RankForest.Change(slot: slots[count], tree: 0, key: scores(index))
+                    if slots[count] != .max { count += 1 }
+                }
+                for slot in slots[..<count] {
+                    prefetch(slot)
+                    memberOfSlot.prefetch(Int(slot))
+                }
+                ranking.forest.prefetch(slots: UnsafeBufferPointer(rebasing: slots[..<count]))
+                prefetch(UnsafeMutableBufferPointer(rebasing: changes[..<count]))
+            }
+        }
+    }
+
+    /// - Parameter changes: with the bits of submitted scores for keys
+    private func prefetch(_ changes: UnsafeMutableBufferPointer<RankForest.Change>) {
+        var count = 0
+        for change in changes {
+            guard let old = ranking.forest.key(of: change.slot), let key = rules.first.key(after: old, change.key)
+            else { continue }
+            changes[count] = RankForest.Change(slot: change.slot, tree: 0, key: key)
+            count += 1
+        }
+        let moved = UnsafeBufferPointer(rebasing: changes[..<count])
+        ranking.forest.prefetch(changes: moved)
+        for (dimension, slice) in slices.enumerated() {
+            for (index, change) in moved.enumerated() {
+                let tree = members.value(of: member(of: change.slot), dimension: dimension)
+                changes[index] = RankForest.Change(slot: change.slot, tree: tree, key: change.key)
+            }
+            slice.forest.prefetch(changes: moved)
+        }
+    }
+}
+
+extension Column {
+    /// The key that an entry will probably have after a score; nil if it stays.
+    fileprivate func key(after old: UInt64, _ submitted: UInt64) -> UInt64? {
+        switch (self.operator, type) {
+        case (.sum, .integer): key(ofBits: bits(ofKey: old) &+ submitted)
+        case (.sum, .decimal):
+            key(ofBits: (Double(bitPattern: bits(ofKey: old)) + Double(bitPattern: submitted)).bitPattern)
+        case (.best, _) where key(ofBits: submitted) > old: nil
+        default: key(ofBits: submitted)
+        }
+    }
+}

@@ -1,0 +1,67 @@
+import Leaderboards
+import RankTrees
+
+/// The groups of one board in order. A group is a tree of a dimension's ranking, and has that tree's number for its slot.
+///
+/// It is derived and never stored: the first read makes it, scores keep the sums current, and each later read moves the groups
+/// that have changed.
+/// Invariant: a group that isn't in `changed` is in `order` with its score, if it has a visible member.
+final class GroupRanking {
+    let rule: GroupRule
+    private let ofMembers: Column
+    /// Type and order of the groups' scores.
+    let column: Column
+    private(set) var order: RankForest
+    /// Only if all members count.
+    private var sums: [UInt32: ExactSum] = [:]
+    private var changed: Set<UInt32>
+
+    init(_ rule: GroupRule, of ranking: Ranking, _ rules: BoardRules) {
+        self.rule = rule
+        ofMembers = rules.first
+        column = Column(
+            name: "score", type: rule.isAverage ? .decimal : rules.first.type, order: rules.first.order, operator: .sum)
+        order = RankForest(limits: rules.limits)
+        changed = Set((0..<UInt32(ranking.forest.treeCount)).filter { ranking.count(in: $0) > 0 })
+        if rule.top == nil { for group in changed { sums[group] = sum(of: group, in: ranking) } }
+    }
+
+    var memoryBytes: Int { order.memoryBytes + sums.capacity * 80 + changed.capacity * 4 }
+
+    /// Call this before an entry leaves its group or is hidden, and after the opposite.
+    func count(_ slot: UInt32, isLeaving: Bool, in ranking: Ranking) {
+        guard !ranking.isHidden(slot), let group = ranking.forest.tree(of: slot), let key = ranking.forest.key(of: slot)
+        else { return }
+        changed.insert(group)
+        if rule.top == nil { sums[group, default: ExactSum()].add(score(ofKey: key), isNegated: isLeaving) }
+    }
+
+    /// Brings `order` up to date. Equal groups are listed by name.
+    func settle(in ranking: Ranking, name: (_ group: UInt32) -> [UInt8]) {
+        for group in changed {
+            _ = order.remove(group)
+            let count = countedCount(of: group, in: ranking)
+            let score = (sums[group] ?? sum(of: group, in: ranking)).value(
+                as: column.type, dividedBy: rule.isAverage ? max(count, 1) : 1)
+            guard count > 0, let bits = column.bits(of: score) else { continue }
+            order.insert(group, key: column.key(ofBits: bits), in: 0) {
+                name($0).lexicographicallyPrecedes(name(group))
+            }
+        }
+        changed = []
+    }
+
+    /// How many of a group's members count.
+    func countedCount(of group: UInt32, in ranking: Ranking) -> Int { min(ranking.count(in: group), rule.top ?? .max) }
+
+    private func sum(of group: UInt32, in ranking: Ranking) -> ExactSum {
+        var sum = ExactSum()
+        ranking.forEach(in: group, at: 0..<countedCount(of: group, in: ranking)) { entry in
+            sum.add(score(ofKey: entry.key))
+            return true
+        }
+        return sum
+    }
+
+    private func score(ofKey key: UInt64) -> Column.Value { ofMembers.value(ofBits: ofMembers.bits(ofKey: key)) }
+}

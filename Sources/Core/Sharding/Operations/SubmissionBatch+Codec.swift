@@ -1,0 +1,88 @@
+import Leaderboards
+
+// A batch, between nodes and while it waits for a transaction:
+//
+//   run     the texts
+//   varint  submissions, then for each:
+//             leaderboard, user, metadata, attributes, request key: varint place in the texts, varint length
+//             the score
+//             u8 flags: 1 and i64 milliseconds when it was reached; 2 and place and length of its terms
+//             varint line
+extension SubmissionBatch: ByteCoded {
+    private static let texts: [any WritableKeyPath<Submission, Submission.Slice> & Sendable] = [
+        \.leaderboard, \.user, \.metadata, \.attributes, \.requestKey,
+    ]
+    private static let allTexts = texts + [\Submission.terms]
+
+    package func write(to writer: inout ByteWriter) {
+        writer.writeRun(bytes)
+        writer.writeVarint(UInt64(count))
+        for submission in submissions {
+            for text in Self.texts { write(submission[keyPath: text], to: &writer) }
+            submission.score.write(to: &writer)
+            writer.write(UInt8((submission.at == nil ? 0 : 1) | (submission.terms.isEmpty ? 0 : 2)))
+            if let at = submission.at { writer.write(at.milliseconds) }
+            if !submission.terms.isEmpty { write(submission.terms, to: &writer) }
+            writer.writeVarint(submission.line)
+        }
+    }
+
+    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        self.init(bytes: try reader.readArray())
+        for _ in 0..<(try reader.readCount(atMost: 1 << 24)) {
+            var submission = Submission()
+            for text in Self.texts { submission[keyPath: text] = try readSlice(&reader) }
+            submission.score = try Score(from: &reader)
+            let flags: UInt8 = try reader.read()
+            if flags & 1 != 0 { submission.at = try reader.readTime() }
+            if flags & 2 != 0 { submission.terms = try readSlice(&reader) }
+            submission.line = try reader.readVarint()
+            guard flags < 4, isWellFormed(submission) else { throw .invalid("submission") }
+            submissions.append(submission)
+        }
+    }
+
+    private func write(_ slice: Submission.Slice, to writer: inout ByteWriter) {
+        writer.writeVarint(UInt64(slice.offset))
+        writer.writeVarint(UInt64(slice.count))
+    }
+
+    private func readSlice(_ reader: inout ByteReader) throws(ByteReader.Problem) -> Submission.Slice {
+        let offset = try reader.readCount(atMost: bytes.count)
+        return Submission.Slice(offset: offset, count: try reader.readCount(atMost: bytes.count - offset))
+    }
+}
+
+extension SubmissionBatch {
+    /// The rules that gateways check before they pass a submission on.
+    private func isWellFormed(_ submission: Submission) -> Bool {
+        guard 1...LeaderboardDefinition.userByteCountMax ~= Int(submission.user.count),
+            submission.metadata.count <= LeaderboardDefinition.metadataByteCountMax
+        else { return false }
+        var rest = text(submission.attributes)
+        var count = 0
+        while let length = rest.popFirst() {
+            guard rest.count >= length else { return false }
+            rest = rest.dropFirst(Int(length))
+            count += 1
+        }
+        return count % 2 == 0
+            && (submission.terms.isEmpty || (try? SubmissionTerms.decode(Array(text(submission.terms)))) != nil)
+    }
+
+    /// Some of the submissions, with only their own texts.
+    package func picking(_ indices: [Int]) -> SubmissionBatch {
+        var part = SubmissionBatch()
+        part.submissions.reserveCapacity(indices.count)
+        for index in indices {
+            var submission = submissions[index]
+            for text in Self.allTexts {
+                // An empty one has a place, too, which may lie beyond the part's texts.
+                let slice = submission[keyPath: text]
+                submission[keyPath: text] = slice.isEmpty ? .absent : part.append(self.text(slice))
+            }
+            part.submissions.append(submission)
+        }
+        return part
+    }
+}

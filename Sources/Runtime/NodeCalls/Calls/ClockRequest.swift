@@ -1,0 +1,40 @@
+package import Leaderboards
+package import Sharding
+
+/// Sets a test clock, and answers what it shows in milliseconds since 1970.
+package struct ClockRequest: LeaderboardChange, Hashable {
+    package typealias Answer = PeerNumber
+    package static let operation: PeerOperation = "set-clock"
+
+    package var key: LeaderboardKey
+    /// Nil for what the clock shows now.
+    package var start: Timestamp?
+    package var seconds: Int
+
+    package init(_ key: LeaderboardKey, to start: Timestamp?, advancedBy seconds: Int) {
+        self.key = key
+        self.start = start
+        self.seconds = seconds
+    }
+
+    package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
+        -> PeerNumber
+    {
+        PeerNumber(
+            UInt64(try shard.setClock(of: key, to: start, advancedBy: .seconds(seconds), into: &record).milliseconds))
+    }
+}
+
+extension ClockRequest {
+    package func write(to writer: inout ByteWriter) {
+        key.write(to: &writer)
+        writer.writeOptional(start)
+        writer.writeCount(seconds)
+    }
+
+    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        key = try reader.readValue()
+        start = try reader.readOptionalTime()
+        seconds = try reader.readCount()
+    }
+}

@@ -1,0 +1,32 @@
+package import Leaderboards
+package import Sharding
+
+/// Asks what became of the submission with a request key.
+package struct ReceiptQuestion: LeaderboardQuestion, Hashable {
+    package typealias Answer = SubmissionOutcome
+    package static let operation: PeerOperation = "receipt"
+
+    package var key: LeaderboardKey
+    package var requestKey: [UInt8]
+
+    package init(_ key: LeaderboardKey, requestKey: [UInt8]) {
+        self.key = key
+        self.requestKey = requestKey
+    }
+
+    package func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> SubmissionOutcome {
+        try shard.receipt(requestKey, of: key, now: now)
+    }
+}
+
+extension ReceiptQuestion {
+    package func write(to writer: inout ByteWriter) {
+        key.write(to: &writer)
+        writer.writeRun(requestKey)
+    }
+
+    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        key = try reader.readValue()
+        requestKey = try reader.readArray()
+    }
+}

@@ -1,0 +1,90 @@
+package import Leaderboards
+package import Sharding
+
+/// Asks for the winners among some places of a season, or for the reward of one user.
+package struct RewardQuestion: LeaderboardQuestion, Hashable {
+    package typealias Answer = RewardPage
+    package static let operation: PeerOperation = "rewards"
+
+    package var key: LeaderboardKey
+    package var board: BoardSelector
+    package var user: [UInt8]?
+    package var offset: Int
+    package var limit: Int
+
+    package init(_ key: LeaderboardKey, _ board: BoardSelector, user: [UInt8]? = nil, offset: Int, limit: Int) {
+        self.key = key
+        self.board = board
+        self.user = user
+        self.offset = offset
+        self.limit = limit
+    }
+
+    package var cost: Int { 1 + limit / 4 }
+
+    package func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> RewardPage {
+        try shard.rewards(key, board, of: user, at: offset..<offset + limit, now: now)
+    }
+}
+
+extension RewardQuestion {
+    package func write(to writer: inout ByteWriter) {
+        key.write(to: &writer)
+        board.write(to: &writer)
+        writer.writeOptional(user)
+        writer.writeCount(offset)
+        writer.writeCount(limit)
+    }
+
+    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        key = try reader.readValue()
+        board = try reader.readValue()
+        user = try reader.readOptionalArray()
+        offset = try reader.readCount()
+        limit = try reader.readCount()
+    }
+}
+
+/// Claims the reward of a user.
+package struct ClaimRequest: LeaderboardChange, Hashable {
+    package typealias Answer = RewardPage
+    package static let operation: PeerOperation = "claim"
+
+    package var key: LeaderboardKey
+    package var board: BoardSelector
+    package var user: [UInt8]
+    package var requestKey: [UInt8]?
+
+    package init(_ key: LeaderboardKey, _ board: BoardSelector, user: [UInt8], requestKey: [UInt8]?) {
+        self.key = key
+        self.board = board
+        self.user = user
+        self.requestKey = requestKey
+    }
+
+    package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] {
+        shard.missing(for: key, board, now: now)
+    }
+
+    package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
+        -> RewardPage
+    {
+        try shard.claim(key, board, for: user, requestKey: requestKey, into: &record)
+    }
+}
+
+extension ClaimRequest {
+    package func write(to writer: inout ByteWriter) {
+        key.write(to: &writer)
+        board.write(to: &writer)
+        writer.writeRun(user)
+        writer.writeOptional(requestKey)
+    }
+
+    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        key = try reader.readValue()
+        board = try reader.readValue()
+        user = try reader.readArray()
+        requestKey = try reader.readOptionalArray()
+    }
+}

@@ -1,0 +1,50 @@
+package import Leaderboards
+package import Sharding
+
+/// Answers where a user stands in a tournament, after the changes that are set.
+///
+/// It isn't a question even without any, because only the shard knows which sealed season it needs.
+package struct TournamentRequest: LeaderboardChange, Hashable {
+    package typealias Answer = TournamentStanding
+    package static let operation: PeerOperation = "tournament"
+
+    package var key: LeaderboardKey
+    /// Empty for nobody in particular.
+    package var user: [UInt8]
+    package var joins = false
+    package var match: [UInt8]?
+    package var extraAttempts: Int?
+
+    package init(_ key: LeaderboardKey, user: [UInt8]) {
+        self.key = key
+        self.user = user
+    }
+
+    package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] { shard.missing(for: key, player: user) }
+
+    package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
+        -> TournamentStanding
+    {
+        if joins { try shard.join(key, user: user, match: match, into: &record) }
+        if let extraAttempts { try shard.setExtraAttempts(extraAttempts, of: user, in: key, into: &record) }
+        return try shard.standing(of: user, in: key, now: record.time)
+    }
+}
+
+extension TournamentRequest {
+    package func write(to writer: inout ByteWriter) {
+        key.write(to: &writer)
+        writer.writeRun(user)
+        writer.write(flag: joins)
+        writer.writeOptional(match)
+        writer.writeOptional(count: extraAttempts)
+    }
+
+    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        key = try reader.readValue()
+        user = try reader.readArray()
+        joins = try reader.readFlag()
+        match = try reader.readOptionalArray()
+        extraAttempts = try reader.readOptionalCount()
+    }
+}

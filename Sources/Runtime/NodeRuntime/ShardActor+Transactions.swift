@@ -1,0 +1,45 @@
+import Leaderboards
+import NodeCalls
+package import Sharding
+import Synchronization
+
+extension ShardActor {
+    /// Waits for a transaction to let go of a user's entries: usually a few appends, and after a crash until it is settled.
+    func outlast(_ hold: MissingPiece, in leaderboard: UInt32) async throws(ServiceError) {
+        holdWaiters[leaderboard, default: 0] += 1
+        defer { holdWaiters[leaderboard] = holdWaiters[leaderboard].flatMap { $0 > 1 ? $0 - 1 : nil } }
+        if try await !poll(for: Transaction.patience + .seconds(2), until: { !shard.isMissing(hold) }) {
+            throw .overloaded(retryAfter: 1)
+        }
+    }
+
+    /// Lets those who wait for holds go before a new one. A large batch would otherwise never find all its users free.
+    func yieldToHoldWaiters(of key: LeaderboardKey) async throws(ServiceError) {
+        _ = try await poll(for: .milliseconds(100)) { shard.number(of: key).flatMap { holdWaiters[$0] } == nil }
+    }
+
+    private func poll(for patience: Duration, until isDone: () -> Bool) async throws(ServiceError) -> Bool {
+        let start = environment.clock.uptime()
+        while true {
+            try admitWrite()
+            if isDone() { return true }
+            let waited = environment.clock.uptime() - start
+            if waited > patience { return false }
+            do { try await environment.clock.sleep(for: .milliseconds(1) + waited / 16) } catch { throw .stopping }
+        }
+    }
+}
+
+extension Node {
+    /// The transactions that this node's shards have found unfinished since the last call, for `LeaderboardService.settle`.
+    package func takeOverduePromises() -> [OverduePromise] { environment.overdue.take() }
+}
+
+/// Bounded, because a shard reports each promise again until it is settled.
+final class OverduePromises: Sendable {
+    private static let countMax = 1000
+    private let list = Mutex<[OverduePromise]>([])
+
+    func add(_ promises: [OverduePromise]) { list.withLock { $0 += promises.prefix(Self.countMax - $0.count) } }
+    func take() -> [OverduePromise] { list.withLock { exchange(&$0, with: []) } }
+}

@@ -1,0 +1,62 @@
+import JSON
+import Leaderboards
+
+extension Contest {
+    /// Only the rules that it has.
+    var members: [JSONValue.Member] {
+        let all: [(name: String, value: JSONValue?)] = [
+            (
+                "builds",
+                builds == BuildRule()
+                    ? nil : ["refused": .strings(builds.refused), "required": .boolean(builds.isRequired)]
+            ),
+            ("tournament", tournament?.json),
+            ("rewards", rewards.isEmpty ? nil : .array(rewards.map(\.json))),
+            ("groups", groups.isEmpty ? nil : .array(groups.map(\.json))),
+        ]
+        return all.compactMap { name, value in value.map { JSONValue.Member(name, $0) } }
+    }
+}
+
+extension Tournament {
+    fileprivate var json: JSONValue {
+        var members = [
+            JSONValue.Member("window", .string(window)), JSONValue.Member("join_required", .boolean(needsJoining)),
+        ]
+        members += Self.limits.map { JSONValue.Member($0.name, .count(self[keyPath: $0.path])) }
+        members += [JSONValue.Member("match", .optional(match)), JSONValue.Member("leagues", leagues?.json ?? .null)]
+        return .object(members)
+    }
+}
+
+extension Leagues {
+    fileprivate var json: JSONValue {
+        [
+            "names": .strings(names), "promote": .integer(promoted), "demote": .integer(demoted),
+            "idle_seasons": .count(idleSeasons),
+        ]
+    }
+}
+
+extension Reward {
+    fileprivate var json: JSONValue {
+        [
+            "name": .string(name), "window": .string(window), "rank": .count(rank),
+            "percent": millionths.map { .decimal(Double($0) / 10_000) } ?? .null, "league": .optional(league),
+            "prize": prize?.withUnsafeBytes { try? JSONValue($0) } ?? .null,
+        ]
+    }
+}
+
+extension GroupRule {
+    fileprivate var json: JSONValue {
+        [
+            "dimension": .string(dimension), "score": word(isAverage, DefinitionReader.groupScores), "top": .count(top),
+            "switching": word(switchesNextSeason, DefinitionReader.switchings),
+        ]
+    }
+}
+
+extension JSONValue {
+    static func count(_ number: Int?) -> JSONValue { .optional(number.map(Int64.init)) }
+}

@@ -1,0 +1,68 @@
+import HTTPConventions
+import HTTPTypes
+import JSON
+import Leaderboards
+import NodeCalls
+import Sharding
+
+extension GatewayResponder {
+    /// `GET /v1/leaderboards/{id}/groups`
+    func groups(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
+        let found = try await service.answer(question(about: nil, inquiry.key(match), query))
+        return answer(at: found.position) {
+            $0.name("groups")
+            $0.array(found.value.groups) { writer, group in writer.object { $0.members(of: group) } }
+            $0.frame(of: found.value)
+        }
+    }
+
+    /// `GET /v1/leaderboards/{id}/groups/{group}`
+    func group(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
+        let question = try question(about: percentDecoded(match.user), inquiry.key(match), query)
+        let found = try await service.answer(question)
+        guard let group = found.value.groups.first else { throw Problem(Refusal.objection(.unknownGroup)) }
+        return answer(at: found.position) {
+            $0.members(of: group)
+            $0.name("contributions")
+            $0.array(found.value.members.enumerated()) { writer, member in
+                writer.object {
+                    $0.entryMembers(member.element, ReadOptions())
+                    $0.member("counts", question.offset + member.offset < group.countedCount)
+                }
+            }
+            $0.frame(of: found.value)
+        }
+    }
+
+    /// `PUT` and `DELETE /v1/leaderboards/{id}/memberships/{user}`
+    func setGroup(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
+        let group = match.route == .joinGroup ? try query.attribute(.group) : []
+        let membership = GroupMembership(user: try player(inquiry, match), dimension: query[.by], group: group)
+        _ = try await service.apply(MembershipRequest(inquiry.key(match), membership))
+        return Response(status: .noContent)
+    }
+
+    private func question(about group: String?, _ key: LeaderboardKey, _ query: Query) throws(Problem) -> GroupQuestion
+    {
+        var board = try query.board()
+        (board.dimension, board.value) = (query[.by], group)
+        let first = min(try query.integer(.fromRank, in: 1...Int.max) ?? 1, Int(UInt32.max))
+        return GroupQuestion(
+            key, board, offset: first - 1, limit: try query.integer(.limit, in: 1...Self.limitMax) ?? Self.limitDefault)
+    }
+}
+
+extension JSONWriter {
+    fileprivate mutating func members(of group: GroupPage.Group) {
+        member("rank", group.rank)
+        member("group", String(decoding: group.name, as: UTF8.self))
+        score(group.score)
+        member("members", group.memberCount)
+    }
+
+    fileprivate mutating func frame(of page: GroupPage) {
+        member("by", page.dimension)
+        member("total", page.total)
+        member("season", page.season)
+    }
+}

@@ -1,0 +1,59 @@
+import EventDocuments
+import HTTPConventions
+import JSON
+import Leaderboards
+import NodeCalls
+import Sharding
+
+extension GatewayResponder {
+    /// `GET /v1/leaderboards/{id}/rewards`
+    func rewards(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
+        let key = try inquiry.key(match)
+        var board = BoardSelector(
+            window: try query.required(.window), season: query[.season] ?? BoardSelector.previousSeason)
+        let list = listName(key, board, query) + "\nrewards"
+        var offset = 0
+        if let text = query[.cursor] {
+            let cursor = try Cursor(text, for: list)
+            guard case .forward(let place) = cursor.place else {
+                throw Problem(.invalidCursor, at: "cursor", "The cursor doesn't belong to this list.")
+            }
+            (offset, board.season) = (min(place, Int(UInt32.max)), cursor.season)
+        }
+        let limit = try query.integer(.limit, in: 1...Self.limitMax) ?? 100
+        let found = try await service.answer(
+            RewardQuestion(key, board, user: query.user(), offset: offset, limit: limit))
+        let page = found.value
+        return answer(at: found.position) {
+            $0.member("season", page.season)
+            $0.member("final", page.isFinal)
+            $0.name("winners")
+            $0.array(page.winners) { writer, winner in writer.object { $0.members(of: winner) } }
+            $0.member("next", page.next.map { Cursor(.forward(offset: $0), season: page.season).encoded(for: list) })
+        }
+    }
+
+    /// `POST /v1/leaderboards/{id}/rewards/{user}/claim`
+    func claim(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
+        let board = try BoardSelector(window: query.required(.window), season: query.required(.season))
+        if [BoardSelector.currentSeason, BoardSelector.previousSeason].contains(board.season) {
+            throw Problem(
+                .invalidParameter, at: "season", "Give the season's id, so that a retry means the same season.")
+        }
+        let requestKey = try idempotencyKey(inquiry.request.headers).map { Array($0.utf8) }
+        let found = try await service.apply(
+            ClaimRequest(inquiry.key(match), board, user: player(inquiry, match), requestKey: requestKey))
+        return answer(at: found.position) {
+            $0.member("season", found.value.season)
+            if let winner = found.value.winners.first { $0.members(of: winner) }
+        }
+    }
+}
+
+extension JSONWriter {
+    fileprivate mutating func members(of winner: RewardPage.Winner) {
+        name("user")
+        user(winner.user[...])
+        members(of: winner.claim)
+    }
+}

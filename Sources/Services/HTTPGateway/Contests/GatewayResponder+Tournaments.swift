@@ -1,0 +1,51 @@
+import HTTPConventions
+import JSON
+import Leaderboards
+import NodeCalls
+import Sharding
+import Tenancy
+
+extension GatewayResponder {
+    /// `GET /v1/leaderboards/{id}/tournament`
+    func tournament(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
+        try await standing(
+            after: TournamentRequest(inquiry.key(match), user: query.user() ?? inquiry.access.caller.userName ?? []))
+    }
+
+    /// `PUT /v1/leaderboards/{id}/tournament/players/{user}`
+    func join(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
+        var request = try TournamentRequest(inquiry.key(match), user: player(inquiry, match))
+        request.joins = true
+        if query[.match] != nil { request.match = try query.attribute(.match) }
+        return try await standing(after: request)
+    }
+
+    /// `PUT /v1/leaderboards/{id}/tournament/players/{user}/attempts`
+    func grantAttempts(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
+        var request = try TournamentRequest(inquiry.key(match), user: match.userName())
+        _ = try query.required(.extra)
+        request.extraAttempts = try query.integer(.extra, in: 0...1_000_000)
+        return try await standing(after: request)
+    }
+
+    private func standing(after request: TournamentRequest) async throws -> Response {
+        let found = try await service.apply(request)
+        let standing = found.value
+        return answer(at: found.position) {
+            $0.member("window", standing.window)
+            $0.member("season", standing.season)
+            $0.member("begin", standing.start)
+            $0.member("join_until", standing.endOfJoining)
+            $0.member("play_until", standing.endOfPlay)
+            $0.member("players", standing.playerCount)
+            $0.member("cohorts", standing.cohortCount)
+            if request.user.isEmpty { return }
+            $0.name("me")
+            $0.value([
+                "joined_at": .optional(standing.joinedAt?.description), "league": .optional(standing.league),
+                "cohort": .count(standing.cohort), "attempts_used": .integer(standing.usedAttempts),
+                "attempts_left": .count(standing.attemptsLeft),
+            ])
+        }
+    }
+}

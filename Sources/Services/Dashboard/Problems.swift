@@ -26,6 +26,11 @@ extension DashboardProblem {
         case .unknownWindow, .unknownSeason: self.init(404, "There is no such season.")
         case .planLimit(let what, let limit): self.init(403, "Your plan allows \(Words.number(limit)) \(what).")
         case .limitReached(let what, let limit): self.init(403, "At most \(Words.number(limit)) \(what) are possible.")
+        case .objection(.tournamentClosed), .objection(.notJoined), .objection(.joiningClosed):
+            self.init(409, "The tournament takes no scores now.")
+        case .objection(.tournamentFull): self.init(409, "The tournament is full.")
+        case .objection(.noAttemptsLeft): self.init(409, "These players have used all their attempts.")
+        case .objection(.plainSet): self.init(422, "This is a sorted set of Redis, which has no rules.")
         default: self.init(422, "That isn't possible.")
         }
     }

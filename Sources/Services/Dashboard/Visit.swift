@@ -76,6 +76,7 @@ struct Visit: Sendable {
         case ("leaderboards", 3) where path[2] == "end": return dashboard.page(try await seasonEndPage(path[1]))
         case ("leaderboards", 3) where path[2] == "rules": return dashboard.page(try await rulesPage(path[1]))
         case ("leaderboards", 3) where path[2] == "replay": return dashboard.page(try await replayPage(path[1]))
+        case ("leaderboards", 3) where path[2] == "contest": return dashboard.page(try await contestPage(path[1]))
         case ("player", 1): return dashboard.page(try await playerPage())
         case ("players", 1): return dashboard.page(try await playersPage())
         case ("players", 2): return try await playersTable(path[1])

@@ -12,9 +12,9 @@ extension Visit {
         let count = Words.first(boards.count)
         let title: HTML =
             "<strong>\(count) \(boards.count == 1 ? "board" : "boards")</strong> \(boards.count == 1 ? "is" : "are") in play."
-        let next = boards.filter { $0.page.nextReset != nil }.min { $0.page.nextReset! < $1.page.nextReset! }
+        let next = boards.filter { $0.end != nil }.min { $0.end! < $1.end! }
         let end: HTML? = next.map { board in
-            let end = board.page.nextReset!
+            let end = board.end!
             return
                 "<br> \(link(toBoard: board.id)) ends first, in <strong><time datetime=\"\(end.description)\" data-left=\"long\">\(Words.span(Words.seconds(from: now, to: end)))</time></strong>."
         }

@@ -196,6 +196,8 @@ extension EventType {
         case .entryExpired: "left after a long time"
         case .entryHidden, .userHidden: "hidden"
         case .entryShown, .userShown: "shown again"
+        case .rewardClaimed: "claimed a reward"
+        case .groupChanged: "changed their group"
         default: name
         }
     }

@@ -76,6 +76,7 @@ extension Visit {
         case "publish", "unpublish": return try await setPublic(form["do"] == "publish", id)
         case "end": return try await endSeason(of: id)
         case "replay", "adopt-replay", "undo-replay", "drop-replay": return try await changeReplay(of: id)
+        case "refuse-build", "allow-build", "advance", "fill": return try await changeContest(of: id, form["do"] ?? "")
         case "delete":
             guard form["sure"] == id else {
                 throw DashboardProblem(422, "The name that you typed isn’t \(id), so nothing was deleted.")

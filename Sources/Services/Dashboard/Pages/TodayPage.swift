@@ -66,8 +66,8 @@ extension Visit {
         } else if let first = boards.first, let leader = first.leader {
             sentences.append("<strong>\(link(to: text(of: leader.user)))</strong> leads \(link(toBoard: first.id)). ")
         }
-        if let next = boards.filter({ $0.page.nextReset != nil }).min(by: { $0.page.nextReset! < $1.page.nextReset! }) {
-            let end = next.page.nextReset!
+        if let next = boards.filter({ $0.end != nil }).min(by: { $0.end! < $1.end! }) {
+            let end = next.end!
             sentences.append(
                 "\(link(toBoard: next.id)) ends in <strong><time datetime=\"\(end.description)\" data-left=\"long\">\(Words.span(Words.seconds(from: now, to: end)))</time></strong>."
             )
@@ -158,6 +158,8 @@ extension Visit {
         case .entryShown: return "\(user) was shown again on \(board)."
         case .userHidden: return "\(user) was hidden on all boards."
         case .userShown: return "\(user) was shown again on all boards."
+        case .rewardClaimed: return "\(user) claimed a reward of \(board)."
+        case .groupChanged: return "\(user) changed their group on \(board)."
         case .userErased: return "A player was forgotten."
         case .leaderboardCreated: return "\(board) was created."
         case .leaderboardChanged: return "\(board) was changed."

@@ -29,10 +29,10 @@ extension Visit {
                 let lead: HTML? = board.lead.map { $0 == "0" ? ", with the same score as the next" : " by \($0)" }
                 return "<small>\(link(to: text(of: leader.user))) leads\(lead)</small>"
             }
-            let end = board.page.nextReset.map { Words.seconds(from: now, to: $0) }
+            let end = board.end.map { Words.seconds(from: now, to: $0) }
             let rest: HTML =
                 end.map {
-                    "<time data-left datetime=\"\(board.page.nextReset!.description)\">\(Words.shortSpan($0))</time>"
+                    "<time data-left datetime=\"\(board.end!.description)\">\(Words.shortSpan($0))</time>"
                 } ?? "no end"
             return """
                 <tr>

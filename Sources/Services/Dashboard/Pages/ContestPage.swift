@@ -1,0 +1,112 @@
+import Leaderboards
+import NodeCalls
+import PageParts
+import Sharding
+
+/// Who plays with whom, and for what?
+extension Visit {
+    private static let contestRowCount = 10
+
+    func contestPage(_ id: String) async throws -> HTML {
+        let definition = try await service.describe(key(id)).value.definition
+        let address = "\(home)/leaderboards/\(Form.encoded(id))"
+        let standing =
+            definition.contest.tournament == nil
+            ? nil : try await service.apply(TournamentRequest(key(id), user: [])).value
+        var sections: [HTML] = []
+        for rule in definition.contest.groups { sections.append(try await groups(id, rule, definition.usualBoard)) }
+        for window in definition.windows where definition.contest.rewards.contains(where: { $0.window == window.name })
+        {
+            for season in [BoardSelector.currentSeason, BoardSelector.previousSeason] {
+                if let section = try await winners(id, BoardSelector(window: window.name, season: season)) {
+                    sections.append(section)
+                }
+            }
+        }
+        let title: HTML =
+            standing.map { "<strong>\(Words.count($0.playerCount, "player"))</strong> joined \(id) in \($0.season)." }
+            ?? "What is <strong>at stake</strong> on \(id)?"
+        return frame(
+            "The contest of \(id)", in: "Leaderboards",
+            """
+            <header class="field"><div class="wide">
+              <p class="when"><a href="\(home)/leaderboards">Leaderboards</a> / <a href="\(address)">\(id)</a></p>
+              <h1 class="say">\(title)</h1><p class="also">\(terms(of: definition, standing))</p></div></header>
+            <div class="wide page split">\(sections)\(resets(of: definition))
+              <div class="beside">\(testing(definition, address))\(builds(definition.contest.builds, address))</div></div>
+            \(contestDone(on: id))
+            """)
+    }
+
+    private func terms(of definition: LeaderboardDefinition, _ standing: TournamentStanding?) -> HTML {
+        guard let rules = definition.contest.tournament, let standing else {
+            return
+                "Tournaments, leagues, rewards and clans are <a href=\"/docs/http-api#leaderboards\">part of its rules</a>."
+        }
+        var sentences = ["Joining ends on \(moment(standing.endOfJoining)), and play on \(moment(standing.endOfPlay))."]
+        if let capacity = rules.capacity { sentences.append("There is room for \(Words.number(capacity)).") }
+        if let attempts = rules.attempts { sentences.append("Each has \(Words.count(attempts, "attempt")).") }
+        if let size = rules.cohortSize {
+            sentences.append("They play in \(Words.count(standing.cohortCount, "cohort")) of up to \(size).")
+        }
+        if let leagues = rules.leagues { sentences.append("The leagues are \(leagues.names.joined(separator: ", ")).") }
+        return "\(sentences.joined(separator: " "))"
+    }
+
+    func moment(_ time: Timestamp) -> String { "\(Words.date(time)) at \(Words.clock(time)) UTC" }
+
+    private func groups(_ id: String, _ rule: GroupRule, _ board: BoardSelector) async throws -> HTML {
+        var board = board
+        board.dimension = rule.dimension
+        let page = try await service.answer(GroupQuestion(key(id), board, offset: 0, limit: Self.contestRowCount)).value
+        let rows: [HTML] = page.groups.map { group in
+            """
+            <tr><td class="place">\(group.rank)</td><th scope="row"><bdi>\(text(of: group.name))</bdi></th>\
+            <td class="num extra soft">\(Words.number(group.memberCount))</td><td class="num score">\(Words.score(group.score))</td></tr>
+            """
+        }
+        let counted = rule.top.map { "its best \(Words.count($0, "member"))" } ?? "all its members"
+        return """
+            <section><h2>By \(rule.dimension)\(page.season.map { ", \($0)" } ?? "")</h2>
+            <p>\(Words.count(page.total, "group")), each with the \(rule.isAverage ? "average" : "sum") of \(counted).</p>
+            <table class="ranking"><thead><tr><th scope="col" class="place">Place</th><th scope="col">Group</th><th scope="col" class="num extra">Members</th><th scope="col" class="num">Score</th></tr></thead>
+            <tbody>\(rows)</tbody></table></section>
+            """
+    }
+
+    /// Nil if the season has none, or there is no such season.
+    private func winners(_ id: String, _ board: BoardSelector) async throws -> HTML? {
+        let page: RewardPage
+        do throws(ServiceError) {
+            page = try await service.answer(RewardQuestion(key(id), board, offset: 0, limit: Self.contestRowCount))
+                .value
+        } catch {
+            guard error == .refused(.unknownSeason) else { throw error }
+            return nil
+        }
+        guard let season = page.season, !page.winners.isEmpty else { return nil }
+        let rows: [HTML] = page.winners.map { winner in
+            let claimed = winner.claim.claimedAt.map(Words.shortDay) ?? (page.isFinal ? "not yet" : "")
+            return """
+                <tr><td class="place">\(winner.claim.rank)</td><th scope="row">\(link(to: text(of: winner.user)))</th>\
+                <td>\(winner.claim.reward.name)</td><td class="num soft">\(claimed)</td></tr>
+                """
+        }
+        return """
+            <section><h2>\(page.isFinal ? "Rewards of \(season)" : "Rewards if \(season) ended now")</h2>
+            <table class="ranking"><thead><tr><th scope="col" class="place">Place</th><th scope="col">Player</th><th scope="col">Reward</th><th scope="col" class="num">Claimed</th></tr></thead>
+            <tbody>\(rows)</tbody></table>\(page.next == nil ? nil : "<p class=\"small\"><code>laurel rewards list</code> prints all winners.</p>")</section>
+            """
+    }
+
+    private func resets(of definition: LeaderboardDefinition) -> HTML {
+        let coming = definition.windows.flatMap { window in
+            window.upcoming(Self.contestRowCount, after: definition.time(at: now)).map { (window.name, $0) }
+        }
+        let items: [HTML] = coming.sorted { $0.1.start < $1.1.start }.prefix(Self.contestRowCount).map {
+            "<li>\($0) \($1.id) <strong>\(moment($1.start))</strong></li>"
+        }
+        let list: HTML = items.isEmpty ? "<p>There are none.</p>" : "<ul class=\"marks\">\(items)</ul>"
+        return "<section><h2>The next seasons</h2>\(list)</section>"
+    }
+}

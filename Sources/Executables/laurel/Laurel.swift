@@ -19,8 +19,9 @@ struct Laurel: AsyncParsableCommand {
             Tenants.self, Projects.self, Members.self, Keys.self, Plans.self, Limits.self, Settings.self, Filter.self,
             Analytics.self, Usage.self, Prices.self, Statements.self, Budgets.self, Audit.self, Anomalies.self,
             Cluster.self, Nodes.self, Shards.self, Regions.self, Log.self,
-            Checkpoint.self, Feed.self, Boards.self, Replays.self, Import.self, Export.self, Webhooks.self, Backup.self,
-            Restore.self,
+            Checkpoint.self, Feed.self, Boards.self, Replays.self, Seasons.self, Tournament.self, Rewards.self,
+            Groups.self, Clock.self, Fill.self, Submit.self, Receipt.self, Import.self, Export.self, Webhooks.self,
+            Backup.self, Restore.self,
             Migrate.self, Dashboard.self, OwnToken.self, Health.self, Size.self,
         ])
 

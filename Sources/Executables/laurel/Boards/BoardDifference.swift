@@ -19,6 +19,14 @@ struct BoardDifference {
         for name in ["idle_days", "seasons_kept"] {
             compare("expire.\(name)", old["expire"][name], new["expire"][name], isPossible: true)
         }
+        tournament(old["tournament"], new["tournament"])
+        for name in ["builds", "rewards", "groups"] { compare(name, old[name], new[name], isPossible: true) }
+    }
+
+    /// Players stay in their cohorts, so these can't come, go or get another window.
+    private mutating func tournament(_ old: JSONValue, _ new: JSONValue) {
+        let cohortWindows = [old, new].map { $0["cohort_size"] == .null ? JSONValue.null : $0["window"] }
+        compare("tournament", old, new, isPossible: cohortWindows[0] == cohortWindows[1])
     }
 
     private mutating func compare(_ name: String, _ old: JSONValue, _ new: JSONValue, isPossible: Bool) {
@@ -60,12 +68,5 @@ struct BoardDifference {
 }
 
 extension JSONValue {
-    /// Null if there is no such member.
-    fileprivate subscript(name: String) -> JSONValue {
-        if case .object(let members) = self { members[name] ?? .null } else { .null }
-    }
-
-    fileprivate var elements: [JSONValue] { if case .array(let elements) = self { elements } else { [] } }
-
     fileprivate func without(_ names: [String]) -> JSONValue { names.reduce(self) { $0.setting($1, to: nil) } }
 }

@@ -53,19 +53,14 @@ struct BoardPlan {
                     continue
                 }
                 // Null restores the default, which nothing else can say.
-                var patch = step.definition
-                if !patch.has("expire") { patch = patch.setting("expire", to: .null) }
+                let patch = ["expire", "builds", "tournament", "rewards", "groups"].reduce(step.definition) {
+                    $0.setting($1, to: $0[$1])
+                }
                 try await client.change(step.id, patch, version: current.content.version)
             } catch let failure as Failure {
                 throw Failure(failure.code, "\(Output.printable(step.id)): \(failure.description)")
             }
         }
-    }
-}
-
-extension JSONValue {
-    fileprivate func has(_ name: String) -> Bool {
-        if case .object(let members) = self { members[name] != nil } else { false }
     }
 }
 

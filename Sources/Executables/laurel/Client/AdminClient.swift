@@ -46,15 +46,22 @@ struct AdminClient {
     /// - Parameters:
     ///   - path: the part after `root`
     ///   - version: the only version of the record that may be changed; nil for any
+    ///   - requestKey: the idempotency key
     ///   - seconds: timeout for the whole request
     func send<Content>(
         _ method: Method, _ path: String, query: [(String, String?)] = [], body: JSONValue? = nil,
-        version: Int64? = nil, within seconds: Int64 = 30
+        version: Int64? = nil, requestKey: String? = nil, within seconds: Int64 = 30
     ) async throws -> Answer<Content> {
         var request = HTTPClientRequest(url: address + root + path + Self.text(of: query))
         request.method = HTTPMethod(rawValue: method.rawValue)
         request.headers.add(name: "Authorization", value: "Bearer \(token)")
         if let version { request.headers.add(name: "If-Match", value: "\"\(version)\"") }
+        if let requestKey {
+            guard (1...128).contains(requestKey.utf8.count), requestKey.utf8.allSatisfy({ 0x21...0x7E ~= $0 }) else {
+                throw Failure(.usage, "An idempotency key has 1 to 128 visible ASCII characters.")
+            }
+            request.headers.add(name: "Idempotency-Key", value: requestKey)
+        }
         if let body {
             request.headers.add(name: "Content-Type", value: "application/json")
             request.body = .bytes(ByteBuffer(bytes: try JSONEncoder().encode(body)))

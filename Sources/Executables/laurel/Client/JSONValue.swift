@@ -13,6 +13,14 @@ enum JSONValue: Hashable, Sendable {
         .object(Dictionary(uniqueKeysWithValues: members.compactMap { name, value in value.map { (name, $0) } }))
     }
 
+    /// Null if there is no such member.
+    subscript(name: String) -> JSONValue {
+        if case .object(let members) = self { members[name] ?? .null } else { .null }
+    }
+
+    /// Empty unless it is an array.
+    var elements: [JSONValue] { if case .array(let elements) = self { elements } else { [] } }
+
     /// The object with one member replaced, or removed if the value is nil. Anything else becomes an object with that member.
     func setting(_ name: String, to value: JSONValue?) -> JSONValue {
         var members: [String: JSONValue] = [:]

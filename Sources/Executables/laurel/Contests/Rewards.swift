@@ -1,0 +1,44 @@
+import ArgumentParser
+
+struct Rewards: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        abstract: "The rewards of a season: list, claim.", subcommands: [List.self, Claim.self])
+
+    struct List: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(abstract: "List all winners, and who has claimed.")
+        @OptionGroup var board: BoardOptions
+        @Option(help: "The window's name.") var window: String
+        @Option(help: "Such as 2026-W47, or current for the winners if it ended now.") var season = "previous"
+        @Option(help: "Only this user.") var user: String?
+
+        func run() async throws {
+            var (page, winners) = (JSONValue.null, [JSONValue]())
+            repeat {
+                let cursor: String? = if case .string(let next) = page["next"] { next } else { nil }
+                let query = [("window", window), ("season", season), ("user", user), ("cursor", cursor)]
+                page = try await patiently { try await board.ask(.get, "rewards", query + [("limit", "1000")]) }
+                winners += page["winners"].elements
+            } while page["next"] != .null
+            let all = page.setting("winners", to: .array(winners))
+            try board.show("winners", of: all, "rank", "user", "reward", "claimed_at", "prize")
+            if page["final"] != .boolean(true) { Output.remark("The season isn't final: its winners can change.\n") }
+        }
+    }
+
+    struct Claim: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Mark the reward of a user as claimed. It fails if it was claimed before.")
+        @OptionGroup var board: BoardOptions
+        @Argument(help: "The user.") var user: String
+        @Option(help: "The window's name.") var window: String
+        @Option(help: "The season's id, such as 2026-W47.") var season: String
+        @Option(help: "With the same key, a repeated claim gets the first answer again.") var idempotencyKey: String?
+
+        func run() async throws {
+            let claim = try await board.ask(
+                .post, "rewards/\(escaped(user))/claim", [("window", window), ("season", season)],
+                requestKey: idempotencyKey)
+            try board.show(claim, "season", "user", "rank", "reward", "prize", "claimed_at")
+        }
+    }
+}

@@ -175,3 +175,13 @@ class EarlyEnds(NodeTest):
         for season, name in [("previous", "2031-03-04"), ("current", "2031-03-04.2")]:
             page = self.node.on("cars", "GET /top", window="day", season=season, dimension="car:blue")
             self.assertEqual((page["season"], page["entries"]), (name, []))
+
+
+class Restarts(NodeTest):
+    def test_a_change_keeps_the_other_rules_while_the_values_of_runs_are_on_disk(self) -> None:
+        self.create("cars", **DAYS, dimensions=[{"name": "car", "of": "run"}], tournament={"attempts": 3})
+        self.submit("cars", "ann", 1, dimensions={"car": "red"})
+        self.node.restart(orderly=True)
+        self.assertEqual(self.scores("cars"), {"ann": 1})
+        self.assertEqual(self.node.on("cars", "GET")["id"], "cars")
+        self.assertEqual(self.node.on("cars", "PATCH", {"builds": {"required": True}})["tournament"]["attempts"], 3)

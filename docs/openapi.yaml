@@ -20,6 +20,7 @@ paths:
       security: []
       responses:
         "200": {description: It lives., content: {application/json: {schema: {$ref: "#/components/schemas/Status"}}}}
+        default: {$ref: "#/components/responses/Problem"}
   /readyz:
     get:
       operationId: readiness
@@ -28,6 +29,7 @@ paths:
       responses:
         "200": {description: It serves., content: {application/json: {schema: {$ref: "#/components/schemas/Status"}}}}
         "503": {$ref: "#/components/responses/Problem"}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/scores/update:
     post:
       operationId: submitScores
@@ -125,7 +127,12 @@ paths:
           description: The upload was read to its end.
           content:
             application/json: {schema: {$ref: "#/components/schemas/UploadSummary"}}
-            application/x-ndjson: {schema: {type: string, description: UploadProgress lines and one UploadSummary line.}}
+            application/x-ndjson:
+              schema:
+                description: One a line, the summary last.
+                oneOf:
+                  - {$ref: "#/components/schemas/UploadProgress", not: {required: [lines]}}
+                  - $ref: "#/components/schemas/UploadSummary"
         default:
           description: The upload could not go on; the document has resume_from_line.
           content:
@@ -262,6 +269,7 @@ paths:
                     required: [percentile]
                     properties:
                       percentile: {type: number, minimum: 0, maximum: 100}
+                      moved_since: {type: [string, "null"], format: date-time, description: "With since: the time of the snapshot."}
         default: {$ref: "#/components/responses/Problem"}
   /v1/leaderboards/{id}/around/{user}:
     parameters:
@@ -549,6 +557,7 @@ paths:
             schema:
               type: object
               description: A merge patch of the definition, with two members of its own.
+              allOf: [{$ref: "#/components/schemas/Definition"}]
               properties:
                 without_users: {type: array, maxItems: 1000, items: {$ref: "#/components/schemas/User"}}
                 until: {type: string, format: date-time}
@@ -1216,7 +1225,7 @@ components:
         missing: {type: array, items: {type: string}, description: "What it doesn't have, in sentences."}
         started_at: {type: string, format: date-time}
         kept_until: {type: string, format: date-time}
-        rules: {type: object, description: The definition of the ranking that players don't see.}
+        rules: {$ref: "#/components/schemas/Definition", description: The definition of the ranking that players don't see.}
         comparison:
           type: object
           description: Once it is ready.
@@ -1550,6 +1559,7 @@ components:
             me: {oneOf: [{$ref: "#/components/schemas/Entry"}, {type: "null"}]}
             next: {type: [string, "null"]}
             prev: {type: [string, "null"]}
+            moved_since: {type: [string, "null"], format: date-time, description: "With since: the time of the snapshot."}
     UploadProgress:
       type: object
       required: [accepted, unchanged, rejected, skipped, position]
@@ -1736,6 +1746,7 @@ components:
             type: {type: string, format: uri-reference}
             request_id: {type: string}
             doc_url: {type: string, format: uri-reference}
+            retry_after_milliseconds: {type: integer, minimum: 0, description: "Of rate_limited: Retry-After, more exactly."}
     UploadProblem:
       allOf:
         - $ref: "#/components/schemas/Problem"

@@ -71,7 +71,8 @@ def route(method: str, path: str, example: Node) -> Iterator[str]:
     answers = {status: resolved(answer) for status, answer in operation["responses"].items() if status != "default"}
     yield f"### `{method.upper()} {path}`"
     yield cell(operation["summary"] + " " + operation.get("description", ""))
-    target = (example.get("path") or path.format(**NAMES | {"id": example.get("id", "race")})) + ("?" + example["query"] if "query" in example else "")
+    names = NAMES | {"id": example.get("id", NAMES["id"])}
+    target = (example.get("path") or path.format(**names)) + ("?" + example["query"] if "query" in example else "")
     is_stream = "text/event-stream" in answers.get("200", {}).get("content", {})
     request = Request(method.upper(), target, example.get("body"), example.get("type"), is_stream, operation.get("security") != [])
     for language, write in WRITERS.items():

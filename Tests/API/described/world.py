@@ -1,0 +1,107 @@
+"""A test project with something of everything, and the words by which random requests reach it."""
+
+import base64
+import itertools
+import socket
+from typing import Any
+from urllib.parse import quote
+
+from stage import PATIENCE, SECRET, Document, Stage, eventually, token
+
+from described.checker import Answer
+
+USERS = ["ann", "bob", "é名/😀", "nobody"]
+WEEKLY = {"name": "weekly", "every": "week"}
+BOARDS: dict[str, Document] = {
+    "cup": {
+        "columns": [{"type": "integer", "operator": "sum"}], "windows": [WEEKLY], "dimensions": ["clan"],
+        "tournament": {"attempts": 4, "capacity": 30, "cohort_size": 3, "match": "clan",
+                       "leagues": {"names": ["tin", "gold"], "promote": 1}},
+        "rewards": [{"name": "first", "rank": 1, "prize": {"coins": 5}}, {"name": "most", "percent": 60}],
+        "groups": [{"dimension": "clan", "top": 2, "switching": "next_season"}]},
+    "race": {
+        "windows": [WEEKLY], "dimensions": ["clan"], "tie": "shared_dense", "groups": [{"dimension": "clan", "score": "average"}],
+        "builds": {"refused": ["0.9"]}},
+    "laps": {"windows": [WEEKLY, {"name": "days", "every": "day", "snapshots": 3}], "dimensions": ["clan", {"name": "car", "of": "run"}]},
+    "pair": {
+        "columns": [{"name": "points", "type": "integer"}, {"name": "time", "order": "asc", "min": 0}], "windows": [WEEKLY],
+        "dimensions": ["clan"], "groups": [{"dimension": "clan"}], "expire": {"idle_days": 30, "seasons_kept": 2}},
+    "duel": {"windows": [WEEKLY], "dimensions": ["clan"], "tournament": {"join_required": True, "join_seconds": 60}},
+}
+WORDS: dict[str, list[Any]] = {
+    "leaderboard": [*BOARDS, "plain:set", "fresh"], "id": ["fresh", "cup"], "slug": ["race", "none"],
+    "user": USERS, "users": USERS, "without_users": USERS,
+    "window": ["weekly", "weekly", "days", "all_time"], "season": ["2026-W47", "2026-W48", "current", "previous"],
+    "name": ["clan", "weekly", "car"], "names": ["tin", "gold", "iron", "lead"], "league": ["tin"], "match": ["clan", "owls"],
+    "dimension": ["clan", "car"], "dimensions": ["clan", "car"], "by": ["clan", "car"], "group": ["owls", "bats"],
+    "dimension:value": ["clan:owls", "cohort:1", "car:red"], "build": ["1.0", "0.9"], "refused": ["0.9"],
+    "date-time": ["2026-11-25T12:00:00Z", "2026-11-18T12:00:00Z", "2026-11-20T01:00:00+01:00", "2026-12-30T00:00:00Z"],
+    "date": ["2026-01-05"], "at": ["04:00"], "cron": ["0 4 * * MON", "0 0 30 2 *"], "timezone": ["UTC", "Europe/Oslo"],
+    "score": ["5", "5,2", "-1.5"], "ranks": ["1,2", "3"], "percents": ["10,50", "0.1"], "scores": ["9,2"], "at_least": ["1"],
+    "type": ["score.changed", "reward.claimed,group.changed", "season.opened,season.closed", "entry.removed,user.erased,user.hidden"],
+    "Idempotency-Key": [f"k{number}" for number in range(30)],
+    "If-Match": ["*", '"1"', 'W/"2"'], "If-None-Match": ["*", '"1"'], "cursor": [], "ticket": [], "replay": [], "review": [],
+}
+
+
+class World:
+    """The clocks of its leaderboards are in the week 2026-W48, and the week before is final."""
+
+    def __init__(self, stage: Stage) -> None:
+        self.stage, self.words, self.renewals = stage, dict(WORDS), itertools.count()
+        live_key = stage.key
+        stage.enter_test_project()
+        signer = {"id": "k", "algorithm": "HS256", "material": base64.b64encode(SECRET.encode()).decode()}
+        stage.configure(player_tokens={"keys": [signer]}, public_boards=[{"slug": "race", "leaderboard": "race"}], history="all")
+        self.credentials = [
+            stage.key, live_key, stage.make_key("read"), stage.make_key("write"), stage.make_key("read", "write", leaderboards=["cup"]),
+            stage.make_key("read", rate={"requests": 1, "seconds": 3600, "burst": 1}), token("ann", project=stage.project)]
+        self.words["review"] = [self.review()]
+
+    def review(self) -> str:
+        def find() -> Any:
+            self.stage.submit("watched", "cheat", self.stage.scores("watched").get("cheat", 900) + 1)
+            return self.stage.ask("GET", "/v1/reviews")["reviews"]
+
+        self.stage.create("watched")
+        self.change("PUT", "/v1/leaderboards/watched/rules", {"rules": [{"rule": "beyond", "score": 100}]})
+        return str(eventually(find)[0]["id"])
+
+    def renew(self) -> None:
+        """Undoes what random requests have destroyed."""
+        self.stage.ask("DELETE", "/v1/leaderboards/fresh")
+        for user in self.stage.ask("GET", "/v1/hidden?limit=1000")["users"]:
+            self.stage.ask("DELETE", f"/v1/hidden/{quote(user, safe='')}")
+        for name in BOARDS:
+            self.renew_board(name)
+        with socket.create_connection(("127.0.0.1", self.stage.redis), PATIENCE) as redis, redis.makefile("rb") as replies:
+            redis.sendall(f"AUTH {self.stage.key}\r\nZADD plain:set inf ann 2 bob -inf \"caf\\xe9\"\r\n".encode())
+            self.stage.assertEqual([replies.readline()[:1] for _ in range(2)], [b"+", b":"])
+        self.words["key"] = [f"renewal-{next(self.renewals)}", "k0"]
+        score = {"leaderboard": "race", "user": "bob", "score": 1}
+        self.change("POST", "/v1/scores/update", score, {"Idempotency-Key": self.words["key"][0]})
+        self.words["replay"] = [self.change("POST", "/v1/leaderboards/race/replays", {"tie": "last"})["id"]]
+
+    def renew_board(self, name: str) -> None:
+        self.stage.create(name, BOARDS[name])
+        for day in (18, 25):
+            self.change("POST", f"/v1/leaderboards/{name}/clock?to=2026-11-{day}T12:00:00Z")
+            updates = [
+                {"leaderboard": name, "user": user, "scores": [score, 1.5][: len(BOARDS[name].get("columns", "1"))],
+                 "metadata": {"day": day}, "dimensions": {"clan": clan}}
+                for user, score, clan in zip(USERS, [2**53 + 1, day, 18], ["owls", "owls", "bats"])]
+            self.change("POST", "/v1/scores/update", {"updates": updates})
+
+    def change(self, method: str, path: str, body: object = None, headers: dict[str, str] | None = None) -> Any:
+        answer = self.stage.ask(method, path, body, headers)
+        self.stage.assertNotIn("code", answer, path)
+        return answer
+
+    def learn(self, answer: Answer) -> None:
+        """Keeps what later requests can send back."""
+        for document in answer.documents()[:1]:
+            for name, member in [("cursor", "next"), ("ticket", "ticket")]:
+                if document.get(member):
+                    self.words[name] = [document[member]]
+            if "kept_until" in document:
+                self.words["replay"] = [document["id"]]

@@ -5,8 +5,11 @@ and the node stops in order. Each ends with questions about all that there is.
 """
 
 from golden.asked.commands import commands
+from golden.asked.contests import contests
 from golden.asked.control import control, operations
-from golden.asked.reading import readings, state
+from golden.asked.moderation import moderation
+from golden.asked.reading import readings, searches, state, streams
+from golden.asked.reports import reports
 from golden.asked.requests import admin, http, redis, score, submit
 from golden.asked.scores import SEALED, boards, removals, scores, submissions, uploads
 from golden.steps import Step
@@ -15,7 +18,8 @@ __all__ = ["first_day", "next_day", "state"]
 
 
 def first_day() -> list[Step]:
-    parts = (control, boards, scores, submissions, uploads, commands, removals, readings, operations)
+    parts = (control, boards, scores, submissions, uploads, commands, removals, moderation, contests, readings, searches, streams,
+             reports, operations)  # fmt: skip
     return [step for part in parts for step in part()]
 
 

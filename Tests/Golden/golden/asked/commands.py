@@ -94,7 +94,7 @@ def connections() -> Iterator[Step]:
     for question in ("PING", "ECHO hello", "SELECT 0", "SELECT 1", "CLIENT SETNAME me", "CLIENT GETNAME", "READONLY", "READWRITE"):
         yield redis(question)
     for question in ("INFO", "COMMAND", "CONFIG GET appendfsync", "CLIENT ID", "CLUSTER INFO", "CLUSTER SLOTS", "CLUSTER SHARDS",
-                     "CLUSTER NODES", "CLUSTER MYID"):
+                     "CLUSTER NODES", "CLUSTER MYID", "TIME", "COMMAND DOCS ZADD"):
         yield redis(question, loose=True)
     yield redis("CLUSTER KEYSLOT {t}from")
     # A project with two keys.
@@ -105,5 +105,6 @@ def connections() -> Iterator[Step]:
         yield redis(question, on="c")
     yield redis("FLUSHDB", on="c")
     yield redis("DBSIZE", on="c")
+    yield redis("FLUSHALL", on="c")
     yield redis("RESET", on="c")
     yield redis("QUIT", on="c")

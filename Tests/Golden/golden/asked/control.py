@@ -106,5 +106,7 @@ def operations() -> Iterator[Step]:
                     "POST /regions/eu/promote"):  # fmt: skip
         yield admin(request)
     yield admin("POST /shards/1/move", json={"to": "2"})
+    yield admin("POST /shards/divide", json={"to": 64, "dry_run": True})
+    yield admin("POST /regions/eu/leaderboards", json={"project": "race", "leaderboard": "laps"})
     yield admin("POST /shards/1/quarantine", json={"reason": "a test"})
     yield admin("POST /log/consumers/remove", json={"consumer": "audit"})

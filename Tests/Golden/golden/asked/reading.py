@@ -2,6 +2,8 @@
 
 from collections.abc import Iterator
 
+from golden.asked.contests import contest_state
+from golden.asked.moderation import moderation_state
 from golden.asked.requests import admin, http, redis
 from golden.asked.scores import COLUMNS, TIES, board
 from golden.steps import Step
@@ -28,6 +30,19 @@ def readings() -> Iterator[Step]:
     yield {"title": "GET /readyz", "http": "GET /readyz"}
     yield {"title": "no key", "http": "GET /v1/leaderboards"}
     yield {"title": "a wrong key", "http": "GET /v1/leaderboards", "headers": {"X-Api-Key": "lrl_live_wrong"}}
+
+
+def searches() -> Iterator[Step]:
+    for target in ("place?score=50&radius=1", "range?min_score=20&max_score=150", "histogram?buckets=4", "tiers?ranks=2,5&user=user-1"):
+        yield http(f"GET /v1/leaderboards/integer-sum-desc/{target}")
+    yield http("GET /v1/leaderboards/windows/resets?limit=2")
+
+
+def streams() -> Iterator[Step]:
+    """A step waits for the end of its answer, so it can only ask for streams that are refused."""
+    yield http("POST /v1/live/tickets", loose=True)
+    for target in ("/v1/leaderboards/nowhere/live", "/v1/live?board=nowhere", "/b/nowhere/live"):
+        yield http(f"GET {target}")
 
 
 SEASONS = {
@@ -63,6 +78,8 @@ def state() -> Iterator[Step]:
     for key in ("arena", "{t}from", "{t}to", "lasting", "short"):
         yield redis(f"ZRANGE {key} 0 -1 WITHSCORES")
         yield redis(f"PEXPIRETIME {key}")
+    yield from moderation_state()
+    yield from contest_state()
     yield from control_state()
 
 

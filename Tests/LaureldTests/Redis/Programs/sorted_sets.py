@@ -9,7 +9,7 @@ INFINITE = float("inf")
 
 
 class Adding(Session):
-    def test_zadd(self):
+    def test_zadd(self) -> None:
         z = self.client
         self.assertEqual(z.zadd(A, {"ann": 1, "bob": 2.5, b"\x00\xff": -3}), 3)
         self.assertEqual(z.zadd(A, {"ann": 5, "dan": 4}, nx=True), 1)
@@ -27,37 +27,37 @@ class Adding(Session):
             z.zadd(A, {"i": INFINITE})
             z.zadd(A, {"i": -INFINITE}, incr=True)
 
-    def test_zincrby(self):
+    def test_zincrby(self) -> None:
         self.assertEqual(self.client.zincrby(A, 1.5, "ann"), 1.5)
         self.assertEqual(self.client.zincrby(A, -2, "ann"), -0.5)
         self.assertEqual(self.client.zincrby(A, INFINITE, "ann"), INFINITE)
 
-    def test_removing(self):
+    def test_removing(self) -> None:
         z = self.client
         z.zadd(A, {"m%d" % i: i for i in range(10)})
         self.assertEqual(z.zrem(A, "m0", "none"), 1)
         self.assertEqual(z.zremrangebyrank(A, 0, 1), 2)
         self.assertEqual(z.zremrangebyscore(A, "(3", 5), 2)
         self.assertEqual(z.zrange(A, 0, -1), [b"m3", b"m6", b"m7", b"m8", b"m9"])
-        z.zadd(B, {name: 0 for name in "abcde"})
+        z.zadd(B, dict.fromkeys("abcde", 0))
         self.assertEqual(z.zremrangebylex(B, "[b", "(d"), 2)
         self.assertEqual(z.zrange(B, 0, -1), [b"a", b"d", b"e"])
 
 
 class Reading(Session):
-    def setUp(self):
+    def setUp(self) -> None:
         super().setUp()
         self.client.zadd(A, {"ann": 1, "bob": 2, "cid": 3.5, "dan": 4})
         self.client.zadd(B, {"bob": 10, "dan": 20, "eve": 30})
-        self.client.zadd(C, {name: 0 for name in "abcde"})
+        self.client.zadd(C, dict.fromkeys("abcde", 0))
 
-    def test_counting(self):
+    def test_counting(self) -> None:
         z = self.client
         self.assertEqual((z.zcard(A), z.zcard("none")), (4, 0))
         self.assertEqual((z.zcount(A, 2, "+inf"), z.zcount(A, "(2", 3.5)), (3, 1))
         self.assertEqual((z.zlexcount(C, "-", "+"), z.zlexcount(C, "(a", "[c")), (5, 2))
 
-    def test_scores_and_ranks(self):
+    def test_scores_and_ranks(self) -> None:
         z = self.client
         self.assertEqual((z.zscore(A, "cid"), z.zscore(A, "none")), (3.5, None))
         self.assertEqual(z.zmscore(A, ["ann", "none", "dan"]), [1.0, None, 4.0])
@@ -66,7 +66,7 @@ class Reading(Session):
             self.assertEqual(pairs([z.zrank(A, "cid", withscore=True)]), [(2, 3.5)])
             self.assertEqual(pairs([z.zrevrank(A, "cid", withscore=True)]), [(1, 3.5)])
 
-    def test_zrange(self):
+    def test_zrange(self) -> None:
         z = self.client
         self.assertEqual(z.zrange(A, 1, -2), [b"bob", b"cid"])
         self.assertEqual(z.zrange(A, 0, 1, desc=True), [b"dan", b"cid"])
@@ -78,7 +78,7 @@ class Reading(Session):
         self.assertEqual(z.zrevrange(A, 0, 0), [b"dan"])
         self.assertEqual(pairs(z.zrevrange(A, 0, 0, withscores=True)), [(b"dan", 4)])
 
-    def test_ranges_by_older_names(self):
+    def test_ranges_by_older_names(self) -> None:
         z = self.client
         self.assertEqual(z.zrangebyscore(A, 2, 4, start=0, num=2), [b"bob", b"cid"])
         self.assertEqual(pairs(z.zrangebyscore(A, "-inf", "(2", withscores=True)), [(b"ann", 1)])
@@ -88,7 +88,7 @@ class Reading(Session):
         self.assertEqual(z.zrangebylex(C, "-", "+", start=3, num=5), [b"d", b"e"])
         self.assertEqual(z.zrevrangebylex(C, "+", "[d"), [b"e", b"d"])
 
-    def test_zrangestore(self):
+    def test_zrangestore(self) -> None:
         z = self.client
         self.assertEqual(z.zrangestore(D, A, 1, 2), 2)
         self.assertEqual(pairs(z.zrange(D, 0, -1, withscores=True)), [(b"bob", 2), (b"cid", 3.5)])
@@ -97,14 +97,14 @@ class Reading(Session):
         self.assertEqual(z.zrangestore(D, C, "[x", "+", bylex=True), 0)
         self.assertEqual(z.exists(D), 0)
 
-    def test_random_members(self):
+    def test_random_members(self) -> None:
         z = self.client
         self.assertIn(z.zrandmember(A), [b"ann", b"bob", b"cid", b"dan"])
         self.assertEqual(sorted(z.zrandmember(A, 9)), [b"ann", b"bob", b"cid", b"dan"])
         self.assertEqual(len(z.zrandmember(A, -9)), 9)
         self.assertEqual(sorted(pairs(z.zrandmember(B, 9, withscores=True))), [(b"bob", 10), (b"dan", 20), (b"eve", 30)])
 
-    def test_scanning(self):
+    def test_scanning(self) -> None:
         z = self.client
         z.zadd(D, {"m%04d" % i: i for i in range(3000)})
         seen = dict(z.zscan_iter(D, count=100))
@@ -115,11 +115,11 @@ class Reading(Session):
 
 
 class Taking(Session):
-    def setUp(self):
+    def setUp(self) -> None:
         super().setUp()
         self.client.zadd(A, {"ann": 1, "bob": 2, "cid": 3, "dan": 4, "eve": 5})
 
-    def test_popping(self):
+    def test_popping(self) -> None:
         z = self.client
         self.assertEqual(pairs(z.zpopmin(A)), [(b"ann", 1)])
         self.assertEqual(pairs(z.zpopmax(A, 2)), [(b"eve", 5), (b"dan", 4)])
@@ -127,14 +127,14 @@ class Taking(Session):
         self.assertEqual((z.zpopmin(A), z.zpopmax(A)), ([], []))
         self.assertEqual(z.exists(A), 0)
 
-    def test_zmpop(self):
+    def test_zmpop(self) -> None:
         key, popped = self.client.zmpop(2, [D, A], min=True, count=2)
         self.assertEqual((key, pairs(popped)), (A.encode(), [(b"ann", 1), (b"bob", 2)]))
         key, popped = self.client.zmpop(1, [A], max=True)
         self.assertEqual(pairs(popped), [(b"eve", 5)])
         self.assertIsNone(self.client.zmpop(1, [D], min=True))
 
-    def test_what_would_block_takes_what_is_there(self):
+    def test_what_would_block_takes_what_is_there(self) -> None:
         z = self.client
         self.assertEqual(list(z.bzpopmin([D, A], timeout=1)), [A.encode(), b"ann", 1.0])
         self.assertEqual(list(z.bzpopmax(A, timeout=1)), [A.encode(), b"eve", 5.0])
@@ -143,15 +143,15 @@ class Taking(Session):
 
 
 class Combining(Session):
-    def setUp(self):
+    def setUp(self) -> None:
         super().setUp()
         self.client.zadd(A, {"ann": 1, "bob": 2, "cid": 3})
         self.client.zadd(B, {"bob": 10, "cid": 20, "dan": 30})
 
-    def check(self, reply, *expected):
+    def check(self, reply: object, *expected: tuple[bytes, float]) -> None:
         self.assertEqual(pairs(reply), list(expected))
 
-    def test_union(self):
+    def test_union(self) -> None:
         z = self.client
         self.assertEqual(z.zunion([A, B]), [b"ann", b"bob", b"cid", b"dan"])
         self.check(z.zunion([A, B], withscores=True), (b"ann", 1), (b"bob", 12), (b"cid", 23), (b"dan", 30))
@@ -161,7 +161,7 @@ class Combining(Session):
         self.check(z.zrange(D, 0, -1, withscores=True), (b"dan", 0), (b"ann", 2), (b"bob", 4), (b"cid", 6))
         self.assertEqual(z.zunionstore(D, [A, B], aggregate="MAX"), 4)
 
-    def test_intersection(self):
+    def test_intersection(self) -> None:
         z = self.client
         self.assertEqual(z.zinter([A, B]), [b"bob", b"cid"])
         self.check(z.zinter({A: 1, B: 0.5}, withscores=True), (b"bob", 7), (b"cid", 13))
@@ -170,7 +170,7 @@ class Combining(Session):
         self.assertEqual(z.zinterstore(D, [A, B], aggregate="MAX"), 2)
         self.check(z.zrange(D, 0, -1, withscores=True), (b"bob", 10), (b"cid", 20))
 
-    def test_difference(self):
+    def test_difference(self) -> None:
         z = self.client
         self.assertEqual(z.zdiff([A, B]), [b"ann"])
         self.check(z.zdiff([B, A], withscores=True), (b"dan", 30))
@@ -179,7 +179,7 @@ class Combining(Session):
 
 
 class Keys(Session):
-    def test_keys(self):
+    def test_keys(self) -> None:
         z = self.client
         for key in (A, B, C):
             z.zadd(key, {"ann": 1})
@@ -194,26 +194,23 @@ class Keys(Session):
         self.assertTrue(z.copy(D, B, replace=True))
         self.assertEqual((z.delete(A, "none"), z.unlink(B, C, D), z.dbsize()), (1, 3, 0))
 
-    def test_time_to_live(self):
+    def test_time_to_live(self) -> None:
         z = self.client
         z.zadd(A, {"ann": 1})
         self.assertEqual((z.ttl(A), z.pttl(A), z.ttl(D)), (-1, -1, -2))
-        try:
-            self.assertTrue(z.expire(A, 100))
-        except redis.ResponseError as problem:
-            return self.skipTest(problem)  # Said, not served yet.
+        self.assertTrue(z.expire(A, 100))
         self.assertTrue(90 < z.ttl(A) <= 100)
         self.assertTrue(z.persist(A))
         self.assertEqual(z.ttl(A), -1)
 
-    def test_other_types_are_refused(self):
+    def test_other_types_are_refused(self) -> None:
         if not IS_REDIS:
-            with self.refused("Laurel has only sorted sets"):
-                self.client.set("a", "b")
+            with self.refused("but no lists"):
+                self.client.lpush("a", "b")
 
 
 class Completeness(unittest.TestCase):
-    def test_no_method_of_sorted_sets_is_left_out(self):
+    def test_no_method_of_sorted_sets_is_left_out(self) -> None:
         with open(__file__, encoding="utf-8") as source:
             text = source.read()
         methods = [name for name in vars(redis.commands.core.SortedSetCommands) if not name.startswith("_")]
@@ -222,7 +219,7 @@ class Completeness(unittest.TestCase):
 
 
 class Connection(Session):
-    def test_what_a_client_says_of_itself(self):
+    def test_what_a_client_says_of_itself(self) -> None:
         z = self.client
         self.assertTrue(z.ping())
         self.assertEqual(z.echo("hello"), b"hello")

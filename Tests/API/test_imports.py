@@ -62,6 +62,7 @@ class Imports(Stage):
     def setUp(self) -> None:
         super().setUp()
         self.environment |= {"LAUREL_HTTP": self.proxy.url, "PATH": f"{PROGRAMS}:{os.environ['PATH']}"}
+        self.environment |= {"LAUREL_ADMIN": self.admin, "LAUREL_TOKEN": "@laurel-data/operator.key"}
 
     def laurel(self, words: str, file: str | bytes | None = None, *, code: int = 0, **options: Any) -> str:
         if file is not None:
@@ -145,7 +146,8 @@ class Imports(Stage):
 
     def follow(self, guide: str, redis: int = 0) -> None:
         text = (REPOSITORY / f"docs/guides/{guide}.md").read_text().replace("http://127.0.0.1:8080", self.proxy.url)
-        steps = re.findall(r"```sh\n(.*?)```\n+(?:```text\n(.*?)```)?", text.replace("6379", str(redis)), re.DOTALL)
+        text = re.sub(r"\b6379\b", str(redis), re.sub(r"\b6380\b", str(self.redis), text))
+        steps = re.findall(r"```sh\n(.*?)```\n+(?:```text\n(.*?)```)?", text, re.DOTALL)
         self.assertTrue(any(expected for _, expected in steps))
         for commands, expected in steps:
             printed = run("bash", "-eo", "pipefail", "-c", commands, cwd=self.folder, env=self.environment, stdin=subprocess.DEVNULL)

@@ -1,0 +1,144 @@
+"""laurel copy-redis, from a real redis-server to a real node."""
+
+import random
+import socket
+import subprocess
+from typing import Any
+
+import redis
+from stage import PATIENCE, PROGRAMS, Child, Stage
+
+PASSWORD = "word"
+HOUR_MILLISECONDS = 3_600_000
+
+
+def contents(server: Any) -> dict[bytes, object]:
+    readers = {
+        b"string": server.get, b"hash": server.hgetall, b"set": lambda key: set(server.smembers(key)),
+        b"zset": lambda key: server.zrange(key, 0, -1, withscores=True),
+    }  # fmt: skip
+    return {key: readers[server.type(key)](key) for key in server.scan_iter(count=1000)}
+
+
+class Copying(Stage):
+    def setUp(self) -> None:
+        super().setUp()
+        with socket.create_server(("127.0.0.1", 0)) as free:
+            self.source_port = free.getsockname()[1]
+        options = ["--port", str(self.source_port), "--bind", "127.0.0.1", "--save", "", "--requirepass", PASSWORD]
+        self.enterContext(Child("redis-server", *options, cwd=self.folder)).line("Ready")
+        self.project = self.administer("POST", "/tenants/default/projects", {"id": "shop~redis", "name": "Shop"})["id"]
+        self.key = self.make_key("read", "write", "admin")
+        self.environment |= {"LAUREL_KEY": self.key, "REDISCLI_AUTH": PASSWORD}
+        self.source, self.target = self.connect(self.source_port, PASSWORD), self.connect(self.redis, self.key)
+
+    def connect(self, port: int, password: str) -> Any:
+        return self.enterContext(redis.Redis(host="127.0.0.1", port=port, password=password, socket_timeout=PATIENCE))
+
+    def copy(self, *words: str, code: int = 0, ports: tuple[int, int] | None = None, **variables: str) -> subprocess.CompletedProcess[str]:
+        source, target = (f"redis://127.0.0.1:{port}" for port in ports or (self.source_port, self.redis))
+        done = subprocess.run(
+            [PROGRAMS / "laurel", "copy-redis", source, "--to", target, *words], capture_output=True, text=True, check=False,
+            cwd=self.folder, env=self.environment | variables, stdin=subprocess.DEVNULL, timeout=PATIENCE)
+        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
+        return done
+
+    def fill(self, prefix: bytes, name: bytes = b"ann") -> None:
+        """Creates a key of each type."""
+        self.source.set(prefix + b"string", name)
+        self.source.hset(prefix + b"hash", name, name)
+        self.source.sadd(prefix + b"set", name, 7)
+        self.source.zadd(prefix + b"zset", {name: 0.1, "top": float("inf"), "bottom": float("-inf"), "tiny": 5e-324})
+
+    def test_all_types_arrive_with_any_bytes_and_scores(self) -> None:
+        for number, name in enumerate([b"ann", b"", bytes(range(256)), b"long" * 16_000]):
+            self.fill(b"\xff\0\r\n {%d}" % number, name)
+        self.assertEqual(self.copy().stdout, "16 keys copied, 0 pruned, 0 skipped.\n")
+        self.assertEqual(contents(self.target), contents(self.source))
+
+    def test_keys_keep_their_expiry(self) -> None:
+        self.fill(b"lasting:")
+        self.fill(b"ending:")
+        deadline = 4_102_444_800_000
+        for key in self.source.keys("ending:*"):
+            self.source.pexpireat(key, deadline)
+        self.copy()
+        self.assertEqual([self.target.ttl(key) for key in self.source.keys("lasting:*")], [-1] * 4)
+        for key in self.source.keys("ending:*"):
+            # The time that is left is copied, so the deadline moves by the duration of the copy.
+            self.assertAlmostEqual(self.target.execute_command("PEXPIRETIME", key), deadline, delta=HOUR_MILLISECONDS)
+
+    def test_collections_larger_than_one_command_and_many_keys(self) -> None:
+        chance = random.Random(1)
+        names = [chance.randbytes(500) for _ in range(5000)]
+        self.source.zadd("zset", {name: chance.uniform(-1e9, 1e9) for name in names})
+        self.source.hset("hash", mapping={name: name[:9] for name in names})
+        self.source.sadd("set", *names)
+        self.source.mset({f"string-{number}": number for number in range(1200)})
+        self.assertIn("1203 keys copied", self.copy().stdout)
+        # Not assertEqual, whose report of a difference would take minutes.
+        self.assertTrue(contents(self.target) == contents(self.source))
+
+    def test_a_repetition_replaces_members_types_and_expiry(self) -> None:
+        self.fill(b"")
+        self.source.expire("zset", 86_400)
+        self.copy()
+        self.source.zrem("zset", "ann")
+        self.source.persist("zset")
+        self.source.srem("set", 7)
+        self.source.set("hash", "a string now")
+        for _ in range(2):
+            self.assertEqual(self.copy().stdout, "4 keys copied, 0 pruned, 0 skipped.\n")
+            self.assertEqual(contents(self.target), contents(self.source))
+        self.assertEqual(self.target.ttl("zset"), -1)
+
+    def test_only_pruning_deletes_and_only_what_matches(self) -> None:
+        self.fill(b"a:")
+        self.fill(b"b:")
+        self.target.mset({"a:old": 1, "b:old": 1})
+        self.assertEqual(self.copy("--match", "a:*").stdout, "4 keys copied, 0 pruned, 0 skipped.\n")
+        self.source.delete("a:zset")
+        self.assertEqual(self.copy("--match", "a:*", "--prune").stdout, "3 keys copied, 2 pruned, 0 skipped.\n")
+        self.assertEqual(sorted(self.target.keys()), [b"a:hash", b"a:set", b"a:string", b"b:old"])
+
+    def test_leaderboards_with_a_definition_are_neither_replaced_nor_pruned(self) -> None:
+        for board in ("race", "cup"):
+            self.create(board)
+            self.submit(board, "ann", 1)
+        self.source.zadd("race", {"bob": 2})
+        self.assertIn("race", self.copy("--prune", code=6).stderr)
+        self.assertEqual([self.scores("race"), self.scores("cup")], [{"ann": 1}] * 2)
+
+    def test_a_list_and_a_huge_string_are_named_and_the_rest_is_copied(self) -> None:
+        self.fill(b"")
+        expected = contents(self.source)
+        self.source.rpush("jobs", "mail")
+        self.source.set("film", bytes(2**20 + 1))
+        done = self.copy(code=6)
+        self.assertEqual(done.stdout, "4 keys copied, 0 pruned, 2 skipped.\n")
+        self.assertRegex(done.stderr, r"film: .*1 MiB.*\n.*jobs: .*list")
+        self.assertEqual(contents(self.target), expected)
+
+    def test_wrong_passwords_and_missing_rights_change_nothing(self) -> None:
+        self.fill(b"")
+        self.target.set("old", 1)
+        for variable, value, port in (
+            ("REDISCLI_AUTH", "mistaken", self.source_port), ("LAUREL_KEY", "mistaken", self.redis),
+            ("LAUREL_KEY", self.make_key("read"), self.redis),
+        ):  # fmt: skip
+            with self.subTest(variable):
+                complaint = self.copy("--prune", code=1, ports=None, **{variable: value}).stderr
+                self.assertIn(str(port), complaint)
+                self.assertNotIn(value, complaint)
+        self.assertEqual(contents(self.target), {b"old": b"1"})
+
+    def test_the_key_can_come_from_a_file(self) -> None:
+        self.fill(b"")
+        (self.folder / "shop.key").write_text(self.key + "\n")
+        self.assertIn("4 keys copied", self.copy("--key", "@shop.key", LAUREL_KEY="mistaken").stdout)
+
+    def test_swapped_addresses_leave_redis_as_it_is(self) -> None:
+        self.fill(b"")
+        done = self.copy("--prune", code=1, ports=(self.redis, self.source_port), REDISCLI_AUTH=self.key, LAUREL_KEY=PASSWORD)
+        self.assertIn("--to", done.stderr)
+        self.assertEqual(self.source.dbsize(), 4)

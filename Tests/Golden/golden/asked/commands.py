@@ -36,6 +36,10 @@ def commands() -> Iterator[Step]:
     yield redis("ZREMRANGEBYSCORE lex 0 0")
     yield redis("EXISTS lex")
     yield from several_sets()
+    yield from strings()
+    yield from hashes()
+    yield from sets()
+    yield from keys_of_all_types()
     yield from expiry()
     yield from transactions()
     yield from connections()
@@ -53,6 +57,54 @@ def several_sets() -> Iterator[Step]:
         "COPY {t}from {t}copy", "RENAME {t}copy {t}moved", "RENAMENX {t}moved {t}from", "DEL {t}moved", "UNLINK {t}part {t}none",
     ):  # fmt: skip
         yield redis(question)
+
+
+def strings() -> Iterator[Step]:
+    for question in (
+        "SET motto hello", "SET motto other NX", "SET motto Hello XX GET", "SETNX motto other", "APPEND motto ,world", "STRLEN motto",
+        "SETRANGE motto 6 W", "GETRANGE motto 0 4", "SUBSTR motto -5 -1", "GET motto", "GET nowhere", "SET motto a NX XX",
+        "INCR games", "INCRBY games 10", "DECR games", "DECRBY games 3", "INCRBYFLOAT games 0.25", "INCR games", "GETSET games 0",
+        "MSET {t}one 1 {t}two 2", "MSETNX {t}two 3 {t}three 3", "MGET {t}one {t}two {t}three", "GETDEL {t}two",
+        "SETEX session 3600 ann", "PSETEX lock 3600000 mine", "GETEX lock PERSIST", f"GETEX lock EXAT {FAR}", "SET lock yours KEEPTTL",
+        "EXPIRETIME lock", f"SET ticket 1 PXAT {FAR}500", "PEXPIRETIME ticket",
+    ):  # fmt: skip
+        yield redis(question)
+    yield redis("SET empty", "")
+
+
+def hashes() -> Iterator[Step]:
+    yield redis("HSET {t}ann name", "Ann ÆØÅ")
+    for question in (
+        "HKEYS {t}ann", "HVALS {t}ann", "HRANDFIELD {t}ann -2 WITHVALUES", "HMSET {t}ann level 3 clan red", "HSETNX {t}ann level 9",
+        "HINCRBY {t}ann level 1", "HINCRBYFLOAT {t}ann speed 1.5", "HINCRBY {t}ann name 1", "HGET {t}ann level", "HMGET {t}ann clan none",
+        "HDEL {t}ann clan none", "HLEN {t}ann", "HSTRLEN {t}ann name", "HEXISTS {t}ann clan", "HGETALL {t}ann",
+        "HSCAN {t}ann 0 MATCH le* COUNT 100", "HGET arena ann",
+    ):  # fmt: skip
+        yield redis(question)
+
+
+def sets() -> Iterator[Step]:
+    for question in (
+        "SADD {t}friends b c x", "SADD {t}clan c y", "SREM {t}friends x nobody", "SMEMBERS {t}friends", "SISMEMBER {t}friends b",
+        "SMISMEMBER {t}friends c y", "SCARD {t}friends", "SSCAN {t}friends 0 MATCH b* COUNT 100", "SINTER {t}friends {t}clan",
+        "SUNION {t}friends {t}clan", "SDIFF {t}friends {t}clan", "SINTERCARD 2 {t}friends {t}clan",
+        "SUNIONSTORE {t}known {t}friends {t}clan", "SINTERSTORE {t}close {t}friends {t}clan", "SDIFFSTORE {t}far {t}friends {t}clan",
+        # Of one member, so that chance has no choice.
+        "SRANDMEMBER {t}close", "SPOP {t}close", "SMOVE {t}far {t}clan b", "ZINTER 2 {t}from {t}friends WEIGHTS 1 0 WITHSCORES",
+    ):  # fmt: skip
+        yield redis(question)
+
+
+def keys_of_all_types() -> Iterator[Step]:
+    for question in (
+        "TYPE motto", "TYPE {t}ann", "TYPE {t}clan", "COPY {t}ann {t}twin", "RENAME {t}twin {t}one", "HLEN {t}one",
+        f"EXPIREAT {{t}}known {FAR}", "ZADD motto 1 ann", "LPUSH jobs mail",
+    ):  # fmt: skip
+        yield redis(question)
+    yield redis("MEMORY USAGE {t}ann", loose=True)
+    for title, member in (("an empty member", ""), ("a long member", "long" * 100)):
+        yield redis("ZADD unusual 1", member, title=title)
+    yield redis("ZRANGE unusual 0 -1")
 
 
 def expiry() -> Iterator[Step]:
@@ -102,6 +154,8 @@ def connections() -> Iterator[Step]:
     yield redis("ZADD only 1.5 a", on="c")
     yield redis("RANDOMKEY", on="c", loose=True)
     for question in ("SCAN 0 MATCH onl* COUNT 1000", "DBSIZE", "ZSCORE only a", "ZRANGE only 0 -1 WITHSCORES", "ZRANDMEMBER only -2"):
+        yield redis(question, on="c")
+    for question in ("HSET fields a 1", "HGETALL fields", "SADD members a", "SMEMBERS members", "SCAN 0 TYPE hash COUNT 1000"):
         yield redis(question, on="c")
     yield redis("FLUSHDB", on="c")
     yield redis("DBSIZE", on="c")

@@ -122,7 +122,7 @@ let package = Package(
 
         .target(name: "Admission", dependencies: [], path: "Sources/Core/Admission", swiftSettings: busy),
         .target(
-            name: "RESP", dependencies: [nioCore], path: "Sources/Core/RESP",
+            name: "RESP", dependencies: ["CIntrinsics", nioCore], path: "Sources/Core/RESP",
             swiftSettings: rawMemory),
 
         .target(

@@ -1117,7 +1117,7 @@ components:
       content:
         application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}
   schemas:
-    ID: {type: string, pattern: "^[a-z0-9_-]{1,64}$"}
+    ID: {type: string, maxLength: 64, pattern: "^[a-z0-9_-]+(~redis)?$", description: "Only a project's id can end with ~redis: its keys then lie in one shard."}
     Name: {type: string, minLength: 1, maxLength: 200}
     Time: {type: string, format: date-time}
     OptionalTime: {type: [string, "null"], format: date-time}

@@ -180,3 +180,10 @@ extension Column {
         return magnitude(ofBits: high) < magnitude(ofBits: low)
     }
 }
+
+extension LeaderboardKey {
+    /// Ends the id of a project whose keys all lie in one shard (docs/decisions/0048). No other id can have a `~`.
+    package static let togetherEnding = "~redis"
+
+    package var liesTogether: Bool { project.utf8.reversed().starts(with: Self.togetherEnding.utf8.reversed()) }
+}

@@ -4,7 +4,8 @@ extension MemberTable {
     /// Number of names to look up at once: enough to hide the latency, few enough for the L1 cache.
     private static var groupSize: Int { 32 }
 
-    /// Looks up many names: `slots[i]` becomes the slot of the name at `ranges[i]`, or `noSlot`. In a large table this
+    /// Looks up many names: `slots[i]` becomes the slot of the name at `ranges[i]`, or `noSlot`, also for the empty name.
+    /// In a large table this
     /// is two to three times as fast as single look-ups, because cache misses overlap.
     package func find(
         _ bytes: UnsafeRawBufferPointer, at ranges: UnsafeBufferPointer<Range<Int>>,

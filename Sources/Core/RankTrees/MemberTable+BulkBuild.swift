@@ -66,7 +66,7 @@ extension MemberTable {
     ///
     /// - Returns: the number of slots in the chunk; nil if it's malformed, which makes the table unusable
     package mutating func restore(
-        chunk: Int, _ bytes: UnsafeRawBufferPointer, hashes: inout RestoredHashes
+        chunk: Int, _ bytes: UnsafeRawBufferPointer, isWide: Bool = false, hashes: inout RestoredHashes
     ) -> Int? {
         precondition(chunk * Self.chunkSlots == slotCapacity, "chunks must be restored in order")
         let first = slotCapacity
@@ -75,21 +75,22 @@ extension MemberTable {
         var slot = first
         var position = 0
         while position < bytes.count {
-            let length = unsafe Int(bytes[position])
-            guard slot < first + Self.chunkSlots, position + 1 + length <= bytes.count else { return nil }
+            guard slot < first + Self.chunkSlots,
+                let (place, next) = unsafe FrozenNames.name(at: position, in: bytes, isWide: isWide)
+            else { return nil }
             if slot >= end {
                 // The slot lost its name after the snapshot began.
-                guard length == 0 else { return nil }
-            } else if length == 0 {
-                pushFree(UInt32(slot))
-                hashes.setHole(slot)
-            } else {
-                let name = unsafe UnsafeRawBufferPointer(rebasing: bytes[(position + 1)..<(position + 1 + length)])
+                guard place == nil else { return nil }
+            } else if let place {
+                let name = unsafe UnsafeRawBufferPointer(rebasing: bytes[place])
                 setOffset(unsafe names.append(name), of: UInt32(slot))
                 hashes.set(unsafe hash(of: name), of: slot)
                 count += 1
+            } else {
+                pushFree(UInt32(slot))
+                hashes.setHole(slot)
             }
-            position += 1 + length
+            position = next
             slot += 1
         }
         for hole in slot..<max(slot, end) {

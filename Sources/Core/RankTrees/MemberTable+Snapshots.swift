@@ -56,19 +56,24 @@ extension MemberTable {
 
     private func freeze(chunk: Int) -> FrozenNames {
         let first = chunk * Self.chunkSlots
+        // If the chunk has grown since the snapshot began, it ends with slots without names, which `restore` accepts.
+        let slots = UInt32(first)..<UInt32(min(first + Self.chunkSlots, slotCapacity))
+        let isWide = hasUnusualNames && slots.contains { contains($0) && !(1...255 ~= (unsafe name(of: $0).count)) }
         var bytes: [UInt8] = []
         bytes.reserveCapacity(Self.chunkSlots * 16)
-        // If the chunk has grown since the snapshot began, it ends with slots without names, which `restore` accepts.
-        for slot in first..<min(first + Self.chunkSlots, slotCapacity) {
-            guard contains(UInt32(slot)) else {
-                bytes.append(0)
-                continue
+        for slot in slots {
+            let hasName = contains(slot)
+            let name = unsafe hasName ? name(of: slot) : UnsafeRawBufferPointer(start: nil, count: 0)
+            if isWide {
+                for shift in [0, 8, 16] {
+                    bytes.append(UInt8(truncatingIfNeeded: (hasName ? name.count + 1 : 0) >> shift))
+                }
+            } else {
+                bytes.append(UInt8(name.count))
             }
-            let name = unsafe name(of: UInt32(slot))
-            bytes.append(UInt8(name.count))
             unsafe bytes.append(contentsOf: name)
         }
-        return FrozenNames(chunk: chunk, bytes: bytes)
+        return FrozenNames(chunk: chunk, bytes: bytes, isWide: isWide, slotCount: slots.count)
     }
 }
 
@@ -78,21 +83,31 @@ package struct FrozenNames: Sendable {
     /// For each slot a length byte and the name, or a zero byte without a name. Slots past the last one ever used may
     /// be missing.
     package let bytes: [UInt8]
+    /// For a chunk with an unusual name: lengths have three bytes, and are one more than the name's.
+    package let isWide: Bool
+    package let slotCount: Int
 
     /// Calls `body` for every name with its slot, in slot order. The bytes are valid only during the call.
     package func forEach(_ body: (UInt32, UnsafeRawBufferPointer) -> Void) {
         unsafe bytes.withUnsafeBytes { bytes in
-            var slot = UInt32(chunk * MemberTable.chunkSlots)
-            var position = 0
-            while position < bytes.count {
-                let count = Int(unsafe bytes[position])
-                if count > 0 {
-                    unsafe body(slot, UnsafeRawBufferPointer(rebasing: bytes[(position + 1)..<(position + 1 + count)]))
-                }
-                position += 1 + count
-                slot += 1
+            var (slot, position) = (UInt32(chunk * MemberTable.chunkSlots), 0)
+            while let (name, next) = unsafe Self.name(at: position, in: bytes, isWide: isWide) {
+                if let name { unsafe body(slot, UnsafeRawBufferPointer(rebasing: bytes[name])) }
+                (slot, position) = (slot + 1, next)
             }
         }
+    }
+
+    /// Where the name of the slot at a position is, and where the next slot begins. Nil at the end, and if it is cut off.
+    @inline(__always)
+    static func name(at position: Int, in bytes: UnsafeRawBufferPointer, isWide: Bool) -> (Range<Int>?, next: Int)? {
+        let start = position + (isWide ? 3 : 1)
+        guard start <= bytes.count else { return nil }
+        var length = Int(unsafe bytes[position])
+        if isWide { length |= unsafe Int(bytes[position + 1]) << 8 | Int(bytes[position + 2]) << 16 }
+        if length == 0 { return (nil, start) }
+        let end = start + length - (isWide ? 1 : 0)
+        return end <= bytes.count && end - start <= MemberTable.nameBytesMax ? (start..<end, end) : nil
     }
 }
 

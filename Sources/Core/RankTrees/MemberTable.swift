@@ -1,6 +1,6 @@
 import Glibc
 
-/// The members of one leaderboard: names of 1 to 255 bytes, each with a dense 32-bit *slot*. Both can be looked up by
+/// The members of one leaderboard: names of up to 64 KiB, each with a dense 32-bit *slot*. Both can be looked up by
 /// the other.
 ///
 /// Names are stored in an arena; `offsets` has the place of each slot's name, and `index` finds a slot by the name's
@@ -62,6 +62,9 @@ package struct MemberTable: ~Copyable {
         @inline(__always) static func next(_ link: UInt32) -> UInt32 { link == end ? none : link & 0x7FFF_FFFF }
     }
 
+    /// Whether it has ever had a name that is empty or has more than 255 bytes.
+    package var hasUnusualNames: Bool { names.hasUnusualNames }
+
     /// Memory in use, in bytes.
     package var memoryBytes: Int {
         names.memoryBytes + index.memoryBytes + slotCapacity * 4 + snapshot.memoryBytes
@@ -77,7 +80,7 @@ extension MemberTable {
     /// The table's hash of a name.
     @inline(__always)
     package func hash(of name: UnsafeRawBufferPointer) -> UInt64 {
-        unsafe NameHash.hash(name.baseAddress!, count: name.count, seed: seed)
+        unsafe NameHash.hash(name.baseAddress ?? UnsafeRawPointer(bitPattern: 1)!, count: name.count, seed: seed)
     }
 
     /// The hash of a slot's name. Precondition: the slot has one.
@@ -90,14 +93,14 @@ extension MemberTable {
 
     /// The slot of a name. O(1).
     package func find(_ name: UnsafeRawBufferPointer) -> UInt32? {
-        guard 1...Self.nameBytesMax ~= name.count else { return nil }
+        guard name.count <= Self.nameBytesMax else { return nil }
         return unsafe find(name, hash: hash(of: name))
     }
 
     /// The slot of a name, which gets one if it's new. O(1), except when a segment grows, which takes a fraction of a
     /// millisecond.
     package mutating func insert(_ name: UnsafeRawBufferPointer) -> (slot: UInt32, isNew: Bool) {
-        precondition(1...Self.nameBytesMax ~= name.count, "a name has 1 to 255 bytes")
+        precondition(name.count <= Self.nameBytesMax, "a name has at most 64 KiB")
         let hash = unsafe hash(of: name)
         if let slot = unsafe find(name, hash: hash) { return (slot, false) }
         let slot = takeSlot()
@@ -139,7 +142,7 @@ extension MemberTable {
     func isName(_ name: UnsafeRawBufferPointer, of slot: UInt32) -> Bool {
         let stored = unsafe self.name(of: slot)
         return unsafe stored.count == name.count
-            && memcmp(stored.baseAddress!, name.baseAddress!, name.count) == 0
+            && (name.isEmpty || memcmp(stored.baseAddress!, name.baseAddress!, name.count) == 0)
     }
 
     private mutating func takeSlot() -> UInt32 {

@@ -1,4 +1,5 @@
-/// The bytes of names, each after a length byte, at 4-byte offsets in chunks.
+/// The bytes of names, each after a length byte, at 4-byte offsets in chunks. An *unusual* name, which is empty or has more than
+/// 255 bytes, comes after a zero byte and three bytes of length.
 ///
 /// A removed name is waste until its chunk is compacted: names in use move to the last chunk, then the memory is
 /// released. So compaction never copies more than one chunk, and does that in slices.
@@ -9,7 +10,7 @@ struct NameArena: ~Copyable {
     typealias Offset = UInt32
 
     static let unitBytes = 4
-    static let nameBytesMax = 255
+    static let nameBytesMax = 1 << 16
     private static let offsetsMax = 1 << 31
 
     let chunkShift: Int
@@ -21,6 +22,8 @@ struct NameArena: ~Copyable {
     private(set) var usedBytes = 0
     private(set) var liveBytes = 0
     private(set) var memoryBytes = 0
+    /// Whether it has ever had one.
+    private(set) var hasUnusualNames = false
 
     @safe
     struct Chunk {
@@ -32,7 +35,7 @@ struct NameArena: ~Copyable {
 
     /// - Parameter chunkShift: log2 of the number of units in a chunk
     init(chunkShift: Int) {
-        precondition(Self.unitBytes << chunkShift > Self.nameBytesMax)
+        precondition(Self.unitBytes << chunkShift > 255)
         self.chunkShift = chunkShift
         unsafe chunks = .allocate(capacity: chunkCapacity)
     }
@@ -46,7 +49,9 @@ struct NameArena: ~Copyable {
     var wastedBytes: Int { usedBytes - liveBytes }
 
     @inline(__always)
-    private func size(ofName count: Int) -> Int { (count + 1 + Self.unitBytes - 1) & ~(Self.unitBytes - 1) }
+    private func size(ofName count: Int) -> Int {
+        (count + (1...255 ~= count ? 1 : 4) + Self.unitBytes - 1) & ~(Self.unitBytes - 1)
+    }
 
     /// The address of a name's length byte.
     @inline(__always)
@@ -59,17 +64,27 @@ struct NameArena: ~Copyable {
     @inline(__always)
     func name(at offset: Offset) -> UnsafeRawBufferPointer {
         let address = unsafe address(of: offset)
-        return unsafe UnsafeRawBufferPointer(start: address + 1, count: Int(address.load(as: UInt8.self)))
+        let count = Int(unsafe address.load(as: UInt8.self))
+        if _fastPath(count > 0) { return unsafe UnsafeRawBufferPointer(start: address + 1, count: count) }
+        return unsafe UnsafeRawBufferPointer(
+            start: address + 4, count: Int(UInt32(littleEndian: address.load(as: UInt32.self)) >> 8))
     }
 
+    /// Precondition: the name fits into a chunk.
     mutating func append(_ name: UnsafeRawBufferPointer) -> Offset {
         let size = size(ofName: name.count)
         if tail < 0 || (unsafe chunks[tail].used) + size > chunkBytes { openChunk() }
         while unsafe chunks[tail].used + size > chunks[tail].capacity { growTail() }
         let used = unsafe chunks[tail].used
         let address = unsafe chunks[tail].base + used
-        unsafe address.storeBytes(of: UInt8(name.count), as: UInt8.self)
-        unsafe Self.copy(name.baseAddress!, to: address + 1, count: name.count)
+        if _fastPath(1...255 ~= name.count) {
+            unsafe address.storeBytes(of: UInt8(name.count), as: UInt8.self)
+            unsafe Self.copy(name.baseAddress!, to: address + 1, count: name.count)
+        } else {
+            unsafe address.storeBytes(of: UInt32(name.count << 8).littleEndian, as: UInt32.self)
+            unsafe UnsafeMutableRawBufferPointer(start: address + 4, count: name.count).copyMemory(from: name)
+            hasUnusualNames = true
+        }
         unsafe chunks[tail].used += size
         unsafe chunks[tail].live += size
         usedBytes += size

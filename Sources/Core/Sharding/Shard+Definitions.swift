@@ -7,12 +7,10 @@ extension Shard {
         _ key: LeaderboardKey, _ definition: LeaderboardDefinition, seed: UInt64, into record: inout RecordBuilder
     ) throws(Refusal) -> LeaderboardDescription {
         deleteIfExpired(key, into: &record)
-        if numbers[key] != nil { throw .leaderboardExists }
+        if numbers[key] != nil || value(key, at: record.time) != nil { throw .leaderboardExists }
         let problems = definition.problems()
         if !problems.isEmpty { throw .invalidDefinition(problems) }
-        if leaderboards.count >= settings.leaderboardCountMax {
-            throw .limitReached(what: "leaderboards of a shard", limit: settings.leaderboardCountMax)
-        }
+        try requireRoomForLeaderboard()
         if !definition.runDimensions.isEmpty, !mayUseNewOperations {
             let message = "Dimensions of runs are available after all nodes have been upgraded."
             throw .invalidDefinition([DefinitionProblem(field: "dimensions", code: "upgrade", message: message)])
@@ -62,11 +60,17 @@ extension Shard {
         return leaderboard.description
     }
 
+    func requireRoomForLeaderboard() throws(Refusal) {
+        if leaderboards.count < settings.leaderboardCountMax { return }
+        throw .limitReached(what: "leaderboards of a shard", limit: settings.leaderboardCountMax)
+    }
+
     /// Deletes a leaderboard with all its boards. If `version` is given, only if the definition still has it.
     package func delete(
         _ key: LeaderboardKey, ifVersion version: UInt32? = nil, into record: inout RecordBuilder
     ) throws(Refusal) {
         guard let number = numbers[key], !isExpired(key, at: record.time) else { throw .unknownLeaderboard }
+        if case .resident(let shelf)? = leaderboards[number], shelf.isShelf { throw .unknownLeaderboard }
         if let version {
             let current = residentLeaderboard(number).definition.version
             if current != version { throw .versionConflict(current: current) }

@@ -2,13 +2,15 @@ package import Leaderboards
 
 // Listing of keys. The cost depends only on the number of listed keys.
 extension Shard {
-    /// The leaderboards and plain sets of a project, sorted by id.
+    /// All keys of a project, sorted by id. Precondition, here and below: `missingShelf` returns nothing.
     package func keys(of project: String, at now: Timestamp) -> [LeaderboardKey] {
-        keys(of: project, from: .behind(id: nil), countMax: .max, at: now)
+        let shelved = shelvedKeys(of: project, from: 0, countMax: .max, at: max(now, time))
+        let others = keys(of: project, from: .behind(id: nil), countMax: .max, at: now)
+        return shelved.isEmpty ? others : (others + shelved).sorted()
     }
 
     /// The next page of a project's keys: up to `countMax`, and any others at the position of the last one. Fewer only
-    /// at the end. O(log n) to start, O(1) per key.
+    /// at the end. O(log n) to start, O(1) per key. Only a scan finds the values on a shelf of many: HTTP has no use for them.
     package func keys(
         of project: String, from place: KeyPlace, countMax: Int, at now: Timestamp
     ) -> [LeaderboardKey] {
@@ -21,14 +23,16 @@ extension Shard {
             if !deadlines.isOver(number, at: now) { keys.append(key) }
             return true
         }
-        return keys
+        guard case .hash(let first) = place else { return keys }
+        let shelved = shelvedKeys(of: project, from: first, countMax: countMax, at: now)
+        return shelved.isEmpty ? keys : place.page(of: keys + shelved, countMax: countMax)
     }
 
-    /// Number of leaderboards and plain sets in a project. O(log n), plus O(1) for each set that has expired but isn't
+    /// Number of keys in a project. O(log n), plus O(1) for each set that has expired but isn't
     /// deleted yet.
     package func keyCount(of project: String, at now: Timestamp) -> Int {
         let expired = deadlines.due(at: max(now, time)).count { leaderboards[$0]?.key.project == project }
-        return numbers.count(of: project) - expired
+        return numbers.count(of: project) - expired + shelvedCount(of: project, at: max(now, time))
     }
 }
 

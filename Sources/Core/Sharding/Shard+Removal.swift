@@ -55,6 +55,7 @@ extension Shard {
 
     /// Removes entries of members who have sent no score for long, until the record is large enough. Returns how many.
     func removeExpired(from leaderboard: Leaderboard, into record: inout RecordBuilder) -> Int {
+        if leaderboard.isShelf { return removeExpiredValues(from: leaderboard, into: &record) }
         let expired = leaderboard.expiredMembers(at: leaderboard.time(at: record.time))
         for (count, member) in expired.enumerated() {
             if record.byteCount >= RecordBuilder.closingByteCountMax { return count }

@@ -121,6 +121,13 @@ extension Shard {
             try require(operation.draft, load)
             guard apply(operation) else { throw ReplayError.outcomeDiffers("exchange with another leaderboard") }
         case .move: try replayMove(from: &reader, list)
+        case .changeValue:
+            let operation = try ValueOperation(from: &reader)
+            try require(operation.shelf, load)
+            guard residentLeaderboard(operation.shelf).isShelf else {
+                throw ReplayError.outcomeDiffers("value in a leaderboard that isn't a shelf")
+            }
+            apply(operation)
         case .note: try replay(try NoteOperation(from: &reader), load)
         case .claim: try replay(try ClaimOperation(from: &reader), load)
         case .membership: try replay(try MembershipOperation(from: &reader), load)

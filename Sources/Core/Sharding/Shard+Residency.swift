@@ -57,7 +57,7 @@ extension Shard {
         return missing
     }
 
-    private func missingWhole(_ key: LeaderboardKey) -> MissingPiece? {
+    func missingWhole(_ key: LeaderboardKey) -> MissingPiece? {
         guard let number = numbers[key], case .stored(let stored)? = leaderboards[number] else { return nil }
         return .leaderboard(stored)
     }
@@ -68,6 +68,7 @@ extension Shard {
     ///   be thousands
     package func missing(for key: LeaderboardKey, withParts: Bool = true) -> [MissingPiece] {
         if let whole = missingWhole(key) { return [whole] }
+        if case let shelf = missingShelf(of: key.project), !shelf.isEmpty { return shelf }
         guard withParts, let number = numbers[key], case .resident(let leaderboard)? = leaderboards[number] else {
             return []
         }

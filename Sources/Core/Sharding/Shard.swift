@@ -30,6 +30,7 @@ package final class Shard {
     /// Changed since the last checkpoint.
     package internal(set) var isDirty = false
     var deletions = DeletionMemory()
+    var watches = ValueWatches()
     var deadlines = Deadlines()
     /// The leaderboards that `doDueWork` is working on, the next one last.
     var dueNumbers: [UInt32] = []
@@ -107,6 +108,7 @@ package final class Shard {
         } else {
             guard let number = numbers[key] else { throw .unknownLeaderboard }
             leaderboard = residentLeaderboard(number)
+            if leaderboard.isShelf { throw .unknownLeaderboard }
             lastAsked = leaderboard
         }
         if leaderboard.isExpired(at: now) { throw .unknownLeaderboard }

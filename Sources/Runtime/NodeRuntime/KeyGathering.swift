@@ -128,12 +128,13 @@ extension ShardActor {
         of project: String, from place: KeyPlace, countMax: Int, at keys: ShardPlace
     ) async throws(ServiceError) -> [LeaderboardKey] {
         let now = environment.clock.now()
-        return try await show(at: keys) { shard in shard.keys(of: project, from: place, countMax: countMax, at: now) }
-            .value
+        return try await showKeys(of: project, at: keys) {
+            $0.keys(of: project, from: place, countMax: countMax, at: now)
+        }
     }
 
     func keyCount(of project: String, at keys: ShardPlace? = nil) async throws(ServiceError) -> Int {
         let now = environment.clock.now()
-        return try await show(at: keys) { shard in shard.keyCount(of: project, at: now) }.value
+        return try await showKeys(of: project, at: keys) { $0.keyCount(of: project, at: now) }
     }
 }

@@ -48,7 +48,8 @@ extension ShardActor {
         _ key: LeaderboardKey
     ) async throws(ServiceError) -> Positioned<LeaderboardDescription>? {
         try await admitRead()
-        guard case .leaderboard(let stored)? = shard.missing(for: key).first, stored.deadline == nil else { return nil }
+        guard case .leaderboard(let stored)? = shard.missing(for: key).first, stored.key == key, stored.deadline == nil
+        else { return nil }
         let loader = environment.loader(of: id)
         let description: LeaderboardDescription
         do throws(PieceTrouble) {
@@ -58,6 +59,7 @@ extension ShardActor {
             return nil
         }
         guard reloading == nil, shard.isMissing(.leaderboard(stored)) else { return nil }
+        if description.definition.isShelf { throw .refused(.unknownLeaderboard) }
         return try await read(key, relaxed: false) { _ in description }
     }
 }

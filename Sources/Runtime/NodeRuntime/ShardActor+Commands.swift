@@ -53,7 +53,19 @@ extension ShardActor {
 extension ShardActor {
     func keys(of project: String, at place: ShardPlace? = nil) async throws(ServiceError) -> [LeaderboardKey] {
         let now = environment.clock.now()
-        return try await show(at: place) { shard in shard.keys(of: project, at: now) }.value
+        return try await showKeys(of: project, at: place) { shard in shard.keys(of: project, at: now) }
+    }
+
+    /// As `show`, with the project's shelf in memory.
+    func showKeys<Value: Sendable>(of project: String, at place: ShardPlace?, _ body: (Shard) -> Value)
+        async throws(ServiceError) -> Value
+    {
+        while true {
+            let shown = try await show(at: place) { $0.missingShelf(of: project).isEmpty ? body($0) : nil }
+            if let value = shown.value { return value }
+            try await admitRead()
+            try await load(shard.missingShelf(of: project))
+        }
     }
 
     /// Returns something about the whole shard, once everything that it reflects is durable.

@@ -399,6 +399,12 @@ static const embedded_document documents[] = {
     {"", "cluster/faults/README.md", (const char[]){
 #embed "../../../cluster/faults/README.md" suffix(,)
     0}},
+    {"", "docs/decisions/0047-values-lie-on-shelves.md", (const char[]){
+#embed "../../../docs/decisions/0047-values-lie-on-shelves.md" suffix(,)
+    0}},
+    {"", "docs/decisions/0048-one-place-by-name.md", (const char[]){
+#embed "../../../docs/decisions/0048-one-place-by-name.md" suffix(,)
+    0}},
     {"", "cluster/jetstream/server.conf", (const char[]){
 #embed "../../../cluster/jetstream/server.conf" suffix(,)
     0}},

@@ -11,18 +11,39 @@ extension RealProcess {
             let directory = try TemporaryDirectory()
             let redis = try RedisServer(directory: directory.path)
             let laureld = try Laureld(data: directory.path + "/data", settings: Self.settings)
+            let options = ["--protocol", "\(version)", "--seed", "\(version)"]
+            try compare(redis, laureld, key: laureld.key, data: directory.path + "/data", options)
+        }
+
+        @Test("In a project for Redis they are the same for keys without a common tag")
+        func differentialInOnePlace() throws {
+            let directory = try TemporaryDirectory()
+            let redis = try RedisServer(directory: directory.path)
+            let node = try AdminNode(directory, settings: ["redis=127.0.0.1:0"])
+            try node.run("projects", "create", "--tenant", "default", "--name", "Shop", "--id", "shop~redis")
+            try node.run(
+                "keys", "create", "--project", "shop~redis", "--name", "test", "--scopes", "read,write,admin",
+                "--key-file", "shop.key")
+            let key = try String(contentsOfFile: directory.path + "/shop.key", encoding: .utf8)
+            try compare(
+                redis, node.laureld, key: key.trimmingCharacters(in: .newlines), data: directory.path + "/laurel-data",
+                ["--seed", "4", "--tag", ""])
+        }
+
+        /// Stops both servers.
+        private func compare(_ redis: RedisServer, _ laureld: Laureld, key: String, data: String, _ options: [String])
+            throws
+        {
             let script = Repository.path + "/Tests/LaureldTests/Redis/differential.py"
             let (status, text) = try ChildProcess.run(
-                [
-                    "python3", script, "\(redis.port)", "\(try laureld.redisPort())", laureld.key, "--protocol",
-                    "\(version)", "--seed", "\(version)", "--commands", "100000",
-                ], seconds: 600)
+                ["python3", script, "\(redis.port)", "\(try laureld.redisPort())", key, "--commands", "100000"]
+                    + options, seconds: 600)
             #expect(status == .exited(0), "\(text)")
             #expect(text.contains("100000 commands, ") && text.contains(", 0 differences"), "\(text)")
             try redis.stop()
             #expect(try laureld.stop() == .exited(0))
             // What the log holds leads to the same state again.
-            #expect(try Laureld.verify(directory.path + "/data").status == .exited(0))
+            #expect(try Laureld.verify(data).status == .exited(0))
         }
 
         @Test("What was replied to is there after kill -9, over Redis and over HTTP")
@@ -33,10 +54,18 @@ extension RealProcess {
             #expect(try laureld.cli("zadd", "plain", "1.5", "ann", "2", "bob") == "2\n")
             #expect(try laureld.cli("zincrby", "plain", "0.25", "ann") == "1.75\n")
             #expect(try laureld.cli("pexpireat", "plain", "33177117420000") == "1\n")
+            #expect(try laureld.cli("hset", "ann", "name", "Ann", "level", "3") == "2\n")
+            #expect(try laureld.cli("set", "visits", "41", "pxat", "33177117420000") == "OK\n")
+            #expect(try laureld.cli("incr", "visits") == "42\n")
+            #expect(try laureld.cli("sadd", "friends", "bob") == "1\n")
             try laureld.kill()
             let again = try Laureld(data: data, settings: Self.settings)
             #expect(try again.cli("zrange", "plain", "0", "-1", "withscores") == "ann\n1.75\nbob\n2\n")
             #expect(try again.cli("pexpiretime", "plain") == "33177117420000\n")
+            #expect(try again.cli("hgetall", "ann") == "name\nAnn\nlevel\n3\n")
+            #expect(try again.cli("get", "visits") == "42\n")
+            #expect(try again.cli("pexpiretime", "visits") == "33177117420000\n")
+            #expect(try again.cli("smembers", "friends") == "bob\n")
             #expect(try again.client().get("/v1/leaderboards/plain/rank/bob").status == 200)
             #expect(try again.cli("expire", "plain", "-1", "GT") == "0\n")
             #expect(try again.cli("zrem", "plain", "ann", "bob") == "2\n")

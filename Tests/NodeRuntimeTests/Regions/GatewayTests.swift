@@ -4,6 +4,7 @@ import NodeCalls
 import NodeLink
 import Regions
 import ServiceLifecycle
+import Sharding
 import Synchronization
 import TestSupport
 import Testing

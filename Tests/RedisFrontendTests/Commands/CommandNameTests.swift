@@ -88,7 +88,7 @@ struct CommandNameTests {
         #expect(names == [.scan, .keys, .flushdb, .flushall, .randomkey, .dbsize])
         #expect(
             CommandDefinition.all.filter { $0.destinationCount == 1 }.map(\.command) == [
-                .zunionstore, .zinterstore, .zdiffstore,
+                .zunionstore, .zinterstore, .zdiffstore, .sinterstore, .sunionstore, .sdiffstore,
             ])
     }
 }

@@ -130,7 +130,7 @@ struct ParsingTests {
             ("EXPIRETIME a", .expireTime(key: "a", .seconds)), ("PEXPIRETIME a", .expireTime(key: "a", .milliseconds)),
             ("PERSIST a", .persist(key: "a")), ("KEYS a*", .keys(GlobPattern("a*"))), ("RANDOMKEY", .randomKey),
             ("OBJECT Encoding a", .object(.encoding, key: "a")), ("OBJECT FREQ a", .object(.freq, key: "a")),
-            ("OBJECT HELP", .objectHelp), ("FLUSHDB", .flush(.byDefault)), ("FLUSHDB sync", .flush(.sync)),
+            ("OBJECT HELP", .help(.object)), ("FLUSHDB", .flush(.byDefault)), ("FLUSHDB sync", .flush(.sync)),
             ("FLUSHDB ASYNC", .flush(.async)), ("FLUSHALL", .flush(.byDefault)), ("FLUSHALL sync", .flush(.sync)),
         ]
         for (line, command) in examples { #expect(try parse(line) == .keyspace(command), "\(line)") }

@@ -13,14 +13,15 @@ struct PipelineTests {
         let keys = HandShards.keys(for: 4)
         try await TestClient.connect(to: shards) { client in
             try await client.send(
-                "PING", "ZADD \(keys[0]) 1 a", "ZADD \(keys[1]) 2 b", "PING between", "ZADD \(keys[0]) x a", "GET a",
+                "PING", "ZADD \(keys[0]) 1 a", "ZADD \(keys[1]) 2 b", "PING between", "ZADD \(keys[0]) x a", "LPOP a",
                 "ZADD \(keys[2]) 3 c 4 d", "ZSCORE \(keys[1]) b", "ECHO e", "ZRANGE \(keys[2]) 0 -1 WITHSCORES",
                 "ZNONE", "ZINCRBY \(keys[0]) 5 a", "ZCARD \(keys[3])", "ZREM \(keys[0]) a", "ZRANK \(keys[0]) a",
                 "ZADD \(keys[0])", "PING")
             #expect(
                 try await client.replies() == """
-                    +PONG :1 :1 $7 between -ERR value is not a valid float -ERR GET isn't supported: Laurel has only \
-                    sorted sets :2 $1 2 $1 e *4 $1 c $1 3 $1 d $1 4 -ERR unknown command 'ZNONE', with args beginning \
+                    +PONG :1 :1 $7 between -ERR value is not a valid float -ERR LPOP isn't supported: Laurel has \
+                    sorted sets, strings, hashes and sets, but no lists \
+                    :2 $1 2 $1 e *4 $1 c $1 3 $1 d $1 4 -ERR unknown command 'ZNONE', with args beginning \
                     with:  $1 6 :0 :1 $-1 -ERR wrong number of arguments for 'zadd' command +PONG
                     """)
         }

@@ -51,7 +51,7 @@ struct FeedFold {
                 boards[key]!.entries[user] = nil
                 boards[key]!.hidden.remove(user)
             }
-        case .leader, .seasonOpened: break
+        case .leader, .seasonOpened, .claim, .membership: break
         }
     }
 }

@@ -21,8 +21,12 @@ extension Leaderboard {
     }
 
     func findNextExpiry() {
-        guard form.expires else { return nextExpiry = nil }
-        nextExpiry = players.map(expiry).min()
+        nextExpiry = form.expires ? players.map(expiry).min() : nil
+        guard isShelf, isPart else { return }
+        members.notes.forEachDeadline { deadline, _ in
+            nextExpiry = deadline
+            return false
+        }
     }
 
     /// The members whose entries have expired.

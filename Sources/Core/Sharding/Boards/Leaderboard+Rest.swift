@@ -6,7 +6,8 @@ import RankTrees
 // hundred bytes. Accessing members or boards unfolds them, which takes a few microseconds. The folded form is never
 // stored:
 //
-//   u8      1 if no name has changed since it was stored, plus 2 if members have days
+//   u8      1 if no name has changed since it was stored, plus 2 if members have days, plus 4 if there are notes
+//   notes   varint the serial of their one page, and the page as a run
 //   for each dimension: varint number of values, then a run for each
 //   varint  number of member slots, then for each: u8 length of the name, name; 0 for a slot without a member.
 //           Then for each dimension the number of the member's value as varint, and u16 the day if members have one
@@ -26,9 +27,10 @@ extension Leaderboard {
     /// Whether the leaderboard can be folded as soon as nothing else refers to its boards.
     var isSmall: Bool {
         guard let (members, allTime) = awake else { return true }
-        // Notes and removed or hidden members are stored separately. They are rare, so they aren't folded.
+        // Contests, long names and removed or hidden members are rare, so they aren't folded.
         guard members.table.slotCapacity <= Self.restingSlotsMax, members.withdrawn.isEmpty, !members.hasMarks,
-            members.notes.isEmpty,
+            members.notes.pageCount <= (isShelf && !isPart ? 1 : 0), members.notes.byteCount <= NotePage.byteCountMax,
+            !members.table.hasUnusualNames,
             (0..<rules.dimensionCount).allSatisfy({ members.valueCount(dimension: $0) <= Self.restingSlotsMax })
         else { return false }
         let rows = seasonSlots.reduce(allTime.count) { $0 + ($1.isFolded ? $1.board?.count ?? 0 : 0) }
@@ -101,7 +103,11 @@ extension Leaderboard.SeasonSlot {
 
 extension Members {
     fileprivate func fold(into writer: inout ByteWriter) {
-        writer.write(UInt8((table.isStored ? 1 : 0) | (hasDays ? 2 : 0)))
+        writer.write(UInt8((table.isStored ? 1 : 0) | (hasDays ? 2 : 0) | (notes.isEmpty ? 0 : 4)))
+        for page in notes.pages {
+            writer.writeVarint(page.serial)
+            writer.writeRun(page.bytes)
+        }
         for dimension in 0..<dimensionCount {
             writer.writeVarint(UInt64(valueCount(dimension: dimension)))
             for name in valueNames(dimension: dimension) { writer.writeRun(name) }
@@ -118,6 +124,10 @@ extension Members {
 
     fileprivate func unfold(from reader: inout ByteReader) throws(ByteReader.Problem) {
         let flags: UInt8 = try reader.read()
+        if flags & 4 != 0 {
+            let serial = try reader.readVarint()
+            notes.restore(try reader.readArray(), serial: serial)
+        }
         for dimension in 0..<dimensionCount {
             var names: [[UInt8]] = []
             for _ in 0..<(try reader.readVarint()) { names.append(Array(try reader.readRun())) }

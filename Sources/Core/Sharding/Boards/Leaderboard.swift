@@ -18,6 +18,8 @@ final class Leaderboard {
     private(set) var isOrderedByTime = false
     /// Created by its first entry, over the Redis protocol.
     let isPlainSet: Bool
+    /// Has strings, hashes or sets instead of entries. It counts as a plain set, too.
+    let isShelf: Bool
     /// Contains the runs with one dimension value of another leaderboard, which counts as the whole.
     private(set) var isPart: Bool
     /// Members and the all-time board. Both are nil while the leaderboard is folded into `folded`: see
@@ -70,6 +72,7 @@ final class Leaderboard {
         self.updatedAt = updatedAt
         lastUse = createdAt
         isPlainSet = definition.isPlainSet
+        isShelf = definition.isShelf
         isPart = key.isPart
         let members = Members(seed: seed, dimensionCount: definition.dimensions.count)
         members.size.storedBytes = StoredBytes.ofLeaderboard(key)
@@ -89,6 +92,7 @@ final class Leaderboard {
         updatedAt = original.updatedAt
         isOrderedByTime = original.isOrderedByTime
         isPlainSet = original.isPlainSet
+        isShelf = original.isShelf
         isPart = original.isPart
         folded = original.folded
         seasonSlots = original.seasonSlots

@@ -77,8 +77,8 @@ package struct LeaderboardLoader: Sendable {
             for restoration in restorations { leaderboard.hideMarked(in: restoration.board) }
         }
         leaderboard.deadline = manifest.deadline
-        leaderboard.findNextExpiry()
         try restoreNotes(of: leaderboard, manifest)
+        leaderboard.findNextExpiry()
         try restoreSize(of: leaderboard, stored.size)
         leaderboard.stored = manifest.pieces(serial: stored.manifest)
         leaderboard.isClean = true

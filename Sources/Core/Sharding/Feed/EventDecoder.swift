@@ -155,6 +155,7 @@ package struct EventDecoder: Sendable {
         case .setEntry:
             _ = try SetEntryOperation(from: &reader)
             _ = try reader.readVarint()
+        case .changeValue: _ = try ValueOperation(from: &reader)
         case .note: _ = try NoteOperation(from: &reader)
         case .setDeadline: _ = try DeadlineOperation(from: &reader)
         case .advanceUpload: _ = try UploadOperation(from: &reader)

@@ -1,157 +1,171 @@
-/// What a leaderboard remembers beside its entries, as bytes by sorted keys. `NoteKey` lists what there is.
+/// What a leaderboard remembers beside its entries, as bytes by sorted keys. `NoteKey` and `ValueNote` list what there is.
 ///
-/// Notes are packed into pages: a run for the key and a run for the value of each. A page is also a chunk of a checkpoint,
-/// which shares its bytes until they change.
-/// Invariant: no page is empty, and keys ascend through all of them.
+/// Notes are packed into pages, and pages into books, so that an insertion moves little. Reading and writing are O(log n).
+/// Invariant: no book and no page is empty, and keys ascend through all of them.
 struct Notes {
-    private struct Page {
-        var bytes: [UInt8]
-        /// Under which it was last given to a checkpoint; 0 if it has changed since.
-        var serial: UInt64 = 0
-    }
+    typealias Bytes = UnsafeRawBufferPointer
+    private typealias Spot = (book: Int, page: Int)
 
-    /// Where a note is in its page.
-    private struct Place {
-        let start: Int
-        let key: Range<Int>
-        let value: Range<Int>
-    }
+    private static let bookPageCountMax = 256
 
-    private static let pageByteCountMax = 4096
-
-    private var pages: [Page] = []
+    private var books: [[NotePage]] = []
+    private(set) var pageCount = 0
     private(set) var byteCount = 0
     private(set) var content = ContentHash.zero
 
-    var isEmpty: Bool { pages.isEmpty }
-    /// Pages have room to grow.
-    var memoryBytes: Int { byteCount * 3 / 2 + pages.count * 64 }
+    var isEmpty: Bool { books.isEmpty }
+    var memoryBytes: Int { byteCount + pageCount * 192 }
 
     subscript(key: [UInt8]) -> [UInt8]? {
-        get {
-            if isEmpty { return nil }
-            let bytes = pages[page(of: key)].bytes
-            guard let place = Self.first(from: key, in: bytes), bytes[place.key] == key[...] else { return nil }
-            return Array(bytes[place.value])
-        }
+        get { read(key) { Array($0) } }
         set {
-            if isEmpty { pages = [Page(bytes: [])] }
-            let index = page(of: key)
-            let place = Self.first(from: key, in: pages[index].bytes)
-            let start = place?.start ?? pages[index].bytes.count
-            let old = place.flatMap { pages[index].bytes[$0.key] == key[...] ? $0 : nil }
-            var writer = ByteWriter()
+            if isEmpty { (books, pageCount) = ([[NotePage([])]], 1) }
+            var writer = ByteWriter(capacity: key.count + (newValue?.count ?? 0) + 16)
             if let newValue {
                 writer.writeRun(key)
                 writer.writeRun(newValue)
             }
-            replace(start..<(old?.value.upperBound ?? start), inPage: index, with: writer.bytes)
+            let spot = key.withUnsafeBytes(spot(of:))
+            let place = key.withUnsafeBytes { books[spot.book][spot.page].place(of: $0) }
+            replace(place, at: spot, with: writer.bytes)
+        }
+    }
+
+    /// Calls `body` with the value of a key, without a copy. Nil if there is none.
+    func read<Result>(_ key: [UInt8], _ body: (Bytes) -> Result?) -> Result? {
+        var result: Result?
+        forEach(from: key) { found, value in
+            if found.elementsEqual(key) { result = body(value) }
+            return false
+        }
+        return result
+    }
+
+    /// Calls `body` for the notes from a key on, in order, until it returns false.
+    func forEach(from first: [UInt8], _ body: (_ key: Bytes, _ value: Bytes) -> Bool) {
+        if isEmpty { return }
+        first.withUnsafeBytes { first in
+            var (spot, hasBegun) = (Optional(spot(of: first)), false)
+            while let here = spot {
+                let goesOn = books[here.book][here.page].forEach { key, value, _ in
+                    if !hasBegun, NotePage.precedes(key, first) { return true }
+                    hasBegun = true
+                    return body(key, value)
+                }
+                spot = goesOn ? self.spot(after: here) : nil
+            }
         }
     }
 
     func values(withPrefix prefix: [UInt8]) -> [[UInt8]] {
-        pages[pages(withPrefix: prefix)].flatMap { page in
-            Self.places(in: page.bytes).filter { page.bytes[$0.key].starts(with: prefix) }.map {
-                Array(page.bytes[$0.value])
-            }
+        var values: [[UInt8]] = []
+        forEach(from: prefix) { key, value in
+            guard key.starts(with: prefix) else { return false }
+            values.append(Array(value))
+            return true
         }
+        return values
     }
 
+    /// A page at a time.
     mutating func removeAll(withPrefix prefix: [UInt8]) {
-        for index in pages(withPrefix: prefix).reversed() {
-            let bytes = pages[index].bytes
-            let found = Self.places(in: bytes).filter { bytes[$0.key].starts(with: prefix) }
-            if let first = found.first, let last = found.last {
-                replace(first.start..<last.value.upperBound, inPage: index, with: [])
+        while let first = firstKey(from: prefix), first.starts(with: prefix) {
+            let spot = first.withUnsafeBytes(spot(of:))
+            var range: Range<Int>?
+            books[spot.book][spot.page].forEach { key, _, place in
+                if key.starts(with: prefix) { range = (range?.lowerBound ?? place.lowerBound)..<place.upperBound }
+                return true
             }
+            guard let range else { return }
+            replace(range, at: spot, with: [])
         }
     }
 
-    private mutating func replace(_ range: Range<Int>, inPage index: Int, with new: [UInt8]) {
-        content -= Self.hash(of: Array(pages[index].bytes[range]))
-        content += Self.hash(of: new)
-        byteCount += new.count - range.count
-        pages[index].bytes.replaceSubrange(range, with: new)
-        pages[index].serial = 0
-        let bytes = pages[index].bytes
-        if bytes.isEmpty { pages.remove(at: index) }
-        guard bytes.count > Self.pageByteCountMax, case let places = Array(Self.places(in: bytes)), places.count > 1
-        else { return }
-        let middle = places[places.count / 2].start
-        pages[index...index] = [Page(bytes: Array(bytes[..<middle])), Page(bytes: Array(bytes[middle...]))]
+    func firstKey(from first: [UInt8]) -> [UInt8]? {
+        var found: [UInt8]?
+        forEach(from: first) { key, _ in
+            found = Array(key)
+            return false
+        }
+        return found
     }
 
-    // MARK: Finding
+    // MARK: Pages
 
     /// The last page that begins with a key up to this one, or the first.
-    private func page(of key: [UInt8]) -> Int {
-        var (low, high) = (0, pages.count - 1)
-        while low < high {
-            let middle = (low + high + 1) / 2
-            if key.lexicographicallyPrecedes(firstKey(ofPage: middle)) { high = middle - 1 } else { low = middle }
+    private func spot(of key: Bytes) -> Spot {
+        func last(of count: Int, isAfter: (Int) -> Bool) -> Int {
+            var (low, high) = (0, count - 1)
+            while low < high {
+                let middle = (low + high + 1) / 2
+                if isAfter(middle) { high = middle - 1 } else { low = middle }
+            }
+            return low
         }
-        return low
+        let book = last(of: books.count) { books[$0][0].begins(after: key) }
+        let pages = books[book]
+        return (book, last(of: pages.count) { pages[$0].begins(after: key) })
     }
 
-    private func pages(withPrefix prefix: [UInt8]) -> Range<Int> {
-        if isEmpty { return 0..<0 }
-        let first = page(of: prefix)
-        return first..<((first + 1..<pages.count).first { !firstKey(ofPage: $0).starts(with: prefix) } ?? pages.count)
+    private func spot(after spot: Spot) -> Spot? {
+        if spot.page + 1 < books[spot.book].count { return (spot.book, spot.page + 1) }
+        return spot.book + 1 < books.count ? (spot.book + 1, 0) : nil
     }
 
-    private func firstKey(ofPage index: Int) -> ArraySlice<UInt8> {
-        pages[index].bytes[Self.place(at: 0, in: pages[index].bytes)?.key ?? 0..<0]
-    }
+    private mutating func replace(_ range: Range<Int>, at spot: Spot, with new: [UInt8]) {
+        let (book, page) = spot
+        content -= books[book][page].hash(of: range)
+        books[book][page].replace(range, with: new)
+        content += books[book][page].hash(of: range.lowerBound..<range.lowerBound + new.count)
+        byteCount += new.count - range.count
 
-    private static func first(from key: [UInt8], in bytes: [UInt8]) -> Place? {
-        places(in: bytes).first { !bytes[$0.key].lexicographicallyPrecedes(key) }
-    }
-
-    private static func places(in bytes: [UInt8]) -> some Sequence<Place> {
-        sequence(state: 0) { offset -> Place? in
-            let place = place(at: offset, in: bytes)
-            offset = place?.value.upperBound ?? offset
-            return place
+        let (before, length) = (books[book].count, books[book][page].bytes.count)
+        if length == 0 {
+            books[book].remove(at: page)
+        } else if let halves = books[book][page].halves {
+            books[book].replaceSubrange(page...page, with: halves)
+        } else if page > 0, length + books[book][page - 1].bytes.count < NotePage.byteCountMax / 2 {
+            let joined = NotePage(books[book][page - 1].bytes + books[book][page].bytes)
+            books[book].replaceSubrange((page - 1)...page, with: [joined])
         }
-    }
-
-    private static func place(at start: Int, in bytes: [UInt8]) -> Place? {
-        bytes.withUnsafeBytes { bytes in
-            var reader = ByteReader(UnsafeRawBufferPointer(rebasing: bytes[start...]))
-            guard let key = try? reader.readRun(), case let keyEnd = start + reader.offset,
-                let value = try? reader.readRun()
-            else { return nil }
-            let end = start + reader.offset
-            return Place(start: start, key: keyEnd - key.count..<keyEnd, value: end - value.count..<end)
-        }
-    }
-
-    private static func hash(of bytes: [UInt8]) -> ContentHash {
-        places(in: bytes).reduce(into: .zero) { sum, place in
-            sum += ContentHasher(seed: checksum(of: Array(bytes[place.start..<place.value.upperBound]))).finalize()
+        let count = books[book].count
+        pageCount += count - before
+        if count == 0 {
+            books.remove(at: book)
+        } else if count > Self.bookPageCountMax {
+            let pages = books[book]
+            books.replaceSubrange(book...book, with: [Array(pages[..<(count / 2)]), Array(pages[(count / 2)...])])
         }
     }
 }
 
 // Checkpoints.
 extension Notes {
+    var pages: some Sequence<NotePage> { books.joined() }
     var serials: [UInt64] { pages.map(\.serial) }
 
     /// Gives new serials to the pages that aren't among the stored chunks, and returns them.
     mutating func takeChanged(since stored: [UInt64], nextSerial: inout UInt64) -> [(serial: UInt64, bytes: [UInt8])] {
         if isEmpty { return [] }
         let stored = Set(stored)
-        return pages.indices.filter { !stored.contains(pages[$0].serial) }.map { index in
-            pages[index].serial = nextSerial
-            nextSerial += 1
-            return (pages[index].serial, pages[index].bytes)
+        var changed: [(serial: UInt64, bytes: [UInt8])] = []
+        for book in books.indices {
+            for page in books[book].indices where !stored.contains(books[book][page].serial) {
+                books[book][page].serial = nextSerial
+                changed.append((nextSerial, books[book][page].bytes))
+                nextSerial += 1
+            }
         }
+        return changed
     }
 
     /// Adds the next stored page. The caller compares `content` after the last one.
     mutating func restore(_ bytes: [UInt8], serial: UInt64) {
-        pages.append(Page(bytes: bytes, serial: serial))
+        let page = NotePage(bytes, serial: serial)
+        if books.last?.count ?? .max >= Self.bookPageCountMax / 2 { books.append([]) }
+        books[books.count - 1].append(page)
+        pageCount += 1
         byteCount += bytes.count
-        content += Self.hash(of: bytes)
+        content += page.hash(of: bytes.indices)
     }
 }

@@ -34,6 +34,7 @@ enum OperationTag: UInt8 {
     case note = 28
     case claim = 29
     case membership = 30
+    case changeValue = 31
 }
 
 /// The start of a data record's payload.

@@ -25,9 +25,10 @@ extension Shard {
         numbers[key].map { deadlines.isOver($0, at: now) } ?? false
     }
 
-    /// Deletes a key's set if it has expired, so that the key can be reused. Ignores a set that is only on disk: it was
+    /// Deletes a key's set or value if it has expired, so that the key can be reused. Ignores a set that is only on disk: it was
     /// still alive when the caller asked what to load.
     func deleteIfExpired(_ key: LeaderboardKey, into record: inout RecordBuilder) {
+        removeValueIfExpired(key, into: &record)
         guard let number = numbers[key], case .resident(let leaderboard)? = leaderboards[number],
             leaderboard.isExpired(at: record.time)
         else { return }
@@ -69,8 +70,9 @@ extension Shard {
         return count
     }
 
-    /// What must be loaded to create a leaderboard: an expired set with the same key, which is deleted first.
+    /// What must be loaded to create a leaderboard: an expired set with the same key, which is deleted first, and the shelf
+    /// that may have the key.
     package func missingForCreating(_ key: LeaderboardKey, at now: Timestamp) -> [MissingPiece] {
-        isExpired(key, at: max(now, time)) ? missing(for: key) : []
+        isExpired(key, at: max(now, time)) ? missing(for: key) : missingShelf(of: key.project)
     }
 }

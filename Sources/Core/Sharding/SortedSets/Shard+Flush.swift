@@ -1,6 +1,6 @@
 package import Leaderboards
 
-// FLUSHALL: deletes all plain sets of a project in one step. Leaderboards with a definition remain.
+// FLUSHALL: deletes all plain sets and shelves of a project in one step. Leaderboards with a definition remain.
 //
 // For leaderboards on disk, only the manifest shows whether they are plain sets. The manifests are read in advance,
 // without anything else: a project may have more sets than fit in memory.
@@ -38,12 +38,18 @@ extension Shard {
         -> [StoredLeaderboard]
     {
         guard hasStored else { return [] }
-        return keys(of: project, at: now).compactMap { key in
+        return flushedKeys(of: project, at: now).compactMap { key in
             guard let number = numbers[key], case .stored(let stored)? = leaderboards[number], !kinds.has(stored) else {
                 return nil
             }
             return stored
         }
+    }
+
+    /// With the shelf of many in place of its values.
+    private func flushedKeys(of project: String, at now: Timestamp) -> [LeaderboardKey] {
+        keys(of: project, from: .behind(id: nil), countMax: .max, at: now)
+            + [LeaderboardKey(project: project, id: LeaderboardKey.shelfID)]
     }
 
     /// Deletes the plain sets of a project, up to some hundred thousand per record. Returns whether that was all.
@@ -55,7 +61,7 @@ extension Shard {
         // A tag and a number of at most five bytes.
         let countMax = settings.records.commandByteCountMax / 6
         var count = 0
-        for key in keys(of: project, at: record.time) {
+        for key in flushedKeys(of: project, at: record.time) {
             guard let number = numbers[key] else { continue }
             let stored: StoredPieces?
             switch leaderboards[number] {

@@ -23,7 +23,9 @@ extension Shard {
         guard let number = numbers[key] else { return nil }
         let leaderboard = residentLeaderboard(number)
         // Clients have access to a part only through its leaderboard.
-        if leaderboard.isExpired(at: now) || (leaderboard.isPart && !leaderboard.isPlainSet) { return nil }
+        if leaderboard.isExpired(at: now) || leaderboard.isShelf || (leaderboard.isPart && !leaderboard.isPlainSet) {
+            return nil
+        }
         leaderboard.lastUse = now
         return SortedSet(leaderboard: leaderboard)
     }
@@ -40,7 +42,7 @@ extension Shard {
         of key: LeaderboardKey,
         seed: UInt64, isExempt: Bool = false, into record: inout RecordBuilder
     ) throws(Refusal) -> SetChange {
-        guard 1...LeaderboardDefinition.userByteCountMax ~= member.count else { throw .unknownUser }
+        guard admits(memberOf: member.count) else { throw .unknownUser }
         let target: SortedSet
         if let set {
             target = set
@@ -128,15 +130,26 @@ extension Shard {
         deleteIfExpired(key, into: &record)
         // The key belongs to a part, which `sortedSet` hides.
         if numbers[key] != nil { throw .leaderboardExists }
-        if leaderboards.count >= settings.leaderboardCountMax {
-            throw .limitReached(what: "leaderboards of a shard", limit: settings.leaderboardCountMax)
-        }
+        try requireRoomForLeaderboard()
+        return SortedSet(leaderboard: definePlain(key, .plainSet, seed: seed, into: &record))
+    }
+
+    /// Creates a plain set or a shelf.
+    func definePlain(
+        _ key: LeaderboardKey, _ definition: LeaderboardDefinition, seed: UInt64, into record: inout RecordBuilder
+    ) -> Leaderboard {
         let seed = seed &+ UInt64(nextNumber) &* 0x9E37_79B9_7F4A_7C15
-        let operation = DefineOperation(leaderboard: nextNumber, key: key, seed: seed, definition: .plainSet)
+        let operation = DefineOperation(leaderboard: nextNumber, key: key, seed: seed, definition: definition)
         begin(.define, in: &record)
         operation.write(to: &record.writer)
         apply(operation)
-        return SortedSet(leaderboard: residentLeaderboard(operation.leaderboard))
+        return residentLeaderboard(operation.leaderboard)
+    }
+
+    /// Whether a plain set can have a member of this length. Older nodes know only the lengths of users' names.
+    package func admits(memberOf byteCount: Int) -> Bool {
+        1...LeaderboardDefinition.userByteCountMax ~= byteCount
+            || (mayUseNewOperations && byteCount <= MemberTable.nameBytesMax)
     }
 
     /// Submits a score to a leaderboard, whose rules decide about the result.

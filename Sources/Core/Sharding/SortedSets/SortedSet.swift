@@ -19,6 +19,10 @@ package struct SortedSet {
     package var isPlain: Bool { leaderboard.isPlainSet }
     /// Without hidden members, like everything here that doesn't name a member.
     package var count: Int { leaderboard.allTime.visibleCount }
+    /// As usage counts it, which is about its memory.
+    package var byteCount: Int { leaderboard.countedSize.storedBytes }
+    /// Whether a member may have more than 255 bytes.
+    package var hasUnusualMembers: Bool { leaderboard.members.table.hasUnusualNames }
     package var deadline: Timestamp? { leaderboard.deadline }
 
     /// How a new score is combined with the existing one.
@@ -187,12 +191,17 @@ package enum SetFingerprint: Hashable, Sendable {
 extension Shard {
     /// Precondition: the key's set is in memory, if it exists.
     package func fingerprint(of key: LeaderboardKey, at now: Timestamp) -> SetFingerprint {
-        guard let leaderboard = sortedSet(key, at: now)?.leaderboard else {
-            // An expired set has the same fingerprint as after its deletion, which clients can't distinguish.
-            return .absent(lastDeleted: numbers[key] ?? deletions.last(of: key))
+        let value = value(key, at: now)
+        if let leaderboard = sortedSet(key, at: now)?.leaderboard ?? (key.liesTogether ? nil : value?.shelf) {
+            let content = leaderboard.isShelf ? leaderboard.members.notes.content : leaderboard.allTime.content
+            return .present(number: leaderboard.number, changeCount: leaderboard.changeCount, content)
         }
+        // An expired set has the same fingerprint as after its deletion, which clients can't distinguish.
+        let lastDeleted = numbers[key] ?? deletions.last(of: key)
+        guard key.liesTogether else { return .absent(lastDeleted: lastDeleted) }
         return .present(
-            number: leaderboard.number, changeCount: leaderboard.changeCount, leaderboard.allTime.content)
+            number: lastDeleted, changeCount: watches.stamp(of: key, record: recordInTheMaking),
+            ContentHasher(seed: value == nil ? 0 : 1).finalize())
     }
 }
 

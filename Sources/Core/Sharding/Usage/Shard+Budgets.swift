@@ -15,7 +15,7 @@ extension Shard {
     }
 
     /// A project's account. Creates it if necessary.
-    private func account(of project: String) -> UsageAccount {
+    func account(of project: String) -> UsageAccount {
         if let account = usage[project] { return account }
         let account = usage.account(of: project)
         if let budget = budgets?(project) { account.allowance = Allowance(budget, own: account.holdings) }
@@ -85,9 +85,8 @@ extension Shard {
     ) throws(Refusal) {
         if let set, !set.isPlain { return }
         let account = account(of: key.project)
-        if set != nil, account.admits(entries: count, storedBytes: count * Self.plainEntryBytes(nameByteCount: 255)) {
-            return
-        }
+        let bytesMax = members.reduce(0) { $0 + Self.plainEntryBytes(nameByteCount: $1.count) }
+        if set != nil, account.admits(entries: count, storedBytes: bytesMax) { return }
         var growth = Holdings()
         if set == nil { growth = Holdings(leaderboards: 1, storedBytes: StoredBytes.ofLeaderboard(key)) }
         for member in Set(members) where member.withUnsafeBytes({ set?.score(of: $0) }) == nil {

@@ -29,7 +29,12 @@ struct Projects: ParsableCommand {
         static let configuration = CommandConfiguration(abstract: "Create a project.")
         @Option(help: "The id of the tenant.") var tenant: String
         @Option(help: "A name for people.") var name: String
-        @Option(help: "The id, 1 to 64 of a-z 0-9 _ -. Default: a random one.") var id: String?
+        @Option(
+            help: """
+                The id, 1 to 64 of a-z 0-9 _ -. Default: a random one. With ~redis at its end, all keys of the project lie in \
+                one shard, and MULTI works on any of them.
+                """)
+        var id: String?
         @Option(help: "live or test, which the project's keys begin with. Default live.") var environment: String?
         @OptionGroup var options: AdminOptions
 

@@ -1,17 +1,24 @@
+import Leaderboards
+
 /// The id of a record: 1 to 64 of `a–z 0–9 _ -`. Never reused.
 package protocol RecordID: Hashable, Comparable, Sendable, Codable, CustomStringConvertible {
     /// Prefix of ids that Laurel generates.
     static var prefix: String { get }
+    /// What an id may end with, beyond those characters.
+    static var ending: String { get }
     var text: String { get }
     init(unchecked text: String)
 }
 
 extension RecordID {
     package static var byteCountMax: Int { 64 }
+    package static var ending: String { "" }
 
     /// Nil unless the text is a valid id.
     package init?(_ text: some StringProtocol) {
-        guard 1...Self.byteCountMax ~= text.utf8.count, text.utf8.allSatisfy(isIDByte) else { return nil }
+        let stem = text.utf8.dropLast(
+            text.utf8.reversed().starts(with: Self.ending.utf8.reversed()) ? Self.ending.utf8.count : 0)
+        guard text.utf8.count <= Self.byteCountMax, !stem.isEmpty, stem.allSatisfy(isIDByte) else { return nil }
         self.init(unchecked: String(text))
     }
 
@@ -62,6 +69,7 @@ package struct TenantID: RecordID {
 
 package struct ProjectID: RecordID {
     package static let prefix = "prj_"
+    package static let ending = LeaderboardKey.togetherEnding
     package let text: String
     package init(unchecked text: String) { self.text = text }
 }

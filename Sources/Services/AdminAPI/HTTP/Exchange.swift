@@ -73,7 +73,8 @@ struct Exchange: Sendable {
 extension Exchange {
     /// The id in the path.
     func id<ID: RecordID>(_ name: String) throws -> ID {
-        guard let text = path[name], let id = ID(text) else {
+        // Some clients encode the ~ of a project for Redis.
+        guard let text = path[name], let id = ID(text.replacing(/%7[Ee]/, with: "~")) else {
             throw AdminProblem(.invalidPath, "An id has 1 to 64 of the characters a-z 0-9 _ and -.")
         }
         return id

@@ -1,4 +1,4 @@
-/// The union, intersection or difference of several sorted sets (or plain sets, whose scores are then 1).
+/// The union, intersection or difference of several sorted sets (or sets, whose scores are then 1).
 ///
 /// Redis looks up every source before it reads the options: the executor first checks the types of the keys, then calls
 /// `options.get()`. The destination may have any type.
@@ -76,10 +76,10 @@ extension Combination.Options {
     }
 }
 
-extension SortedSetCommand {
+extension DataCommand {
     static func parseStore(
         _ operation: Combination.Operation, _ name: CommandName, _ arguments: Arguments
-    ) throws(CommandError) -> SortedSetCommand {
+    ) throws(CommandError) -> DataCommand {
         .storeCombination(
             destination: arguments[1], try Combination(operation, name, arguments, reply: .stored))
     }
@@ -87,5 +87,5 @@ extension SortedSetCommand {
 
 extension CommandError {
     fileprivate static let weightNotAFloat = CommandError("ERR weight value is not a float")
-    fileprivate static let limitNegative = CommandError("ERR LIMIT can't be negative")
+    static let limitNegative = CommandError("ERR LIMIT can't be negative")
 }

@@ -6,9 +6,15 @@ enum CommandName: String, CaseIterable, Sendable {
     case zpopmin, zpopmax, zmpop, bzpopmin, bzpopmax, bzmpop
     case zrandmember, zscan
     case zunion, zinter, zdiff, zunionstore, zinterstore, zdiffstore, zintercard
+    case get, set, setnx, setex, psetex, getset, getdel, getex, mget, mset, msetnx
+    case incr, decr, incrby, decrby, incrbyfloat, append, strlen, getrange, substr, setrange
+    case hset, hsetnx, hmset, hget, hmget, hdel, hlen, hstrlen, hexists, hkeys, hvals, hgetall
+    case hincrby, hincrbyfloat, hrandfield, hscan
+    case sadd, srem, smembers, sismember, smismember, scard, spop, srandmember, smove, sscan
+    case sinter, sunion, sdiff, sinterstore, sunionstore, sdiffstore, sintercard
     case del, unlink, exists, touch, type, rename, renamenx, copy
     case expire, pexpire, expireat, pexpireat, ttl, pttl, expiretime, pexpiretime, persist
-    case scan, keys, object, flushdb, flushall, randomkey, dbsize
+    case scan, keys, object, memory, flushdb, flushall, randomkey, dbsize
     case multi, exec, discard, watch, unwatch
     case auth, hello, reset, quit, ping, echo, select, client
     case command, info, config, time
@@ -61,7 +67,7 @@ struct PackedName: Equatable, Sendable {
 /// Commands by name: open addressing in a table that is at most a quarter full.
 struct CommandTable: Sendable {
     static let shared = CommandTable()
-    private static let bitCount = 9
+    private static let bitCount = 10
 
     let definitions: [CommandDefinition]
     private var slots = [(packed: PackedName, definition: CommandDefinition)?](repeating: nil, count: 1 << bitCount)

@@ -21,7 +21,9 @@ enum KeyspaceCommand: Equatable, Sendable {
     case scan(cursor: UInt64, ScanOptions)
     case keys(GlobPattern)
     case object(ObjectQuery, key: Argument)
-    case objectHelp
+    case memoryUsage(key: Argument)
+    /// Of OBJECT or MEMORY.
+    case help(CommandName)
     case flush(FlushMode)
     case randomKey
 }
@@ -54,6 +56,7 @@ extension KeyspaceCommand {
         case .scan: self = try Self.parseScan(arguments)
         case .keys: self = .keys(GlobPattern(arguments[1]))
         case .object: self = try Self.parseObject(arguments)
+        case .memory: self = try Self.parseMemory(arguments)
         case .flushdb, .flushall: self = .flush(try Self.flushMode(arguments))
         case .randomkey: self = .randomKey
         default: throw .unknownCommand(arguments)

@@ -10,13 +10,25 @@ extension KeyspaceCommand {
     static func parseObject(_ arguments: Arguments) throws(CommandError) -> KeyspaceCommand {
         if isSubcommand(arguments[1], "help") {
             guard arguments.count == 2 else { throw .wrongArgumentCount("object|help") }
-            return .objectHelp
+            return .help(.object)
         }
         guard let query = ObjectQuery.allCases.first(where: { isSubcommand(arguments[1], $0.rawValue) }) else {
             throw .unknownSubcommand(arguments)
         }
         guard arguments.count == 3 else { throw .wrongArgumentCount("object|\(query.rawValue)") }
         return .object(query, key: arguments[2])
+    }
+
+    /// `MEMORY USAGE key [SAMPLES count]` or `MEMORY HELP`
+    static func parseMemory(_ arguments: Arguments) throws(CommandError) -> KeyspaceCommand {
+        if try CommandName.memory.definition.requireSubcommand(arguments).name == "memory|help" {
+            return .help(.memory)
+        }
+        var reader = ArgumentReader(arguments, from: 3)
+        while !reader.isAtEnd {
+            guard reader.take("samples", followedBy: 1), try reader.next().integer() >= 0 else { throw .syntax }
+        }
+        return .memoryUsage(key: arguments[2])
     }
 
     /// Unlike an option, a subcommand is compared as a whole: a NUL doesn't end it.

@@ -27,28 +27,28 @@ enum Timeout: Equatable, Sendable {
     private static var lifetime: Int64 { 100 * 366 * 86_400_000 }
 }
 
-extension SortedSetCommand {
+extension DataCommand {
     /// `ZPOPMIN key [count]`
-    static func parsePop(_ arguments: Arguments, _ side: PopSide) throws(CommandError) -> SortedSetCommand {
+    static func parsePop(_ arguments: Arguments, _ side: PopSide) throws(CommandError) -> DataCommand {
         guard arguments.count <= 3 else { throw .syntax }
         guard arguments.count == 3 else { return .pop(key: arguments[1], side, count: nil) }
         return .pop(key: arguments[1], side, count: try arguments[2].integer(in: 0...Int.max, or: .notPositive))
     }
 
     /// `ZMPOP numkeys key [key ...] <MIN | MAX> [COUNT count]`
-    static func parsePopFirst(_ arguments: Arguments) throws(CommandError) -> SortedSetCommand {
+    static func parsePopFirst(_ arguments: Arguments) throws(CommandError) -> DataCommand {
         let source = try PopSource(arguments, countIndex: 1)
         return .popFirst(keys: source.keys, source.side, count: source.count)
     }
 
     /// `BZPOPMIN key [key ...] timeout`
-    static func parseBlockingPop(_ arguments: Arguments, _ side: PopSide) throws(CommandError) -> SortedSetCommand {
+    static func parseBlockingPop(_ arguments: Arguments, _ side: PopSide) throws(CommandError) -> DataCommand {
         let last = arguments.count - 1
         return .blockingPop(keys: arguments[1..<last], side, try Timeout(arguments[last]))
     }
 
     /// `BZMPOP timeout numkeys key [key ...] <MIN | MAX> [COUNT count]`
-    static func parseBlockingPopFirst(_ arguments: Arguments) throws(CommandError) -> SortedSetCommand {
+    static func parseBlockingPopFirst(_ arguments: Arguments) throws(CommandError) -> DataCommand {
         // The timeout is the first argument and is checked last.
         let source = try PopSource(arguments, countIndex: 2)
         let timeout = try Timeout(arguments[1])

@@ -72,10 +72,10 @@ extension RangeQuery {
     }
 }
 
-extension SortedSetCommand {
+extension DataCommand {
     static func parseRemoveRange(
         _ arguments: Arguments, by kind: RangeSelection.Kind
-    ) throws(CommandError) -> SortedSetCommand {
+    ) throws(CommandError) -> DataCommand {
         .removeRange(key: arguments[1], try RangeSelection(kind, arguments[2], arguments[3]))
     }
 }

@@ -25,16 +25,16 @@ struct ScanOptions: Equatable, Sendable {
     }
 }
 
-extension SortedSetCommand {
+extension DataCommand {
     /// `ZSCAN key cursor [MATCH pattern] [COUNT count]`
-    static func parseScan(_ arguments: Arguments) throws(CommandError) -> SortedSetCommand {
+    static func parseScan(_ arguments: Arguments) throws(CommandError) -> DataCommand {
         guard let cursor = arguments[2].cursor else { throw .invalidCursor }
         let options = Result { () throws(CommandError) in try ScanOptions(arguments, from: 3, takesType: false) }
         return .scan(key: arguments[1], cursor: cursor, options)
     }
 
     /// `ZRANDMEMBER key [count [WITHSCORES]]`
-    static func parseRandomMembers(_ arguments: Arguments) throws(CommandError) -> SortedSetCommand {
+    static func parseRandomMembers(_ arguments: Arguments) throws(CommandError) -> DataCommand {
         guard arguments.count > 2 else { return .randomMember(key: arguments[1]) }
         let count = try arguments[2].integer(in: -Int.max...Int.max)
         guard arguments.count > 3 else { return .randomMembers(key: arguments[1], count: count, withScores: false) }

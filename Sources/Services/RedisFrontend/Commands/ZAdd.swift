@@ -64,9 +64,9 @@ extension ZAdd {
     }
 }
 
-extension SortedSetCommand {
+extension DataCommand {
     /// Redis parses ZINCRBY as a ZADD: an argument that looks like a ZADD option is one, and leaves an incomplete pair.
-    static func parseIncrement(_ arguments: Arguments) throws(CommandError) -> SortedSetCommand {
+    static func parseIncrement(_ arguments: Arguments) throws(CommandError) -> DataCommand {
         let add = try ZAdd(arguments)
         return .increment(key: add.key, add.entries[0])
     }

@@ -14,7 +14,7 @@ final class BlockedPop: WaitingWork, @unchecked Sendable {
     let keys: [LeaderboardKey]
     let deadline: NIODeadline?
     private let prepared: PreparedCommand
-    private var command: SortedSetCommand { prepared.command }
+    private var command: DataCommand { prepared.command }
     private let forwarder: CommandForwarder?
     /// Pause before the next request to another node.
     private var rest = Duration.milliseconds(50)
@@ -130,7 +130,7 @@ extension BlockedPop {
     private static var longestRest: Duration { .milliseconds(400) }
 }
 
-extension SortedSetCommand {
+extension DataCommand {
     /// How long the command waits for entries; nil if it doesn't block.
     var timeout: Timeout? {
         switch self {
@@ -140,7 +140,7 @@ extension SortedSetCommand {
     }
 
     /// The same command for one of its keys. Precondition: it's a blocking one.
-    fileprivate func taking(fromKeyAt index: Int) -> SortedSetCommand {
+    fileprivate func taking(fromKeyAt index: Int) -> DataCommand {
         func only(_ names: ArgumentList) -> ArgumentList { Arguments([names[names.startIndex + index]])[0...] }
         switch self {
         case .blockingPop(let names, let side, let timeout): return .blockingPop(keys: only(names), side, timeout)

@@ -87,6 +87,11 @@ extension ClientSession {
         guard let places = named.keyPlaces(in: command) else {
             throw CommandError("ERR Invalid arguments specified for command")
         }
+        if definition.command == .set {
+            // Its flags depend on an option.
+            let returnsOld = command[3...].contains { $0.says("get") }
+            return [(command[1], returnsOld ? ["RW", "access", "update"] : ["OW", "update"])]
+        }
         return places.map { (command[$0.index], $0.key.flags) }
     }
 }
@@ -121,14 +126,18 @@ extension ReplyWriter {
     }
 
     private mutating func describe(_ key: KeySpecification) {
-        mapHeader(3)
+        mapHeader(key.notes == nil ? 3 : 4)
+        if let notes = key.notes {
+            bulk("notes")
+            bulk(notes)
+        }
         bulk("flags")
         set(key.flags)
         search("begin_search", by: "index", [("index", key.start)])
         if key.isCounted {
             search("find_keys", by: "keynum", [("keynumidx", 0), ("firstkey", 1), ("keystep", 1)])
         } else {
-            search("find_keys", by: "range", [("lastkey", key.offsetOfLast), ("keystep", 1), ("limit", 0)])
+            search("find_keys", by: "range", [("lastkey", key.offsetOfLast), ("keystep", key.step), ("limit", 0)])
         }
     }
 

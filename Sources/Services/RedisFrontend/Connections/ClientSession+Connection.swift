@@ -36,9 +36,9 @@ extension ClientSession {
         case .command: try describeCommands(arguments)
         case .config: try showConfiguration(arguments)
         case .time: tellTime()
-        case .object:
-            guard arguments.count == 2, arguments[1].says("help") else { return false }
-            answer { $0.help(on: CommandName.object.definition) }
+        case .object, .memory:
+            guard let name, arguments.count == 2, arguments[1].says("help") else { return false }
+            answer { $0.help(on: name.definition) }
         case .unwatch:
             transaction.unwatch()
             answer { $0.simpleString("OK") }
@@ -203,26 +203,5 @@ extension ClientSession {
         } catch {
             answer { $0.error(CommandError(error)) }
         }
-    }
-}
-
-extension Arguments {
-    /// Whether this is a command for a data type that Laurel doesn't have.
-    var isForeign: Bool {
-        Self.foreign.contains { self[0].count == $0.utf8.count && self[0].says($0) }
-    }
-
-    private static let foreign: [String] = [
-        "get", "set", "setex", "psetex", "setnx", "getset", "getdel", "getex", "mget", "mset", "incr", "incrby", "decr",
-        "decrby", "incrbyfloat", "append", "strlen", "hget", "hset", "hmget", "hmset", "hgetall", "hdel", "hincrby",
-        "lpush", "rpush", "lpop", "rpop", "lrange", "llen", "sadd", "srem", "smembers", "sismember", "scard", "xadd",
-        "publish", "subscribe", "eval", "evalsha",
-    ]
-}
-
-extension CommandError {
-    static func otherType(_ arguments: Arguments) -> CommandError {
-        let name = String(decoding: arguments[0], as: UTF8.self).uppercased()
-        return CommandError("ERR \(name) isn't supported: Laurel has only sorted sets")
     }
 }

@@ -16,8 +16,41 @@ extension ClientSession {
             await addUp(names.map { (name: $0, command: .exists(keys: Arguments([$0])[0...])) }, command, "exists")
         case .combine, .countIntersection, .storeCombination:
             await gather(command, project)
+        case .value(let whole) where whole.name == .mget || whole.name == .mset: await runEach(whole, project)
+        case .value(let whole) where whole.name != .smove && whole.name != .msetnx: await gather(command, project)
         default:
             answer { $0.error(.scattered) }
+        }
+    }
+
+    /// MGET or MSET, a key at a time.
+    private mutating func runEach(_ whole: ValueCommand, _ project: String) async {
+        let (arguments, step) = (whole.arguments, whole.name == .mset ? 2 : 1)
+        guard (arguments.count - 1) % step == 0 else { return answer { $0.error(.wrongArgumentCount("mset")) } }
+        var found = ByteBuffer()
+        for index in stride(from: 1, to: arguments.count, by: step) {
+            var reply = await run(Arguments([arguments[0]] + arguments[index..<index + step]), project)
+            if reply.isErrorReply { return add(reply) }
+            // Without the header of an array of one.
+            reply.moveReaderIndex(forwardBy: 4)
+            found.writeBuffer(&reply)
+            let byteCountMax = context.configuration.replyByteCountMax
+            if found.readableBytes > byteCountMax { return answer { $0.error(.replyTooLong(byteCountMax)) } }
+        }
+        if whole.name == .mset { return answer { $0.simpleString("OK") } }
+        answer { $0.arrayHeader(arguments.count - 1) }
+        replies.writeBuffer(&found)
+    }
+
+    /// Runs a command about one key, wherever that is.
+    private func run(_ arguments: Arguments, _ project: String) async -> ByteBuffer {
+        do throws(CommandError) {
+            let command = try PreparedCommand(arguments, project: project)
+            return await run([command], at: context.service.place(of: command.keys[0]), project)[0]
+        } catch {
+            var writer = ReplyWriter(version: version)
+            writer.error(error)
+            return writer.buffer
         }
     }
 
@@ -38,12 +71,12 @@ extension ClientSession {
 
     /// Reads the sources from their shards, then combines them in the destination's shard, if there is one.
     private mutating func gather(_ command: PreparedCommand, _ project: String) async {
-        var gathered: [LeaderboardKey: [ScoredMember]] = [:]
+        var gathered: [LeaderboardKey: GatheredKey] = [:]
         do throws(ServiceError) {
             for key in command.keys.dropFirst(command.destinationCount) where gathered[key] == nil {
                 gathered[key] = try await context.service.perform(
                     at: context.service.place(of: key), loading: [key], changing: false
-                ) { shard, record, _ in shard.sortedSet(key, at: record.time)?.members(0..<Int.max) ?? [] }
+                ) { shard, record, _ in GatheredKey(KeyItem(key, in: shard, at: record.time)) }
             }
             let (sources, session) = (gathered, self)
             let target = command.keys[0]
@@ -108,8 +141,16 @@ extension ClientSession {
         while end > 0, end < rest.count, rest[end].scanPlace == rest[end - 1].scanPlace { end += 1 }
         let seen = rest[..<end]
         let next = end < rest.count ? rest[end].scanPlace : 0
-        let isWanted = options.type.map { $0.says("zset") } ?? true
-        let found = seen.map(\.name).filter { isWanted && (options.pattern?.matches($0[...]) ?? true) }
+        var found: [[UInt8]] = []
+        for name in seen.map(\.name) where options.pattern?.matches(name[...]) ?? true {
+            if let wanted = options.type {
+                let reply = await run(Arguments([Array("type".utf8)[...], name[...]]), project)
+                if reply.isErrorReply { return add(reply) }
+                let type = String(decoding: reply.readableBytesView.dropFirst().dropLast(2), as: UTF8.self)
+                guard type != "none", wanted.says(type) else { continue }
+            }
+            found.append(name)
+        }
         answer { writer in
             writer.arrayHeader(2)
             writer.bulk(String(next))
@@ -132,7 +173,8 @@ extension ByteBuffer {
 
 extension CommandError {
     static let scattered = CommandError(
-        "CROSSSLOT the keys of this command are in different shards: give them a common {tag}")
+        "CROSSSLOT the keys of this command are in different shards: \(advice)")
     static let onSeveralNodes = CommandError(
-        "CROSSSLOT the keys of this command are on different nodes: give them a common {tag}")
+        "CROSSSLOT the keys of this command are on different nodes: \(advice)")
+    private static let advice = "give them a common {tag}, or use a project whose id ends with ~redis"
 }

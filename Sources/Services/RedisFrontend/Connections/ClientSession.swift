@@ -88,7 +88,7 @@ struct ClientSession: Sendable {
         }
         guard let caller else { throw .needsAuthentication }
         guard let definition else {
-            throw arguments.isForeign ? .otherType(arguments) : .unknownCommand(arguments)
+            throw .refused(arguments) ?? .unknownCommand(arguments)
         }
         let name = definition.command
         // EXEC has its own error for a wrong number of arguments.
@@ -153,7 +153,8 @@ struct ClientSession: Sendable {
             } catch {
                 // Unknown subcommands are refused at once, like unknown commands. Other errors are returned when EXEC
                 // runs the command.
-                if definition.command == .object || error == .noPermissionForKey { throw error }
+                if !definition.subcommands.isEmpty { _ = try definition.requireSubcommand(arguments) }
+                if error == .noPermissionForKey { throw error }
                 command = .wrong(error)
             }
         }

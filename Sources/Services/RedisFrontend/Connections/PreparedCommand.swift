@@ -3,7 +3,7 @@ internal import RESP
 
 /// A parsed command with its keys.
 struct PreparedCommand: Sendable {
-    let command: SortedSetCommand
+    let command: DataCommand
     /// As sent by the client, to be forwarded to the node that owns the keys.
     let arguments: Arguments
     let keys: [LeaderboardKey]
@@ -19,7 +19,7 @@ struct PreparedCommand: Sendable {
 
     /// Precondition: the number of arguments is valid.
     init(_ definition: CommandDefinition, _ arguments: Arguments, project: String) throws(CommandError) {
-        command = try SortedSetCommand.parse(definition.command, arguments)
+        command = try DataCommand.parse(definition.command, arguments)
         self.arguments = arguments
         isWrite = definition.isWrite
         destinationCount = definition.destinationCount
@@ -32,7 +32,7 @@ struct PreparedCommand: Sendable {
     }
 
     /// One part of a larger command.
-    init(_ command: SortedSetCommand, _ arguments: Arguments, keys: [LeaderboardKey], isWrite: Bool) {
+    init(_ command: DataCommand, _ arguments: Arguments, keys: [LeaderboardKey], isWrite: Bool) {
         self.command = command
         self.arguments = arguments
         self.keys = keys

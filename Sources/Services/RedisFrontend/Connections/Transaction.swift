@@ -196,7 +196,7 @@ extension ClientSession {
             let name = CommandName(arguments[0])
             if try runServerCommand(name, arguments) { return }
             if await runSlowServerCommand(name) { return }
-            if case .keyspace(let command) = try SortedSetCommand.parse(arguments) {
+            if case .keyspace(let command) = try DataCommand.parse(arguments) {
                 await runOnAllKeys(command, project ?? "")
             }
         } catch {

@@ -4,7 +4,7 @@ internal import Sharding
 // Unions, intersections and differences of sets.
 extension CommandRunner {
     mutating func combine(_ combination: Combination) throws(CommandError) {
-        let options = try combination.options.get()
+        let options = try self.options(of: combination)
         let result = try combined(combination, options)
         try requireReplyRoom(entries: result.count)
         write(result, withScores: options.withScores)
@@ -13,15 +13,21 @@ extension CommandRunner {
     mutating func store(
         _ combination: Combination, in destination: Argument, _ record: inout RecordBuilder
     ) throws(CommandError) {
-        let result = try combined(combination, try combination.options.get())
+        let result = try combined(combination, try options(of: combination))
         try replace(destination, with: result, &record)
         reply.integer(result.count)
     }
 
     mutating func countIntersection(_ combination: Combination) throws(CommandError) {
-        let options = try combination.options.get()
+        let options = try self.options(of: combination)
         let count = try combined(combination, options, countsOnly: true).count
         reply.integer(options.limit == 0 ? count : min(count, options.limit))
+    }
+
+    /// Redis looks at the types of the keys first.
+    private func options(of combination: Combination) throws(CommandError) -> Combination.Options {
+        for name in combination.keys { _ = try source(name, takesSortedSets: true) }
+        return try combination.options.get()
     }
 
     private func combined(
@@ -30,7 +36,7 @@ extension CommandRunner {
         let weights = options.weights ?? Array(repeating: 1, count: combination.keys.count)
         var sources: [[ScoredMember]] = []
         for (name, weight) in zip(combination.keys, weights) {
-            let members = members(name)
+            let members = try source(name, takesSortedSets: true).members
             if !countsOnly { for member in members { try member.requireDouble() } }
             sources.append(members.map { ScoredMember(member: $0.member, score: $0.score * weight) })
         }

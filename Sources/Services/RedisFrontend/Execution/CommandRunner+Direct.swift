@@ -14,6 +14,13 @@ extension CommandRunner {
         _ record: inout RecordBuilder, done: (ByteBuffer) -> Bool
     ) {
         var set = shard.sortedSet(key, at: now)
+        if set == nil, shard.value(key, at: now) != nil {
+            for _ in commands {
+                reply.error(CommandError.wrongType)
+                guard done(reply.buffer) else { return }
+            }
+            return
+        }
         let hasIntegers = set?.hasIntegers ?? false
         for start in stride(from: 0, to: commands.count, by: Self.groupSize) {
             let group = UnsafeBufferPointer(

@@ -8,7 +8,7 @@ extension CommandRunner {
         let key = key(add.key)
         var set = shard.sortedSet(key, at: now)
         // Invalid arguments make the whole command fail, before anything changes.
-        for entry in add.entries where !entry.member.isMemberName { throw .memberLength }
+        for entry in add.entries { try requireLength(of: entry.member, in: set) }
         try requireRoom(
             forMembersOf: add.entries.reduce(0) { $0 + $1.member.count }, count: add.entries.count,
             isPlain: set?.isPlain ?? true)
@@ -26,6 +26,12 @@ extension CommandRunner {
             }
         }
         reply.integer(add.reply == .changedCount ? added + changed : added)
+    }
+
+    /// - Parameter set: nil for a new plain one
+    func requireLength(of member: some Collection<UInt8>, in set: SortedSet?) throws(CommandError) {
+        if 1...LeaderboardDefinition.userByteCountMax ~= member.count { return }
+        guard set?.isPlain ?? true, shard.admits(memberOf: member.count) else { throw .memberLength }
     }
 
     private func requireBudget(for add: ZAdd, _ set: SortedSet?, _ key: LeaderboardKey) throws(CommandError) {
@@ -55,8 +61,8 @@ extension CommandRunner {
         _ name: Argument, _ entry: ZAdd.Entry, _ record: inout RecordBuilder
     ) throws(CommandError) {
         let (amount, member) = (entry.score, entry.member)
-        guard member.isMemberName else { throw .memberLength }
         var set = set(name)
+        try requireLength(of: member, in: set)
         if let set, set.hasIntegers {
             let integer = try integer(amount, entry.text, for: set)
             return reply.integerScore(
@@ -173,8 +179,6 @@ extension Argument {
     ) throws(Failure) -> Value {
         try withUnsafeBufferPointer { bytes throws(Failure) in try body(UnsafeRawBufferPointer(bytes)) }
     }
-
-    var isMemberName: Bool { 1...LeaderboardDefinition.userByteCountMax ~= count }
 }
 
 extension SortedSet {

@@ -10,39 +10,29 @@ extension CommandRunner {
         _ name: Argument, _ expiry: Expiry, when conditions: ExpireConditions, _ record: inout RecordBuilder
     ) throws(CommandError) {
         let deadline = Timestamp(milliseconds: try expiry.deadline(now: now.milliseconds))
-        guard let set = set(name) else { return reply.integer(0) }
-        guard set.isPlain else { throw .isLeaderboard }
-        guard conditions.allow(deadline, insteadOf: set.deadline) else { return reply.integer(0) }
-        if deadline <= now {
-            shard.delete(set, into: &record)
-        } else {
-            shard.setDeadline(deadline, of: set, into: &record)
-        }
+        guard let item = item(name) else { return reply.integer(0) }
+        try item.requirePlain()
+        guard conditions.allow(deadline, insteadOf: item.deadline) else { return reply.integer(0) }
+        setDeadline(deadline, of: name, item, &record)
         reply.integer(1)
     }
 
     mutating func timeToLive(_ name: Argument, in unit: TimeUnit) {
-        guard let set = set(name) else { return reply.integer(-2) }
-        guard let deadline = set.deadline else { return reply.integer(-1) }
+        guard let item = item(name) else { return reply.integer(-2) }
+        guard let deadline = item.deadline else { return reply.integer(-1) }
         reply.integer(unit.count(of: deadline.milliseconds - now.milliseconds))
     }
 
     mutating func expireTime(_ name: Argument, in unit: TimeUnit) {
-        guard let set = set(name) else { return reply.integer(-2) }
-        guard let deadline = set.deadline else { return reply.integer(-1) }
+        guard let item = item(name) else { return reply.integer(-2) }
+        guard let deadline = item.deadline else { return reply.integer(-1) }
         reply.integer(unit.count(of: deadline.milliseconds))
     }
 
     mutating func persist(_ name: Argument, _ record: inout RecordBuilder) {
-        guard let set = set(name), set.deadline != nil else { return reply.integer(0) }
-        shard.setDeadline(nil, of: set, into: &record)
+        guard let item = item(name), item.deadline != nil else { return reply.integer(0) }
+        setDeadline(nil, of: name, item, &record)
         reply.integer(1)
-    }
-
-    /// A copy expires together with the original.
-    func carryDeadline(of set: SortedSet, to name: Argument, _ record: inout RecordBuilder) {
-        guard let deadline = set.deadline, let copy = self.set(name) else { return }
-        shard.setDeadline(deadline, of: copy, into: &record)
     }
 }
 

@@ -7,28 +7,39 @@ extension CommandRunner {
     mutating func run(_ command: KeyspaceCommand, _ record: inout RecordBuilder) throws(CommandError) {
         switch command {
         case .delete(let names, _): try delete(names, &record)
-        case .exists(let names), .touch(let names): reply.integer(names.count { set($0) != nil })
-        case .type(let name): reply.simpleString(set(name) == nil ? "none" : "zset")
+        case .exists(let names), .touch(let names): reply.integer(names.count { item($0) != nil })
+        case .type(let name): reply.simpleString(item(name)?.type ?? "none")
         case .rename(let name, let new, let onlyIfFree): try rename(name, to: new, onlyIfFree: onlyIfFree, &record)
         case .copy(let name, let target, let database, let replaces):
             if let database, database != 0 { throw .databaseOutOfRange }
-            try copy(name, to: target, replacing: replaces, &record)
+            if name.elementsEqual(target) { throw .sameObject }
+            guard let item = item(name), replaces || self.item(target) == nil else { return reply.integer(0) }
+            try copy(item, to: target, isMoved: false, &record)
+            reply.integer(1)
         case .expire(let name, let expiry, let conditions): try expire(name, expiry, when: conditions, &record)
         case .timeToLive(let name, let unit): timeToLive(name, in: unit)
         case .expireTime(let name, let unit): expireTime(name, in: unit)
         case .persist(let name): persist(name, &record)
         case .object(let query, let name): try inspect(query, name)
-        case .objectHelp: reply.help(on: CommandName.object.definition)
+        case .memoryUsage(let name):
+            if let item = item(name) { reply.integer(name.count + item.byteCount) } else { reply.null() }
+        case .help(let name): reply.help(on: name.definition)
         case .keys, .scan, .flush, .randomKey: preconditionFailure("the session runs these commands")
         }
     }
 
     private mutating func delete(_ names: ArgumentList, _ record: inout RecordBuilder) throws(CommandError) {
-        for name in names { if let set = set(name), !set.isPlain { throw .isLeaderboard } }
+        var byteCount = 0
+        for name in names {
+            guard let item = item(name) else { continue }
+            try item.requirePlain()
+            if case .value = item { byteCount += name.count + 8 }
+        }
+        try requireRoom(forMembersOf: byteCount, count: 0)
         var count = 0
         for name in names {
-            guard let set = set(name) else { continue }
-            shard.delete(set, into: &record)
+            guard let item = item(name) else { continue }
+            delete(name, item, &record)
             count += 1
         }
         reply.integer(count)
@@ -37,32 +48,43 @@ extension CommandRunner {
     private mutating func rename(
         _ name: Argument, to new: Argument, onlyIfFree: Bool, _ record: inout RecordBuilder
     ) throws(CommandError) {
-        guard let set = set(name) else { throw .noSuchKey }
-        guard set.isPlain else { throw .isLeaderboard }
-        if onlyIfFree, self.set(new) != nil { return reply.integer(0) }
-        if !name.elementsEqual(new) {
-            let entries = set.members(0..<Int.max)
-            try replace(new, with: entries, isMoved: true, &record)
-            carryDeadline(of: set, to: new, &record)
-            shard.delete(set, into: &record)
+        guard let item = item(name) else { throw .noSuchKey }
+        try item.requirePlain()
+        let old = self.item(new)
+        if onlyIfFree, old != nil { return reply.integer(0) }
+        if name.elementsEqual(new) {
+            // Nothing changes.
+        } else if case .value = item, key(name).liesTogether {
+            try old?.requirePlain()
+            delete(new, old, &record)
+            change(name, .rename(to: key(new).id), &record)
+        } else {
+            try copy(item, to: new, isMoved: true, &record)
+            delete(name, item, &record)
         }
         if onlyIfFree { reply.integer(1) } else { reply.simpleString("OK") }
     }
 
-    private mutating func copy(
-        _ name: Argument, to target: Argument, replacing: Bool, _ record: inout RecordBuilder
+    /// The copy expires together with the original.
+    private func copy(
+        _ item: KeyItem, to target: Argument, isMoved: Bool, _ record: inout RecordBuilder
     ) throws(CommandError) {
-        if name.elementsEqual(target) { throw .sameObject }
-        guard let set = set(name), replacing || self.set(target) == nil else { return reply.integer(0) }
-        try replace(target, with: set.members(0..<Int.max), &record)
-        carryDeadline(of: set, to: target, &record)
-        reply.integer(1)
+        switch item {
+        case .sortedSet(let set): try replace(target, with: set.members(0..<Int.max), isMoved: isMoved, &record)
+        case .value(let value):
+            let making =
+                value.kind == .string ? ValueChange.setString(value.string) : .putFields(value.kind, value.fields)
+            try replace(target, with: making, isMoved: isMoved, &record)
+        }
+        if let deadline = item.deadline, let copy = self.item(target) {
+            setDeadline(deadline, of: target, copy, &record)
+        }
     }
 
     private mutating func inspect(_ query: ObjectQuery, _ name: Argument) throws(CommandError) {
-        guard set(name) != nil else { return reply.null() }
+        guard let item = item(name) else { return reply.null() }
         switch query {
-        case .encoding: reply.bulk("skiplist")
+        case .encoding: reply.bulk(item.encoding)
         case .refcount: reply.integer(1)
         case .idletime: reply.integer(0)
         case .freq: throw .frequencyNotTracked

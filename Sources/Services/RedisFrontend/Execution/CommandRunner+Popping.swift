@@ -42,6 +42,7 @@ extension CommandRunner {
     private func take(
         _ name: Argument, _ side: PopSide, _ count: Int, _ record: inout RecordBuilder
     ) throws(CommandError) -> [ScoredMember] {
+        try requireNoValue(key(name))
         guard let set = set(name) else { return [] }
         let wanted = min(count, set.count)
         try requireReplyRoom(entries: wanted)
@@ -70,7 +71,13 @@ extension CommandRunner {
         } else {
             places = Self.sample(count, of: set.count)
         }
-        write(places.map { set.members($0..<($0 + 1))[0] }, withScores: withScores)
+        var (drawn, byteCount) = ([ScoredMember](), 0)
+        for place in places {
+            drawn += set.members(place..<(place + 1))
+            byteCount += drawn[drawn.count - 1].member.count
+            try requireReplyRoom(bytes: byteCount)
+        }
+        write(drawn, withScores: withScores)
     }
 
     /// Maximum number of draws with repetition: the reply could exceed the memory.

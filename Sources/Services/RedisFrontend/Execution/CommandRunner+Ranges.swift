@@ -13,6 +13,11 @@ extension CommandRunner {
         _ places: Range<Int>, of set: SortedSet, descending: Bool, withScores: Bool
     ) throws(CommandError) {
         try requireReplyRoom(entries: places.count)
+        if set.hasUnusualMembers {
+            var byteCount = 0
+            set.forEach(places) { member, _ in byteCount += member.count }
+            try requireReplyRoom(bytes: byteCount)
+        }
         let isNested = withScores && reply.version == .v3
         reply.arrayHeader(withScores && !isNested ? places.count * 2 : places.count)
         set.forEach(places, descending: descending) { member, score in
@@ -28,12 +33,7 @@ extension CommandRunner {
     mutating func storeRange(
         _ query: RangeQuery, in destination: Argument, _ record: inout RecordBuilder
     ) throws(CommandError) {
-        let found: [ScoredMember]
-        if let gathered = gathered[key(query.key)] {
-            found = gathered
-        } else {
-            found = set(query.key).map { $0.members($0.places(query)) } ?? []
-        }
+        let found = set(query.key).map { $0.members($0.places(query)) } ?? []
         try replace(destination, with: found, &record)
         reply.integer(found.count)
     }
@@ -66,15 +66,14 @@ extension CommandRunner {
     ) throws(CommandError) {
         let key = key(name)
         for entry in entries {
-            guard entry.member[...].isMemberName else { throw .memberLength }
+            try requireLength(of: entry.member, in: nil)
             try entry.requireDouble()
         }
         try requireRoom(for: entries)
-        if let old = shard.sortedSet(key, at: now) {
-            guard old.isPlain else { throw .isLeaderboard }
-        }
+        let old = item(name)
+        try old?.requirePlain()
         if !isMoved { try requireBudget(toReplace: key, with: entries) }
-        if let old = shard.sortedSet(key, at: now) { shard.delete(old, into: &record) }
+        delete(name, old, &record)
         var set: SortedSet?
         do throws(Refusal) {
             for entry in entries {

@@ -17,7 +17,7 @@ struct CommandRunner {
     /// The time of the record. Sets that have expired by then don't exist.
     let now: Timestamp
     /// Entries read from other shards, for commands with keys in several.
-    var gathered: [LeaderboardKey: [ScoredMember]] = [:]
+    var gathered: [LeaderboardKey: GatheredKey] = [:]
 
     /// - Parameter replies: receives the replies
     init(
@@ -32,14 +32,14 @@ struct CommandRunner {
     }
 
     /// Runs a command and returns its reply. Precondition: the keys are in this shard and in memory, or in `gathered`.
-    mutating func reply(to command: SortedSetCommand, _ record: inout RecordBuilder) -> ByteBuffer {
+    mutating func reply(to command: DataCommand, _ record: inout RecordBuilder) -> ByteBuffer {
         reply.buffer = ByteBuffer()
         run(command, &record)
         return reply.buffer
     }
 
     /// Runs a command and appends its reply, which may be an error.
-    mutating func run(_ command: SortedSetCommand, _ record: inout RecordBuilder) {
+    mutating func run(_ command: DataCommand, _ record: inout RecordBuilder) {
         do throws(CommandError) {
             try runOrThrow(command, &record)
         } catch {
@@ -60,9 +60,10 @@ struct CommandRunner {
     }
 
     private mutating func runOrThrow(
-        _ command: SortedSetCommand, _ record: inout RecordBuilder
+        _ command: DataCommand, _ record: inout RecordBuilder
     ) throws(CommandError) {
         try requireRoom(in: record)
+        if let name = command.sortedSetKey { try requireNoValue(key(name)) }
         switch command {
         case .add(let add): try self.add(add, &record)
         case .increment(let key, let entry): try increment(key, entry, &record)
@@ -88,6 +89,7 @@ struct CommandRunner {
         case .storeCombination(let destination, let combination): try store(combination, in: destination, &record)
         case .countIntersection(let combination): try countIntersection(combination)
         case .keyspace(let command): try run(command, &record)
+        case .value(let command): try run(command, &record)
         }
     }
 
@@ -117,12 +119,6 @@ struct CommandRunner {
     func key(_ name: Argument) -> LeaderboardKey { LeaderboardKey(project: project, name: name) }
 
     func set(_ name: Argument) -> SortedSet? { shard.sortedSet(key(name), at: now) }
-
-    /// All entries in ascending order, from this shard or from `gathered`.
-    func members(_ name: Argument) -> [ScoredMember] {
-        let key = key(name)
-        return gathered[key] ?? shard.sortedSet(key, at: now)?.members(0..<Int.max) ?? []
-    }
 }
 
 /// A member with its score.
@@ -179,6 +175,7 @@ extension CommandError {
             self.init("LIMIT the project's plan allows at most \(limit) \(what): delete some, or get a larger plan")
         case .limitReached(let what, let limit): self.init("ERR limit of \(limit) reached: \(what)")
         case .seasonClosed(let window, let season): self.init("ERR season \(season) of \(window) is closed")
+        case .objection(.olderNodes): self.init("ERR this is possible after all nodes have been upgraded")
         case .objection(.busy): self.init("TRYAGAIN an atomic submission for this member is under way")
         case .objection(.buildRefused):
             self.init("ERR the leaderboard needs the build of each score: submit scores over HTTP")
@@ -193,7 +190,7 @@ extension CommandError {
     static func tooMuchAtOnce(_ byteCountMax: Int) -> CommandError {
         CommandError("ERR one command can change at most \(byteCountMax) bytes of members: split it")
     }
-    static let memberLength = CommandError("ERR a member has 1 to 255 bytes")
+    static let memberLength = CommandError("ERR a member has at most 65536 bytes, and 1 to 255 in a leaderboard")
     static let notNumber = CommandError("ERR resulting score is not a number (NaN)")
     static let isLeaderboard = CommandError(
         "ERR the key is a leaderboard with a definition: it can only be changed or deleted over HTTP")

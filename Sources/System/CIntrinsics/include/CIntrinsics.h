@@ -17,6 +17,12 @@ uint32_t intrinsic_crc32c(uint32_t seed, const void *bytes, size_t count);
 /// The table version of `intrinsic_crc32c`, for comparison in tests.
 uint32_t intrinsic_crc32c_portable(uint32_t seed, const void *bytes, size_t count);
 
+/// Whether `strtold` reads all `count` bytes of a text that ends with a zero, as a number within its range.
+int intrinsic_is_long_double(const char *text, size_t count);
+
+/// Prints the sum of two such texts with 17 decimals, as `snprintf` does. Returns -1 unless it is finite.
+int intrinsic_add_long_doubles(const char *first, const char *second, char *sum, size_t capacity);
+
 /// Gives what was freed back to the system. Takes milliseconds and more; allocations on other threads may wait meanwhile.
 void intrinsic_return_freed(void);
 

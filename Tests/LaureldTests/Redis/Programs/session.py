@@ -6,11 +6,12 @@ REDIS_PARSER=python keeps redis-py from using hiredis.
 import os
 import sys
 import unittest
+from typing import Any
 
 if os.environ.get("REDIS_PARSER") == "python":
-    sys.modules["hiredis"] = None  # An import fails then.
+    sys.modules["hiredis"] = None  # type: ignore[assignment]  # An import fails then.
 
-import redis  # The programs take it from here, so that it is imported after that.
+import redis as redis  # The programs take it from here, so that it is imported after that.
 
 PROTOCOL = int(os.environ.get("REDIS_PROTOCOL", "2"))
 IS_REDIS = not os.environ.get("REDIS_KEY")
@@ -20,15 +21,15 @@ print("redis-py %s, protocol %d, hiredis %s" % (
     redis.__version__, PROTOCOL, sys.modules["hiredis"].__version__ if sys.modules.get("hiredis") else "none"))
 
 
-def connected():
+def connected() -> Any:
     """A new client. What it is called with is whatever redis-py's guide says, so that defaults are tested too."""
-    options = {"password": os.environ.get("REDIS_KEY") or None, "socket_timeout": 60}
+    options: dict[str, Any] = {"password": os.environ.get("REDIS_KEY") or None, "socket_timeout": 60}
     if VERSION >= (5, 0):
         options["protocol"] = PROTOCOL
     return redis.Redis(host="127.0.0.1", port=int(os.environ["REDIS_PORT"]), **options)
 
 
-def pairs(reply):
+def pairs(reply: Any) -> list[tuple[bytes, float]]:
     """Members with scores, whatever shape a protocol's version gives them."""
     if reply and not isinstance(reply[0], (list, tuple)):
         reply = list(zip(reply[::2], reply[1::2]))
@@ -36,16 +37,16 @@ def pairs(reply):
 
 
 class Session(unittest.TestCase):
-    def setUp(self):
+    def setUp(self) -> None:
         self.client = connected()
         self.client.flushdb()
         self.addCleanup(self.client.close)
 
-    def another(self):
+    def another(self) -> Any:
         client = connected()
         self.addCleanup(client.close)
         return client
 
-    def refused(self, *code):
+    def refused(self, *code: str) -> Any:
         """What is expected to be answered with an error of this code."""
         return self.assertRaisesRegex(redis.ResponseError, *code)

@@ -25,7 +25,7 @@ final class CommandDefinition: Sendable {
 
     enum Group: String, Sendable {
         case sortedSet = "sorted-set"
-        case generic, server, transactions, connection, cluster
+        case string, hash, set, generic, server, transactions, connection, cluster
     }
 
     /// A row of the table.
@@ -65,16 +65,16 @@ extension CommandDefinition {
     func admits(argumentCount: Int) -> Bool { arity < 0 ? argumentCount >= -arity : argumentCount == arity }
 
     /// Runs on the shard of its keys instead of on the connection.
-    var isOnKeys: Bool { group == .sortedSet || group == .generic }
+    var isOnKeys: Bool { isOnValues || group == .sortedSet || group == .generic || command == .memory }
+    var isOnValues: Bool { group == .string || group == .hash || group == .set }
 
     var isWrite: Bool { flags.contains(.write) }
 
     /// Concerns all keys of a project, and names none.
     var isOfAllKeys: Bool { categories.contains(.keyspace) && keys.isEmpty && subcommands.isEmpty }
 
-    /// Number of leading keys that are written without being read, for commands whose other keys are counted by an
-    /// argument.
-    var destinationCount: Int { keys.count == 2 && keys[1].isCounted ? 1 : 0 }
+    /// Number of leading keys that are written without being read, for commands with any number of other keys.
+    var destinationCount: Int { keys.count == 2 && (keys[1].isCounted || keys[1].offsetOfLast < 0) ? 1 : 0 }
 
     /// The subcommand with this name; nil if there is none.
     func subcommand(_ text: Argument) -> CommandDefinition? {
@@ -98,7 +98,9 @@ extension CommandDefinition {
         var places: [(index: Int, key: KeySpecification)] = []
         for key in keys {
             guard let range = key.range(in: arguments) else { return nil }
-            for index in range { places.append((index, key)) }
+            for index in stride(from: range.lowerBound, to: range.upperBound, by: key.step) {
+                places.append((index, key))
+            }
         }
         return places
     }
@@ -108,6 +110,6 @@ extension CommandDefinition {
     var keyRange: (first: Int, last: Int, step: Int) {
         let ranges = keys.filter { !$0.isCounted }
         guard let first = ranges.first, let last = ranges.last else { return (0, 0, 0) }
-        return (first.start, last.offsetOfLast < 0 ? last.offsetOfLast : last.start + last.offsetOfLast, 1)
+        return (first.start, last.offsetOfLast < 0 ? last.offsetOfLast : last.start + last.offsetOfLast, first.step)
     }
 }

@@ -46,18 +46,21 @@ struct CommandCategories: OptionSet, Sendable {
     static let keyspace = CommandCategories(bit: 0)
     static let read = CommandCategories(bit: 1)
     static let write = CommandCategories(bit: 2)
-    static let sortedSet = CommandCategories(bit: 3)
-    static let admin = CommandCategories(bit: 4)
-    static let fast = CommandCategories(bit: 5)
-    static let slow = CommandCategories(bit: 6)
-    static let blocking = CommandCategories(bit: 7)
-    static let dangerous = CommandCategories(bit: 8)
-    static let connection = CommandCategories(bit: 9)
-    static let transaction = CommandCategories(bit: 10)
+    static let set = CommandCategories(bit: 3)
+    static let sortedSet = CommandCategories(bit: 4)
+    static let hash = CommandCategories(bit: 5)
+    static let string = CommandCategories(bit: 6)
+    static let admin = CommandCategories(bit: 7)
+    static let fast = CommandCategories(bit: 8)
+    static let slow = CommandCategories(bit: 9)
+    static let blocking = CommandCategories(bit: 10)
+    static let dangerous = CommandCategories(bit: 11)
+    static let connection = CommandCategories(bit: 12)
+    static let transaction = CommandCategories(bit: 13)
 
     private static let names = [
-        "keyspace", "read", "write", "sortedset", "admin", "fast", "slow", "blocking", "dangerous", "connection",
-        "transaction",
+        "keyspace", "read", "write", "set", "sortedset", "hash", "string", "admin", "fast", "slow", "blocking",
+        "dangerous", "connection", "transaction",
     ]
 
     init(rawValue: UInt16) { self.rawValue = rawValue }

@@ -101,14 +101,16 @@ extension CommandName {
         case .randomkey:
             key(1, .readonly, [], .read, "1.0.0", "Returns a random key", tips: [Self.everywhere, Self.random])
         case .object: inspecting
-        case .flushdb: flushing("Deletes all plain sorted sets")
-        case .flushall: flushing("Deletes all plain sorted sets")
+        case .flushdb: flushing("Deletes all keys but leaderboards")
+        case .flushall: flushing("Deletes all keys but leaderboards")
         case .dbsize:
             key(
                 1, [.readonly, .fast], [], .read, "1.0.0", "Returns the number of keys",
                 tips: [Self.everywhere, "response_policy:agg_sum"], group: .server)
 
-        default: sessionRow
+        case .memory: memoryRow
+
+        default: valueRow ?? sessionRow
         }
     }
 

@@ -9,6 +9,9 @@ struct KeySpecification: Sendable {
     let isCounted: Bool
     /// The last key, counted from `start`. A negative offset counts from the end of the arguments: -1 is the last one.
     let offsetOfLast: Int
+    /// 2 where a value follows each key.
+    private(set) var step = 1
+    private(set) var notes: String?
 
     private init(_ flags: String, _ start: Int, isCounted: Bool = false, offsetOfLast: Int = 0) {
         self.flags = flags.split(separator: " ").map(String.init)
@@ -17,10 +20,20 @@ struct KeySpecification: Sendable {
         self.offsetOfLast = offsetOfLast
     }
 
-    static func one(_ flags: String, at index: Int = 1) -> KeySpecification { KeySpecification(flags, index) }
+    static func one(_ flags: String, at index: Int = 1, notes: String? = nil) -> KeySpecification {
+        var key = KeySpecification(flags, index)
+        key.notes = notes
+        return key
+    }
 
-    static func all(_ flags: String, upTo last: Int = -1) -> KeySpecification {
-        KeySpecification(flags, 1, offsetOfLast: last)
+    static func all(_ flags: String, from first: Int = 1, upTo last: Int = -1) -> KeySpecification {
+        KeySpecification(flags, first, offsetOfLast: last)
+    }
+
+    static func pairs(_ flags: String) -> KeySpecification {
+        var key = all(flags)
+        key.step = 2
+        return key
     }
 
     static func counted(_ flags: String, at index: Int = 1) -> KeySpecification {

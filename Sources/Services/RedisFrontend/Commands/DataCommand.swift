@@ -1,10 +1,10 @@
-/// A parsed sorted-set or key command: only the data can still make it fail.
+/// A command that runs on a shard. Those on sorted sets and on keys are parsed: only the data can still make them fail.
 ///
 /// The executor checks, in this order:
-/// 1. WRONGTYPE for any key read as a sorted set; `combine` and its variants also accept plain sets.
+/// 1. WRONGTYPE for any key read as a sorted set; `combine` and its variants also accept sets.
 /// 2. Where a payload holds a `Result`, Redis looks up the keys before it reads the options: call `get()` after step 1.
 /// 3. A sum that is NaN (`add` with `.newScore`, `increment`): "ERR resulting score is not a number (NaN)".
-enum SortedSetCommand: Equatable, Sendable {
+enum DataCommand: Equatable, Sendable {
     case add(ZAdd)
     case increment(key: Argument, ZAdd.Entry)
     case remove(key: Argument, members: ArgumentList)
@@ -36,18 +36,34 @@ enum SortedSetCommand: Equatable, Sendable {
     case countIntersection(Combination)
 
     case keyspace(KeyspaceCommand)
+    case value(ValueCommand)
+
+    /// The key of a command that works on one sorted set.
+    var sortedSetKey: Argument? {
+        switch self {
+        case .add(let add): add.key
+        case .range(let query), .storeRange(_, let query): query.key
+        case .increment(let key, _), .remove(let key, _), .score(let key, _), .scores(let key, _), .count(let key),
+            .countByScore(let key, _), .countByLex(let key, _), .rank(let key, _, _, _), .removeRange(let key, _),
+            .randomMember(let key), .randomMembers(let key, _, _), .scan(let key, _, _):
+            key
+        case .pop, .popFirst, .blockingPop, .blockingPopFirst, .combine, .storeCombination, .countIntersection,
+            .keyspace, .value:
+            nil
+        }
+    }
 }
 
-extension SortedSetCommand {
+extension DataCommand {
     /// Parses a whole command, which has at least a name.
-    static func parse(_ arguments: Arguments) throws(CommandError) -> SortedSetCommand {
+    static func parse(_ arguments: Arguments) throws(CommandError) -> DataCommand {
         guard let definition = CommandDefinition.named(arguments[0]) else { throw .unknownCommand(arguments) }
         guard definition.admits(argumentCount: arguments.count) else { throw .wrongArgumentCount(definition.name) }
         return try parse(definition.command, arguments)
     }
 
     /// Parses the arguments of `name`. Precondition: their number matches its arity.
-    static func parse(_ name: CommandName, _ arguments: Arguments) throws(CommandError) -> SortedSetCommand {
+    static func parse(_ name: CommandName, _ arguments: Arguments) throws(CommandError) -> DataCommand {
         switch name {
         case .zadd: .add(try ZAdd(arguments))
         case .zincrby: try parseIncrement(arguments)
@@ -90,20 +106,24 @@ extension SortedSetCommand {
         case .zintercard: .countIntersection(try Combination(.intersection, name, arguments, reply: .cardinality))
 
         case .del, .unlink, .exists, .touch, .type, .rename, .renamenx, .copy, .expire, .pexpire, .expireat, .pexpireat,
-            .ttl, .pttl, .expiretime, .pexpiretime, .persist, .scan, .keys, .object, .flushdb, .flushall, .randomkey:
+            .ttl, .pttl, .expiretime, .pexpiretime, .persist, .scan, .keys, .object, .memory, .flushdb, .flushall,
+            .randomkey:
             .keyspace(try KeyspaceCommand(name, arguments))
 
-        // Handled by the connection.
-        case .dbsize, .multi, .exec, .discard, .watch, .unwatch, .auth, .hello, .reset, .quit, .ping, .echo, .select,
-            .client, .command, .info, .config, .time, .cluster, .readonly, .readwrite:
-            throw .unknownCommand(arguments)
+        // The connection handles all others.
+        default:
+            if name.definition.isOnValues {
+                .value(try ValueCommand(name: name, arguments: arguments))
+            } else {
+                throw .unknownCommand(arguments)
+            }
         }
     }
 
     /// WITHSCORE was added in Redis 7.2; the errors are those of 7.2.
     private static func parseRank(
         _ name: CommandName, _ arguments: Arguments, isReversed: Bool
-    ) throws(CommandError) -> SortedSetCommand {
+    ) throws(CommandError) -> DataCommand {
         guard arguments.count <= 4 else { throw .wrongArgumentCount(name.rawValue) }
         let withScore = arguments.count == 4
         if withScore, !arguments[3].says("withscore") { throw .syntax }

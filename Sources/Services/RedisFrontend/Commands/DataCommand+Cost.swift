@@ -1,4 +1,4 @@
-extension SortedSetCommand {
+extension DataCommand {
     /// Cost in commands on a single member, for fair queueing between projects.
     var cost: Int {
         switch self {
@@ -6,6 +6,7 @@ extension SortedSetCommand {
         case .remove(_, let members), .scores(_, let members): members.count
         case .increment, .score, .count, .countByScore, .countByLex, .rank, .randomMember: 1
         case .keyspace(let command): command.cost
+        case .value(let command): command.cost
         case .pop(_, _, let count): Self.some(count ?? 1)
         case .popFirst(_, _, let count), .blockingPopFirst(_, _, let count, _): Self.some(count)
         case .blockingPop: 1

@@ -1,0 +1,107 @@
+internal import Leaderboards
+internal import RESP
+internal import Sharding
+
+// Commands on sets.
+extension CommandRunner {
+    mutating func runOnSet(
+        _ name: CommandName, _ arguments: Arguments, _ record: inout RecordBuilder
+    ) throws(CommandError) {
+        let key = arguments[1]
+        switch name {
+        case .sadd: reply.integer(try put(arguments[2...].map { ValueField(Array($0)) }, into: key, .set, &record))
+        case .srem: reply.integer(try remove(arguments[2...].map(Array.init), from: key, .set, &record))
+        case .scard: reply.integer(try value(key, .set)?.count ?? 0)
+        case .smembers: writeSet(try fields(of: value(key, .set)))
+        case .sismember, .smismember:
+            let set = try value(key, .set)
+            if name == .smismember { reply.arrayHeader(arguments.count - 2) }
+            for member in arguments[2...] { reply.integer(set?[Array(member)] == nil ? 0 : 1) }
+        case .spop: try pop(arguments, &record)
+        case .srandmember:
+            guard arguments.count <= 3 else { throw .syntax }
+            if arguments.count == 2 { return reply.optional(try draw(-1, from: value(key, .set)).first?.name) }
+            let drawn = try draw(arguments[2].integer(in: -Int.max...Int.max), from: value(key, .set))
+            reply.arrayHeader(drawn.count)
+            for member in drawn { reply.bulk(member.name) }
+        case .smove: try move(Array(arguments[3]), from: key, to: arguments[2], &record)
+        case .sscan: try scan(arguments, .set)
+        case .sinter, .sunion, .sdiff:
+            let members = try combined(name, arguments[1...])
+            try requireReplyRoom(entries: members.count)
+            writeSet(members)
+        case .sinterstore, .sunionstore, .sdiffstore:
+            let members = try combined(name, arguments[2...])
+            try replace(key, with: members.isEmpty ? nil : .putFields(.set, members), &record)
+            reply.integer(members.count)
+        case .sintercard: try countCommon(arguments)
+        default: throw .unknownCommand(arguments)
+        }
+    }
+
+    private mutating func writeSet(_ members: [ValueField]) {
+        reply.setHeader(members.count)
+        for member in members { reply.bulk(member.name) }
+    }
+
+    /// `SPOP key [count]`
+    private mutating func pop(_ arguments: Arguments, _ record: inout RecordBuilder) throws(CommandError) {
+        guard arguments.count <= 3 else { throw .syntax }
+        let count = arguments.count == 2 ? nil : try arguments[2].integer(in: 0...Int.max, or: .mustBePositive)
+        let set = try value(arguments[1], .set)
+        let drawn = try draw(count ?? 1, from: set)
+        if drawn.count == set?.count {
+            change(arguments[1], .remove, &record)
+        } else {
+            _ = try remove(drawn.map(\.name), from: arguments[1], .set, &record)
+        }
+        if count == nil { reply.optional(drawn.first?.name) } else { writeSet(drawn) }
+    }
+
+    private mutating func move(
+        _ member: [UInt8], from key: Argument, to target: Argument, _ record: inout RecordBuilder
+    ) throws(CommandError) {
+        guard let source = try value(key, .set) else { return reply.integer(0) }
+        _ = try value(target, .set)
+        guard source[member] != nil else { return reply.integer(0) }
+        if key != target {
+            try requireRoom(key, writing: 2 * member.count + target.count, growth: 0)
+            _ = try put([ValueField(member)], into: target, .set, &record)
+            _ = try remove([member], from: key, .set, &record)
+        }
+        reply.integer(1)
+    }
+
+    /// `SINTERCARD numkeys key [key ...] [LIMIT limit]`
+    private mutating func countCommon(_ arguments: Arguments) throws(CommandError) {
+        let count = try ValueCommand.keyCount(in: arguments)
+        var (reader, limit) = (ArgumentReader(arguments, from: 2 + count), 0)
+        while !reader.isAtEnd {
+            guard reader.take("limit", followedBy: 1) else { throw .syntax }
+            limit = try reader.next().integer(in: 0...Int.max, or: .limitNegative)
+        }
+        reply.integer(min(try combined(.sinter, arguments[2..<2 + count]).count, limit == 0 ? .max : limit))
+    }
+
+    /// An intersection reads only its smallest set, and a difference only its first.
+    private func combined(_ name: CommandName, _ keys: ArgumentList) throws(CommandError) -> [ValueField] {
+        var sets: [MemberSource] = []
+        for key in keys { sets.append(try source(key, takesSortedSets: false)) }
+        let members: [[UInt8]]
+        switch name {
+        case .sunion, .sunionstore:
+            var seen = Set<[UInt8]>()
+            members = sets.flatMap(\.members).map(\.member).filter { seen.insert($0).inserted }
+        case .sdiff, .sdiffstore:
+            members = sets[0].members.map(\.member).filter { member in !sets.dropFirst().contains { $0.has(member) } }
+        default:
+            sets.sort { $0.count < $1.count }
+            members = sets[0].members.map(\.member).filter { member in sets.dropFirst().allSatisfy { $0.has(member) } }
+        }
+        return members.map { ValueField($0) }
+    }
+}
+
+extension CommandError {
+    fileprivate static let mustBePositive = CommandError("ERR value is out of range, must be positive")
+}

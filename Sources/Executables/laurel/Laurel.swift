@@ -20,7 +20,8 @@ struct Laurel: AsyncParsableCommand {
             Analytics.self, Usage.self, Prices.self, Statements.self, Budgets.self, Audit.self, Anomalies.self,
             Cluster.self, Nodes.self, Shards.self, Regions.self, Log.self,
             Checkpoint.self, Feed.self, Boards.self, Replays.self, Seasons.self, Tournament.self, Rewards.self,
-            Groups.self, Clock.self, Fill.self, Submit.self, Receipt.self, Import.self, Export.self, Webhooks.self,
+            Groups.self, Clock.self, Fill.self, Submit.self, Receipt.self, Import.self, CopyRedis.self, Export.self,
+            Webhooks.self,
             Backup.self, Restore.self,
             Migrate.self, Dashboard.self, OwnToken.self, Health.self, Size.self,
         ])

@@ -6,11 +6,7 @@ import HostProcess
 struct ProjectOptions: ParsableArguments {
     @Option(help: "The node's HTTP API. Default LAUREL_HTTP, or http://127.0.0.1:8080.")
     var http: String?
-    @Option(
-        help: ArgumentHelp(
-            "File with a key of the project, as @FILE. Default LAUREL_KEY (the key, or @FILE), or admin.key in ./laurel-data or /var/lib/laurel.",
-            valueName: "@file"))
-    var key: String?
+    @OptionGroup var key: KeyOption
 
     /// Runs `body` with a client of the node.
     func run<Result>(_ body: (AdminClient) async throws -> Result) async throws -> Result {
@@ -18,7 +14,7 @@ struct ProjectOptions: ParsableArguments {
         return try await AdminClient.with(
             address: try Self.address(http).url(isSecure: false), authorities: environment["LAUREL_CA_FILE"],
             root: "/v1/",
-            token: try credential(environment), body)
+            token: try key.text(), body)
     }
 
     /// - Parameter given: the value of `--http`
@@ -29,8 +25,18 @@ struct ProjectOptions: ParsableArguments {
         }
         return address
     }
+}
 
-    private func credential(_ environment: [String: String]) throws -> String {
+/// Where a command finds the key of a project.
+struct KeyOption: ParsableArguments {
+    @Option(
+        help: ArgumentHelp(
+            "File with a key of the project, as @FILE. Default LAUREL_KEY (the key, or @FILE), or admin.key in ./laurel-data or /var/lib/laurel.",
+            valueName: "@file"))
+    var key: String?
+
+    func text() throws -> String {
+        let environment = ProcessInfo.processInfo.environment
         if let key {
             // Other users of the machine can read the arguments of a process.
             guard key.hasPrefix("@") else {

@@ -1,0 +1,141 @@
+import RESP
+
+/// Copies sorted sets, strings, hashes and sets with their expiry from a running Redis to Laurel's Redis port.
+///
+/// It reads with scans, so the source goes on serving, and a key that changes meanwhile may be copied as it never was. Each
+/// step asks for a hundred keys at once, so that their writes share a sync.
+package final class KeyCopy {
+    private typealias Words = RedisSocket.Words
+
+    package private(set) var prunedCount = 0
+    /// With the reason for each.
+    package private(set) var skipped: [[UInt8]: String] = [:]
+    package var copiedCount: Int { seen.count - skipped.count }
+
+    private let source: RedisSocket
+    private let target: RedisSocket
+    private let pattern: String
+    private var seen: Set<[UInt8]> = []
+    /// Each has its key for its second word.
+    private var writes: [Words] = []
+    private var writtenByteCount = 0
+
+    /// What a command may change in a cluster, with room to spare.
+    private static let commandByteCountMax = 128 << 10
+    private static let commands = [
+        "string": (read: "GET", write: "SET"), "hash": ("HSCAN", "HSET"), "set": ("SSCAN", "SADD"),
+        "zset": ("ZSCAN", "ZADD"),
+    ]
+
+    package init(from source: String, password: String?, to target: String, key: String, matching pattern: String)
+        throws
+    {
+        self.source = try RedisSocket(source, password: password)
+        self.target = try RedisSocket(target, password: key)
+        self.pattern = pattern
+        // With the two mixed up, the copy would delete what it is to save.
+        let facts = String(decoding: try self.target.ask(words("INFO")).bytes ?? [], as: UTF8.self)
+        guard facts.contains("durability:"), self.source.name != self.target.name else {
+            throw ImportProblem("--to must be the Redis port of a Laurel node, and not the source.")
+        }
+    }
+
+    /// - Parameter progress: gets the number of keys so far
+    package func run(progress: (Int) -> Void) throws {
+        try source.scan(words("SCAN"), words("MATCH", pattern)) { keys in
+            let new = keys.filter { seen.insert($0).inserted }
+            for first in stride(from: 0, to: new.count, by: 100) { try copy(Array(new[first...].prefix(100))) }
+            progress(seen.count)
+        }
+    }
+
+    /// Deletes the matching keys that `run` hasn't found in the source. Leaderboards with a definition stay.
+    package func prune() throws {
+        try target.scan(words("SCAN"), words("MATCH", pattern)) { keys in
+            for reply in try target.ask(each: keys.filter { !seen.contains($0) }.map { words("DEL") + [$0] }) {
+                if case .integer(1) = reply { prunedCount += 1 } else { _ = try refusal(in: reply) }
+            }
+        }
+    }
+
+    private func copy(_ keys: Words) throws {
+        var found: [(key: [UInt8], read: String, write: String)] = []
+        for (key, reply) in zip(keys, try source.ask(each: keys.map { words("TYPE") + [$0] })) {
+            guard case .simpleString(let type) = reply else { throw source.problem("\(reply)") }
+            if let (read, write) = Self.commands[type] {
+                found.append((key, read, write))
+            } else if type == "none" {
+                seen.remove(key)
+            } else {
+                skipped[key] = "Laurel doesn't have the type \(type)."
+            }
+        }
+        // A leaderboard with a definition refuses this, and must not get the scores.
+        for one in found { try write(words("DEL") + [one.key]) }
+        try flush()
+        found.removeAll { skipped[$0.key] != nil }
+        let reads = found.flatMap { one in
+            [
+                words(one.read) + [one.key] + (one.read == "GET" ? [] : words("0", "COUNT", "100")),
+                words("PTTL") + [one.key],
+            ]
+        }
+        let replies = try source.ask(each: reads)
+        for (index, one) in found.enumerated() {
+            if let string = replies[2 * index].bytes {
+                try write(words(one.write) + [one.key, string])
+            } else if let (cursor, items) = replies[2 * index].scanned {
+                try add(items, to: one.key, by: one.write)
+                if cursor != "0" {
+                    try source.scan(words(one.read) + [one.key], from: cursor) {
+                        try add($0, to: one.key, by: one.write)
+                    }
+                }
+            } else if case .error(let text) = replies[2 * index] {
+                skipped[one.key] = text
+            }
+            if case .integer(let left) = replies[2 * index + 1], left >= 0 {
+                try write(words("PEXPIRE") + [one.key] + words(String(left)))
+            }
+        }
+        try flush()
+    }
+
+    /// - Parameter items: as a scan returns them: a member comes before its score
+    private func add(_ items: Words, to key: [UInt8], by name: String) throws {
+        var (command, byteCount) = (words(name) + [key], 0)
+        for index in stride(from: 0, to: items.count, by: name == "SADD" ? 1 : 2) {
+            let entry = name == "SADD" ? [items[index]] : Array(items[index...].prefix(2))
+            command += name == "ZADD" ? entry.reversed() : entry
+            byteCount += entry.reduce(32) { $0 + $1.count }
+            guard byteCount > Self.commandByteCountMax else { continue }
+            try write(command)
+            (command, byteCount) = (words(name) + [key], 0)
+        }
+        if byteCount > 0 { try write(command) }
+    }
+
+    private func write(_ command: Words) throws {
+        // The server would close the connection.
+        guard command.allSatisfy({ $0.count <= 1 << 20 }) else {
+            return skipped[command[1]] = "A value has more than 1 MiB."
+        }
+        writes.append(command)
+        writtenByteCount += command.reduce(0) { $0 + $1.count }
+        if writtenByteCount > Self.commandByteCountMax { try flush() }
+    }
+
+    private func flush() throws {
+        for (command, reply) in zip(writes, try target.ask(each: writes)) {
+            if let reason = try refusal(in: reply) { skipped[command[1]] = reason }
+        }
+        (writes, writtenByteCount) = ([], 0)
+    }
+
+    /// The error about one key. Throws others, such as those of limits and rights.
+    private func refusal(in reply: Reply) throws -> String? {
+        guard case .error(let text) = reply else { return nil }
+        guard text.hasPrefix("ERR"), !text.contains("may or may not") else { throw target.problem(text) }
+        return text
+    }
+}

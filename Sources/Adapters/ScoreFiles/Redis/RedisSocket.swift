@@ -1,0 +1,107 @@
+import Foundation
+import NIOCore
+import RESP
+
+/// A blocking connection to a server of the Redis protocol.
+final class RedisSocket {
+    typealias Words = [[UInt8]]
+
+    /// Host and port.
+    let name: String
+    private let socket: Int32
+    private var parser = ReplyParser()
+    private var part = [UInt8](repeating: 0, count: 1 << 16)
+
+    init(_ address: String, password: String?) throws {
+        guard let url = URLComponents(string: address), url.scheme == "redis", let host = url.host, url.password == nil
+        else {
+            throw ImportProblem(
+                "An address is redis://[user@]host[:port][/database], with the password in REDISCLI_AUTH. TLS needs a tunnel."
+            )
+        }
+        name = "\(host):\(url.port ?? 6379)"
+        socket = try Self.connect(to: host.trimmingCharacters(in: ["[", "]"]), port: url.port ?? 6379)
+        if let password { _ = try ask(words("AUTH", url.user ?? "default", password)) }
+        if url.path.count > 1 { _ = try ask(words("SELECT", String(url.path.dropFirst()))) }
+    }
+
+    deinit { close(socket) }
+
+    /// Throws if the reply is an error.
+    func ask(_ command: Words) throws -> Reply {
+        let reply = try ask(each: [command])[0]
+        if case .error(let text) = reply { throw problem(text) }
+        return reply
+    }
+
+    /// Sends all before it reads a reply. Precondition: the commands or their replies are short.
+    func ask(each commands: [Words]) throws -> [Reply] {
+        var request: [UInt8] = []
+        for command in commands {
+            request += "*\(command.count)\r\n".utf8
+            for word in command { request += Array("$\(word.count)\r\n".utf8) + word + [13, 10] }
+        }
+        guard send(socket, request, request.count, Int32(MSG_NOSIGNAL)) == request.count else { throw foreign }
+        return try commands.map { _ in try nextReply() }
+    }
+
+    /// Calls `take` with each part of a scan.
+    func scan(_ command: Words, _ options: Words = [], from first: String = "0", _ take: (Words) throws -> Void) throws
+    {
+        var cursor = first
+        repeat {
+            guard let part = try ask(command + words(cursor, "COUNT", "1000") + options).scanned else { throw foreign }
+            try take(part.items)
+            cursor = part.cursor
+        } while cursor != "0"
+    }
+
+    func problem(_ text: String) -> ImportProblem {
+        ImportProblem("Redis at \(name) says: \(text)\(text.hasPrefix("NOAUTH") ? " Set REDISCLI_AUTH." : "")")
+    }
+
+    private var foreign: ImportProblem {
+        ImportProblem("The server at \(name) has closed the connection, or isn't Redis.")
+    }
+
+    private func nextReply() throws -> Reply {
+        while true {
+            do { if let reply = try parser.next() { return reply } } catch { throw foreign }
+            let count = recv(socket, &part, 1 << 16, 0)
+            guard count > 0 else { throw count == 0 ? foreign : systemProblem("Redis doesn't answer") }
+            parser.append(ByteBuffer(bytes: part[..<count]))
+        }
+    }
+
+    private static func connect(to host: String, port: Int) throws -> Int32 {
+        var (hints, found) = (addrinfo(), UnsafeMutablePointer<addrinfo>?.none)
+        hints.ai_socktype = Int32(SOCK_STREAM.rawValue)
+        guard getaddrinfo(host, "\(port)", &hints, &found) == 0, let found else {
+            throw ImportProblem("There is no host \(host).")
+        }
+        defer { freeaddrinfo(found) }
+        for address in sequence(first: found.pointee, next: { $0.ai_next?.pointee }) {
+            let socket = Foundation.socket(address.ai_family, address.ai_socktype, 0)
+            var timeout = timeval(tv_sec: 30, tv_usec: 0)
+            for option in [SO_RCVTIMEO, SO_SNDTIMEO] {
+                setsockopt(socket, SOL_SOCKET, option, &timeout, socklen_t(MemoryLayout<timeval>.size))
+            }
+            if Foundation.connect(socket, address.ai_addr, address.ai_addrlen) == 0 { return socket }
+            close(socket)
+        }
+        throw systemProblem("\(host):\(port) can't be reached")
+    }
+}
+
+func words(_ texts: String...) -> RedisSocket.Words { texts.map { Array($0.utf8) } }
+
+extension Reply {
+    var bytes: [UInt8]? { if case .bulk(let bytes) = self { Array(buffer: bytes) } else { nil } }
+
+    /// Of a reply to SCAN and its kin.
+    var scanned: (cursor: String, items: RedisSocket.Words)? {
+        guard case .array(let parts) = self, case .bulk(let next)? = parts.first, case .array(let items)? = parts.last
+        else { return nil }
+        return (String(buffer: next), items.compactMap(\.bytes))
+    }
+}

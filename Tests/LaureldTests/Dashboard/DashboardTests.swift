@@ -109,6 +109,50 @@ extension RealProcess {
             }
         }
 
+        /// Makes a test project with a tournament, rewards and clans. Returns the leaderboard's page.
+        private func cup(_ node: AdminNode) throws -> String {
+            let (rules, key) = (node.directory + "/cup.json", node.directory + "/trial.key")
+            try """
+            {"leaderboards":[{"id":"cup","columns":[{"type":"integer"}],"windows":[{"name":"weekly","every":"week"}],
+            "dimensions":["clan"],"groups":[{"dimension":"clan"}],"tournament":{"cohort_size":50},
+            "rewards":[{"name":"gold","percent":50}],"builds":{"refused":["<b>1.0"]}}]}
+            """.write(toFile: rules, atomically: true, encoding: .utf8)
+            try node.run(
+                "projects", "create", "--tenant", "default", "--name", "Trial", "--id", "trial", "--environment", "test"
+            )
+            try node.run(
+                "keys", "create", "--project", "trial", "--name", "all", "--scopes", "read,write,admin", "--key-file",
+                key)
+            let environment = ["LAUREL_HTTP": "127.0.0.1:\(node.laureld.port)", "LAUREL_KEY": "@" + key]
+            try eventually("the key is known") {
+                try node.run("boards", "apply", rules, environment: environment).code == 0 ? () : nil
+            }
+            #expect(try node.run("fill", "cup", environment: environment).code == 0)
+            return "/p/trial/leaderboards/cup"
+        }
+
+        @Test("A producer tries a season out in a test project, and refuses a build")
+        func contest() async throws {
+            try await TemporaryDirectory.with { directory in
+                let node = try AdminNode(directory)
+                let (cup, visitor) = (try cup(node), try Visitor(node))
+                _ = try visitor.ask("GET", try signInPath(node))
+                let before = try visitor.ask("GET", cup + "/contest").text
+                for words in ["100 players", "2 cohorts of up to 50", "clan-3", "ended now", "&lt;b&gt;1.0"] {
+                    #expect(before.contains(words))
+                }
+                for form in ["do=advance&seconds=604800", "do=fill", "do=refuse-build&build=1.4.2"] {
+                    #expect(try visitor.ask("POST", cup, form).status == 303)
+                }
+                let after = try visitor.ask("GET", cup + "/contest").text
+                for words in ["Rewards of", "not yet", "<bdi>1.4.2</bdi>"] {
+                    #expect(after.contains(words) && !before.contains(words))
+                }
+                try fill(node)
+                #expect(try visitor.ask("POST", "/p/default/leaderboards/race", "do=fill").status == 403)
+            }
+        }
+
         @Test("A budget warns on the first page, and is changed on the page Plan")
         func budget() async throws {
             try await TemporaryDirectory.with { directory in
@@ -142,7 +186,7 @@ extension RealProcess {
                 let paths = [
                     "", "/leaderboards", "/leaderboards/race", "/leaderboards/race/end",
                     "/leaderboards/race/rules?see=1&highest=9000",
-                    "/leaderboards/race/replay",
+                    "/leaderboards/race/replay", "/leaderboards/race/contest",
                     "/player?user=cheat", "/player", "/review",
                     "/connections", "/connections/\(endpoint.id)?event=\(endpoint.event)",
                     "/players", "/plan", "/plan/\(month)", "/new",
@@ -150,7 +194,7 @@ extension RealProcess {
                 let names = Self.names.map {
                     "/p/default/player?user=" + $0.addingPercentEncoding(withAllowedCharacters: .alphanumerics)!
                 }
-                try look(["pages.py", link] + paths + ["/service"] + names.prefix(3))
+                try look(["pages.py", link] + paths + ["/service", try cup(node) + "/contest"] + names.prefix(3))
             }
         }
 

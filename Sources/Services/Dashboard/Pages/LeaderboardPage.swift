@@ -51,7 +51,7 @@ extension Visit {
                   <input id="who" name="user" placeholder="Name" autocomplete="off"><button class="button">Find</button></form></section>
                 \(try await marks(id, board, glance))
                 <section><h2>How it counts</h2><p>\(definition.inSentences)</p>\(expiry(definition))\(mayChange ? "<p><a href=\"\(address)/rules\">Change the rules</a>, or see what <a href=\"\(address)/replay\">other rules</a> would have made of it</p>" : nil)</section>
-                <section><h2>The end</h2><p><a href="\(address)/end">Who would win if it ended now?</a></p><p><a href="\(address)/contest">Rewards, groups and the next seasons</a></p></section>
+                <section><h2>The end</h2><p class="links"><a href="\(address)/end">Who would win if it ended now?</a></p><p class="links"><a href="\(address)/contest">Rewards, groups and the next seasons</a></p></section>
                 \(publication(id, address))
                 <section><h2>Take it with you</h2><p><a href="\(address)/table.csv?\(place)">This ranking as a table</a>, for spreadsheets</p></section>
               </div>

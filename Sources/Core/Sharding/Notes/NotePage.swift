@@ -21,9 +21,15 @@ struct NotePage {
     }
 
     /// Whether its first key comes after this one.
+    ///
+    /// Inlined, so that a search doesn't retain the bytes of each page on its way: that alone waits for memory.
+    @inline(__always)
     func begins(after key: Bytes) -> Bool {
         let other = Self.lead(of: key)
-        if lead != other { return lead > other }
+        return lead != other ? lead > other : firstKeyFollows(key)
+    }
+
+    private func firstKeyFollows(_ key: Bytes) -> Bool {
         var isAfter = false
         forEach { first, _, _ in
             isAfter = Self.precedes(key, first)

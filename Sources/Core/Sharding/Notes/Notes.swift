@@ -103,8 +103,9 @@ struct Notes {
             return low
         }
         let book = last(of: books.count) { books[$0][0].begins(after: key) }
-        let pages = books[book]
-        return (book, last(of: pages.count) { pages[$0].begins(after: key) })
+        return books[book].withUnsafeBufferPointer { pages in
+            (book, last(of: pages.count) { pages[$0].begins(after: key) })
+        }
     }
 
     private func spot(after spot: Spot) -> Spot? {

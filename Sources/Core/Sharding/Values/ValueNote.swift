@@ -29,8 +29,17 @@ enum ValueNote {
     static let deadlines = [UInt8(ascii: "x")]
     static let totals = [UInt8(ascii: "n")]
 
-    static func head(of id: String) -> [UInt8] { heads(from: LeaderboardKey(project: "", id: id).scanPlace) + id.utf8 }
-    static func heads(from place: UInt64) -> [UInt8] { heads + bytes(of: min(place, 1 << 56 - 1), count: 7) }
+    static func head(of id: String) -> [UInt8] { heads(from: LeaderboardKey(project: "", id: id).scanPlace, id: id) }
+
+    static func heads(from place: UInt64, id: String = "") -> [UInt8] {
+        var key: [UInt8] = []
+        key.reserveCapacity(8 + id.utf8.count)
+        let lead = UInt64(heads[0]) << 56 | min(place, 1 << 56 - 1)
+        withUnsafeBytes(of: lead.bigEndian) { key += $0 }
+        key += id.utf8
+        return key
+    }
+
     static func id(ofHead key: some Collection<UInt8>) -> String { String(decoding: key.dropFirst(8), as: UTF8.self) }
 
     static func fields(of number: UInt64) -> [UInt8] {

@@ -27,6 +27,7 @@ WAIT_COUNT = 1_000_000
 
 class Generator:
     def __init__(self, seed: int, tag: str) -> None:
+        self.ended: Word | None = None
         self.random = random.Random(seed)
         self.waits: set[int] = set()
         self.tag = tag
@@ -109,8 +110,14 @@ class Generator:
         return (word if isinstance(word, bytes) else word.encode()).replace(b"{t}", self.tag.encode())
 
     def command(self) -> list[bytes]:
+        # Redis keeps a string that is set with a past time until it is looked at or swept. DBSIZE would show when that is.
+        if self.ended is not None:
+            key, self.ended = self.ended, None
+            return [b"EXISTS", self.tagged(key)]
         name = self.pick(sorted(COMMANDS))
         arguments = COMMANDS[name](self)
+        if "EXAT" in arguments:
+            self.ended = arguments[0]
         # Whatever could become a key must have the tag that all keys have.
         is_many_keys = name.upper() in MANY_KEYS
         if self.random.random() < 0.01 and len(arguments) > 1 and not is_many_keys and name not in UNHARMED:

@@ -86,6 +86,23 @@ import Testing
         .undoReplay: Row(path: "/v1/leaderboards/race/replays/rpl_1/undo", needs: .admin, success: 404),
         .exportEvents: Row(path: "/v1/events/export", needs: .read, foreign: ""),
         .events: Row(path: "/v1/events", needs: .read, foreign: ""),
+        .atomic: Row(path: "/v1/scores/atomic", needs: .write, body: #"{"updates":[\#(score)]}"#),
+        .receipt: Row(path: "/v1/leaderboards/race/receipts/k", needs: .write, success: 404),
+        .tournament: Row(path: "/v1/leaderboards/race/tournament", needs: .read, success: 404),
+        .join: Row(path: "/v1/leaderboards/race/tournament/players/ann", needs: .write, success: 404),
+        .grantAttempts: Row(
+            path: "/v1/leaderboards/race/tournament/players/ann/attempts?extra=1", needs: .admin, success: 404),
+        .rewards: Row(path: "/v1/leaderboards/race/rewards?window=w", needs: .read, success: 404),
+        .claim: Row(path: "/v1/leaderboards/race/rewards/ann/claim?window=w&season=s", needs: .write, success: 404),
+        .groups: Row(path: "/v1/leaderboards/race/groups", needs: .read, success: 404),
+        .group: Row(path: "/v1/leaderboards/race/groups/a", needs: .read, success: 404),
+        .joinGroup: Row(path: "/v1/leaderboards/race/memberships/ann?group=a", needs: .write, success: 404),
+        .leaveGroup: Row(path: "/v1/leaderboards/race/memberships/ann", needs: .write, success: 404),
+        .clock: Row(path: "/v1/leaderboards/race/clock", needs: .read),
+        // These projects are live.
+        .setClock: Row(
+            path: "/v1/leaderboards/race/clock?seconds=1", needs: .admin, success: 403, foreign: "live_project"),
+        .fill: Row(path: "/v1/leaderboards/race/fill", needs: .admin, success: 403, foreign: "live_project"),
         .removeEntry: Row(path: "/v1/leaderboards/race/entries/ann", needs: .admin, success: 204),
     ]
 
@@ -104,7 +121,9 @@ import Testing
         case .elsewhere:
             return [.list, .events, .exportEvents, .reviews, .makeTicket].contains(route) ? nil : "foreign_leaderboard"
         case .player: return unless([.read, .write])
-        case .otherPlayer: return needs == .write ? "foreign_user" : unless([.read, .write])
+        case .otherPlayer:
+            // A receipt is for those who know its key.
+            return needs == .write && route != .receipt ? "foreign_user" : unless([.read, .write])
         case .otherTenant: return row.foreign.isEmpty ? nil : row.foreign
         }
     }

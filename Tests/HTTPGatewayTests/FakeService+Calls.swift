@@ -28,9 +28,15 @@ extension FakeService {
                 let rest = names.filter { question.name.lexicographicallyPrecedes($0) }
                 return UserNames(Array(rest.prefix(question.limit)))
             }
+        case is ReceiptQuestion, is RewardQuestion, is GroupQuestion: throw await noContest(in: question.key)
         default: preconditionFailure("the stand-in does not know \(Question.self)")
         }
         return answer as! Positioned<Question.Answer>
+    }
+
+    /// Tests/API has contests on real nodes.
+    private func noContest(in key: LeaderboardKey) async -> ServiceError {
+        .refused((try? await describe(key)) == nil ? .unknownLeaderboard : .objection(.noTournament))
     }
 
     /// Always in an empty ranking. Tests/API has searches on real nodes.
@@ -92,6 +98,10 @@ extension FakeService {
                 state.rows[change.key]!.removeAll { $0.user == change.user }
                 return PeerFlag(state.rows[change.key]!.count < before)
             }
+        case let change as TransactionStep:
+            let answers = try await submit(change.batch, project: change.key.project, upload: nil)
+            answer = Positioned(answers.compactMap { try? $0.outcome.get() }, at: answers[0].position)
+        case is TournamentRequest, is ClaimRequest, is MembershipRequest: throw await noContest(in: change.key)
         default: preconditionFailure("the stand-in does not know \(Change.self)")
         }
         return answer as! Positioned<Change.Answer>

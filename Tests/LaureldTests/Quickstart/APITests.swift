@@ -1,9 +1,9 @@
 import Testing
 
 extension RealProcess {
-    @Suite("Searches, imports and exports", .timeLimit(.minutes(35)))
+    @Suite("The API and the commands, from outside", .timeLimit(.minutes(35)))
     struct APITests {
-        @Test("Searches equal plain lists, and files give the same leaderboard however they were saved")
+        @Test("Answers are those of a twin, of the OpenAPI and of the guides")
         func all() throws { try runPythonTests(in: "API") }
     }
 }

@@ -75,7 +75,7 @@ struct ExampleMessage: Sendable, CustomTestStringConvertible {
                 UserEntries(entries: [page.entries[0], nil], total: 9, season: nil, nextReset: nil)),
             ExampleMessage("usage", NamedUsage("p", usage)),
             ExampleMessage("nothing", PeerAnswer(.success(PeerNothing()))),
-        ] + inspections + errors.map { ExampleMessage("\($0)", PeerAnswer<PeerNothing>(.failure($0))) }
+        ] + inspections + errors.map { ExampleMessage("\($0)", PeerAnswer<PeerNothing>(.failure($0))) } + contests
 
     static let errors: [ServiceError] =
         [
@@ -214,7 +214,9 @@ struct MessageTests {
                 "entries",
                 "distribution", "hide-user", "hidden-users", "project-user", "banned-users", "erase-user",
                 "end-season", "draft", "compare-draft", "modulus", "depart", "may-repeat", "search-score",
-                "search-range", "search-histogram", "search-tiers",
+                "search-range", "search-histogram", "search-tiers", "groups", "set-group", "rewards", "claim",
+                "tournament", "set-clock", "receipt",
+                "transaction-step", "transaction-decision",
             ])
     }
 

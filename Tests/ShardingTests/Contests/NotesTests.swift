@@ -1,0 +1,47 @@
+import Randomness
+import Testing
+
+@testable import Sharding
+
+@Suite("Notes")
+struct NotesTests {
+    @Test("They equal a dictionary, and their hash depends on the contents alone", arguments: 0..<4)
+    func twin(seed: UInt64) {
+        var (chance, notes, twin) = (SplitMix64(seed: seed), Notes(), [[UInt8]: [UInt8]]())
+        func bytes(_ counts: ClosedRange<Int>) -> [UInt8] {
+            (0..<Int.random(in: counts, using: &chance)).map { _ in UInt8.random(in: 0...3, using: &chance) }
+        }
+        for step in 0..<3000 {
+            let key = bytes(1...7)
+            switch step % 100 {
+            case 0:
+                notes.removeAll(withPrefix: key + [0])
+                twin = twin.filter { !$0.key.starts(with: key + [0]) }
+            case 1..<25: (notes[key], twin[key]) = (nil, nil)
+            default:
+                let value = bytes(step % 100 == 25 ? 3000...9000 : 0...60)
+                (notes[key], twin[key]) = (value, value)
+            }
+            let other = bytes(1...7)
+            #expect(notes[other] == twin[other], "seed \(seed), step \(step)")
+        }
+        let sorted = twin.sorted { $0.key.lexicographicallyPrecedes($1.key) }
+        #expect(notes.values(withPrefix: [1]) == sorted.filter { $0.key[0] == 1 }.map(\.value))
+        #expect(notes.serials.count > 10)
+        var again = Notes()
+        for (key, value) in sorted { again[key] = value }
+        #expect(again.content == notes.content && again.byteCount == notes.byteCount)
+        again[sorted[0].key] = sorted[0].value + [0]
+        #expect(again.content != notes.content)
+    }
+
+    @Test("A checkpoint takes only the pages that have changed")
+    func changedPages() {
+        var (notes, serial) = (Notes(), UInt64(1))
+        for number in 0..<2000 { notes[Array("key-\(number)".utf8)] = [UInt8](repeating: 7, count: 30) }
+        #expect(notes.takeChanged(since: [], nextSerial: &serial).count > 10)
+        let stored = notes.serials
+        notes[Array("key-5".utf8)] = [8]
+        #expect(notes.takeChanged(since: stored, nextSerial: &serial).count == 1)
+    }
+}

@@ -1,0 +1,97 @@
+#!/usr/bin/env python3
+"""Measures the memory of hashes and the speed of their commands, beside a redis-server.
+
+    values.py LAURELD [--hashes 100000]
+
+Both servers listen on free ports of 127.0.0.1 only, and neither waits for its disk.
+"""
+
+import argparse
+import contextlib
+import pathlib
+import socket
+import statistics
+import subprocess
+import tempfile
+import time
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from telemetry import running
+
+FIELDS = 20
+COMMANDS = ["SET s:__rand_int__ text", "GET s:__rand_int__", "HSET player:__rand_int__ field-3 other", "HGETALL player:__rand_int__"]
+
+
+class Server(NamedTuple):
+    pid: int
+    port: int
+    login: list[str]
+
+    def resident(self) -> int:
+        lines = pathlib.Path(f"/proc/{self.pid}/status").read_text().splitlines()
+        return next(int(line.split()[1]) * 1024 for line in lines if line.startswith("VmRSS"))
+
+    def fill(self, numbers: range) -> float:
+        """The resident bytes that each of these hashes adds. Their names are those that redis-benchmark makes."""
+        before = self.resident()
+        for start in range(0, len(numbers), 10_000):
+            lines = [
+                f"HSET player:{number:012d} " + " ".join(f"field-{field} value-{number}" for field in range(FIELDS)) + "\r\n"
+                for number in numbers[start : start + 10_000]
+            ]
+            command = ["redis-cli", "-p", str(self.port), *self.login, "--pipe"]
+            said = subprocess.run(command, input="".join(lines).encode(), capture_output=True, check=True).stdout.decode()
+            assert f"errors: 0, replies: {len(lines)}" in said, said
+        return (self.resident() - before) / len(numbers)
+
+    def rate(self, command: str, keys: int) -> float:
+        load = ["-c", "32", "-P", "16", "-n", "200000", "-r", str(keys), "--csv", *command.split()]
+        said = subprocess.run(["redis-benchmark", "-p", str(self.port), *self.login, *load], capture_output=True, check=True, text=True)
+        return float(said.stdout.splitlines()[-1].split(",")[1].strip('"'))
+
+
+@contextlib.contextmanager
+def redis() -> Iterator[Server]:
+    with socket.create_server(("127.0.0.1", 0)) as free:
+        port = free.getsockname()[1]
+    command = ["redis-server", "--bind", "127.0.0.1", "--port", str(port), "--save", ""]
+    with tempfile.TemporaryDirectory() as directory, subprocess.Popen(command, cwd=directory, stdout=subprocess.PIPE, text=True) as process:
+        try:
+            assert process.stdout is not None
+            assert any("Ready to accept" in line for line in process.stdout)
+            yield Server(process.pid, port, [])
+        finally:
+            process.kill()
+
+
+@contextlib.contextmanager
+def laurel(laureld: str, project: str) -> Iterator[Server]:
+    with running(laureld, "--durability", "relaxed", "--set", "history=off") as node:
+        node.administer("POST", "tenants/default/projects", {"id": project, "name": "Game"})
+        key = node.administer("POST", f"projects/{project}/keys", {"name": "Key", "scopes": ["read", "write", "admin"]})["key"]
+        port = int(node.said("Laurel speaks Redis on").rsplit(":", 1)[1])
+        yield Server(node.process.pid, port, ["-a", key])
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("laureld")
+    parser.add_argument("--hashes", type=int, default=100_000)
+    options = parser.parse_args()
+    count = options.hashes
+    with redis() as peer, laurel(options.laureld, "game~redis") as ours:
+        for numbers in (range(count), range(count, 10 * count)):
+            begun = time.monotonic()
+            theirs, mine = peer.fill(numbers), ours.fill(numbers)
+            print(f"to {numbers.stop} hashes, {time.monotonic() - begun:.0f} s: {mine:.0f} and {theirs:.0f} bytes, {mine / theirs:.2f}")
+        print(f"the whole process: {ours.resident() >> 20} and {peer.resident() >> 20} MiB", flush=True)
+        for command in COMMANDS:
+            turns = [(ours.rate(command, 10 * count), peer.rate(command, 10 * count)) for _ in range(3)]
+            print(f"{command}: {statistics.median(a for a, _ in turns):.0f}/s, {statistics.median(a / b for a, b in turns):.2f} of Redis")
+    with laurel(options.laureld, "spread") as spread:
+        print(f"{count} hashes of a project that is spread: {spread.fill(range(count)):.0f} bytes")
+
+
+if __name__ == "__main__":
+    main()

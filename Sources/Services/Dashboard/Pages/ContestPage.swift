@@ -43,7 +43,10 @@ extension Visit {
             return
                 "Tournaments, leagues, rewards and clans are <a href=\"/docs/http-api#leaderboards\">part of its rules</a>."
         }
-        var sentences = ["Joining ends on \(moment(standing.endOfJoining)), and play on \(moment(standing.endOfPlay))."]
+        let (joining, play) = (moment(standing.endOfJoining), moment(standing.endOfPlay))
+        var sentences = [
+            joining == play ? "Joining and play end on \(play)." : "Joining ends on \(joining), and play on \(play)."
+        ]
         if let capacity = rules.capacity { sentences.append("There is room for \(Words.number(capacity)).") }
         if let attempts = rules.attempts { sentences.append("Each has \(Words.count(attempts, "attempt")).") }
         if let size = rules.cohortSize {

@@ -125,7 +125,9 @@ struct SortedSetTests {
     func refusals() throws {
         let harness = Examples.harness()
         #expect(throws: Refusal.score(.type(column: 0))) { try harness.zadd(Examples.key, "ann", 0.5) }
-        #expect(throws: Refusal.unknownUser) { try harness.zadd(key, String(repeating: "x", count: 256), 1) }
+        #expect(throws: Refusal.unknownUser) { try harness.zadd(Examples.key, String(repeating: "x", count: 256), 1) }
+        #expect(throws: Refusal.unknownUser) { try harness.zadd(key, String(repeating: "x", count: 65_537), 1) }
+        #expect(harness.shard.sortedSet(key, at: harness.now) == nil)
         #expect(harness.shard.sortedSet(Examples.key, at: harness.now)?.count == 0)
     }
 }

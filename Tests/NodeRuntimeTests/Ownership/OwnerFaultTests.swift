@@ -211,7 +211,8 @@ struct OwnerFaultTests {
                 try await place.pass { await members[0].node.isOwner(of: key) }
                 _ = try await members[0].node.create(key, .points())
             }
-            members[0].log.loseReplies()
+            // A lease without a reply would keep the release from being appended at all.
+            members[0].log.loseRepliesToReleases()
             place.rumours.set(members[1].id, .alive)
             // Its releases are stored, and the other node owns the shards.
             try await place.pass { await members[1].node.owns(anyOf: keys) }

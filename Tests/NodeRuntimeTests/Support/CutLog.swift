@@ -11,6 +11,7 @@ final class CutLog: SharedLog {
         var isCut = false
         var isGone = false
         var losesReplies = false
+        var losesRepliesToReleases = false
         /// What can be watched ends here…
         var horizon: LogPosition?
         /// …and what is said of the log's end, too.
@@ -47,6 +48,9 @@ final class CutLog: SharedLog {
     /// What is appended from now on is stored, and nobody is told so before the log is mended.
     func loseReplies() { state.withLock { $0.losesReplies = true } }
 
+    /// The same for releases only.
+    func loseRepliesToReleases() { state.withLock { $0.losesRepliesToReleases = true } }
+
     /// Who watches is shown what is there now, and nothing that comes, until the log is mended.
     ///
     /// - Parameter hidesTail: not even who asks where the log ends learns more
@@ -79,6 +83,7 @@ final class CutLog: SharedLog {
         let waiting = state.withLock { state in
             state.isCut = false
             state.losesReplies = false
+            state.losesRepliesToReleases = false
             state.horizon = nil
             return state.takeAll()
         }
@@ -89,10 +94,12 @@ final class CutLog: SharedLog {
     var waitingCount: Int { state.withLock { $0.waiting.count } }
     var isCut: Bool { state.withLock { $0.isCut } }
 
-    private func waitUntilMended(hasAppended: Bool = false) async {
+    private func waitUntilMended(after appended: LogRecord.Kind? = nil) async {
         await withCheckedContinuation { continuation in
             let waits = state.withLock { state in
-                let waits = (state.isCut || hasAppended && state.losesReplies) && !state.isGone
+                let isLost =
+                    appended != nil && state.losesReplies || appended == .release && state.losesRepliesToReleases
+                let waits = (state.isCut || isLost) && !state.isGone
                 if waits { state.waiting.append(continuation) }
                 return waits
             }
@@ -107,7 +114,8 @@ final class CutLog: SharedLog {
         await waitUntilMended()
         if state.withLock({ $0.isGone }) { throw .closed }
         let position = try await base.append(record, after: expected)
-        await waitUntilMended(hasAppended: true)
+        // The kind is byte 9 (`LogRecord+Codec`).
+        await waitUntilMended(after: LogRecord.Kind(rawValue: record.bytes[9]))
         if state.withLock({ $0.isGone }) { throw .closed }
         return position
     }

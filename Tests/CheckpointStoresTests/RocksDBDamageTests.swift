@@ -75,6 +75,19 @@ struct RocksDBDamageTests {
         store.close()
     }
 
+    /// Verification takes 64 at a time.
+    @Test(arguments: [63, 64, 65, 128] as [UInt64])
+    func `Verification doesn't take the next shard's keys for damage`(count: UInt64) throws {
+        let place = try RocksDBPlace()
+        let store = try place.openRocksDB()
+        defer { store.close() }
+        try store.commit(.chunks(0..<count, byteCount: 100, shard: 1))
+        try store.commit(.chunks([7, 8], byteCount: 100, shard: 900))
+        let found = try store.verify()
+        #expect(found.problems.isEmpty)
+        #expect(found.pieceCount == Int(count) + 2)
+    }
+
     @Test func `Verification names every piece that is damaged, and only those`() throws {
         let place = try filled()
         try place.flip(.chunk(2), at: 4321)

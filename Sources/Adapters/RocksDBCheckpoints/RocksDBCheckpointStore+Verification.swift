@@ -94,7 +94,7 @@ extension RocksDBCheckpointStore {
             }
             keys.next()
         }
-        return try keys.key()
+        return try keys.key().flatMap { $0.starts(with: start.prefix(4)) ? $0 : nil }
     }
 
     private func listedPieces(

@@ -35,10 +35,13 @@ extension RealProcess {
                 ledger.enter(request, answer.fates)
                 return answer.fates == [.acknowledged] ? () : nil
             }
-            let more = LoadRequest(form: .batch, submissions: (0..<500).map { _ in .random(using: &random) })
-            let answer = LoadAnswer(more, by: client)
-            #expect(Set(answer.fates) == [.acknowledged])
-            ledger.enter(more, answer.fates)
+            // Each shard tries the disk again a second after its own last refusal.
+            try eventually("all shards take writes again") {
+                let more = LoadRequest(form: .batch, submissions: (0..<500).map { _ in .random(using: &random) })
+                let answer = LoadAnswer(more, by: client)
+                ledger.enter(more, answer.fates)
+                return Set(answer.fates) == [.acknowledged] ? () : nil
+            }
             try laureld.kill()
             let again = try Laureld(data: data)
             #expect(try ledger.problems(in: TortureState(again.client())).prefix(5) == [])

@@ -245,6 +245,19 @@ extension RealProcess {
             }
         }
 
+        @Test("Help leads to the list of the documentation's pages")
+        func help() async throws {
+            try await TemporaryDirectory.with { directory in
+                let node = try AdminNode(directory)
+                let visitor = try Visitor(node)
+                _ = try visitor.ask("GET", try signInPath(node))
+                #expect(try visitor.ask("GET", "/p/default").text.contains("<a href=\"/docs/\">Help</a>"))
+                let list = try visitor.ask("GET", "/docs/", headers: [("Accept", "text/html")])
+                #expect(list.status == 200 && list.text.contains("Quickstart"))
+                #expect(try visitor.ask("GET", "/docs").headers["location"] == "docs/")
+            }
+        }
+
         @Test("Roles decide what is there")
         func roles() async throws {
             try await TemporaryDirectory.with { directory in

@@ -43,7 +43,10 @@ func makeAdminRouter(
     var publicURL = configuration.publicURL ?? ""
     while publicURL.last == "/" { publicURL.removeLast() }
     router.add(middleware: ProblemMiddleware(documentation: "\(publicURL)/docs/admin-api", logger: logger))
-    router.get("docs/**") { request, _ in try document(at: request.uri.path, for: request) }
+    // The wildcard doesn't match `/docs/` itself.
+    for path in ["docs", "docs/**"] as [RouterPath] {
+        router.get(path) { request, _ in try document(at: request.uri.path, for: request) }
+    }
     let authenticator = Authenticator(
         token: token, administration: administration, configuration: configuration, logger: logger)
     for route in AdminRoute.all {

@@ -258,6 +258,23 @@ extension RealProcess {
             }
         }
 
+        @Test("A player's page says which leaderboard hides them, and takes it back")
+        func hiddenPlayer() async throws {
+            try await TemporaryDirectory.with { directory in
+                let node = try AdminNode(directory)
+                try fill(node)
+                let visitor = try Visitor(node)
+                _ = try visitor.ask("GET", try signInPath(node))
+                let (race, player) = ("/p/default/leaderboards/race", "/p/default/player?user=")
+                #expect(try visitor.ask("POST", race, "do=hide&user=cheat").status == 303)
+                let hidden = try visitor.ask("GET", player + "cheat").text
+                #expect(hidden.contains("Hidden on race:") && hidden.contains("Show on race"))
+                #expect(try !visitor.ask("GET", player + "suspect").text.contains("Hidden on"))
+                #expect(try visitor.ask("POST", race, "do=show&user=cheat&place=window%3Dweekly").status == 303)
+                #expect(try !visitor.ask("GET", player + "cheat").text.contains("Hidden on"))
+            }
+        }
+
         @Test("Roles decide what is there")
         func roles() async throws {
             try await TemporaryDirectory.with { directory in

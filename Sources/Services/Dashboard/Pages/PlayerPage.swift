@@ -22,13 +22,15 @@ extension Visit {
         let events = try await dashboard.history?.latest(of: project?.id.text ?? "", user: name, limit: 20) ?? []
         if standings.isEmpty, events.isEmpty { return findPage(missing: name) }
         let isBanned = try await isBanned(bytes)
+        let hiddenOn = try await leaderboards(hiding: bytes, among: standings)
         let best = standings.min { ($0.entry.rank, $1.page.total) < ($1.entry.rank, $0.page.total) }
         let title: HTML =
             best.map { best in
                 "<strong><bdi>\(name)</bdi></strong> is <strong>\(Words.ordinal(best.entry.rank.number))</strong> of \(Words.number(best.page.total)) on \(link(toBoard: best.board.key.id))."
             } ?? "<strong><bdi>\(name)</bdi></strong> is on no board now."
+        let places: String = isBanned ? "all boards" : hiddenOn.map(\.key.id).joined(separator: ", ")
         let also: HTML? =
-            isBanned ? "<p class=\"also\">Hidden on all boards: only they can still see themselves.</p>" : nil
+            places.isEmpty ? nil : "<p class=\"also\">Hidden on \(places): only they can still see themselves.</p>"
         return frame(
             name, in: nil,
             """
@@ -36,7 +38,7 @@ extension Visit {
             <div class="wide page split">
               <section aria-labelledby="places"><h2 id="places">Where they stand</h2>\(table(standings))</section>
               <section aria-labelledby="scores"><h2 id="scores">What they did</h2>\(table(events))</section>
-              <div class="beside">\(mayChange ? actions(name, isBanned) : nil)</div>
+              <div class="beside">\(mayChange ? actions(name, isBanned, hiddenOn) : nil)</div>
             </div>
             \(done(name))
             """)
@@ -57,14 +59,31 @@ extension Visit {
         }.compactMap(\.self)
     }
 
-    private func isBanned(_ user: [UInt8]) async throws -> Bool {
-        // The list is in the order of names, so the next one after the name without its last byte may be it.
+    /// The last possible name before this one. In a list in the order of names, the user comes next, if at all.
+    private func predecessor(of user: [UInt8]) -> [UInt8]? {
         var before = user
         let last = before.removeLast()
         if last > 0 { before += [last - 1] + [UInt8](repeating: 255, count: 255 - before.count - 1) }
-        let found = try await service.banned(
-            project: project?.id.text ?? "", after: before.isEmpty ? nil : before, limit: 1)
+        return before.isEmpty ? nil : before
+    }
+
+    private func isBanned(_ user: [UInt8]) async throws -> Bool {
+        let found = try await service.banned(project: project?.id.text ?? "", after: predecessor(of: user), limit: 1)
         return found.first == user
+    }
+
+    /// The leaderboards that hide the user themselves, whatever the project does.
+    private func leaderboards(
+        hiding user: [UInt8], among standings: [Standing]
+    ) async throws -> [LeaderboardDescription] {
+        var seen: Set<String> = []
+        let boards = standings.map(\.board).filter { seen.insert($0.key.id).inserted }
+        let before = predecessor(of: user)
+        let answers: [Bool] = try await boards.concurrently { board in
+            let found = try await service.answer(HiddenQuestion(board.key, after: before, limit: 1)).value.names
+            return found.first == user
+        }
+        return zip(boards, answers).filter { $0.1 }.map { $0.0 }
     }
 
     private func table(_ standings: [Standing]) -> HTML {
@@ -110,14 +129,20 @@ extension Visit {
 
     // MARK: What can be done
 
-    private func actions(_ name: String, _ isBanned: Bool) -> HTML {
+    private func actions(_ name: String, _ isBanned: Bool, _ hiddenOn: [LeaderboardDescription]) -> HTML {
         let address = "\(home)/player"
+        let showing: [HTML] = hiddenOn.map { board in
+            let place = "window=\(Form.encoded(board.definition.usualBoard.window ?? "all"))"
+            return button(
+                "Show on \(board.key.id)", to: "\(home)/leaderboards/\(Form.encoded(board.key.id))",
+                [("user", name), ("place", place), ("do", "show")])
+        }
         let hiding: HTML =
             isBanned
             ? "\(button("Show on all boards", to: address, [("user", name), ("do", "show")]))"
             : "\(button("Hide on all boards", to: address, [("user", name), ("do", "hide")]))<p class=\"small soft\">Everybody else stops seeing them at once. You can undo it.</p>"
         return """
-            <section><h2>If something is wrong</h2><div class="stack">\(hiding)</div>
+            <section><h2>If something is wrong</h2><div class="stack">\(showing)\(hiding)</div>
             <div class="stack"><a class="button danger" href="#forget">Forget this player…</a><p class="small soft">For when they ask you to. You can’t undo it.</p></div></section>
             <dialog id="forget" class="dialog" aria-labelledby="forget-title">
               <form method="post" action="\(address)"><input type="hidden" name="do" value="forget"><input type="hidden" name="user" value="\(name)">

@@ -118,7 +118,7 @@ extension Visit {
             let rank = details.text("rank").map { Words.ordinal(Int($0.filter(\.isNumber)) ?? 0) } ?? ""
             return """
                 <tr><td><time datetime="\(event.at.description)">\(Words.whenShort(event.at, now))</time></td><td>\(event.leaderboard)</td>\
-                <td class="extra">\(event.type.inWords)</td><td class="num">\(details.text("score") ?? "")</td><td class="num">\(rank)</td></tr>
+                <td class="extra">\(event.type.inWords)\(details.of("season"))</td><td class="num">\(details.text("score") ?? "")</td><td class="num">\(rank)</td></tr>
                 """
         }
         return """

@@ -185,7 +185,10 @@ def season_end(visitor: Visitor) -> None:
         page.get_by_role("button", name="End it").click()
         page.get_by_role("status").filter(has_text="is over").wait_for()
         visitor.expect("suspect" in page.locator(".ranking").inner_text(), "an ended season has lost its places")
+        visitor.expect("which is over" in page.locator("h1").inner_text(), "somebody still leads an ended season")
+        visitor.expect(page.locator(".seasons a", has_text="Now").count() == 1, "two seasons are now")
         visitor.open(page, RACE + "?window=weekly")
+        visitor.expect("in this season yet" in page.locator("h1").inner_text(), "a new season looks like lost scores")
         visitor.expect(page.locator(".ranking tbody tr").count() == 0, "a new season begins with players")
 
 

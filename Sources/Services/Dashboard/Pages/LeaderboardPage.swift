@@ -69,8 +69,14 @@ extension Visit {
     }
 
     private func whoLeads(_ glance: BoardGlance) -> HTML {
-        guard let leader = glance.leader else { return "Nobody is on <strong>\(glance.id)</strong> yet." }
+        let season = glance.page.season ?? ""
+        guard let leader = glance.leader else {
+            if isOver(glance) { return "Nobody is on <strong>\(glance.id)</strong> in \(season), which is over." }
+            if season.isEmpty { return "Nobody is on <strong>\(glance.id)</strong> yet." }
+            return "Nobody is on <strong>\(glance.id)</strong> in this season yet."
+        }
         let name = link(to: text(of: leader.user))
+        if isOver(glance) { return "<strong>\(name)</strong> is first on \(glance.id) in \(season), which is over." }
         guard let lead = glance.lead else { return "<strong>\(name)</strong> is alone on \(glance.id)." }
         if glance.page.entries[1].rank == leader.rank || lead == "0" {
             return "<strong>\(name)</strong> leads \(glance.id), with <strong>the same score</strong> as the next."
@@ -78,8 +84,14 @@ extension Visit {
         return "<strong>\(name)</strong> leads \(glance.id) by <strong>\(lead)</strong>."
     }
 
+    private func isOver(_ glance: BoardGlance) -> Bool {
+        guard let end = glance.end else { return false }
+        return glance.page.isOverByTestClock ?? (end <= now)
+    }
+
     private func howMany(_ glance: BoardGlance) -> HTML {
         let total = glance.page.total
+        if total == 0 { return isOver(glance) ? "" : "The next score takes the lead." }
         let count = glance.page.entries.count
         let spread: HTML? =
             total > 2
@@ -129,8 +141,10 @@ extension Visit {
         var tabs: [HTML] = found.enumerated().map { index, season in
             let selector = BoardSelector(window: window.name, season: season.season.id)
             let isCurrent = board.window == window.name && page.season == season.season.id
+            // A season that is over stays open for late scores, or until the shard closes it.
+            let isNow = index == 0 && !season.isClosed
             return tab(
-                seasonQuery(selector), season.isClosed ? season.season.id : "Now, \(season.season.id)",
+                seasonQuery(selector), isNow ? "Now, \(season.season.id)" : season.season.id,
                 isCurrent: isCurrent, isExtra: index == 2)
         }
         for other in definition.windows where other.name != window.name {

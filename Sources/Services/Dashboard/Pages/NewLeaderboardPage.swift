@@ -100,8 +100,8 @@ extension Visit {
               <form method="post" action="\(home)/leaderboards" class="stack" id="new">
                 <div class="input">
                   <label for="id">Name, as your game will send it</label>
-                  <input id="id" name="id" required maxlength="128" pattern="[A-Za-z0-9_.:\\-]+" placeholder="race" value="\(new.id ?? "")" autocomplete="off" aria-describedby="id-hint">
-                  <p class="hint" id="id-hint">Letters, digits and _ - . : You can’t change it later.</p>
+                  <input id="id" name="id" required maxlength="128" pattern="[A-Za-z0-9_.:\\-]+" title="Letters, digits and the signs _-.: without spaces" placeholder="race" value="\(new.id ?? "")" autocomplete="off" aria-describedby="id-hint">
+                  <p class="hint" id="id-hint">Letters, digits and the signs <code>_-.:</code>, without spaces. You can’t change it later.</p>
                 </div>
                 \(choices("operator", "What counts", NewBoard.operations, new.operation))
                 \(choices("order", "What is better", NewBoard.orders, new.order))

@@ -136,9 +136,9 @@ extension Visit {
         let key = desk.visitor.isOperator ? dashboard.settings.firstKeys[project?.id.text ?? ""] : nil
         let text = key ?? "your key"
         let address = dashboard.settings.address() + "/v1/scores/update"
-        let missing: HTML? =
+        let advice: HTML =
             key == nil
-            ? "<p class=\"small\">You get a key under <a href=\"\(home)/connections\">Connections</a>.</p>" : nil
+            ? "You get a key under <a href=\"\(home)/connections\">Connections</a>." : "This key can do everything."
         let body = "{\"leaderboard\":\"\(board)\",\"user\":\"ann\",\"score\":120}"
         let marked: HTML = "<mark>\(text)</mark>"
         let examples: [(String, HTML)] = [
@@ -219,7 +219,7 @@ extension Visit {
               <section aria-labelledby="send">
                 <h2 id="send" class="unseen">Send your first score</h2>
                 <fieldset class="code"><legend class="unseen">Language</legend>\(tabs)\(texts)</fieldset>
-                \(missing)
+                <p class="small">\(advice) Keep it on your servers: players’ devices use <a href="/docs/sdks#on-a-players-device">tokens</a>.</p>
                 <p class="small">The <a href="/docs/sdks">SDKs</a> also retry, and keep scores while a player is offline. Scores that you have already can be <a href="/docs/guides/importing">imported</a>.</p>
                 <p class="waits" role="status" data-pulse="\(home)/pulse">Waiting for your first score. This page will notice.</p>
               </section>

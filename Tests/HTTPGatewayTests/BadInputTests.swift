@@ -325,6 +325,12 @@ private let requests: [BadRequest] = [
         #expect(gateway.service.callCount == 0)
     }
 
+    @Test("The detail of a wrong definition names the mistake")
+    func definitionDetail() async throws {
+        let answer = try await Gateway().run { try await $0.post("/v1/leaderboards", #"{"id":"a","colums":[]}"#) }
+        #expect(answer.text("detail") == "colums: There is no field of this name here.")
+    }
+
     @Test("At most a hundred errors in a definition are reported")
     func manyProblems() async throws {
         let answer = try await Gateway().run { client in

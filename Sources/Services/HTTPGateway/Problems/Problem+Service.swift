@@ -32,7 +32,12 @@ extension Problem {
         case .versionConflict(let current):
             self.init(.versionConflict, "The current version is \(current). Read it, then make your change again.")
         case .invalidDefinition(let problems):
-            self.init(.invalidDefinition, "See errors.")
+            // The SDKs and most logs show only the detail.
+            var sentences: [String] = problems.prefix(3).map {
+                $0.field.isEmpty ? $0.message : "\($0.field): \($0.message)"
+            }
+            if problems.count > 3 { sentences.append("More are in errors.") }
+            self.init(.invalidDefinition, sentences.joined(separator: " "))
             fields = problems
         case .immutable(let field):
             self.init(.immutableField, "\(field) can't be changed once there are scores.")

@@ -50,6 +50,16 @@ extension Manual {
     private static let script = String(cString: embedded_script())
     private static let style = String(cString: embedded_style())
 
+    /// The dashboard's `laurel.svg`, inline to save a request. The style sheet has its colours.
+    private static let logo = """
+        <svg viewBox="0 0 85 29" width="84" height="28" role="img" aria-label="Laurel">\
+        <g transform="translate(.5 3) scale(.794)"><path d="M0 0a9.2 9.2 0 0 1 9.2 9.2v19.8a9.2 9.2 0 0 1 -9.2 -9.2z"/>\
+        <path d="M10.7 19.1h4.4a9.9 9.9 0 0 1 9.9 9.9h-4.4a9.9 9.9 0 0 1 -9.9 -9.9z"/></g>\
+        <path d="M35.75 18.9a5.65 5.65 0 1 1 0 -.01M35.75 11.8V26M42.1 11.8V19.46a5.08 5.08 0 0 0 10.17 0V11.8\
+        M52.27 11.8V26M58.24 26V11.8M58.24 17.85c0 -3.1 2.1 -4.6 5.9 -4.6M66.64 18.9H77.94A5.65 5.65 0 1 0 76.74 22.38\
+        M82.74 3V26"/></svg>
+        """
+
     private func frame(title: String, at address: String, list: String, contents: String, text: String) -> String {
         let home = Self.relativeAddress(from: address, to: "docs/")
         return """
@@ -64,8 +74,7 @@ extension Manual {
             </head>
             <body>
             <a class="skip" href="#text">Skip to the text</a>
-            <header><a class="brand" href="\(home)"><svg viewBox="0 0 24 24" width="24" height="24" aria-hidden="true">\
-            <path d="M2 2h4a12 12 0 0 1 12 12v8h-4A12 12 0 0 1 2 10z"/></svg> Laurel</a> <a href="#pages">Pages</a></header>
+            <header><a class="brand" href="\(home)">\(Self.logo)</a> <a href="#pages">Pages</a></header>
             <div class="wide">
             <main id="text">
             \(contents)\(text)

@@ -30,6 +30,10 @@ class Documents(Stage):
         text = (REPOSITORY / page).read_text().replace("http://127.0.0.1:8080", self.proxy.url)
         return re.findall(f"```{language}\n(.*?)```", text, re.DOTALL)
 
+    def example(self, language: str, containing: str) -> str:
+        (block,) = (block for block in self.blocks("docs/sdks.md", language) if containing in block)
+        return block
+
     def test_the_first_score_takes_five_lines(self) -> None:
         self.create("career", SUM)
         for language in ["bash", *SDKS]:
@@ -54,16 +58,21 @@ class Documents(Stage):
             run(*examples(language, self.blocks("docs/quickstart.md", language)[0], [], self.folder / language), env=self.environment)
         self.assertEqual(self.scores("career"), {"ann": 480})
 
+    def test_a_week_its_friends_and_neighbours_are_as_the_comments_say(self) -> None:
+        block = self.example("javascript", "sprint")
+        printed = run(*examples("javascript", block, []), env=self.environment)
+        self.assertEqual(printed.splitlines(), re.findall(r"// (\d\. .*)", block))
+
     def test_a_device_submits_through_its_queue(self) -> None:
         self.create("race", SUM)
         for language in SDKS:
-            block = self.blocks("docs/sdks.md", language)[0].replace("\n\n", f"\n{FETCH_TOKEN[language]}\n", 1)
+            block = self.example(language, "scores/ann").replace("\n\n", f"\n{FETCH_TOKEN[language]}\n", 1)
             run(*examples(language, block, []), env=self.environment, cwd=self.folder)
         self.assertEqual(self.scores("race"), {"ann": 480})
 
     def test_a_player_joins_a_tournament_and_reads_their_cohort(self) -> None:
         self.create("cup", json.loads(self.blocks("docs/api.md", "json")[0]))
-        block = self.blocks("docs/sdks.md", "javascript")[1].replace("\n\n", f"\n{FETCH_TOKEN['javascript']}\n", 1)
+        block = self.example("javascript", "cohort").replace("\n\n", f"\n{FETCH_TOKEN['javascript']}\n", 1)
         self.assertEqual(run(*examples("javascript", block, []), env=self.environment), "ann\n")
 
     def test_the_reference_is_current_and_each_example_succeeds_on_its_route(self) -> None:

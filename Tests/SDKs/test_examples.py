@@ -1,5 +1,6 @@
 """The examples of the documents, the samples, and the ways to install."""
 
+import base64
 import contextlib
 import functools
 import gzip
@@ -69,6 +70,14 @@ class Documents(Stage):
             block = self.example(language, "scores/ann").replace("\n\n", f"\n{FETCH_TOKEN[language]}\n", 1)
             run(*examples(language, block, []), env=self.environment, cwd=self.folder)
         self.assertEqual(self.scores("race"), {"ann": 480})
+
+    def test_a_server_makes_a_token_with_node_alone(self) -> None:
+        self.create("race", SUM)
+        material = base64.b64encode(bytes(range(200, 232))).decode()
+        self.configure(player_tokens={"keys": [{"id": "k1", "algorithm": "HS256", "material": material}]})
+        source = self.example("javascript", "tokenFor") + "console.log(tokenFor('ann'))"
+        token = run(*program("javascript", source), env={**self.environment, "PLAYERS_SECRET": material}).strip()
+        eventually(lambda: "entries" in self.ask("GET", "/v1/leaderboards/race/top", None, {"Authorization": f"Bearer {token}"}))
 
     def test_a_player_joins_a_tournament_and_reads_their_cohort(self) -> None:
         self.create("cup", json.loads(self.blocks("docs/api.md", "json")[0]))

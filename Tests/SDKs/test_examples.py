@@ -154,6 +154,13 @@ class Packages(Stage):
             race.live({{}}, () => laurel.close())"""))
         self.assertEqual(self.scores("race"), {"ann": 50})
 
+    def test_javascript_reports_a_token_that_is_not_a_function(self) -> None:
+        run(*program("javascript", f"""
+            import assert from 'node:assert'
+            import {{ Laurel }} from 'laurel-client'
+            const laurel = new Laurel({{ url: 'http://127.0.0.1:{self.port}', token: 'a.b.c', tries: 1 }})
+            await assert.rejects(laurel.leaderboard('race').top(), {{ code: 'no_token', detail: /not a function/ }})"""))
+
     def test_unity_finds_a_meta_file_for_each_asset(self) -> None:
         assets = [path for path in (project("unity") / "package").rglob("*") if "~" not in str(path) and path.suffix != ".meta"]
         guids = {yaml.safe_load(path.with_name(path.name + ".meta").read_text())["guid"] for path in assets}

@@ -124,7 +124,7 @@ export class Laurel {
     let timer = expire()
     try {
       for (let isRenewed = false; ; isRenewed = true) {
-        const asked = (this.#token ??= Promise.resolve().then(token ?? (() => key ?? '')))
+        const asked = (this.#token ??= Promise.resolve().then(() => (token ? token() : key ?? '')))
         const forget = () => this.#token === asked && (this.#token = undefined)
         await Promise.race([asked, aborted])
           .then(text => text && init.headers.set('Authorization', `Bearer ${text.trim()}`))

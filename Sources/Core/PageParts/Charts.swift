@@ -6,9 +6,9 @@ import Leaderboards
 /// There are only classes and attributes, no styles, as the pages' strict policy wants. Each larger chart is one stop for
 /// the tab key, and has its `Figures` as a table.
 package enum Charts {
-    /// As short as can be: 12.0 is 12.
+    /// As short as can be: 12.0 is 12. A coordinate that isn't a number, or is out of range, is 0.
     package static func short(_ number: Double) -> String {
-        let tenths = Int((number * 10).rounded())
+        let tenths = number.magnitude < 1e15 ? Int((number * 10).rounded()) : 0
         let sign = tenths < 0 ? "-" : ""
         let (whole, rest) = (abs(tenths) / 10, abs(tenths) % 10)
         return rest == 0 ? "\(sign)\(whole)" : "\(sign)\(whole).\(rest)"
@@ -44,8 +44,12 @@ package enum Charts {
 
     /// In percent.
     package static func places(_ scores: [Double]) -> [Double] {
-        guard let first = scores.first, let last = scores.last else { return [] }
-        return scores.map { first == last ? 100 : 100 * ($0 - last) / (first - last) }
+        // In halves, since the whole distance may be infinite. So may the scores of a sorted set.
+        let limit = Double.greatestFiniteMagnitude
+        let halves: [Double] = scores.map { max(-limit, min($0, limit)) / 2 }
+        guard let first = halves.first, let last = halves.last else { return [] }
+        let distance = first - last
+        return halves.map { half -> Double in distance == 0 ? 100 : (half - last) / distance * 100 }
     }
 
     /// In a list.
@@ -97,7 +101,7 @@ package enum Charts {
         // From 0, unless that would press all into one end.
         let start = low >= 0 && low < high / 2 ? 0 : low
         guard all.count > 1, (high - start).isFinite, high > start else { return nil }
-        func percent(_ value: Double) -> Double { 4 + 92 * (value - start) / (high - start) }
+        func percent(_ value: Double) -> Double { 4 + (value - start) / (high - start) * 92 }
         func place(_ value: Double) -> String { "\(short(percent(value)))%" }
         func dots(_ values: [Double], _ kind: HTML, y: Int) -> [HTML] {
             values.map { "<circle class=\"\(kind)\" cx=\"\(place($0))\" cy=\"\(y)\" r=\"4\"/>" }

@@ -15,6 +15,8 @@ package struct BoardGlance: Sendable {
     package var definition: LeaderboardDefinition { description.definition }
     /// The real time at which the season ends, also with a test clock.
     package var end: Timestamp? { page.nextReset.map(definition.realTime) }
+    /// The season has ended and none follows it, as with a past event.
+    package func isOver(at now: Timestamp) -> Bool { end.map { $0 <= now } ?? false }
     package var leader: Entry? { page.entries.first }
 
     /// The first column as numbers, which are better the larger they are.

@@ -33,7 +33,8 @@ extension BoardPages {
         }
         let title = board.title ?? board.leaderboard
         let isOn = own.map { own in shown.entries.contains { $0.user == own.user } } ?? true
-        let end: HTML? = glance.end.map { end in
+        let end: HTML? = glance.end.map { end -> HTML in
+            if glance.isOver(at: clock.now()) { return " It is over." }
             let left = Words.seconds(from: clock.now(), to: end)
             return
                 " It ends in <strong><time datetime=\"\(end.description)\" data-left=\"long\">\(Words.span(left))</time></strong>."

@@ -131,6 +131,23 @@ extension RealProcess {
             return "/p/trial/leaderboards/cup"
         }
 
+        @Test("An event of the past is over, and isn't the next to end")
+        func pastEvent() async throws {
+            try await TemporaryDirectory.with { directory in
+                let node = try AdminNode(directory)
+                let (client, visitor) = (node.laureld.client(), try Visitor(node))
+                try client.createLeaderboard(
+                    #"{"id":"past","windows":[{"name":"once","from":"2020-01-01T00:00:00Z","until":"2020-02-01T00:00:00Z"}]}"#
+                )
+                try client.createLeaderboard(#"{"id":"race","windows":[{"name":"weekly","every":"week"}]}"#)
+                _ = try visitor.ask("GET", try signInPath(node))
+                let list = try visitor.ask("GET", "/p/default/leaderboards").text
+                #expect(list.contains(">over</td>") && !list.contains("past</a> ends first"))
+                let end = try visitor.ask("GET", "/p/default/leaderboards/past/end").text
+                #expect(end.contains("It ended on <strong>1 February 2020"))
+            }
+        }
+
         @Test("A producer tries a season out in a test project, and refuses a build")
         func contest() async throws {
             try await TemporaryDirectory.with { directory in

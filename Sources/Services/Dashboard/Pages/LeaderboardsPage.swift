@@ -12,7 +12,7 @@ extension Visit {
         let count = Words.first(boards.count)
         let title: HTML =
             "<strong>\(count) \(boards.count == 1 ? "board" : "boards")</strong> \(boards.count == 1 ? "is" : "are") in play."
-        let next = boards.filter { $0.end != nil }.min { $0.end! < $1.end! }
+        let next = boards.filter { $0.end != nil && !$0.isOver(at: now) }.min { $0.end! < $1.end! }
         let end: HTML? = next.map { board in
             let end = board.end!
             return

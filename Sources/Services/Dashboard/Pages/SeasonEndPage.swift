@@ -19,10 +19,12 @@ extension Visit {
         let title: HTML =
             page.entries.first.map { "<strong>\(link(to: text(of: $0.user)))</strong> would win \(id)." }
             ?? "Nobody would win <strong>\(id)</strong> yet."
-        let mayEnd = mayChange && page.nextReset != nil && page.total > 0
+        let isOver = page.nextReset.map { definition.realTime(of: $0) <= now } ?? false
+        let mayEnd = mayChange && page.nextReset != nil && !isOver && page.total > 0
+        let lead = isOver ? "It ended" : "Nothing ends by looking at this. It really ends"
         let end: HTML =
             page.nextReset.map {
-                "Nothing ends by looking at this. It really ends on <strong>\(Words.date($0)) at \(Words.clock($0))</strong> UTC."
+                "\(lead) on <strong>\(Words.date($0)) at \(Words.clock($0))</strong> UTC."
             } ?? "It has no seasons, so it never ends."
         let rows: [HTML] = page.entries.map { entry in
             let rank = entry.rank.number

@@ -66,7 +66,7 @@ extension Visit {
         } else if let first = boards.first, let leader = first.leader {
             sentences.append("<strong>\(link(to: text(of: leader.user)))</strong> leads \(link(toBoard: first.id)). ")
         }
-        if let next = boards.filter({ $0.end != nil }).min(by: { $0.end! < $1.end! }) {
+        if let next = boards.filter({ $0.end != nil && !$0.isOver(at: now) }).min(by: { $0.end! < $1.end! }) {
             let end = next.end!
             sentences.append(
                 "\(link(toBoard: next.id)) ends in <strong><time datetime=\"\(end.description)\" data-left=\"long\">\(Words.span(Words.seconds(from: now, to: end)))</time></strong>."

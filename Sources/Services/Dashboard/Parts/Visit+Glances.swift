@@ -29,11 +29,13 @@ extension Visit {
                 let lead: HTML? = board.lead.map { $0 == "0" ? ", with the same score as the next" : " by \($0)" }
                 return "<small>\(link(to: text(of: leader.user))) leads\(lead)</small>"
             }
-            let end = board.end.map { Words.seconds(from: now, to: $0) }
+            let isOver = board.isOver(at: now)
+            let end: Int? = isOver ? nil : board.end.map { Words.seconds(from: now, to: $0) }
+            let otherwise: HTML = isOver ? "over" : "no end"
             let rest: HTML =
                 end.map {
                     "<time data-left datetime=\"\(board.end!.description)\">\(Words.shortSpan($0))</time>"
-                } ?? "no end"
+                } ?? otherwise
             return """
                 <tr>
                   <th scope="row"><a href="\(home)/leaderboards/\(Form.encoded(board.id))">\(board.id)</a> <small>\(board.definition.inShort)</small></th>

@@ -18,16 +18,22 @@ package enum Words {
         case .integer(let number): return self.number(Int(number))
         case .decimal(let number):
             if number.magnitude < 0x1p53, number == number.rounded() { return self.number(Int(number)) }
-            let factor = number.magnitude < 1 ? 1e6 : 1e3
-            let rounded = (number * factor).rounded() / factor
-            return number.magnitude < 1e12 ? String(rounded) : String(number)
+            guard number.magnitude < 1e12 else { return String(number) }
+            let factor = number.magnitude < 1 ? 1_000_000 : 1000
+            let parts = Int((number.magnitude * Double(factor)).rounded())
+            // The leading 1 keeps the zeros after the point.
+            var fraction = String(factor + parts % factor).dropFirst()
+            while fraction.count > 1, fraction.last == "0" { fraction.removeLast() }
+            let (sign, whole) = (number < 0 ? "-" : "", parts / factor)
+            return "\(sign)\(self.number(whole)).\(fraction)"
         }
     }
 
     /// 1.9 GB
     package static func size(_ bytes: Int) -> String {
         var (size, units) = (Double(bytes), ["B", "kB", "MB", "GB", "TB"][...])
-        while size >= 1000, units.count > 1 {
+        // From here on it would be rounded to 1000.
+        while size >= 999.95, units.count > 1 {
             size /= 1000
             units.removeFirst()
         }

@@ -5,10 +5,11 @@ for (const table of document.querySelectorAll('[data-board]')) {
   const body = table.tBodies[0]
   const still = matchMedia('(prefers-reduced-motion: reduce)')
   const whole = new Intl.NumberFormat('en')
+  const decimal = new Intl.NumberFormat('en', { minimumFractionDigits: 1, maximumFractionDigits: 6 })
   const number = value => {
     if (Number.isInteger(value)) return whole.format(value)
     const factor = Math.abs(value) < 1 ? 1e6 : 1e3
-    return String(Math.round(value * factor) / factor)
+    return decimal.format(Math.round(value * factor) / factor)
   }
   const words = entry => (entry.scores ?? [entry.score]).map(number).join(' · ')
   const make = (tag, className, textContent = '') => Object.assign(document.createElement(tag), { className, textContent })

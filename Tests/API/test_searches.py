@@ -114,6 +114,13 @@ class Searches(Stage):
         self.ask("PUT", "/v1/leaderboards/race/hidden/max")
         self.assertEqual([self.read("tiers", ranks=1, user=user)["me"]["tier"] for user in ("max", "a", "min")], [1, 1, 2])
 
+    def test_a_score_on_the_edge_of_a_bucket_is_in_it(self) -> None:
+        self.create("race", {"columns": [{"type": "decimal"}]})
+        for tenths in range(-3, 7):
+            self.enter(f"u{tenths}", tenths / 10)
+        buckets = self.read("histogram", buckets=10, max_score=0.7)["buckets"]
+        self.assertEqual(buckets, [{"score": tenths / 10, "count": 1} for tenths in range(-3, 7)])
+
     def test_a_sorted_set_in_both_orders(self) -> None:
         run("redis-cli", "-p", str(self.redis), "ZADD", "race", *["-inf", "a", "-1e308", "b", "1", "c", "1e308", "d", "inf", "e"],
             env=self.environment | {"REDISCLI_AUTH": self.key})

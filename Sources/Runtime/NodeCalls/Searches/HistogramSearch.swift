@@ -56,12 +56,26 @@ package struct HistogramSearch: RankingSearch {
         case (.decimal(let low), .decimal(let high)):
             // In halves, since the whole distance may be infinite.
             let half = (high / 2 - low / 2) / Double(bucketCount)
+            let magnitude = max(abs(low), abs(high))
             let starts = (0..<bucketCount).map { index -> Double in
-                index == 0 ? low : (low / 2 + half * Double(index)) * 2
+                let start: Double = (low / 2 + half * Double(index)) * 2
+                return index == 0 ? low : Self.shortened(start, beside: magnitude)
             }
             return Set(starts).filter { low <= $0 && $0 <= high }.sorted().map(Column.Value.decimal)
         default: preconditionFailure("both are of one column")
         }
+    }
+
+    /// The decimal number of up to 14 digits that `start` misses only by rounding errors, or else `start`. A bucket that
+    /// begins at 0.30000000000000004 would leave the score 0.3 to the one before it.
+    private static func shortened(_ start: Double, beside magnitude: Double) -> Double {
+        // Powers of ten are exact up to 1e22.
+        var scale = 1.0
+        while scale < 1e22, magnitude * scale < 1e13 { scale *= 10 }
+        let short = (start * scale).rounded() / scale
+        guard abs(short - start) <= 4 * magnitude.ulp else { return start }
+        // Never -0.
+        return short == 0 ? 0 : short
     }
 }
 

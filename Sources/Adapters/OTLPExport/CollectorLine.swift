@@ -1,3 +1,4 @@
+import Admission
 import AsyncHTTPClient
 import Gzip
 import HTTPConventions
@@ -97,7 +98,7 @@ final class CollectorLine: Sendable {
     }
 
     private func send(_ batch: Batch) async throws -> Outcome {
-        var request = HTTPClientRequest(url: target.url)
+        var request = HTTPClientRequest(url: WebAddress(target.url)?.encodedText ?? target.url)
         request.method = .POST
         request.headers = ["Content-Type": "application/x-protobuf", "User-Agent": "Laurel"]
         for header in target.headers { request.headers.replaceOrAdd(name: header.name, value: header.text) }

@@ -75,7 +75,7 @@ final class HTTPMessenger: Messenger {
         do {
             guard let address = WebAddress(message.url) else { throw Refusal(reason: "The address isn't valid.") }
             let line = try await line(to: address)
-            var request = HTTPClientRequest(url: message.url)
+            var request = HTTPClientRequest(url: address.encodedText)
             request.method = .POST
             for header in message.headers { request.headers.add(name: header.name, value: header.value) }
             request.body = .bytes(ByteBuffer(bytes: message.body))

@@ -36,4 +36,16 @@ import Testing
     func web(text: String, parts: String?) {
         #expect(WebAddress(text).map { "\($0.host) \($0.port) \($0.path)" } == parts)
     }
+
+    @Test(
+        "What a URL can't contain is encoded, and escapes aren't encoded again",
+        arguments: [
+            ("https://a.example", "https://a.example"),
+            ("https://[::1]/a|b%20c", "https://[::1]/a%7Cb%20c"),
+            ("https://a.example/?a[]=1&t=b%2Fc+d", "https://a.example/?a%5B%5D=1&t=b%2Fc+d"),
+            ("https://a.example/%zz%2", "https://a.example/%25zz%252"),
+        ] as [(String, String)])
+    func encoding(text: String, encoded: String) {
+        #expect(WebAddress(text)?.encodedText == encoded)
+    }
 }

@@ -27,6 +27,21 @@ package struct WebAddress: Hashable, Sendable {
         self.path = path.isEmpty ? "/" : String(path)
     }
 
+    /// The text with percent-encoding for what RFC 3986 doesn't allow in a path or query. Escapes stay as they are.
+    /// Foundation, if it finds one such character, encodes the escapes beside it a second time.
+    package var encodedText: String {
+        guard text.hasSuffix(path) else { return text }
+        let bytes = Array(path.utf8)
+        var encoded = String(text.dropLast(bytes.count))
+        for (index, byte) in bytes.enumerated() {
+            let character = Character(Unicode.Scalar(byte))
+            let digits = bytes.dropFirst(index + 1).prefix(2).filter { Character(Unicode.Scalar($0)).isHexDigit }
+            let isAllowed = character == "%" ? digits.count == 2 : !"\"<>[]^`{|}".utf8.contains(byte)
+            encoded += isAllowed ? String(character) : "%" + String(byte, radix: 16, uppercase: true)
+        }
+        return encoded
+    }
+
     private static func parts(of authority: Substring) -> (host: Substring, port: Int?)? {
         var host = authority
         var port: Substring?

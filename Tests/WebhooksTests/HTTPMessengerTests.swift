@@ -88,11 +88,12 @@ struct HTTPMessengerTests {
         let port = line.dropLast()
         // The second answer of the name server would be a private address that isn't allowed.
         let messenger = try messenger(allowing: ["127.0.0.1"], ["127.0.0.1"], ["10.0.0.7"])
-        for path in ["long", "redirect", "busy", "gone"] {
+        for path in ["long", "cut", "redirect", "busy", "gone"] {
             let answer = try await messenger.send(message("http://hooks.example:\(port)/\(path)"))
             switch path {
             case "long":
                 #expect(answer.result.status == 200 && answer.text.utf8.count == 1024, "\(answer)")
+            case "cut": #expect(answer.isSuccess, "\(answer)")
             case "redirect": #expect(answer.result.status == 302 && !answer.isSuccess)
             case "busy": #expect(answer.result.status == 503 && answer.retryAfter != nil)
             default: #expect(answer.isGone && answer.text == "host hooks.example:\(port)")
@@ -108,6 +109,10 @@ struct HTTPMessengerTests {
 
             def do_POST(self):
                 self.rfile.read(int(self.headers["content-length"]))
+                if self.path == "/cut":
+                    self.close_connection = True
+                    self.wfile.write(b"HTTP/1.1 200 OK\r\ncontent-length: 10\r\n\r\nok")
+                    return
                 status, headers, body = {
                     "/long": (200, {}, b"x" * 5000),
                     "/redirect": (302, {"location": "/gone"}, b""),

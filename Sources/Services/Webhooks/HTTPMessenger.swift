@@ -80,7 +80,8 @@ final class HTTPMessenger: Messenger {
             for header in message.headers { request.headers.add(name: header.name, value: header.value) }
             request.body = .bytes(ByteBuffer(bytes: message.body))
             let response = try await line.client.execute(request, timeout: timeout)
-            let text = try await text(of: response)
+            // The status decides. An endpoint that said 200 has the event, even if its body breaks off or never ends.
+            let text = (try? await self.text(of: response)) ?? ""
             var answer = Answer(result: .init(status: Int(response.status.code), milliseconds: milliseconds()))
             answer.text = text
             answer.retryAfter = response.headers["Retry-After"].first.flatMap {

@@ -118,6 +118,16 @@ struct DataDirectory {
     }
 
     var logPath: String { path + "/log" }
+
+    /// For commands that read a standalone node's data. Opening a missing log would create an empty one.
+    ///
+    /// - Parameter advice: what to do instead for a cluster's node
+    func requireLog(advice: String) throws {
+        guard FileManager.default.fileExists(atPath: logPath) else {
+            throw StartError("\(logPath) is missing. A cluster's node has no log of its own: \(advice)")
+        }
+    }
+
     var shardCount: Int { identity.shardCount }
 
     func nodeConfiguration(_ settings: Settings, incarnation: UInt64) -> NodeConfiguration {

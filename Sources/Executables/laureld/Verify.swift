@@ -21,6 +21,7 @@ struct Verify: ParsableCommand {
     private func verify(_ settings: Settings) async throws -> Bool {
         let console = Console()
         let directory = try DataDirectory(existing: settings)
+        try directory.requireLog(advice: "check a running node, with laurel checkpoint verify")
         let log = try SegmentedLog.verify(directory: directory.logPath)
         for damage in log.damages { console.say("log: \(damage)") }
         console.say(

@@ -84,6 +84,22 @@ extension RealProcess {
             }
         }
 
+        @Test("A directory without a log, like that of a cluster's node, is neither backed up nor changed")
+        func withoutLog() async throws {
+            try await withBoard { node, _, directory in
+                #expect(try node.laureld.stop() == .exited(0))
+                let data = directory.path + "/laurel-data"
+                try FileManager.default.removeItem(atPath: data + "/log")
+                let outcome = try AdminNode.run(
+                    ["backup", "backup", "--data-dir", data], environment: ["LAUREL_SHARDS": "8"],
+                    directory: directory.path)
+                #expect(outcome.code == 1 && outcome.complaint.contains("has no log of its own"), "\(outcome)")
+                #expect(!FileManager.default.fileExists(atPath: data + "/log"))
+                let verdict = try verify(data)
+                #expect(verdict.status == .exited(1) && verdict.text.contains("checkpoint verify"), "\(verdict)")
+            }
+        }
+
         @Test("What was so at a moment between two backups is restored, and so are a single shard's records")
         func pointInTime() async throws {
             try await withBoard { node, client, directory in

@@ -31,6 +31,7 @@ struct Backup: ParsableCommand {
             throw StartError("a node of a cluster doesn't have all data: back up a running node, with --admin")
         }
         let directory = try DataDirectory(existing: settings)
+        try directory.requireLog(advice: "back up a running node, with --admin")
         let log = try directory.openLog(settings) { console.say($0) }
         closer.add { await log.close() }
         let store = try directory.openStore()

@@ -34,11 +34,15 @@ struct DataDirectory {
     var keyPath: String { path + "/admin.key" }
     var operatorTokenPath: String { path + "/operator.key" }
 
-    /// Opens a directory that a node has created, for commands that must not create one.
+    /// Opens a directory that a node has created, for commands that must not create one. Unless `shards` is set, the
+    /// directory's own number counts.
     init(existing settings: Settings) throws {
-        guard FileManager.default.fileExists(atPath: settings.dataDirectory + "/node.yaml") else {
+        let file = settings.dataDirectory + "/node.yaml"
+        guard let text = try Self.read(file) else {
             throw StartError("\(settings.dataDirectory) is not a data directory of Laurel")
         }
+        var settings = settings
+        if settings.sources["shards"] == nil { settings.shardCount = try Self.parse(text, file).shardCount }
         try self.init(settings)
     }
 

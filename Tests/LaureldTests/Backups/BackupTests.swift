@@ -100,6 +100,20 @@ extension RealProcess {
             }
         }
 
+        @Test("A stopped node is verified and backed up without naming its number of shards")
+        func ownShardCount() async throws {
+            try await withBoard { node, client, directory in
+                try client.submit("b", "ann", 1)
+                #expect(try node.laureld.stop() == .exited(0))
+                let data = directory.path + "/laurel-data"
+                let verdict = try ChildProcess.run([builtProduct("laureld"), "verify", "--data-dir", data])
+                #expect(verdict.status == .exited(0), "\(verdict.text)")
+                let outcome = try AdminNode.run(["backup", "backup", "--data-dir", data], directory: directory.path)
+                #expect(outcome.code == 0, "\(outcome)")
+                #expect(try ranking(of: "backup", in: directory).count == 1)
+            }
+        }
+
         @Test("What was so at a moment between two backups is restored, and so are a single shard's records")
         func pointInTime() async throws {
             try await withBoard { node, client, directory in

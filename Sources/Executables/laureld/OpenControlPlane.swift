@@ -124,7 +124,7 @@ struct OpenControlPlane {
 
 extension ControlError {
     /// The database's message on one line.
-    fileprivate var words: String {
+    var words: String {
         switch self {
         case .exists(let words), .notFound(let words), .conflict(let words), .unavailable(let words),
             .failed(let words):

@@ -114,6 +114,18 @@ extension RealProcess {
             }
         }
 
+        @Test("A control database that is in use isn't overwritten, and restore says so in words")
+        func usedControl() async throws {
+            try await withBoard { node, _, directory in
+                #expect(try backUp(node).code == 0)
+                let control = "control=sqlite:\(directory.path)/laurel-data/control.sqlite"
+                let outcome = try AdminNode.run(
+                    ["restore", "backup", "--to-directory", "r", "--set", control], directory: directory.path)
+                #expect(outcome.code == 1, "\(outcome)")
+                #expect(outcome.complaint.contains(": the control database isn't empty;"), "\(outcome)")
+            }
+        }
+
         @Test("What was so at a moment between two backups is restored, and so are a single shard's records")
         func pointInTime() async throws {
             try await withBoard { node, client, directory in

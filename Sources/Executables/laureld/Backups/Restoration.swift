@@ -1,6 +1,7 @@
 import BackupFiles
 import CheckpointStores
 import CommitLogs
+import ControlPlane
 import Foundation
 import JetStreamLog
 import LaureldSettings
@@ -193,7 +194,10 @@ struct Restoration: Sendable {
                 try await store.load(dump: dump)
             }
         } catch {
-            throw StartError("the control database: \(error). Restore --without-control to leave it unchanged")
+            let reason = (error as? ControlError)?.words ?? "\(error)"
+            throw StartError(
+                "the control database: \(reason). Name an empty one, or restore --without-control to leave it unchanged"
+            )
         }
     }
 

@@ -165,6 +165,18 @@ extension RealClusters {
             #expect(answer.text.contains(#""accepted":2500,"#), "\(answer.text)")
         }
 
+        @Test("A node that finds no stream names the settings to look at")
+        func noStream() throws {
+            let cluster = try LaureldCluster(nodes: 1, settings: ["cluster-log-create=false"], starting: false)
+            defer { cluster.stop() }
+            let process = try Laureld.launch(
+                data: cluster.data(of: 0), settings: cluster.settings(of: 0), environment: LaureldCluster.environment,
+                command: [])
+            let line = process.output.line(containing: "does not exist")
+            #expect(line?.contains("needs cluster-log-create") == true, "\(process.output.text)")
+            #expect(try process.wait() == .exited(1))
+        }
+
         @Test("A node does not start on a log that would lose data")
         func gate() throws {
             let cluster = try LaureldCluster(nodes: 1)

@@ -85,12 +85,29 @@ struct OpenCluster {
                     logger.error("log group \(number): \(notice)")
                 }
             } catch {
-                throw StartError("the cluster's log can't be used: \(error)")
+                throw StartError("the cluster's log can't be used: \(error)\(Self.advice(for: error))")
             }
             closer.add(closedByNode: true) { await log.close() }
             logs.append(log)
         }
         return logs
+    }
+
+    /// The settings to look at, as a sentence to append. The log itself doesn't know their names.
+    private static func advice(for error: any Error) -> String {
+        guard let error = error as? StreamLogOpenError else { return "" }
+        switch error {
+        case .unreachable:
+            return ". Check cluster-log, cluster-log-password and cluster-log-tls; log-level debug shows each attempt"
+        case .unproven: return ". Check cluster-log-system-user and cluster-log-system-password"
+        case .noStream:
+            return ". Check cluster and cluster-log-groups; only a new cluster's first start needs cluster-log-create"
+        case .drift(let fields) where fields.contains(where: { $0.hasPrefix("max_bytes") }):
+            return ". cluster-log-bytes must be the streams' max_bytes"
+        case .failed(let reason) where reason.contains("insufficient storage"):
+            return ". Each server's max_file_store needs room for cluster-log-groups times cluster-log-bytes"
+        default: return ""
+        }
     }
 
     private static func gossip(

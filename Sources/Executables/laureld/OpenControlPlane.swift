@@ -19,6 +19,7 @@ struct OpenControlPlane {
     init(
         _ context: StartContext, key: APIKey, keySets: any KeySetFetcher, closing closer: inout Closer
     ) async throws {
+        Self.warnOfOwnPepper(context)
         let pepper = try context.directory.pepper(context.settings)
         let store = try await Self.store(context.settings, in: context.directory)
         closer.add { await store.close() }
@@ -35,6 +36,16 @@ struct OpenControlPlane {
         } catch let error as ControlError {
             throw StartError("the control database: \(error.words)")
         }
+    }
+
+    /// A node with another pepper than its cluster looks healthy, and refuses every key but its own.
+    private static func warnOfOwnPepper(_ context: StartContext) {
+        guard context.settings.cluster.name != nil, context.settings.pepper == nil,
+            !FileManager.default.fileExists(atPath: context.directory.path + "/pepper")
+        else { return }
+        context.console.say(
+            "This node creates a pepper of its own, so keys of other nodes aren't valid here: give all nodes the same LAUREL_PEPPER."
+        )
     }
 
     /// By the meters, which add up regions and survive restores. In the month of an upgrade they lack its first days.

@@ -177,6 +177,17 @@ extension RealClusters {
             #expect(try process.wait() == .exited(1))
         }
 
+        @Test("A node that wasn't given the cluster's pepper says so")
+        func ownPepper() throws {
+            let cluster = try LaureldCluster(nodes: 1, starting: false)
+            defer { cluster.stop() }
+            let node = try ClusterNode(
+                data: cluster.data(of: 0), settings: cluster.settings(of: 0),
+                environment: LaureldCluster.environment.filter { $0.key != "LAUREL_PEPPER" })
+            defer { node.kill() }
+            #expect(node.process.output.text.contains("creates a pepper of its own"), "\(node.process.output.text)")
+        }
+
         @Test("A node does not start on a log that would lose data")
         func gate() throws {
             let cluster = try LaureldCluster(nodes: 1)

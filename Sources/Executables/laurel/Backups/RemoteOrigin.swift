@@ -55,7 +55,11 @@ struct RemoteOrigin: BackupOrigin {
         while true {
             let part: ByteBuffer?
             do { part = try await parts.next() } catch {
-                throw Failure(.unavailable, "\(client.address) has broken the connection: \(AdminClient.reason(error))")
+                // The node has sent its status already, so ending the response is its only way to report a failure.
+                let advice =
+                    path == "backup/control"
+                    ? "Is its control database available? --without-control leaves that out." : "Run the command again."
+                throw Failure(.unavailable, "\(client.address) has broken the connection during \(path). \(advice)")
             }
             guard let part else { return }
             try await body(Array(part.readableBytesView))

@@ -161,6 +161,16 @@ extension RealServers {
             #expect(await problem(cluster, options) == .replicas(found: 3, wanted: 1))
         }
 
+        @Test("With other common settings than the stream was created with")
+        func commonSettings() async throws {
+            let cluster = try await sharedCluster.value
+            var options = cluster.options { $0.commonSettings = ["shards": 6] }
+            #expect(await problem(cluster, options) == nil)
+            #expect(await problem(cluster, options) == nil)
+            options.commonSettings = ["shards": 8]
+            #expect(await problem(cluster, options) == .failed("it was created with shards 6, and this node has 8"))
+        }
+
         @Test("With a changed stream, and without one")
         func changedStream() async throws {
             let cluster = try await sharedCluster.value

@@ -16,6 +16,9 @@ package struct StreamLogOptions: Sendable {
     package var inspection: Inspection
     /// Size limit of the stream, in bytes, reserved on each server. A full stream refuses writes.
     package var byteCountMax = 8 << 30
+    /// Settings that all users of the log must agree on. A new stream keeps them in its metadata, and opening compares
+    /// those that it has.
+    package var commonSettings: [String: Int] = [:]
     /// Use 1 only for tests with a single server.
     package var replicas = Replicas.three
     /// Tags that a server must have to get a replica, such as `zone:a`.

@@ -105,6 +105,7 @@ struct LogOpening {
         if let count = found["num_replicas"], case .number(let count) = count, count != configuration.replicaCount {
             throw .replicas(found: count, wanted: configuration.replicaCount)
         }
+        if let first = configuration.disagreements(with: found).first { throw .failed(first) }
         let drift = configuration.drift(of: found)
         if !drift.isEmpty { throw .drift(drift) }
     }

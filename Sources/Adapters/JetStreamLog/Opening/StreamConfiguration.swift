@@ -12,6 +12,7 @@ struct StreamConfiguration {
     let placementTags: [String]
     let originDomain: String?
     let duplicateWindow: Duration
+    let commonSettings: [String: Int]
 
     init(_ options: StreamLogOptions) {
         group = options.group
@@ -20,6 +21,7 @@ struct StreamConfiguration {
         placementTags = options.placementTags
         originDomain = options.originDomain
         duplicateWindow = options.duplicateWindow
+        commonSettings = options.commonSettings
     }
 
     /// Without placement: with tags the stream is created where they say, and may be moved later.
@@ -68,7 +70,17 @@ struct StreamConfiguration {
     var request: ByteBuffer {
         var fields = fields
         if !placementTags.isEmpty { fields["placement"] = .object(["tags": .list(placementTags.map { .text($0) })]) }
+        if !commonSettings.isEmpty { fields["metadata"] = .object(commonSettings.mapValues { .text(String($0)) }) }
         return JetStreamAPI.encode(fields)
+    }
+
+    /// The common settings with which the stream was created, as far as they differ.
+    func disagreements(with found: [String: JSONValue]) -> [String] {
+        guard case .object(let metadata)? = found["metadata"] else { return [] }
+        return commonSettings.sorted { $0.key < $1.key }.compactMap { name, value in
+            guard case .text(let first)? = metadata[name], first != String(value) else { return nil }
+            return "it was created with \(name) \(first), and this node has \(value)"
+        }
     }
 
     /// The differences of `found`, ordered by name, such as `max_age is 60 instead of 0`.

@@ -222,8 +222,8 @@ struct Restoration: Sendable {
     private func openSharedLogs(closing closer: inout Closer) async throws -> [StreamLog] {
         guard isCluster else { return [] }
         let logs = try await OpenCluster.openLogs(
-            settings.cluster, name: settings.cluster.name ?? "", originDomain: nil, Logger(label: "laurel"),
-            closing: &closer)
+            settings.cluster, name: settings.cluster.name ?? "", originDomain: nil, shardCount: settings.shardCount,
+            Logger(label: "laurel"), closing: &closer)
         for log in logs {
             guard await log.lastPositions().isEmpty else {
                 throw StartError(

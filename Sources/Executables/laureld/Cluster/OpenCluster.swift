@@ -38,7 +38,8 @@ struct OpenCluster {
         let gossipConfiguration = try await Self.gossip(
             settings, names, node: node, keys, DeclaredLease(lease, incarnation: incarnation))
         logs = try await Self.openLogs(
-            cluster, name: cluster.name ?? "", originDomain: nil, context.logger, closing: &closer)
+            cluster, name: cluster.name ?? "", originDomain: nil, shardCount: settings.shardCount, context.logger,
+            closing: &closer)
         followers = cluster.followers
         logKeep = .seconds(cluster.logKeepSeconds)
         logPatience = Duration.seconds(settings.shutdownSeconds) / 2
@@ -65,8 +66,9 @@ struct OpenCluster {
     /// - Parameters:
     ///   - name: the cluster whose log it is
     ///   - originDomain: the JetStream domain that the log is mirrored from, if it is another region's
+    ///   - shardCount: the number with which the cluster began; nil for a mirror
     static func openLogs(
-        _ cluster: ClusterSettings, name: String, originDomain: String?, _ logger: Logger,
+        _ cluster: ClusterSettings, name: String, originDomain: String?, shardCount: Int? = nil, _ logger: Logger,
         closing closer: inout Closer
     ) async throws -> [StreamLog] {
         let access = try LogAccess(cluster)
@@ -79,6 +81,9 @@ struct OpenCluster {
             options.createsStream = cluster.createsLog
             options.originDomain = originDomain
             options.byteCountMax = cluster.logBytesMax
+            if let shardCount {
+                options.commonSettings = ["shards": shardCount, "cluster-log-groups": cluster.logGroups]
+            }
             let log: StreamLog
             do {
                 log = try await StreamLog.open(options, logger: logger) { notice in

@@ -71,6 +71,14 @@ groups:
           summary: "Node {{ $labels.instance }} does not serve."
           runbook_url: "{{ $externalLabels.docs }}/operating/alerts#laureldown"
 
+      - alert: LaurelLogServerDown
+        expr: max by (cluster) (laurel_log_replicas_missing) > 0
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: "A server of the log is away or behind."
+          runbook_url: "{{ $externalLabels.docs }}/operating/alerts#laurellogserverdown"
+
       - alert: LaurelLogFull
         expr: |
           laurel_log_bytes / laurel_log_limit_bytes > 0.8 and predict_linear(laurel_log_bytes[1h], 4 * 3600) > laurel_log_limit_bytes

@@ -295,3 +295,13 @@ tests:
       - expr: *firing
         eval_time: 150m
         exp_samples: []
+  - name: A server of the log is away
+    interval: 1m
+    input_series:
+      - *up
+      - {series: 'laurel_log_replicas_missing{job="laurel", log="LRL-a-0"}', values: 1x200}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 150m
+        exp_samples:
+          - {labels: '{alertname="LaurelLogServerDown"}', value: 1}

@@ -27,6 +27,8 @@ extension Metric {
     package static let logBytes = Metric(
         "laurel.log", .gauge, .bytes, "Size of a cluster's stream, or what is used of the node's disk.")
     package static let logLimit = Metric("laurel.log.limit", .gauge, .bytes, "The size at which it is full.")
+    package static let logReplicasMissing = Metric(
+        "laurel.log.replicas.missing", .gauge, .none, "Replicas of a cluster's stream that are behind or unreachable.")
     package static let shards = Metric(
         "laurel.shards", .gauge, .none, "Shards: owned, stalled (waiting for the log), followed, vacant or quarantined."
     )

@@ -71,8 +71,9 @@ class Drill:
         assert self.prometheus.ask("histogram_quantile(0.99, rate(laurel_log_append_duration_seconds_bucket[10s])) > 0.1")
 
     def dead_log(self) -> None:
-        for server in ("nats-1", "nats-2"):
-            self.stage.signal(server, signal.SIGKILL)
+        self.stage.signal("nats-1", signal.SIGKILL)
+        self.expect("LogServerDown")
+        self.stage.signal("nats-2", signal.SIGKILL)
         self.expect("ShardsUnowned")
         self.stage.laurel("cluster status")
         for server in ("nats-1", "nats-2"):

@@ -59,6 +59,7 @@ def check_metrics(address: str) -> None:
     listed = set(re.findall(r"(?m)^\| `([a-z_]+)` \|", (ROOT / "docs/telemetry.md").read_text()))
     # These need a webhook, a certificate and a cluster.
     absent = {"http_client_request_duration_seconds", "laurel_certificate_expiry_timestamp_seconds", "laurel_reader_lag_records"}
+    absent.add("laurel_log_replicas_missing")
     assert (found := set(re.findall(r"# TYPE (\w+)", general + projects)) ^ listed) == absent, found
     assert sum(name.startswith("laurel_") for name in listed) <= 24
 

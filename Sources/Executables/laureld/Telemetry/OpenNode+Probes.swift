@@ -63,7 +63,12 @@ extension OpenNode {
         let readers = logs.flatMap { log in
             log.consumers.map { ("\(log.name)/\($0.name)", $0.unacknowledgedCount.map { Double($0) }) }
         }
+        let missing = logs.map { log -> (String, Double?) in
+            let count = log.replicas.count { !$0.isCurrent }
+            return (log.name, log.problem == nil ? Double(count) : nil)
+        }
         return [
+            MetricFamily(.logReplicasMissing, by: "log", missing),
             MetricFamily(.logBytes, by: "log", logs.map { ($0.name, $0.byteCount.map { Double($0) }) }),
             MetricFamily(.logLimit, by: "log", logs.map { ($0.name, $0.byteCountMax.map { Double($0) }) }),
             MetricFamily(.readerRecords, by: "reader", readers),

@@ -18,7 +18,7 @@ extension StreamLog {
                 .init(name: peer.name, isCurrent: peer.current == true && peer.offline != true)
             }
         } catch {
-            condition.problem = "\(error)"
+            condition.problem = error.reason
         }
         (condition.consumers, condition.consumersProblem) = await listed
         return condition

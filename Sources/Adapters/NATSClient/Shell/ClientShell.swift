@@ -20,6 +20,8 @@ final class ClientShell {
     /// Inputs that arrived while another is handled: a channel may call back synchronously.
     private var inputs: [ClientCore.Input] = []
     private var isHandling = false
+    /// Whether a failed attempt was logged as a warning since the last connection. Attempts repeat many times a second.
+    private var hasWarned = false
     private var unflushed: Set<ConnectionID> = []
     private var isClosed = false
 
@@ -79,9 +81,13 @@ final class ClientShell {
 
     private func note(_ note: ClientNotice) {
         switch note {
-        case .connected: logger.info("NATS: \(note)")
+        case .connected:
+            hasWarned = false
+            logger.info("NATS: \(note)")
         case .disconnected, .slowConsumer, .complaint, .leaving: logger.warning("NATS: \(note)")
-        case .connectFailed: logger.debug("NATS: \(note)")
+        case .connectFailed:
+            logger.log(level: hasWarned ? .debug : .warning, "NATS: \(note)")
+            hasWarned = true
         }
         if case .connected = note, let server = core.server {
             for waiter in waiters { waiter.answer(server) }

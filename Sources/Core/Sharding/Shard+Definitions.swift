@@ -60,7 +60,11 @@ extension Shard {
         return leaderboard.description
     }
 
-    func requireRoomForLeaderboard() throws(Refusal) {
+    package func requireRoomForLeaderboard() throws(Refusal) {
+        // Numbers are never used twice. The last ones are left for what has begun already.
+        guard nextNumber < .max - 1 << 20 else {
+            throw .limitReached(what: "keys that a shard ever had", limit: Int(nextNumber))
+        }
         if leaderboards.count < settings.leaderboardCountMax { return }
         throw .limitReached(what: "leaderboards of a shard", limit: settings.leaderboardCountMax)
     }

@@ -10,7 +10,7 @@ extension Shard {
     }
 
     /// The next page of a project's keys: up to `countMax`, and any others at the position of the last one. Fewer only
-    /// at the end. O(log n) to start, O(1) per key. Only a scan finds the values on a shelf of many: HTTP has no use for them.
+    /// at the end. O(log n) to start, O(1) per key. Only a scan finds the values on a shelf: HTTP has no use for them.
     package func keys(
         of project: String, from place: KeyPlace, countMax: Int, at now: Timestamp
     ) -> [LeaderboardKey] {

@@ -120,7 +120,19 @@ extension Shard {
             try require(operation.leaderboard, load)
             try require(operation.draft, load)
             guard apply(operation) else { throw ReplayError.outcomeDiffers("exchange with another leaderboard") }
-        case .move: try replayMove(from: &reader, list)
+        case .move:
+            let operation = try MoveOperation(from: &reader)
+            for number in shelvesSorted(by: operation) { try require(number, load) }
+            try replayMove(operation, from: &reader, list)
+        case .rename:
+            let operation = try RenameOperation(from: &reader)
+            try require(operation.leaderboard, load)
+            guard apply(operation) else { throw ReplayError.outOfOrder("renaming of set \(operation.leaderboard)") }
+        case .derive: try replay(try DeriveOperation(from: &reader), load)
+        case .trim:
+            let operation = try TrimOperation(from: &reader)
+            try require(operation.leaderboard, load)
+            guard apply(operation) else { throw ReplayError.outcomeDiffers("range of set \(operation.leaderboard)") }
         case .changeValue:
             let operation = try ValueOperation(from: &reader)
             try require(operation.shelf, load)
@@ -140,6 +152,15 @@ extension Shard {
     private func replay(_ operation: some SimpleOperation, _ load: Load) throws {
         try require(operation.leaderboard, load)
         apply(operation)
+    }
+
+    private func replay(_ operation: DeriveOperation, _ load: Load) throws {
+        try require(operation.leaderboard, load)
+        let project = residentLeaderboard(operation.leaderboard).key.project
+        for id in operation.recipe.sources + [LeaderboardKey.shelfID] {
+            if let number = numbers[LeaderboardKey(project: project, id: id)] { try require(number, load) }
+        }
+        guard apply(operation) else { throw ReplayError.outcomeDiffers("contents that are made of other keys") }
     }
 
     private func replayDeletion(from reader: inout ByteReader, _ list: List) throws {

@@ -38,6 +38,9 @@ package final class Shard {
     var mayHaveNotes = false
     /// Transactions that `doDueWork` has found unfinished. The node takes them, and settles them.
     package var overdue: [OverduePromise] = []
+    /// The same for the intents of crossings.
+    package var overdueCrossings: [[UInt8]] = []
+    package var holds = KeyHolds()
     var usage = UsageTable()
     package internal(set) var moves = MoveState()
     /// The record that has changed `moves` last. The node sets it to nil when it has taken note.

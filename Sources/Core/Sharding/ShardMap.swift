@@ -9,7 +9,7 @@ package enum ShardMap {
     package static func place(of key: LeaderboardKey, among shardCount: Int) -> Int {
         var bytes = Array(key.project.utf8)
         bytes.append(0)
-        if !key.liesTogether { bytes.append(contentsOf: tag(of: key.id.utf8[...])) }
+        if !key.liesTogether { bytes.append(contentsOf: tag(of: key.visible.id.utf8[...])) }
         let hash = bytes.withUnsafeBytes { ChainHash.digest(of: $0) }
         return Int(hash.low % UInt64(shardCount))
     }

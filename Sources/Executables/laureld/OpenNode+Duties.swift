@@ -7,6 +7,7 @@ import NodeCalls
 import NodeLink
 import NodeRuntime
 import Publishing
+import RedisFrontend
 import Replaying
 import Reviewing
 import Routing
@@ -61,6 +62,15 @@ extension OpenNode {
             complaint: "transactions are settled later", pause: .milliseconds(250), logger: context.logger, start: (),
             isResponsible: { true },
             step: { _ in await service.settle(node.takeOverduePromises()) })
+    }
+
+    /// The same for Redis transactions, also on a node without a Redis port.
+    var crossingFinisher: any Service {
+        let (node, finisher) = (node, CrossingFinisher(service, configuration: redis))
+        return SoleDuty(
+            complaint: "Redis transactions are finished later", pause: .milliseconds(250), logger: context.logger,
+            start: (),
+            isResponsible: { true }, step: { _ in try await finisher.finish(node.takeOverdueCrossings()) })
     }
 
     var bookkeeper: any Service {

@@ -103,7 +103,7 @@ struct OpenNode {
             .init(service: control.usageReporter(to: service, context.logger)),
             .init(service: anomalies),
         ]
-        services += (duties + [settler]).map(Self.configuration)
+        services += (duties + [settler, crossingFinisher]).map(Self.configuration)
         services.append(.init(service: liveBoards))
         if let demonstration = try await demonstrationService(isResponsible: isResponsible) {
             services.append(.init(service: demonstration))

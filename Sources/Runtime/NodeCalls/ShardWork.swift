@@ -21,8 +21,17 @@ package protocol ShardWork: AnyObject, Sendable {
     /// that one's changes only.
     var looksAt: LeaderboardKey? { get }
 
-    /// Whether `run` may look at such a leaderboard. Asked only in shards that have given one to another region.
+    /// Whether `run` may look at such a leaderboard. Asked only in shards that have given one to another region, or have held keys.
     func touches(_ isMeant: (LeaderboardKey) -> Bool) -> Bool
+
+    /// Whose holds on keys it doesn't wait for.
+    var holder: UInt64? { get }
+
+    /// Whether it needs what only the owner's memory has, although it changes nothing.
+    var isForOwner: Bool { get }
+
+    /// False if its result needn't be durable.
+    var waitsForLog: Bool { get }
 
     /// What `run` needs and isn't in memory.
     func missing(in shard: Shard) -> [MissingPiece]
@@ -38,6 +47,9 @@ package protocol ShardWork: AnyObject, Sendable {
 extension ShardWork {
     package var ageMax: Duration? { nil }
     package var looksAt: LeaderboardKey? { nil }
+    package var holder: UInt64? { nil }
+    package var isForOwner: Bool { false }
+    package var waitsForLog: Bool { true }
     package func touches(_ isMeant: (LeaderboardKey) -> Bool) -> Bool { looksAt.map(isMeant) ?? false }
 }
 

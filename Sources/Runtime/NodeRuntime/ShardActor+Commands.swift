@@ -32,10 +32,14 @@ extension ShardActor {
             }
             guard mayDoOwnWork else { return }
             let done = try await write { shard, record in
-                (count: shard.doDueWork(into: &record), overdue: exchange(&shard.overdue, with: []))
+                (
+                    count: shard.doDueWork(into: &record), overdue: exchange(&shard.overdue, with: []),
+                    crossings: exchange(&shard.overdueCrossings, with: [])
+                )
             }
             // Only now is it certain that the log has them.
             environment.overdue.add(done.value.overdue)
+            environment.overdueCrossings.add(done.value.crossings)
             if done.value.count == 0 { return }
             if shard.isDueWorkLeft { await rest(after: environment.clock.uptime() - begun) }
         }

@@ -33,13 +33,16 @@ extension ShardActor {
 extension Node {
     /// The transactions that this node's shards have found unfinished since the last call, for `LeaderboardService.settle`.
     package func takeOverduePromises() -> [OverduePromise] { environment.overdue.take() }
+
+    /// The same for the intents of Redis transactions with keys in several shards.
+    package func takeOverdueCrossings() -> [[UInt8]] { environment.overdueCrossings.take() }
 }
 
-/// Bounded, because a shard reports each promise again until it is settled.
-final class OverduePromises: Sendable {
-    private static let countMax = 1000
-    private let list = Mutex<[OverduePromise]>([])
+/// Bounded, because a shard reports each again until it is settled.
+final class Overdue<Item: Sendable>: Sendable {
+    private static var countMax: Int { 1000 }
+    private let list = Mutex<[Item]>([])
 
-    func add(_ promises: [OverduePromise]) { list.withLock { $0 += promises.prefix(Self.countMax - $0.count) } }
-    func take() -> [OverduePromise] { list.withLock { exchange(&$0, with: []) } }
+    func add(_ items: [Item]) { list.withLock { $0 += items.prefix(Self.countMax - $0.count) } }
+    func take() -> [Item] { list.withLock { exchange(&$0, with: []) } }
 }

@@ -65,11 +65,14 @@ extension ShardActor {
     }
 
     private func take(_ ticket: FairQueue.Ticket) {
-        switch arrivals.removeValue(forKey: ticket) {
-        case .work(let work, let place)?: attempt(work, at: place)
-        case .waitingWork(let work)?: takeOrEnter(work)
-        case .task(let continuation)?: continuation.resume()
-        case nil: break
+        if let arrival = arrivals.removeValue(forKey: ticket) { take(arrival) }
+    }
+
+    func take(_ arrival: Arrival) {
+        switch arrival {
+        case .work(let work, let place): attempt(work, at: place)
+        case .waitingWork(let work): takeOrEnter(work)
+        case .task(let continuation): continuation.resume()
         }
     }
 }

@@ -27,6 +27,7 @@ extension ShardActor {
         } catch {
             return work.finish(.failure(error))
         }
+        if work.keys.contains(where: { shard.holds.bars($0) }) { return park(.waitingWork(work)) }
         let missing = work.keys.flatMap { shard.missing(for: $0) }
         guard missing.isEmpty else { return load(missing, for: work) }
         // Clients that the last record had no room for came first.

@@ -82,6 +82,7 @@ actor ShardActor {
     var loading: [MissingPiece: [CheckedContinuation<Void, Never>]] = [:]
     /// How many requests wait for transactions, by leaderboard.
     var holdWaiters: [UInt32: Int] = [:]
+    var parking = Parking()
     var checkpoint = CheckpointProgress()
     var isTakingCheckpoint = false
     var keeping = CheckpointKeeping()
@@ -258,7 +259,8 @@ struct ShardEnvironment: Sendable {
     let configuration: NodeConfiguration
     let table: ShardTable
     let homes = MovedHomes()
-    let overdue = OverduePromises()
+    let overdue = Overdue<OverduePromise>()
+    let overdueCrossings = Overdue<[UInt8]>()
     let clock: any NodeClock
     let log: any CommitLog
     /// How shards are shared with other nodes; nil if all are this node's own.

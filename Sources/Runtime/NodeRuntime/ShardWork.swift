@@ -16,17 +16,20 @@ extension ShardActor {
         // Memory is being reloaded. Writes are refused until then.
         if reloading != nil, !work.isChanging { return attempt(work, at: place, after: []) }
         if attemptFromMemory(work, at: place) { return }
-        if takesFreshReads, !work.isChanging { return confirm(.work(work, place)) }
+        if takesFreshReads, !work.isChanging, !work.isForOwner { return confirm(.work(work, place)) }
         do throws(ServiceError) {
             if work.isChanging { try admitWrite() } else { try admitReadNow() }
             try expect(place) { work.touches($0) }
         } catch {
             return work.finish(.failure(error))
         }
+        if !shard.holds.isEmpty, isBarred(work) { return park(.work(work, place)) }
         let missing = work.missing(in: shard)
         guard missing.isEmpty else { return attempt(work, at: place, after: missing) }
         let number = work.looksAt.map { look(work, at: $0) } ?? carryOut(work)
-        if mayAnswer(after: number) { return work.finish(.success(tail.position ?? .start)) }
+        if !shard.holds.isEmpty { scheduleLook() }
+        defer { if !parking.isEmpty { resumeParked() } }
+        if mayAnswer(after: number) || !work.waitsForLog { return work.finish(.success(tail.position ?? .start)) }
         if work.looksAt != nil, commits.waiters.count >= environment.configuration.waitersMax {
             return work.finish(.failure(.overloaded(retryAfter: 1)))
         }

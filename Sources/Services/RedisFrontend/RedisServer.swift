@@ -82,6 +82,8 @@ final class ClientCount: Sendable {
     private let lastID = Atomic<Int64>(0)
     private let entered = Atomic<Int64>(0)
     private let commands = Atomic<Int64>(0)
+    /// Blocked clients that no shard knows of, because their keys lie in several.
+    let polling = Atomic(0)
     let start = NIODeadline.now()
 
     /// Counts one more client. False if that exceeds the limit.
@@ -126,4 +128,7 @@ struct SessionContext: Sendable {
         holdingTimes = HoldingTimes(configuration.holdingBack)
         keyCaches = PerEventLoop { _ in KeyCache(service: service) }
     }
+
+    var execution: CommandExecution { CommandExecution(service: service, configuration: configuration) }
+    var courier: CrossingCourier { CrossingCourier(service, configuration) }
 }

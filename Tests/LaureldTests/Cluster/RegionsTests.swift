@@ -158,6 +158,9 @@ extension RealClusters {
             try talk.send("MULTI\r\nZINCRBY eu-set 1 bob\r\nZCARD eu-set\r\nEXEC\r\n")
             let expected = "+OK\r\n:1\r\n:1\r\n$1\r\n5\r\n+OK\r\n+QUEUED\r\n+QUEUED\r\n*2\r\n$1\r\n6\r\n:1\r\n"
             #expect(try talk.receive(until: "\r\n6\r\n:1\r\n") == expected)
+            // One transaction has keys in both.
+            try talk.send("MULTI\r\nSET eu-word hello\r\nRENAME eu-word us-word\r\nGET us-word\r\nEXEC\r\n")
+            #expect(try talk.receive(until: "hello\r\n").hasSuffix("*3\r\n+OK\r\n+OK\r\n$5\r\nhello\r\n"))
             let found = try pair.eu.nodes[0].client.get("/v1/leaderboards/eu-set/rank/bob")
             #expect(found.text.contains(#""score":6"#), "\(found.text)")
             let missing = try pair.eu.nodes[0].client.get("/v1/leaderboards/us-set/rank/cid")

@@ -59,19 +59,18 @@ extension RealProcess {
             #expect(try again.stop() == .exited(0))
         }
 
-        @Test(
-            "A node that stops tells its waiting clients so at once, and keys in different places can't be waited for")
+        @Test("A node that stops tells its waiting clients so at once, also those with keys in different places")
         func stop() throws {
             let directory = try TemporaryDirectory()
             // Who would not go at once would be given so long.
             let laureld = try Laureld(
                 data: directory.path + "/data", settings: ["redis=127.0.0.1:0", "shutdown-seconds=600"])
             let talk = Conversation(port: try laureld.redisPort(), key: laureld.key, version: 2)
-            #expect(try talk.ask("BZPOPMIN one two three four five six 0").contains("CROSSSLOT"))
+            try talk.say("d", "BZPOPMIN one two three four five six 0\r\nPING")
             for client in ["a", "b", "c"] { try talk.say(client, "BZPOPMIN {\(client)} 0\r\nPING") }
-            try talk.wait(for: 3)
+            try talk.wait(for: 4)
             #expect(try laureld.stop() == .exited(0))
-            for client in ["a", "b", "c"] {
+            for client in ["a", "b", "c", "d"] {
                 #expect(try talk.client(client).receiveAll() == "-LOADING the node is stopping\r\n")
             }
         }

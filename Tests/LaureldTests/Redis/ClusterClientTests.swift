@@ -6,7 +6,8 @@ extension RealClusters {
     /// Clients that know Redis Cluster, in the mode that they have for it.
     @Suite("Redis cluster clients", .timeLimit(.minutes(20)))
     struct ClusterClientTests {
-        @Test("Cluster clients of Python, Go and Node do all that they do with a Redis Cluster")
+        @Test(
+            "Cluster clients of Python, Go and Node do all that they do with a Redis Cluster, and others use any keys")
         func clients() throws {
             let ports = try (0..<3).map { _ in try freePort() }
             let cluster = try LaureldCluster(nodes: 3) { ["redis=127.0.0.1:\(ports[$0])", "admin=127.0.0.1:0"] }
@@ -38,6 +39,8 @@ extension RealClusters {
                     ["GO111MODULE": "off", "GOPATH": "/usr/share/gocode", "GOCACHE": cluster.data(of: 0) + "-go"])
                 try run(["node", "cluster.js"], ["NODE_PATH": "/usr/share/nodejs"])
             }
+            let (status, text) = try Programs.anyKeys(port: ports[1], key: cluster.nodes[0].client.key)
+            #expect(status == .exited(0) && text.contains("OK"), "\(text)\n\(cluster.story)")
         }
 
         /// Returns a key of the project, once every node accepts it.

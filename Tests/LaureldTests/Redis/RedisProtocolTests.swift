@@ -15,6 +15,16 @@ extension RealProcess {
             try compare(redis, laureld, key: laureld.key, data: directory.path + "/data", options)
         }
 
+        @Test("They are the same for keys in different shards")
+        func differentialAcrossShards() throws {
+            let directory = try TemporaryDirectory()
+            let redis = try RedisServer(directory: directory.path)
+            let laureld = try Laureld(data: directory.path + "/data", settings: Self.settings)
+            try compare(
+                redis, laureld, key: laureld.key, data: directory.path + "/data", ["--seed", "5", "--tag", ""],
+                count: 30_000)
+        }
+
         @Test("In a project for Redis they are the same for keys without a common tag")
         func differentialInOnePlace() throws {
             let directory = try TemporaryDirectory()
@@ -31,15 +41,18 @@ extension RealProcess {
         }
 
         /// Stops both servers.
-        private func compare(_ redis: RedisServer, _ laureld: Laureld, key: String, data: String, _ options: [String])
+        private func compare(
+            _ redis: RedisServer, _ laureld: Laureld, key: String, data: String, _ options: [String],
+            count: Int = 100_000
+        )
             throws
         {
             let script = Repository.path + "/Tests/LaureldTests/Redis/differential.py"
             let (status, text) = try ChildProcess.run(
-                ["python3", script, "\(redis.port)", "\(try laureld.redisPort())", key, "--commands", "100000"]
+                ["python3", script, "\(redis.port)", "\(try laureld.redisPort())", key, "--commands", "\(count)"]
                     + options, seconds: 600)
             #expect(status == .exited(0), "\(text)")
-            #expect(text.contains("100000 commands, ") && text.contains(", 0 differences"), "\(text)")
+            #expect(text.contains("\(count) commands, ") && text.contains(", 0 differences"), "\(text)")
             try redis.stop()
             #expect(try laureld.stop() == .exited(0))
             // What the log holds leads to the same state again.
@@ -131,12 +144,9 @@ extension RealProcess {
                 let command = words.map { "$\($0.utf8.count)\r\n\($0)\r\n" }.joined()
                 #expect(try replies("*\(words.count)\r\n" + command) == ":1000\r\n")
             }
-            for command in [
-                "copy big {big}2", "zpopmin big 20000", "zremrangebyrank big 0 -1", "zunionstore {big}3 1 big",
-            ] {
-                let reply = try replies(command + "\r\n")
-                #expect(reply.contains("bytes of members"), "\(command): \(reply)")
-            }
+            let words = ["zadd", "big"] + (0..<12_000).flatMap { ["1", "\(padding)one-\($0)"] }
+            let command = words.map { "$\($0.utf8.count)\r\n\($0)\r\n" }.joined()
+            #expect(try replies("*\(words.count)\r\n" + command).contains("bytes of members"))
             #expect(try replies("multi\r\n") == "+OK\r\n")
             for part in 0..<12 {
                 let words = ["zadd", "big"] + (0..<1000).flatMap { ["1", "\(padding)t\(part)-\($0)"] }

@@ -183,18 +183,19 @@ extension OverSockets {
             }
         }
 
-        @Test("Keys that lie on several nodes can be deleted together, and are not combined")
+        @Test("Keys that lie on several nodes are combined, renamed, and changed in one transaction")
         func severalNodes() async throws {
             let place = RoutedPlace(shardCount: 6)
             let names = names(6)
             try await place.runRedis(3) { (_, talks) async throws in
                 for name in names { _ = try await place.ask(talks[0], "ZADD \(name) 1 ann") }
                 let replies = try await place.ask(
-                    talks[0], "ZUNION 6 \(names.joined(separator: " "))", "MULTI", "ZCARD \(names[0])",
-                    "ZCARD \(names[1])",
-                    "EXEC")
-                #expect(replies[0].hasPrefix("-CROSSSLOT"))
-                #expect(replies[4].hasPrefix("-CROSSSLOT"))
+                    talks[0], "ZUNION 6 \(names.joined(separator: " ")) WITHSCORES", "MULTI",
+                    "ZINCRBY \(names[0]) 2 ann",
+                    "RENAME \(names[0]) \(names[1])", "ZADD \(names[2]) 1 bob", "EXEC")
+                #expect(replies[0] == "[ann 6]" && replies[5] == "[3 OK 1]")
+                let seen = try await place.ask(talks[2], "EXISTS \(names[0])", "ZSCORE \(names[1]) ann", "DBSIZE")
+                #expect(seen == ["0", "3", "5"])
             }
         }
 

@@ -1,4 +1,5 @@
 import NIOCore
+import Sharding
 import Testing
 
 @testable import RedisFrontend

@@ -7,7 +7,7 @@ import RankTrees
 /// Invariant: a member has an entry in a season's board only if it has one in the all-time board, or was removed from
 /// it after the season was sealed.
 final class Leaderboard {
-    /// Changes only while the leaderboard is between two shards.
+    /// Changes only while the leaderboard is between two shards, and when a plain set is renamed.
     var number: UInt32
     private(set) var key: LeaderboardKey
     let seed: UInt64

@@ -8,8 +8,12 @@ package struct Belongings: Sendable {
     fileprivate let uploads: [UInt8]
     let counters: [(project: String, counters: UsageCounters)]
 
-    /// - Parameter destination: of a leaderboard with all its parts; nil if it stays
-    package init(_ manifest: ShardManifest, settings: ShardSettings, destination: (LeaderboardKey) -> Int?)
+    /// - Parameters:
+    ///   - heirs: all shards that may get strings, hashes and sets
+    ///   - destination: of a leaderboard with all its parts; nil if it stays
+    package init(
+        _ manifest: ShardManifest, settings: ShardSettings, heirs: [Int] = [], destination: (LeaderboardKey) -> Int?
+    )
         throws(LoadError)
     {
         let shard: Shard
@@ -20,6 +24,10 @@ package struct Belongings: Sendable {
         var going: [UInt32: (key: LeaderboardKey, destination: Int)] = [:]
         // Parts stand together, so that `ArrivedBoards` has their definition once.
         for stored in manifest.leaderboards.sorted(by: { $0.key < $1.key }) {
+            if stored.key.isSpreadShelf {
+                for heir in heirs { shares[heir, default: Parcel()].leaderboards.append(stored) }
+                continue
+            }
             guard let destination = destination(shard.whole(of: stored.key)) else { continue }
             shares[destination, default: Parcel()].leaderboards.append(stored)
             going[stored.number] = (stored.key, destination)

@@ -44,7 +44,7 @@ extension Shard {
         }
     }
 
-    /// Carries an operation out, unless that has happened before. Precondition: nothing is left to prepare.
+    /// Carries an operation out, unless that has happened before. Precondition: nothing is left to prepare or missing.
     package func move(
         _ operation: MoveOperation, _ preparation: MovePreparation = MovePreparation(), into record: inout RecordBuilder
     ) throws(MoveOutOfTurn) {
@@ -54,8 +54,7 @@ extension Shard {
         record.writer.writeRun(apply(operation, preparation))
     }
 
-    func replayMove(from reader: inout ByteReader, _ list: MovePreparation.Listing) throws {
-        let operation = try MoveOperation(from: &reader)
+    func replayMove(_ operation: MoveOperation, from reader: inout ByteReader, _ list: MovePreparation.Listing) throws {
         guard (try? isNews(operation, at: time)) == true else { throw ReplayError.outOfOrder("step of a move") }
         var done = MovePreparation()
         while let step = preparation(for: operation, beyond: done) {
@@ -79,9 +78,9 @@ extension Shard {
     }
 
     /// Takes a parcel without a record, for a shard whose log begins after its first checkpoint.
-    package func found(on parcel: [UInt8], at now: Timestamp) throws(LoadError) {
+    package func found(on parcel: [UInt8], among shardCount: Int, at now: Timestamp) throws(LoadError) {
         advanceTime(to: now)
-        _ = admit(try UnpackedParcel(parcel, settings: settings, limits: limits), as: [:])
+        _ = admit(try UnpackedParcel(parcel, settings: settings, limits: limits), as: [:], among: shardCount)
         restAll()
     }
 
@@ -100,7 +99,7 @@ extension Shard {
 
     /// The leaderboard that a part or a draft belongs to, and goes with. Otherwise the key itself.
     func whole(of key: LeaderboardKey) -> LeaderboardKey {
-        guard key.isPart else { return key }
+        guard key.isPart, !key.isHidden else { return key }
         let whole = LeaderboardKey(
             project: key.project, id: String(decoding: key.id.utf8.prefix { $0 != 1 }, as: UTF8.self))
         return contains(whole) ? whole : key
@@ -147,7 +146,7 @@ extension Shard {
     }
 
     private func numbersOfWholes(where isMeant: (LeaderboardKey) -> Bool) -> [UInt32] {
-        leaderboards.filter { isMeant(whole(of: $0.value.key)) }.keys.sorted()
+        leaderboards.filter { !$0.value.key.isSpreadShelf && isMeant(whole(of: $0.value.key)) }.keys.sorted()
     }
 
     private func keeps(_ key: LeaderboardKey, after division: Division) -> Bool {
@@ -162,7 +161,12 @@ extension Shard {
         isDirty = true
         untoldMove = recordInTheMaking
         switch operation {
-        case .divide(let division): enter(division)
+        case .divide(let division):
+            enter(division)
+            for shelf in shelvesSorted(by: operation).map(residentLeaderboard) {
+                sortOut(shelf, among: division.to)
+                changed(shelf)
+            }
         case .moveHome(let move): moves.homes[move.key] = move
         case .receive(let label, let offset, let bytes):
             if offset == 0 { moves.parcel = MoveState.IncompleteParcel(label: label, time: time) }
@@ -174,7 +178,7 @@ extension Shard {
             if isRepeated(unpacked.parcel) { break }
             // A newer copy keeps the number, to which remembered requests refer.
             for key in unpacked.parcel.removals { replaced[key] = nil }
-            return admit(unpacked, as: label.attempt == 0 ? [:] : replaced)
+            return admit(unpacked, as: label.attempt == 0 ? [:] : replaced, among: moves.division?.to)
         }
         return []
     }
@@ -201,9 +205,20 @@ extension Shard {
         return former
     }
 
-    private func admit(_ unpacked: UnpackedParcel, as former: [LeaderboardKey: UInt32]) -> [UInt8] {
+    private func admit(_ unpacked: UnpackedParcel, as former: [LeaderboardKey: UInt32], among shardCount: Int?)
+        -> [UInt8]
+    {
         for (project, users) in unpacked.parcel.bans { ban(users, in: project) }
-        for leaderboard in unpacked.leaderboards { admit(leaderboard, as: former[leaderboard.key] ?? nextNumber) }
+        for leaderboard in unpacked.leaderboards {
+            if leaderboard.key.isSpreadShelf, let shardCount {
+                sortOut(leaderboard, among: shardCount)
+                if let number = numbers[leaderboard.key] {
+                    take(valuesOf: leaderboard, onto: residentLeaderboard(number))
+                    continue
+                }
+            }
+            admit(leaderboard, as: former[leaderboard.key] ?? nextNumber)
+        }
         for var request in unpacked.parcel.requests {
             guard let number = numbers[request.key] else { continue }
             request.answer.leaderboard = number

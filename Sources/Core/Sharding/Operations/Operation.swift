@@ -35,6 +35,9 @@ enum OperationTag: UInt8 {
     case claim = 29
     case membership = 30
     case changeValue = 31
+    case rename = 32
+    case derive = 33
+    case trim = 34
 }
 
 /// The start of a data record's payload.

@@ -14,9 +14,9 @@ extension Shard {
         (number..<max(number, nextNumber)).compactMap { leaderboards[$0]?.key }
     }
 
-    /// Whether a key has entries. False if its set is only on disk.
+    /// Whether a key has entries. False if its set is only on disk, or held.
     package func hasEntries(_ key: LeaderboardKey, at now: Timestamp) -> Bool {
-        guard missing(for: key).isEmpty, let set = sortedSet(key, at: now) else { return false }
+        guard !holds.bars(key), missing(for: key).isEmpty, let set = sortedSet(key, at: now) else { return false }
         return set.count > 0
     }
 }

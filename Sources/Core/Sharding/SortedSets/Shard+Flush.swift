@@ -46,7 +46,7 @@ extension Shard {
         }
     }
 
-    /// With the shelf of many in place of its values.
+    /// With the shelf in place of its values.
     private func flushedKeys(of project: String, at now: Timestamp) -> [LeaderboardKey] {
         keys(of: project, from: .behind(id: nil), countMax: .max, at: now)
             + [LeaderboardKey(project: project, id: LeaderboardKey.shelfID)]

@@ -14,6 +14,11 @@ extension SortedSet {
         return Int64(bitPattern: leaderboard.rules.first.bits(ofKey: key))
     }
 
+    /// The exact score of a member, if it's an integer that `score` may not hold.
+    package func longInteger(_ score: Double, of member: UnsafeRawBufferPointer) -> Int64? {
+        score.magnitude >= 0x1p53 && hasIntegers ? integer(of: member) : nil
+    }
+
     /// Number of entries with a score below this one, or up to it if `inclusive`. Precondition: `hasIntegers`.
     package func count(below score: Int64, inclusive: Bool) -> Int {
         let column = leaderboard.rules.first

@@ -33,6 +33,11 @@ package struct SortedSet {
         slot(of: member).map { score(ofKey: forest.key(of: $0)!) }
     }
 
+    /// The same, but nil for a hidden member.
+    func visibleScore(of member: UnsafeRawBufferPointer) -> Double? {
+        slot(of: member).flatMap { ranking.isHidden($0) ? nil : score(ofSlot: $0) }
+    }
+
     /// Number of entries before a member's.
     package func index(of member: UnsafeRawBufferPointer) -> Int? {
         slot(of: member).map { ascending(ranking.index(of: $0)!, of: $0) }
@@ -90,6 +95,16 @@ package struct SortedSet {
             }
             tell(UnsafeBufferPointer(rebasing: group[..<count]), body)
         }
+    }
+
+    /// The entries at these places, in ascending or descending order.
+    package func members(_ places: Range<Int>, descending: Bool = false) -> [ScoredMember] {
+        var members: [ScoredMember] = []
+        members.reserveCapacity(places.clamped(to: 0..<count).count)
+        forEach(places, descending: descending) { member, score in
+            members.append(ScoredMember(member: Array(member), score: score, integer: longInteger(score, of: member)))
+        }
+        return members
     }
 
     /// Number of names to prefetch at once.
@@ -191,14 +206,13 @@ package enum SetFingerprint: Hashable, Sendable {
 extension Shard {
     /// Precondition: the key's set is in memory, if it exists.
     package func fingerprint(of key: LeaderboardKey, at now: Timestamp) -> SetFingerprint {
-        let value = value(key, at: now)
-        if let leaderboard = sortedSet(key, at: now)?.leaderboard ?? (key.liesTogether ? nil : value?.shelf) {
-            let content = leaderboard.isShelf ? leaderboard.members.notes.content : leaderboard.allTime.content
-            return .present(number: leaderboard.number, changeCount: leaderboard.changeCount, content)
+        if let set = sortedSet(key, at: now)?.leaderboard {
+            return .present(number: set.number, changeCount: set.changeCount, set.allTime.content)
         }
         // An expired set has the same fingerprint as after its deletion, which clients can't distinguish.
         let lastDeleted = numbers[key] ?? deletions.last(of: key)
-        guard key.liesTogether else { return .absent(lastDeleted: lastDeleted) }
+        guard mayUseNewOperations else { return .absent(lastDeleted: lastDeleted) }
+        let value = value(key, at: now)
         return .present(
             number: lastDeleted, changeCount: watches.stamp(of: key, record: recordInTheMaking),
             ContentHasher(seed: value == nil ? 0 : 1).finalize())

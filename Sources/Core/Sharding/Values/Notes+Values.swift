@@ -7,6 +7,18 @@ extension Notes {
     /// Those that have expired and are still there count, too.
     var valueCount: Int { totals.keyCount }
 
+    /// Of all values, hidden ones too.
+    var valueIDs: [String] {
+        var ids: [String] = []
+        for prefix in [ValueNote.hiddenHeads, ValueNote.heads] {
+            forEach(from: prefix) { key, _ in
+                if key.starts(with: prefix) { ids.append(ValueNote.id(ofHead: key)) }
+                return key.starts(with: prefix)
+            }
+        }
+        return ids
+    }
+
     /// Calls `body` for the keys with a deadline, the earliest first, until it returns false.
     func forEachDeadline(_ body: (_ time: Timestamp, _ id: String) -> Bool) {
         forEach(from: ValueNote.deadlines) { key, _ in
@@ -44,7 +56,7 @@ extension Notes {
 
     private mutating func replace(_ old: ValueHead?, by new: ValueHead?, of id: String, _ listsDeadlines: Bool) {
         self[ValueNote.head(of: id)] = new?.encoded
-        if (old == nil) != (new == nil) { totals.keyCount += new == nil ? -1 : 1 }
+        if (old == nil) != (new == nil), !LeaderboardKey.isHidden(id) { totals.keyCount += new == nil ? -1 : 1 }
         guard listsDeadlines, old?.deadline != new?.deadline else { return }
         if let deadline = old?.deadline { self[ValueNote.deadline(deadline, of: id)] = nil }
         if let deadline = new?.deadline { self[ValueNote.deadline(deadline, of: id)] = [] }

@@ -1,8 +1,7 @@
 package import Leaderboards
 
 // Strings, hashes and sets of the Redis protocol (docs/decisions/0047). They are the notes of a *shelf*: a leaderboard without
-// entries, which is checkpointed, evicted, moved and counted like any other. A project whose keys lie together has one shelf for
-// all of them. Elsewhere each value has a shelf under its own key, because it may have to move without its neighbours.
+// entries, which is checkpointed, evicted and counted like any other. A project has one in each shard that has values of it.
 //
 // Precondition: everything that `missing(for:)` returns is loaded.
 extension Shard {
@@ -20,7 +19,7 @@ extension Shard {
         var growth = Holdings(storedBytes: max(byteCount, 0))
         if numbers[key.shelf] == nil {
             try requireRoomForLeaderboard()
-            growth += Holdings(leaderboards: key.shelf.isPart ? 0 : 1, storedBytes: StoredBytes.ofLeaderboard(key))
+            growth.storedBytes += StoredBytes.ofLeaderboard(key.shelf)
         }
         if growth.storedBytes > 0 { try account(of: key.project).require(growth) }
     }
@@ -35,25 +34,39 @@ extension Shard {
         if case .rename(let id) = change {
             deleteIfExpired(LeaderboardKey(project: key.project, id: id), into: &record)
         }
-        let shelf = shelf(of: key) ?? definePlain(key.shelf, .shelf, seed: seed, into: &record)
-        if !shelf.isPart, change == .remove { return delete(SortedSet(leaderboard: shelf), into: &record) }
+        if let own = ownShelf(of: key) {
+            if change == .remove { return delete(SortedSet(leaderboard: own), into: &record) }
+            moveToCommonShelf(key, seed: seed, into: &record)
+        }
+        let shelf = makeShelf(of: key.project, seed: seed, into: &record)
         carryOut(ValueOperation(shelf: shelf.number, id: key.id, change: change), into: &record)
-        if shelf.isPart { return }
-        // A shelf of one value goes with it, and is listed and expires as a plain set does.
-        guard let head = shelf.members.notes.head(of: key.id) else {
-            return delete(SortedSet(leaderboard: shelf), into: &record)
-        }
-        if head.deadline != shelf.deadline {
-            setDeadline(head.deadline, of: SortedSet(leaderboard: shelf), into: &record)
-        }
     }
 
     /// Nil while it is only on disk.
-    func shelf(of key: LeaderboardKey) -> Leaderboard? {
-        guard let number = numbers[key.shelf], case .resident(let shelf)? = leaderboards[number], shelf.isShelf else {
+    func shelf(of key: LeaderboardKey) -> Leaderboard? { ownShelf(of: key) ?? residentShelf(key.shelf) }
+
+    /// The project's shelf. Creates it if necessary.
+    func makeShelf(of project: String, seed: UInt64, into record: inout RecordBuilder) -> Leaderboard {
+        let key = LeaderboardKey(project: project, id: LeaderboardKey.shelfID)
+        return residentShelf(key) ?? definePlain(key, .shelf, seed: seed, into: &record)
+    }
+
+    func residentShelf(_ key: LeaderboardKey) -> Leaderboard? {
+        guard let number = numbers[key], case .resident(let shelf)? = leaderboards[number], shelf.isShelf else {
             return nil
         }
         return shelf
+    }
+
+    /// Older data has shelves of one value, under the value's key. They are listed and expire as plain sets do.
+    private func ownShelf(of key: LeaderboardKey) -> Leaderboard? {
+        key.liesTogether || key.isHidden ? nil : residentShelf(key)
+    }
+
+    private func moveToCommonShelf(_ key: LeaderboardKey, seed: UInt64, into record: inout RecordBuilder) {
+        guard let value = value(key, at: record.time) else { return }
+        store(value.making, madeBy: .value(of: key.id), in: key, seed: seed, into: &record)
+        if let deadline = value.deadline { change(key, .setDeadline(deadline), seed: seed, into: &record) }
     }
 
     private func carryOut(_ operation: ValueOperation, into record: inout RecordBuilder) {
@@ -76,15 +89,17 @@ extension Shard {
         if shelf.isPart, case .setDeadline(let deadline?) = operation.change {
             shelf.nextExpiry = min(shelf.nextExpiry ?? deadline, deadline)
         }
-        shelf.account?.counters.setEntriesChanged &+= UInt64(operation.change.entryCount)
+        if key.purpose != .intent, key.purpose != .footprint {
+            shelf.account?.counters.setEntriesChanged &+= UInt64(operation.change.entryCount)
+        }
         changed(shelf)
         shelf.enlist()
     }
 
-    // MARK: Expiry on a shelf of many
+    // MARK: Expiry
 
     func removeValueIfExpired(_ key: LeaderboardKey, into record: inout RecordBuilder) {
-        guard key.liesTogether, let shelf = shelf(of: key), shelf.nextExpiry ?? .never <= record.time,
+        guard let shelf = residentShelf(key.shelf), shelf.nextExpiry ?? .never <= record.time, key.purpose != .intent,
             shelf.members.notes.head(of: key.id)?.deadline ?? .never <= record.time
         else { return }
         carryOut(ValueOperation(shelf: shelf.number, id: key.id, change: .remove), into: &record)
@@ -97,13 +112,23 @@ extension Shard {
             if deadline <= record.time { ids.append(id) }
             return deadline <= record.time && ids.count < 256
         }
-        for id in ids { carryOut(ValueOperation(shelf: shelf.number, id: id, change: .remove), into: &record) }
+        for key in ids.map({ LeaderboardKey(project: shelf.key.project, id: $0) }) {
+            if key.purpose == .intent {
+                report(key, into: &record)
+            } else {
+                carryOut(ValueOperation(shelf: shelf.number, id: key.id, change: .remove), into: &record)
+            }
+        }
         shelf.findNextExpiry()
         return ids.count
     }
 }
 
 extension ValueChange {
+    package static func makingSet(of members: [ScoredMember]) -> ValueChange {
+        .putFields(.set, members.map { ValueField($0.member) })
+    }
+
     /// As usage counts it.
     fileprivate var entryCount: Int {
         switch self {

@@ -1,11 +1,11 @@
 package import Leaderboards
 
 extension LeaderboardKey {
-    /// The id of a project's shelf of many. No key of Redis has it: these two bytes would be a character (`KeyName.swift`).
+    /// The id of a project's shelf. No key of Redis has it: these two bytes would be a character (`KeyName.swift`).
     static let shelfID = "\u{10FEC2}\u{10FE80}"
 
     /// The leaderboard that has this key's value.
-    var shelf: LeaderboardKey { liesTogether ? LeaderboardKey(project: project, id: Self.shelfID) : self }
+    var shelf: LeaderboardKey { LeaderboardKey(project: project, id: Self.shelfID) }
 }
 
 extension LeaderboardDefinition {
@@ -17,22 +17,20 @@ extension LeaderboardDefinition {
     package var isShelf: Bool { isPlainSet && columns.first?.name == "shelf" }
 }
 
-// The keys on a shelf of many. Precondition: `missingShelf` returns nothing.
+// The keys on a shelf. Precondition: `missingShelf` returns nothing.
 extension Shard {
     package func missingShelf(of project: String) -> [MissingPiece] {
-        let key = LeaderboardKey(project: project, id: "")
-        return hasStored && key.liesTogether ? missingWhole(key.shelf).map { [$0] } ?? [] : []
+        hasStored ? missingWhole(LeaderboardKey(project: project, id: "").shelf).map { [$0] } ?? [] : []
     }
 
-    private func shelfOfMany(_ project: String) -> Leaderboard? {
-        let key = LeaderboardKey(project: project, id: "")
-        return key.liesTogether ? shelf(of: key) : nil
+    private func shelf(ofProject project: String) -> Leaderboard? {
+        residentShelf(LeaderboardKey(project: project, id: "").shelf)
     }
 
     /// As `keys(of:from:countMax:at:)`, in the order of a scan.
     func shelvedKeys(of project: String, from place: UInt64, countMax: Int, at now: Timestamp) -> [LeaderboardKey] {
         var keys: [LeaderboardKey] = []
-        shelfOfMany(project)?.members.notes.forEach(from: ValueNote.heads(from: place)) { note, head in
+        shelf(ofProject: project)?.members.notes.forEach(from: ValueNote.heads(from: place)) { note, head in
             guard note.starts(with: ValueNote.heads) else { return false }
             let key = LeaderboardKey(project: project, id: ValueNote.id(ofHead: note))
             if keys.count >= countMax, keys.last?.scanPlace != key.scanPlace { return false }
@@ -45,35 +43,37 @@ extension Shard {
     }
 
     func shelvedCount(of project: String, at now: Timestamp) -> Int {
-        guard let shelf = shelfOfMany(project) else { return 0 }
+        guard let shelf = shelf(ofProject: project) else { return 0 }
         var count = shelf.members.notes.valueCount
-        shelf.members.notes.forEachDeadline { deadline, _ in
-            if deadline <= now { count -= 1 }
+        shelf.members.notes.forEachDeadline { deadline, id in
+            if deadline <= now, !LeaderboardKey.isHidden(id) { count -= 1 }
             return deadline <= now
         }
         return count
     }
 }
 
-/// Tells WATCH whether a key on a shelf of many has changed, even back to what it was.
+/// Tells WATCH whether a key's value has changed, even back to what it was.
 ///
-/// Only keys that were asked about are followed. When they get too many, all are forgotten, and count as changed.
+/// Only keys that were asked about are followed. When they get too many, the older half is forgotten, and counts as changed.
 struct ValueWatches {
     private var stamps: [LeaderboardKey: UInt64] = [:]
+    private var olderStamps: [LeaderboardKey: UInt64] = [:]
     /// Begins where no earlier owner of the shard has been.
     private var last: UInt64 = 0
-    private static let keyCountMax = 65_536
+    private static let halfCountMax = 8192
 
-    var isWatching: Bool { !stamps.isEmpty }
+    var isWatching: Bool { !stamps.isEmpty || !olderStamps.isEmpty }
 
     /// - Parameter record: the number of the shard's next record
     mutating func stamp(of key: LeaderboardKey, record: UInt64) -> UInt64 {
         if let stamp = stamps[key] { return stamp }
-        if stamps.count >= Self.keyCountMax { stamps = [:] }
         last = max(last &+ 1, record &<< 24)
-        stamps[key] = last
-        return last
+        let stamp = olderStamps.removeValue(forKey: key) ?? last
+        if stamps.count >= Self.halfCountMax { (olderStamps, stamps) = (stamps, [:]) }
+        stamps[key] = stamp
+        return stamp
     }
 
-    mutating func noteChange(of key: LeaderboardKey) { stamps[key] = nil }
+    mutating func noteChange(of key: LeaderboardKey) { (stamps[key], olderStamps[key]) = (nil, nil) }
 }

@@ -39,6 +39,9 @@ package struct StoredValue {
         return fields
     }
 
+    /// The change that makes an equal value, without the deadline.
+    package var making: ValueChange { kind == .string ? .setString(string) : .putFields(kind, fields) }
+
     package func forEach(_ body: (_ name: Bytes, _ value: Bytes) -> Void) { _ = scan(from: 0, countMax: .max, body) }
 
     /// Calls `body` for about `countMax` fields from a cursor on, or for all if they are few. Returns the next cursor, or nil at

@@ -21,15 +21,21 @@ package struct ValueField: Hashable, Sendable {
 /// The keys of the notes in which a shelf has its values. Numbers are big-endian, so that they sort.
 ///
 ///   k  7 bytes the key's place in a scan, the key's id      its `ValueHead`
+///   h  the same for a hidden key
 ///   e  varint a large value, u32 the field's place, its name   the field's value
-///   x  u64 a deadline, the key's id                            nothing; only on a shelf of many
-///   n                                                          varint keys, varint the next large value; 0 if absent
+///   x  u64 a deadline, the key's id                            nothing; not on a shelf of one value
+///   n                                                          varint visible keys, varint the next large value; 0 if absent
 enum ValueNote {
     static let heads = [UInt8(ascii: "k")]
+    static let hiddenHeads = [UInt8(ascii: "h")]
     static let deadlines = [UInt8(ascii: "x")]
     static let totals = [UInt8(ascii: "n")]
 
-    static func head(of id: String) -> [UInt8] { heads(from: LeaderboardKey(project: "", id: id).scanPlace, id: id) }
+    static func head(of id: String) -> [UInt8] {
+        var key = heads(from: LeaderboardKey(project: "", id: id).scanPlace, id: id)
+        if LeaderboardKey.isHidden(id) { key[0] = hiddenHeads[0] }
+        return key
+    }
 
     static func heads(from place: UInt64, id: String = "") -> [UInt8] {
         var key: [UInt8] = []

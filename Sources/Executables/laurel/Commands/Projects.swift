@@ -32,7 +32,7 @@ struct Projects: ParsableCommand {
         @Option(
             help: """
                 The id, 1 to 64 of a-z 0-9 _ -. Default: a random one. With ~redis at its end, all keys of the project lie in \
-                one shard, and MULTI works on any of them.
+                one shard, where MULTI and RENAME are fastest.
                 """)
         var id: String?
         @Option(help: "live or test, which the project's keys begin with. Default live.") var environment: String?

@@ -22,6 +22,7 @@ package struct PeerOperation: RawRepresentable, ExpressibleByStringLiteral, Hash
     package static let commands: PeerOperation = "redis-commands"
     package static let transaction: PeerOperation = "redis-transaction"
     package static let fingerprints: PeerOperation = "redis-fingerprints"
+    package static let crossingStep: PeerOperation = "redis-crossing-step"
 
     // Between regions, beside leaderboards and commands.
     package static let regionGreeting: PeerOperation = "region-greeting"

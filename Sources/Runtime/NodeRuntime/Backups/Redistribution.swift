@@ -20,7 +20,8 @@ package struct Redistribution {
         environment = .offline(store)
         counts = (before, after)
         sources = try old.map { settling in
-            let belongings = try Belongings(settling.manifest, settings: ShardSettings()) {
+            let heirs = Self.heirs(of: Int(settling.records[0].shard.number), from: before, to: after)
+            let belongings = try Belongings(settling.manifest, settings: ShardSettings(), heirs: heirs) {
                 ShardMap.place(of: $0, among: after)
             }
             return (settling.records[0].shard, belongings)
@@ -39,11 +40,17 @@ package struct Redistribution {
         for (id, belongings) in sources {
             var consignment = Consignment(to: number)
             for parcel in consignment.parcels(from: belongings, with: extras(from: Int(id.number), to: number)) {
-                try shard.found(on: try parcel.pack(with: environment.loader(of: id)), at: time)
+                try shard.found(on: try parcel.pack(with: environment.loader(of: id)), among: counts.after, at: time)
             }
             if Int(id.number) % counts.after == number { shard.inheritCounters(of: belongings) }
         }
         return try ShardSettling(shard, behind: foundation, into: stores, heir: heir)
+    }
+
+    /// The new shards that can get keys of an old one: the hashes leave the same remainder of every common divisor.
+    private static func heirs(of old: Int, from before: Int, to after: Int) -> [Int] {
+        let divisor = (1...before).last { before.isMultiple(of: $0) && after.isMultiple(of: $0) } ?? 1
+        return Array(stride(from: old % divisor, to: after, by: divisor))
     }
 
     private func extras(from old: Int, to new: Int) -> Consignment.Extras {

@@ -19,6 +19,10 @@ extension ShardActor {
         while true {
             try admitWrite(evenIfFrozen: true)
             try check(self)
+            if case let missing = shard.missing(for: operation), !missing.isEmpty {
+                try await load(missing)
+                continue
+            }
             guard let step = shard.preparation(for: operation, beyond: preparation) else { break }
             let (loader, before) = (environment.loader(of: id), shard)
             preparation = try await blocking { () throws(LoadError) in try step(loader.pieces(of:)) }

@@ -1,3 +1,5 @@
+internal import Sharding
+
 /// The union, intersection or difference of several sorted sets (or sets, whose scores are then 1).
 ///
 /// Redis looks up every source before it reads the options: the executor first checks the types of the keys, then calls
@@ -7,8 +9,8 @@ struct Combination: Equatable, Sendable {
     let keys: ArgumentList
     let options: Result<Options, CommandError>
 
-    enum Operation: Sendable { case union, intersection, difference }
-    enum Aggregate: Sendable { case sum, min, max }
+    typealias Operation = SetAlgebra.Operation
+    typealias Aggregate = SetAlgebra.Aggregate
 
     /// What happens to the result. Determines which options are allowed.
     enum Reply: Sendable { case members, stored, cardinality }
@@ -20,6 +22,10 @@ struct Combination: Equatable, Sendable {
         fileprivate(set) var withScores = false
         /// Where ZINTERCARD stops counting; 0 for no limit.
         fileprivate(set) var limit = 0
+    }
+
+    func algebra(_ options: Options) -> SetAlgebra {
+        SetAlgebra(operation, aggregate: options.aggregate, weights: options.weights)
     }
 }
 

@@ -1,3 +1,5 @@
+import Sharding
+
 /// A command that runs on a shard. Those on sorted sets and on keys are parsed: only the data can still make them fail.
 ///
 /// The executor checks, in this order:

@@ -15,13 +15,13 @@ final class BlockedPop: WaitingWork, @unchecked Sendable {
     let deadline: NIODeadline?
     private let prepared: PreparedCommand
     private var command: DataCommand { prepared.command }
-    private let forwarder: CommandForwarder?
     /// Pause before the next request to another node.
     private var rest = Duration.milliseconds(50)
-    private let place: ShardPlace
-    private let service: any SortedSetService
-    private let replyByteCountMax: Int
-    private let gatekeeper: Gatekeeper
+    /// Nil if the keys lie in several shards.
+    private let place: ShardPlace?
+    private let context: SessionContext
+    private var service: any SortedSetService { context.service }
+    private var gatekeeper: Gatekeeper { context.gatekeeper }
     /// Used on the shard's event loop only.
     private var pass: Pass
     private let isOver = Atomic(false)
@@ -30,18 +30,15 @@ final class BlockedPop: WaitingWork, @unchecked Sendable {
 
     /// - Parameter version: protocol version of the reply
     init(
-        _ command: PreparedCommand, _ timeout: Timeout, at place: ShardPlace, _ context: SessionContext,
+        _ command: PreparedCommand, _ timeout: Timeout, at place: ShardPlace?, _ context: SessionContext,
         pass: Pass, version: ProtocolVersion
     ) {
         keys = command.keys
         deadline = timeout.deadline(now: .now())
         prepared = command
-        forwarder = context.forwarder
         self.place = place
-        service = context.service
-        gatekeeper = context.gatekeeper
+        self.context = context
         self.pass = pass
-        replyByteCountMax = context.configuration.replyByteCountMax
         reply = ReplyWriter(version: version)
     }
 
@@ -51,13 +48,14 @@ final class BlockedPop: WaitingWork, @unchecked Sendable {
     /// for.
     func start(on eventLoop: any EventLoop, _ whenEnded: @escaping (ByteBuffer) -> Void) {
         end = (eventLoop, whenEnded)
-        service.wait(self, at: place)
+        if let place { return service.wait(self, at: place) }
+        if !context.background.run({ [self] in await askShards() }) { finish(.failure(.stopping)) }
     }
 
     /// Stops the wait: nothing is popped from now on.
     func cancel() {
         isOver.store(true, ordering: .relaxed)
-        service.endWait(of: self, at: place)
+        if let place { service.endWait(of: self, at: place) }
     }
 
     // MARK: At the shard
@@ -68,7 +66,8 @@ final class BlockedPop: WaitingWork, @unchecked Sendable {
         // The API key may have been revoked in the meantime. Other blocked clients then get the entries.
         if gatekeeper.check(&pass) != nil { return reply.error(CommandError.needsAuthentication) }
         var runner = CommandRunner(
-            shard, at: record.time, project: key.project, seed: 0, replies: reply, replyByteCountMax: replyByteCountMax)
+            shard, at: record.time, project: key.project, seed: 0, replies: reply,
+            replyByteCountMax: context.configuration.replyByteCountMax)
         runner.run(command.taking(fromKeyAt: keys.firstIndex(of: key)!), &record)
         reply = runner.reply
     }
@@ -77,7 +76,11 @@ final class BlockedPop: WaitingWork, @unchecked Sendable {
         switch result {
         case .success: if reply.buffer.readableBytes == 0 { reply.nullArray() }
         case .failure(let error):
-            if error.isRouted, let forwarder, startForwarding(forwarder, after: error) { return }
+            if error.isRouted, let forwarder = context.forwarder, let place,
+                forwarder.start({ [self] in await askThere(forwarder, at: place, after: error) })
+            {
+                return
+            }
             reply.buffer.clear()
             reply.error(CommandError(error))
         }
@@ -96,13 +99,36 @@ final class BlockedPop: WaitingWork, @unchecked Sendable {
     }
 }
 
-// The keys belong to another node. Clients can't be blocked there, so this node asks it repeatedly.
+// The keys belong to another node, or to several shards. Clients can't be blocked there, so this node asks repeatedly.
 extension BlockedPop {
-    private func startForwarding(_ forwarder: CommandForwarder, after error: ServiceError) -> Bool {
-        forwarder.start { [self] in await askThere(forwarder, after: error) }
+    private var nothing: ByteBuffer {
+        var writer = ReplyWriter(version: reply.version)
+        writer.nullArray()
+        return writer.buffer
     }
 
-    private func askThere(_ forwarder: CommandForwarder, after error: ServiceError) async {
+    private func askShards() async {
+        context.clients.polling.add(1, ordering: .relaxed)
+        do throws(CommandError) {
+            while true {
+                if isGivenUp { throw CommandError(ServiceError.stopping) }
+                if gatekeeper.check(&pass) != nil { throw .needsAuthentication }
+                reply.buffer =
+                    try await Crossing([prepared], version: reply.version, by: context.courier).run(
+                        context.background)?[0] ?? nothing
+                let left = deadline.map { Duration($0 - .now()) } ?? Self.longestRest
+                if reply.buffer != nothing || left <= .zero { break }
+                do { try await Task.sleep(for: min(rest, left)) } catch { throw CommandError(ServiceError.stopping) }
+                rest = min(rest * 2, Self.longestRest)
+            }
+        } catch {
+            reply.buffer = ByteBuffer(error)
+        }
+        context.clients.polling.subtract(1, ordering: .relaxed)
+        callEnd()
+    }
+
+    private func askThere(_ forwarder: CommandForwarder, at place: ShardPlace, after error: ServiceError) async {
         // The API key may have been revoked in the meantime.
         if gatekeeper.check(&pass) != nil {
             reply.error(CommandError.needsAuthentication)
@@ -111,9 +137,7 @@ extension BlockedPop {
         do throws(ServiceError) {
             let answer = try await forwarder.forward(
                 [prepared], at: place, project: keys.first?.project ?? "", version: reply.version, after: error)[0]
-            var nothing = ReplyWriter(version: reply.version)
-            nothing.nullArray()
-            if answer != nothing.buffer || isGivenUp || deadline.map({ $0 <= .now() }) ?? false {
+            if answer != nothing || isGivenUp || deadline.map({ $0 <= .now() }) ?? false {
                 reply.buffer = answer
                 return callEnd()
             }

@@ -2,6 +2,7 @@ internal import Glibc
 internal import Leaderboards
 import NodeCalls
 internal import RESP
+internal import Synchronization
 internal import Tenancy
 
 // Commands about the connection and the server, which need no data.
@@ -159,12 +160,12 @@ extension ClientSession {
     // MARK: What the server is
 
     private mutating func tellTime() {
-        var now = timespec()
-        clock_gettime(CLOCK_REALTIME, &now)
+        var now = timeval()
+        gettimeofday(&now, nil)
         answer { writer in
             writer.arrayHeader(2)
             writer.bulk(String(now.tv_sec))
-            writer.bulk(String(now.tv_nsec / 1000))
+            writer.bulk(String(now.tv_usec))
         }
     }
 
@@ -173,7 +174,9 @@ extension ClientSession {
         let keyCount = (try? await context.service.keyCount(of: project ?? "")) ?? 0
         let text = ServerInfo.text(
             ServerInfo.State(
-                clients: context.clients, waiting: await context.service.waitingCount(), isReady: readiness == .ready,
+                clients: context.clients,
+                waiting: await context.service.waitingCount() + context.clients.polling.load(ordering: .relaxed),
+                isReady: readiness == .ready,
                 isRelaxed: context.configuration.isRelaxed, isInCluster: context.forwarder != nil,
                 keyCount: keyCount))
         answer { $0.verbatim(text) }

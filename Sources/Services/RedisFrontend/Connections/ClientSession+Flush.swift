@@ -47,10 +47,8 @@ extension ClientSession {
     private func delete(
         _ keys: [LeaderboardKey], at place: ShardPlace, after error: ServiceError, through forwarder: CommandForwarder
     ) async throws(ServiceError) {
-        var rest = keys.map { key in
-            let words = Arguments([Array("del".utf8)[...], key.name[...]])
-            return PreparedCommand(
-                .keyspace(.delete(keys: words[1...], isLazy: false)), words, keys: [key], isWrite: true)
+        var rest = keys.compactMap { key in
+            try? PreparedCommand(Arguments([Array("del".utf8)[...], key.name[...]]), project: key.project)
         }[...]
         var error: ServiceError? = error
         while !rest.isEmpty {

@@ -59,7 +59,7 @@ struct ClientSession: Sendable {
         case answered(ByteBuffer)
         case prepared(PreparedCommand, ShardPlace)
         /// Run as a `BlockedPop` after all commands before it.
-        case waiting(PreparedCommand, ShardPlace, Timeout)
+        case waiting(PreparedCommand, ShardPlace?, Timeout)
         /// Run by `runSlowly` after all commands before it.
         case slow(Arguments)
     }
@@ -109,9 +109,9 @@ struct ClientSession: Sendable {
         if definition.isOfAllKeys || name == .info { return .slow(arguments) }
         let command = try PreparedCommand(definition, arguments, project: project)
         try caller.require(command.keys)
-        guard let place = place(of: command) else { return .slow(arguments) }
+        let place = place(of: command)
         if let timeout = command.command.timeout { return .waiting(command, place, timeout) }
-        return .prepared(command, place)
+        return place.map { .prepared(command, $0) } ?? .slow(arguments)
     }
 
     /// The shard of all keys of a command; nil if they are in several shards, or if there are none.
@@ -165,6 +165,8 @@ struct ClientSession: Sendable {
     private mutating func runWithoutPlace(_ command: PreparedCommand, _ project: String) async {
         if case .keyspace(let keyspace) = command.command, keyspace.isOfAllKeys {
             await runOnAllKeys(keyspace, project)
+        } else if case .keyspace(.help(let name)) = command.command {
+            answer { $0.help(on: name.definition) }
         } else if let place = place(of: command) {
             add(await run([command], at: place, project)[0])
         } else {
@@ -186,32 +188,20 @@ struct ClientSession: Sendable {
         return replies
     }
 
-    func makeRunner(on shard: Shard, at now: Timestamp, project: String, seed: UInt64) -> CommandRunner {
-        CommandRunner(
-            shard, at: now, project: project, seed: seed, replies: ReplyWriter(version: version),
-            replyByteCountMax: context.configuration.replyByteCountMax)
-    }
-
     /// Runs commands in one step on the shard of their keys, and returns a reply for each.
     func run(_ commands: [PreparedCommand], at place: ShardPlace, _ project: String) async -> [ByteBuffer] {
-        let (session, isChanging) = (self, commands.contains { $0.isWrite })
         do throws(ServiceError) {
             do throws(ServiceError) {
-                return try await context.service.perform(
-                    at: place, loading: commands.flatMap(\.keys), changing: isChanging
-                ) { shard, record, seed in
-                    var runner = session.makeRunner(on: shard, at: record.time, project: project, seed: seed)
-                    return commands.map { runner.reply(to: $0.command, &record) }
-                }
+                return try await context.execution.run(
+                    commands.map { .success($0) }, unlessChanged: [:], project: project, version: version)?.replies
+                    ?? []
             } catch {
                 guard error.isRouted, commands.count == 1, let forwarder = context.forwarder else { throw error }
                 return try await forwarder.forward(
                     commands, at: place, project: project, version: version, after: error)
             }
         } catch {
-            var writer = ReplyWriter(version: version)
-            writer.error(CommandError(error))
-            return Array(repeating: writer.buffer, count: commands.count)
+            return Array(repeating: ByteBuffer(CommandError(error)), count: commands.count)
         }
     }
 }

@@ -3,6 +3,7 @@ internal import RESP
 
 /// A parsed command with its keys.
 struct PreparedCommand: Sendable {
+    let name: CommandName
     let command: DataCommand
     /// As sent by the client, to be forwarded to the node that owns the keys.
     let arguments: Arguments
@@ -19,6 +20,7 @@ struct PreparedCommand: Sendable {
 
     /// Precondition: the number of arguments is valid.
     init(_ definition: CommandDefinition, _ arguments: Arguments, project: String) throws(CommandError) {
+        name = definition.command
         command = try DataCommand.parse(definition.command, arguments)
         self.arguments = arguments
         isWrite = definition.isWrite
@@ -31,14 +33,8 @@ struct PreparedCommand: Sendable {
         self.keys = keys
     }
 
-    /// One part of a larger command.
-    init(_ command: DataCommand, _ arguments: Arguments, keys: [LeaderboardKey], isWrite: Bool) {
-        self.command = command
-        self.arguments = arguments
-        self.keys = keys
-        self.isWrite = isWrite
-        destinationCount = 0
-    }
+    /// Estimate of what it adds to a record, as far as its arguments tell.
+    var changedByteCountMax: Int { isWrite ? arguments[0...].reduce(32) { $0 + $1.count + 16 } : 0 }
 
     static let keyByteCountMax = 512
 }

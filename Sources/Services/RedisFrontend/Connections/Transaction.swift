@@ -32,12 +32,8 @@ enum QueuedCommand: Sendable {
     /// Has invalid arguments, which EXEC reports.
     case wrong(CommandError)
 
-    var keys: [LeaderboardKey] { if case .data(let command) = self { command.keys } else { [] } }
-
-    /// Estimate of what the command adds to a record, as far as its arguments tell.
     fileprivate var changedByteCountMax: Int {
-        guard case .data(let command) = self, command.isWrite else { return 0 }
-        return (0..<command.arguments.count).reduce(32) { $0 + command.arguments[$1].count + 16 }
+        if case .data(let command) = self { command.changedByteCountMax } else { 0 }
     }
 }
 
@@ -104,7 +100,7 @@ extension ClientSession {
         }
     }
 
-    /// Runs all commands in one atomic step, which becomes durable as a whole.
+    /// Runs all commands so that nothing comes between them, and a crash leaves all or none.
     private mutating func execute(_ project: String) async {
         let (queued, watched, isFailed) = (transaction.commands, transaction.watched, transaction.isFailed)
         transaction.end()
@@ -126,21 +122,18 @@ extension ClientSession {
     private mutating func run(
         _ queued: [QueuedCommand], unlessChanged watched: [LeaderboardKey: SetFingerprint], _ project: String
     ) async -> ((inout ReplyWriter) -> Void)? {
-        let keys = queued.flatMap(\.keys) + watched.keys.sorted()
-        let places = Set(keys.map(context.service.place(of:)))
-        guard places.count <= 1 else { return { $0.error(.scattered) } }
         var watched = watched
         for step in Self.steps(queued) {
             let commands = step.compactMap { if case .data(let command) = $0 { command } else { nil } }
             var replies: ArraySlice<ByteBuffer> = []
-            if let place = places.first, !commands.isEmpty || !watched.isEmpty {
-                do throws(ServiceError) {
-                    guard let all = try await run(commands, at: place, unlessChanged: watched, project) else {
+            if !commands.isEmpty || !watched.isEmpty {
+                do throws(CommandError) {
+                    guard let all = try await runTogether(commands, unlessChanged: watched, project) else {
                         return { $0.nullArray() }
                     }
                     replies = all[...]
                 } catch {
-                    return { $0.error(CommandError(error)) }
+                    return { $0.error(error) }
                 }
                 // Compared only once, in the first step with data.
                 watched = [:]
@@ -156,21 +149,27 @@ extension ClientSession {
         return nil
     }
 
-    /// Nil if a watched key has changed.
+    /// In one step, or as a crossing if the keys lie in several shards. Nil if a watched key has changed.
+    func runTogether(
+        _ commands: [PreparedCommand], unlessChanged watched: [LeaderboardKey: SetFingerprint] = [:], _ project: String
+    ) async throws(CommandError) -> [ByteBuffer]? {
+        let places = Set(Set(commands.flatMap(\.keys) + watched.keys).map(context.service.place(of:)))
+        guard let place = places.first, places.count == 1 else {
+            let crossing = Crossing(commands, watching: watched.keys.sorted(), version: version, by: context.courier)
+            return try await crossing.run(unlessChanged: watched, context.background)
+        }
+        do { return try await run(commands, at: place, unlessChanged: watched, project) } catch {
+            throw CommandError(error)
+        }
+    }
+
     private func run(
         _ commands: [PreparedCommand], at place: ShardPlace,
         unlessChanged watched: [LeaderboardKey: SetFingerprint], _ project: String
     ) async throws(ServiceError) -> [ByteBuffer]? {
-        let keys = commands.flatMap(\.keys) + watched.keys.sorted()
-        let (session, isChanging) = (self, commands.contains { $0.isWrite })
         do throws(ServiceError) {
-            return try await context.service.perform(at: place, loading: keys, changing: isChanging) {
-                shard, record, seed in
-                let now = record.time
-                if watched.contains(where: { shard.fingerprint(of: $0.key, at: now) != $0.value }) { return nil }
-                var runner = session.makeRunner(on: shard, at: now, project: project, seed: seed)
-                return commands.map { runner.reply(to: $0.command, &record) }
-            }
+            return try await context.execution.run(
+                commands.map { .success($0) }, unlessChanged: watched, project: project, version: version)?.replies
         } catch {
             guard error.isRouted, let forwarder = context.forwarder else { throw error }
             return try await forwarder.forwardTransaction(

@@ -1,3 +1,4 @@
+internal import Leaderboards
 internal import RESP
 internal import Sharding
 
@@ -5,7 +6,7 @@ internal import Sharding
 extension CommandRunner {
     mutating func combine(_ combination: Combination) throws(CommandError) {
         let options = try self.options(of: combination)
-        let result = try combined(combination, options)
+        let result = try combined(combination.keys, combination.algebra(options))
         try requireReplyRoom(entries: result.count)
         write(result, withScores: options.withScores)
     }
@@ -13,78 +14,45 @@ extension CommandRunner {
     mutating func store(
         _ combination: Combination, in destination: Argument, _ record: inout RecordBuilder
     ) throws(CommandError) {
-        let result = try combined(combination, try options(of: combination))
-        try replace(destination, with: result, &record)
+        let algebra = combination.algebra(try options(of: combination))
+        let result = try combined(combination.keys, algebra)
+        try replace(
+            destination, with: result, madeBy: .combination(algebra, of: combination.keys.map { key($0).id }), &record)
         reply.integer(result.count)
     }
 
     mutating func countIntersection(_ combination: Combination) throws(CommandError) {
         let options = try self.options(of: combination)
-        let count = try combined(combination, options, countsOnly: true).count
+        let count = try combined(combination.keys, combination.algebra(options), countsOnly: true).count
         reply.integer(options.limit == 0 ? count : min(count, options.limit))
     }
 
     /// Redis looks at the types of the keys first.
     private func options(of combination: Combination) throws(CommandError) -> Combination.Options {
-        for name in combination.keys { _ = try source(name, takesSortedSets: true) }
+        for name in combination.keys where shard.source(key(name), at: now) == nil { throw .wrongType }
         return try combination.options.get()
     }
 
-    private func combined(
-        _ combination: Combination, _ options: Combination.Options, countsOnly: Bool = false
-    ) throws(CommandError) -> [ScoredMember] {
-        let weights = options.weights ?? Array(repeating: 1, count: combination.keys.count)
-        var sources: [[ScoredMember]] = []
-        for (name, weight) in zip(combination.keys, weights) {
-            let members = try source(name, takesSortedSets: true).members
-            if !countsOnly { for member in members { try member.requireDouble() } }
-            sources.append(members.map { ScoredMember(member: $0.member, score: $0.score * weight) })
+    /// Throws if a key has a string or a hash.
+    func combined(_ names: ArgumentList, _ algebra: SetAlgebra, countsOnly: Bool = false) throws(CommandError)
+        -> [ScoredMember]
+    {
+        var sources: [MemberSource] = []
+        for name in names {
+            guard let source = shard.source(key(name), at: now) else { throw .wrongType }
+            if !countsOnly, case .sortedSet(let set) = source, !set.hasOnlyDoubles { throw .noDouble }
+            sources.append(source)
         }
-        // The sum of doubles depends on their order: Redis starts with the smallest set.
-        if combination.operation != .difference {
-            sources = sources.enumerated().sorted { ($0.element.count, $0.offset) < ($1.element.count, $1.offset) }
-                .map(\.element)
-        }
-        var scores: [[UInt8]: Double] = [:]
-        for entry in sources[0] { scores[entry.member] = entry.score.orZero }
-        for source in sources.dropFirst() {
-            switch combination.operation {
-            case .union:
-                for entry in source {
-                    scores[entry.member] =
-                        scores[entry.member].map { options.aggregate.of($0, entry.score.orZero) }
-                        ?? entry.score.orZero
-                }
-            case .intersection:
-                var both: [[UInt8]: Double] = [:]
-                for entry in source {
-                    if let score = scores[entry.member] {
-                        // As in Redis, NaN makes the whole sum 0 here, not just one term.
-                        both[entry.member] = options.aggregate.of(score, entry.score)
-                    }
-                }
-                scores = both
-            case .difference:
-                for entry in source { scores[entry.member] = nil }
-            }
-        }
-        return scores.map { ScoredMember(member: $0.key, score: $0.value) }.sorted {
-            $0.score != $1.score ? $0.score < $1.score : $0.member.lexicographicallyPrecedes($1.member)
-        }
+        return algebra.result(
+            of: sources, counts: sourceCounts.isEmpty ? nil : names.map { sourceCounts[key($0)] ?? 0 })
     }
 }
 
-extension Combination.Aggregate {
-    fileprivate func of(_ left: Double, _ right: Double) -> Double {
-        switch self {
-        case .sum: (left + right).orZero
-        case .min: Swift.min(left, right)
-        case .max: Swift.max(left, right)
-        }
+extension SortedSet {
+    /// O(1) unless a score at one of the ends is very long.
+    fileprivate var hasOnlyDoubles: Bool {
+        guard hasIntegers, count > 0 else { return true }
+        return (members(0..<1) + members(count - 1..<count)).allSatisfy { $0.integer == nil }
+            || members(0..<count).allSatisfy(\.isDouble)
     }
-}
-
-extension Double {
-    /// 0 for NaN, which results from infinity times 0, or from minus infinity plus infinity.
-    fileprivate var orZero: Double { isNaN ? 0 : self }
 }

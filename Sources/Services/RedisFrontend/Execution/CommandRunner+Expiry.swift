@@ -13,7 +13,7 @@ extension CommandRunner {
         guard let item = item(name) else { return reply.integer(0) }
         try item.requirePlain()
         guard conditions.allow(deadline, insteadOf: item.deadline) else { return reply.integer(0) }
-        setDeadline(deadline, of: name, item, &record)
+        setDeadline(deadline, of: key(name), item, &record)
         reply.integer(1)
     }
 
@@ -31,7 +31,7 @@ extension CommandRunner {
 
     mutating func persist(_ name: Argument, _ record: inout RecordBuilder) {
         guard let item = item(name), item.deadline != nil else { return reply.integer(0) }
-        setDeadline(nil, of: name, item, &record)
+        setDeadline(nil, of: key(name), item, &record)
         reply.integer(1)
     }
 }

@@ -89,12 +89,6 @@ extension CommandRunner {
 }
 
 extension SortedSet {
-    /// A member's score if it's an integer that a double may not hold exactly. For nearly all scores, looking at the
-    /// double is enough to tell.
-    func longInteger(_ score: Double, of member: UnsafeRawBufferPointer) -> Int64? {
-        score.magnitude >= 0x1p53 && hasIntegers ? integer(of: member) : nil
-    }
-
     /// Number of entries below a bound, or up to it if `inclusive`.
     func count(below bound: ScoreBound, inclusive: Bool) -> Int {
         guard hasIntegers else { return count(below: bound.score, inclusive: inclusive) }
@@ -108,14 +102,12 @@ extension SortedSet {
 }
 
 extension ScoredMember {
-    /// Throws if a plain set, whose scores are doubles, can't hold the score exactly.
-    func requireDouble() throws(CommandError) {
-        if let integer, Int64(exactly: score) != integer { throw .noDouble }
-    }
+    /// Whether a plain set, whose scores are doubles, can hold the score exactly.
+    var isDouble: Bool { integer == nil || Int64(exactly: score) == integer }
 }
 
 extension CommandError {
-    fileprivate static let noDouble = CommandError(
+    static let noDouble = CommandError(
         "ERR a score of the leaderboard has more digits than a plain sorted set can hold: read it with ZRANGE or ZSCORE"
     )
 }

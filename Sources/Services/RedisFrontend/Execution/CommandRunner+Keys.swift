@@ -14,7 +14,7 @@ extension CommandRunner {
             if let database, database != 0 { throw .databaseOutOfRange }
             if name.elementsEqual(target) { throw .sameObject }
             guard let item = item(name), replaces || self.item(target) == nil else { return reply.integer(0) }
-            try copy(item, to: target, isMoved: false, &record)
+            try copy(name, item, to: target, isMoved: false, &record)
             reply.integer(1)
         case .expire(let name, let expiry, let conditions): try expire(name, expiry, when: conditions, &record)
         case .timeToLive(let name, let unit): timeToLive(name, in: unit)
@@ -54,12 +54,11 @@ extension CommandRunner {
         if onlyIfFree, old != nil { return reply.integer(0) }
         if name.elementsEqual(new) {
             // Nothing changes.
-        } else if case .value = item, key(name).liesTogether {
+        } else if shard.mayUseNewOperations {
             try old?.requirePlain()
-            delete(new, old, &record)
-            change(name, .rename(to: key(new).id), &record)
+            shard.rename(key(name), to: key(new), seed: seed, into: &record)
         } else {
-            try copy(item, to: new, isMoved: true, &record)
+            try copy(name, item, to: new, isMoved: true, &record)
             delete(name, item, &record)
         }
         if onlyIfFree { reply.integer(1) } else { reply.simpleString("OK") }
@@ -67,17 +66,17 @@ extension CommandRunner {
 
     /// The copy expires together with the original.
     private func copy(
-        _ item: KeyItem, to target: Argument, isMoved: Bool, _ record: inout RecordBuilder
+        _ name: Argument, _ item: KeyItem, to target: Argument, isMoved: Bool, _ record: inout RecordBuilder
     ) throws(CommandError) {
+        let id = key(name).id
         switch item {
-        case .sortedSet(let set): try replace(target, with: set.members(0..<Int.max), isMoved: isMoved, &record)
-        case .value(let value):
-            let making =
-                value.kind == .string ? ValueChange.setString(value.string) : .putFields(value.kind, value.fields)
-            try replace(target, with: making, isMoved: isMoved, &record)
+        case .sortedSet(let set):
+            let all = 0..<set.count
+            try replace(target, with: set.members(all), madeBy: .range(of: id, all), isMoved: isMoved, &record)
+        case .value(let value): try replace(target, with: value.making, madeBy: .value(of: id), &record)
         }
         if let deadline = item.deadline, let copy = self.item(target) {
-            setDeadline(deadline, of: target, copy, &record)
+            setDeadline(deadline, of: key(target), copy, &record)
         }
     }
 

@@ -48,7 +48,7 @@ extension CommandRunner {
         try requireReplyRoom(entries: wanted)
         let places = side == .min ? 0..<wanted : (set.count - wanted)..<set.count
         let found = set.members(places, descending: side == .max)
-        try remove(found, from: set, &record)
+        try remove(places, from: set, &record)
         return found
     }
 

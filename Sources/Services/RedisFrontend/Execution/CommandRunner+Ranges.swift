@@ -33,25 +33,30 @@ extension CommandRunner {
     mutating func storeRange(
         _ query: RangeQuery, in destination: Argument, _ record: inout RecordBuilder
     ) throws(CommandError) {
-        let found = set(query.key).map { $0.members($0.places(query)) } ?? []
-        try replace(destination, with: found, &record)
-        reply.integer(found.count)
+        let set = set(query.key)
+        let places = set?.places(query) ?? 0..<0
+        try replace(
+            destination, with: set?.members(places) ?? [], madeBy: .range(of: key(query.key).id, places), &record)
+        reply.integer(places.count)
     }
 
     mutating func removeRange(
         _ name: Argument, _ selection: RangeSelection, _ record: inout RecordBuilder
     ) throws(CommandError) {
         guard let set = set(name) else { return reply.integer(0) }
-        let found = set.members(set.places(selection, isReversed: false))
-        try remove(found, from: set, &record)
-        reply.integer(found.count)
+        let places = set.places(selection, isReversed: false)
+        try remove(places, from: set, &record)
+        reply.integer(places.count)
     }
 
-    /// Precondition: the set contains all of them.
-    func remove(
-        _ entries: [ScoredMember], from set: SortedSet, _ record: inout RecordBuilder
-    ) throws(CommandError) {
-        let parts = shard.parts(of: set)
+    func remove(_ places: Range<Int>, from set: SortedSet, _ record: inout RecordBuilder) throws(CommandError) {
+        var byteCount = 0
+        set.forEach(places.prefix(1024)) { member, _ in byteCount += member.count }
+        // Whoever leaves a leaderboard with a definition is an event.
+        if set.isPlain, isWorkedOut(membersOf: byteCount, count: places.count) {
+            return shard.trim(places, of: set, into: &record)
+        }
+        let (entries, parts) = (set.members(places), shard.parts(of: set))
         try requireRoom(toRemove: entries.lazy.map { $0.member[...] }, parts)
         for entry in entries {
             _ = entry.member.withUnsafeBytes { shard.remove($0, from: set, parts: parts, into: &record) }
@@ -62,24 +67,33 @@ extension CommandRunner {
     ///
     /// - Parameter isMoved: the entries come from another key, and so don't count towards the project's plan again
     func replace(
-        _ name: Argument, with entries: [ScoredMember], isMoved: Bool = false, _ record: inout RecordBuilder
+        _ name: Argument, with entries: [ScoredMember], madeBy recipe: Recipe, isMoved: Bool = false,
+        _ record: inout RecordBuilder
     ) throws(CommandError) {
-        let key = key(name)
+        let (key, byteCount) = (key(name), entries.reduce(0) { $0 + $1.member.count })
         for entry in entries {
             try requireLength(of: entry.member, in: nil)
-            try entry.requireDouble()
+            guard entry.isDouble else { throw .noDouble }
         }
-        try requireRoom(for: entries)
-        let old = item(name)
-        try old?.requirePlain()
+        let isWorkedOut = isWorkedOut(membersOf: byteCount, count: entries.count)
+        try requireRoom(
+            forMembersOf: isWorkedOut ? recipe.encoded.count : byteCount, count: isWorkedOut ? 8 : entries.count)
+        try item(name)?.requirePlain()
         if !isMoved { try requireBudget(toReplace: key, with: entries) }
-        delete(name, old, &record)
-        var set: SortedSet?
+        guard !isWorkedOut else { return shard.store(entries, madeBy: recipe, in: key, seed: seed, into: &record) }
+        shard.remove(key, into: &record)
+        try enter(entries.lazy.map { ($0.member, $0.score) }, into: key, &record)
+    }
+
+    /// Into a plain set, whatever the plan allows.
+    func enter(
+        _ entries: some Sequence<([UInt8], Double)>, into key: LeaderboardKey, _ record: inout RecordBuilder
+    ) throws(CommandError) {
+        var set = shard.sortedSet(key, at: now)
         do throws(Refusal) {
-            for entry in entries {
-                _ = try entry.member[...].withBytes { bytes throws(Refusal) in
-                    try shard.set(
-                        bytes, to: entry.score, in: &set, of: key, seed: seed, isExempt: true, into: &record)
+            for (member, score) in entries {
+                _ = try member[...].withBytes { bytes throws(Refusal) in
+                    try shard.set(bytes, to: score, in: &set, of: key, seed: seed, isExempt: true, into: &record)
                 }
             }
         } catch {
@@ -90,6 +104,7 @@ extension CommandRunner {
     private func requireBudget(toReplace key: LeaderboardKey, with entries: [ScoredMember]) throws(CommandError) {
         if entries.isEmpty { return }
         do throws(Refusal) {
+            if !shard.contains(key) { try shard.requireRoomForLeaderboard() }
             try shard.requireBudget(
                 toReplace: shard.sortedSet(key, at: now), withMembers: entries.count,
                 nameByteCount: entries.reduce(0) { $0 + $1.member.count }, of: key)

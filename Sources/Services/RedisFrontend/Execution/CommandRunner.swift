@@ -16,8 +16,8 @@ struct CommandRunner {
     var reply: ReplyWriter
     /// The time of the record. Sets that have expired by then don't exist.
     let now: Timestamp
-    /// Entries read from other shards, for commands with keys in several.
-    var gathered: [LeaderboardKey: GatheredKey] = [:]
+    /// On the scratch shard of a crossing: the sizes of the sets that it has parts of.
+    var sourceCounts: [LeaderboardKey: Int] = [:]
 
     /// - Parameter replies: receives the replies
     init(
@@ -31,7 +31,7 @@ struct CommandRunner {
         reply = replies
     }
 
-    /// Runs a command and returns its reply. Precondition: the keys are in this shard and in memory, or in `gathered`.
+    /// Runs a command and returns its reply. Precondition: the keys are in this shard and in memory.
     mutating func reply(to command: DataCommand, _ record: inout RecordBuilder) -> ByteBuffer {
         reply.buffer = ByteBuffer()
         run(command, &record)
@@ -101,8 +101,9 @@ struct CommandRunner {
         guard bytes + count * (isPlain ? 32 : 1024) <= byteCountMax else { throw .tooMuchAtOnce(byteCountMax) }
     }
 
-    func requireRoom(for entries: [ScoredMember]) throws(CommandError) {
-        try requireRoom(forMembersOf: entries.reduce(0) { $0 + $1.member.count }, count: entries.count)
+    /// Whether the log gets how such changes are worked out, instead of each one.
+    func isWorkedOut(membersOf bytes: Int, count: Int) -> Bool {
+        shard.mayUseNewOperations && bytes + count * 32 > 16 << 10
     }
 
     /// A removed member is written once, and once more for each of the leaderboard's parts that has them.
@@ -119,27 +120,6 @@ struct CommandRunner {
     func key(_ name: Argument) -> LeaderboardKey { LeaderboardKey(project: project, name: name) }
 
     func set(_ name: Argument) -> SortedSet? { shard.sortedSet(key(name), at: now) }
-}
-
-/// A member with its score.
-struct ScoredMember: Sendable, Hashable {
-    var member: [UInt8]
-    var score: Double
-    /// The exact score, if it's an integer that the double may not hold.
-    var integer: Int64?
-}
-
-extension SortedSet {
-    /// The entries at these places, in ascending or descending order.
-    func members(_ places: Range<Int>, descending: Bool = false) -> [ScoredMember] {
-        var members: [ScoredMember] = []
-        members.reserveCapacity(places.clamped(to: 0..<count).count)
-        forEach(places, descending: descending) { member, score in
-            members.append(
-                ScoredMember(member: Array(member), score: score, integer: longInteger(score, of: member)))
-        }
-        return members
-    }
 }
 
 extension CommandRunner {

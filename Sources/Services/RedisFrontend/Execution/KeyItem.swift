@@ -55,65 +55,8 @@ enum KeyItem {
     }
 }
 
-/// A set or a sorted set as the input of a union, an intersection or a difference. Members of sets have the score 1.
-enum MemberSource {
-    case here(KeyItem?)
-    case gathered(GatheredKey)
-
-    var count: Int {
-        switch self {
-        case .here(.sortedSet(let set)?): set.count
-        case .here(.value(let value)?): value.count
-        case .here(nil): 0
-        case .gathered(let key): key.members.count
-        }
-    }
-
-    var members: [ScoredMember] {
-        switch self {
-        case .here(.sortedSet(let set)?): set.members(0..<Int.max)
-        case .here(.value(let value)?): value.fields.map { ScoredMember(member: $0.name, score: 1) }
-        case .here(nil): []
-        case .gathered(let key): key.members
-        }
-    }
-
-    /// Precondition: it isn't a sorted set.
-    func has(_ member: [UInt8]) -> Bool {
-        switch self {
-        case .here(.value(let value)?): value[member] != nil
-        case .here: false
-        case .gathered(let key): key.names.contains(member)
-        }
-    }
-}
-
-/// What was read of a key in another shard.
-struct GatheredKey: Sendable {
-    /// Nil if it has nothing.
-    let type: String?
-    let members: [ScoredMember]
-    /// Of a set.
-    fileprivate let names: Set<[UInt8]>
-
-    init(_ item: KeyItem?) {
-        type = item?.type
-        members = type == "zset" || type == "set" ? MemberSource.here(item).members : []
-        names = type == "set" ? Set(members.map(\.member)) : []
-    }
-}
-
 extension CommandRunner {
     func item(_ name: Argument) -> KeyItem? { KeyItem(key(name), in: shard, at: now) }
-
-    /// From this shard, or from `gathered`. Throws for any other type.
-    func source(_ name: Argument, takesSortedSets: Bool) throws(CommandError) -> MemberSource {
-        let (gathered, item) = gathered[key(name)].map { ($0, nil) } ?? (nil, item(name))
-        if let type = gathered?.type ?? item?.type, type != "set", type != "zset" || !takesSortedSets {
-            throw .wrongType
-        }
-        return gathered.map(MemberSource.gathered) ?? .here(item)
-    }
 
     /// Throws if a key has a string, a hash or a set.
     func requireNoValue(_ key: LeaderboardKey) throws(CommandError) {
@@ -130,19 +73,17 @@ extension CommandRunner {
     }
 
     /// Deletes the key if the deadline has passed. Precondition: it isn't a leaderboard with a definition.
-    func setDeadline(_ deadline: Timestamp?, of name: Argument, _ item: KeyItem, _ record: inout RecordBuilder) {
-        if let deadline, deadline <= now { return delete(name, item, &record) }
+    func setDeadline(_ deadline: Timestamp?, of key: LeaderboardKey, _ item: KeyItem, _ record: inout RecordBuilder) {
+        if let deadline, deadline <= now { return shard.remove(key, into: &record) }
         switch item {
         case .sortedSet(let set): shard.setDeadline(deadline, of: set, into: &record)
-        case .value: change(name, .setDeadline(deadline), &record)
+        case .value: shard.change(key, .setDeadline(deadline), seed: seed, into: &record)
         }
     }
 
     /// Replaces whatever a key has by the value that a change makes; without one, deletes the key.
-    ///
-    /// - Parameter isMoved: the value comes from another key, and so doesn't count towards the project's plan again
     func replace(
-        _ name: Argument, with making: ValueChange?, isMoved: Bool = false, _ record: inout RecordBuilder
+        _ name: Argument, with making: ValueChange?, madeBy recipe: Recipe, _ record: inout RecordBuilder
     ) throws(CommandError) {
         let old = item(name)
         try old?.requirePlain()
@@ -153,7 +94,10 @@ extension CommandRunner {
             case .setString(let bytes): bytes.count
             default: 0
             }
-        try requireRoom(name, writing: byteCount, growth: isMoved ? 0 : byteCount - (old?.byteCount ?? 0))
+        let isWorkedOut = isWorkedOut(membersOf: byteCount, count: 0)
+        try requireRoom(
+            name, writing: isWorkedOut ? recipe.encoded.count : byteCount, growth: byteCount - (old?.byteCount ?? 0))
+        guard !isWorkedOut else { return shard.store(making, madeBy: recipe, in: key(name), seed: seed, into: &record) }
         delete(name, old, &record)
         change(name, making, &record)
     }

@@ -33,24 +33,25 @@ struct CommandExecution: Sendable {
         }
     }
 
-    /// Runs all commands in one step. Returns nil, without running any, if a watched key has changed.
+    /// Runs all commands in one step. Returns nil, without running any, if a watched key has changed or there
+    /// are no keys.
     func run(
-        _ commands: [Result<PreparedCommand, CommandError>], at place: ShardPlace,
+        _ commands: [Result<PreparedCommand, CommandError>],
         unlessChanged watched: [LeaderboardKey: SetFingerprint], project: String, version: ProtocolVersion
     ) async throws(ServiceError) -> CommandReplies? {
         let replyByteCountMax = configuration.replyByteCountMax
         let prepared = commands.compactMap { try? $0.get() }
-        return try await service.perform(
-            at: place, loading: prepared.flatMap(\.keys) + watched.keys.sorted(),
-            changing: prepared.contains { $0.isWrite }
-        ) { shard, record, seed in
+        let keys = Set(prepared.flatMap(\.keys) + watched.keys).sorted()
+        if keys.isEmpty { return nil }
+        return try await StepWork(on: keys, changing: prepared.contains { $0.isWrite }) {
+            shard, record, seed -> CommandReplies? in
             let now = record.time
             if watched.contains(where: { shard.fingerprint(of: $0.key, at: now) != $0.value }) { return nil }
             var runner = CommandRunner(
                 shard, at: now, project: project, seed: seed, replies: ReplyWriter(version: version),
                 replyByteCountMax: replyByteCountMax)
             return CommandReplies(runner.replies(to: commands, &record))
-        }
+        }.result(from: service)
     }
 
     func fingerprint(of key: LeaderboardKey) async throws(ServiceError) -> SetFingerprint {

@@ -92,7 +92,7 @@ struct CommandForwarder: Sendable {
             () async throws(ServiceError) in
             TransactionAnswer(
                 try await execution.run(
-                    commands.map { .success($0) }, at: place, unlessChanged: watched, project: project,
+                    commands.map { .success($0) }, unlessChanged: watched, project: project,
                     version: version))
         } there: { (owner, time) async throws(ServiceError) in
             try await routing.ask(owner, .transaction, request, within: time)

@@ -52,6 +52,19 @@ struct CommandsRequest: PeerMessage, Hashable {
         }
     }
 
+    /// For commands with keys, which the sending node has already parsed successfully.
+    func prepared(_ configuration: RedisConfiguration) throws(ServiceError) -> [PreparedCommand] {
+        var commands: [PreparedCommand] = []
+        for command in try parsed(configuration) {
+            switch command {
+            case .success(let command) where !command.keys.isEmpty: commands.append(command)
+            case .success: throw .unavailable("a command of another node has no keys", retryAfter: 5)
+            case .failure(let error): throw .unavailable("a command of another node: \(error.text)", retryAfter: 5)
+            }
+        }
+        return commands
+    }
+
     func batch(_ configuration: RedisConfiguration) throws(ServiceError) -> CommandBatch {
         var limits = CommandParser.Limits()
         limits.bulkBytesMax = configuration.argumentByteCountMax
@@ -123,7 +136,7 @@ extension ByteBuffer {
     }
 }
 
-/// A transaction: the commands, then the watched keys as a varint count and for each its name and fingerprint.
+/// A transaction: the commands, then the watched keys.
 struct TransactionRequest: PeerMessage, Hashable {
     var commands: CommandsRequest
     var watched: [LeaderboardKey: SetFingerprint]
@@ -135,20 +148,34 @@ struct TransactionRequest: PeerMessage, Hashable {
 
     func write(to writer: inout ByteWriter) {
         commands.write(to: &writer)
-        writer.writeVarint(UInt64(watched.count))
-        for (key, fingerprint) in watched.sorted(by: { $0.key < $1.key }) {
-            key.write(to: &writer)
-            fingerprint.write(to: &writer)
-        }
+        writer.write(watched: watched)
     }
 
     init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         commands = try CommandsRequest(from: &reader)
-        watched = [:]
-        for _ in 0..<(try reader.readCount(atMost: 1 << 16)) {
-            let key = try LeaderboardKey(from: &reader)
-            watched[key] = try SetFingerprint(from: &reader)
+        watched = try reader.readWatched()
+    }
+}
+
+// Watched keys: varint how many, then each with its fingerprint.
+extension ByteWriter {
+    mutating func write(watched: [LeaderboardKey: SetFingerprint]) {
+        writeVarint(UInt64(watched.count))
+        for (key, fingerprint) in watched.sorted(by: { $0.key < $1.key }) {
+            key.write(to: &self)
+            fingerprint.write(to: &self)
         }
+    }
+}
+
+extension ByteReader {
+    mutating func readWatched() throws(Problem) -> [LeaderboardKey: SetFingerprint] {
+        var watched: [LeaderboardKey: SetFingerprint] = [:]
+        for _ in 0..<(try readCount(atMost: 1 << 16)) {
+            let key = try LeaderboardKey(from: &self)
+            watched[key] = try SetFingerprint(from: &self)
+        }
+        return watched
     }
 }
 

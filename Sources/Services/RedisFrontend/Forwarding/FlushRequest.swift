@@ -31,18 +31,10 @@ struct FlushRequest {
         key = LeaderboardKey(project: project, name: Arguments(batch[0])[1])
     }
 
-    static let done = CommandReplies([ReplyWriter.ok])
+    static let done = CommandReplies([.ok])
 
     private static let name = Array("FLUSHDB".utf8)
     private static let start = Array("*2\r\n$7\r\nFLUSHDB\r\n".utf8)
-}
-
-extension ReplyWriter {
-    fileprivate static let ok: ByteBuffer = {
-        var writer = ReplyWriter()
-        writer.simpleString("OK")
-        return writer.buffer
-    }()
 }
 
 extension CommandForwarder {

@@ -22,7 +22,7 @@ package struct RedisGatewayService: PeerHandler {
         switch operation {
         case .commands:
             return await carryOut(request) { (request: CommandsRequest) async throws(ServiceError) in
-                let commands = try commands(of: request)
+                let commands = try request.prepared(configuration)
                 try gateway.expectHome(commands.flatMap(\.keys))
                 // The other region may have fewer shards. The owner runs those commands that go with the first.
                 guard let place = try place(of: Array(commands.prefix(1))) else { return CommandReplies([]) }
@@ -32,7 +32,7 @@ package struct RedisGatewayService: PeerHandler {
             }
         case .transaction:
             return await carryOut(request) { (request: TransactionRequest) async throws(ServiceError) in
-                let commands = try commands(of: request.commands)
+                let commands = try request.commands.prepared(configuration)
                 guard let place = try place(of: commands, and: Array(request.watched.keys)) else {
                     return TransactionAnswer(nil)
                 }
@@ -46,20 +46,13 @@ package struct RedisGatewayService: PeerHandler {
                 try gateway.expectHome([key])
                 return try await forwarder.fingerprint(of: key, after: nil)
             }
+        case .crossingStep:
+            return await carryOut(request) { (step: CrossingStep) async throws(ServiceError) in
+                try gateway.expectHome(step.keys)
+                return try await CrossingCourier(forwarder.routing, configuration).send(step)
+            }
         default: return nil
         }
-    }
-
-    /// The sending node has already parsed them successfully.
-    private func commands(of request: CommandsRequest) throws(ServiceError) -> [PreparedCommand] {
-        var commands: [PreparedCommand] = []
-        for command in try request.parsed(configuration) {
-            switch command {
-            case .success(let command): commands.append(command)
-            case .failure(let error): throw .unavailable("a command of another region: \(error.text)", retryAfter: 5)
-            }
-        }
-        return commands
     }
 
     /// The shard of all keys; nil if there are no keys.

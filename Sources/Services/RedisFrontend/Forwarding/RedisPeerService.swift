@@ -59,31 +59,20 @@ package struct RedisPeerService: PeerHandler {
         case .transaction:
             return await carryOut(request) { (request: TransactionRequest) async throws(ServiceError) in
                 let commands = try request.commands.parsed(execution.configuration)
-                let watched = request.watched.keys.map { $0 }
-                guard let place = try place(of: commands, and: watched) else { return TransactionAnswer(nil) }
                 return TransactionAnswer(
                     try await execution.run(
-                        commands, at: place, unlessChanged: request.watched, project: request.commands.project,
+                        commands, unlessChanged: request.watched, project: request.commands.project,
                         version: request.commands.version))
             }
         case .fingerprints:
             return await carryOut(request) { (key: LeaderboardKey) async throws(ServiceError) in
                 try await execution.fingerprint(of: key)
             }
+        case .crossingStep:
+            return await carryOut(request) { (step: CrossingStep) async throws(ServiceError) in
+                try await execution.carryOut(step)
+            }
         default: return nil
         }
-    }
-
-    /// The shard of all keys; nil if there are no keys.
-    private func place(
-        of commands: [Result<PreparedCommand, CommandError>], and others: [LeaderboardKey]
-    ) throws(ServiceError) -> ShardPlace? {
-        let keys = commands.flatMap { (try? $0.get())?.keys ?? [] } + others
-        guard let first = keys.first else { return nil }
-        let place = execution.service.place(of: first)
-        guard keys.allSatisfy({ execution.service.place(of: $0) == place }) else {
-            throw .keysAreScattered
-        }
-        return place
     }
 }

@@ -29,10 +29,11 @@ extension CommandRunner {
         case .sinter, .sunion, .sdiff:
             let members = try combined(name, arguments[1...])
             try requireReplyRoom(entries: members.count)
-            writeSet(members)
+            writeSet(members.map { ValueField($0.member) })
         case .sinterstore, .sunionstore, .sdiffstore:
             let members = try combined(name, arguments[2...])
-            try replace(key, with: members.isEmpty ? nil : .putFields(.set, members), &record)
+            let recipe = Recipe.combination(SetAlgebra(name.setOperation), of: arguments[2...].map { self.key($0).id })
+            try replace(key, with: members.isEmpty ? nil : .makingSet(of: members), madeBy: recipe, &record)
             reply.integer(members.count)
         case .sintercard: try countCommon(arguments)
         default: throw .unknownCommand(arguments)
@@ -83,22 +84,20 @@ extension CommandRunner {
         reply.integer(min(try combined(.sinter, arguments[2..<2 + count]).count, limit == 0 ? .max : limit))
     }
 
-    /// An intersection reads only its smallest set, and a difference only its first.
-    private func combined(_ name: CommandName, _ keys: ArgumentList) throws(CommandError) -> [ValueField] {
-        var sets: [MemberSource] = []
-        for key in keys { sets.append(try source(key, takesSortedSets: false)) }
-        let members: [[UInt8]]
-        switch name {
-        case .sunion, .sunionstore:
-            var seen = Set<[UInt8]>()
-            members = sets.flatMap(\.members).map(\.member).filter { seen.insert($0).inserted }
-        case .sdiff, .sdiffstore:
-            members = sets[0].members.map(\.member).filter { member in !sets.dropFirst().contains { $0.has(member) } }
-        default:
-            sets.sort { $0.count < $1.count }
-            members = sets[0].members.map(\.member).filter { member in sets.dropFirst().allSatisfy { $0.has(member) } }
+    private func combined(_ name: CommandName, _ keys: ArgumentList) throws(CommandError) -> [ScoredMember] {
+        for key in keys { _ = try value(key, .set) }
+        return try combined(keys, SetAlgebra(name.setOperation))
+    }
+}
+
+extension CommandName {
+    /// Precondition: it combines sets or sorted sets.
+    var setOperation: SetAlgebra.Operation {
+        switch self {
+        case .sunion, .sunionstore, .zunion, .zunionstore: .union
+        case .sdiff, .sdiffstore, .zdiff, .zdiffstore: .difference
+        default: .intersection
         }
-        return members.map { ValueField($0) }
     }
 }
 

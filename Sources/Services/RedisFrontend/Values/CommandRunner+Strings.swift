@@ -83,8 +83,8 @@ extension CommandRunner {
         guard arguments.count % 2 == 1 else { throw .wrongArgumentCount(name.rawValue) }
         let pairs = stride(from: 1, to: arguments.count, by: 2).map { (key: arguments[$0], bytes: arguments[$0 + 1]) }
         if name == .msetnx, pairs.contains(where: { item($0.key) != nil }) { return reply.integer(0) }
-        // Each key may get a shelf, which names it and the project once more.
-        let byteCount = pairs.reduce(0) { $0 + 2 * $1.key.count + $1.bytes.count + project.utf8.count + 16 }
+        // A key that has a deadline is named twice.
+        let byteCount = pairs.reduce(0) { $0 + 2 * $1.key.count + $1.bytes.count }
         try requireRoom(forMembersOf: byteCount, count: pairs.count)
         var growth = 0
         for pair in pairs { growth += try requireRoom(toSet: pair.key, item(pair.key), to: pair.bytes, beside: growth) }
@@ -125,7 +125,7 @@ extension CommandRunner {
         let deadline = try options.deadline(now: now)
         reply.bulk(value.string)
         if deadline != nil || (options.persists && value.deadline != nil) {
-            setDeadline(deadline, of: key, .value(value), &record)
+            setDeadline(deadline, of: self.key(key), .value(value), &record)
         }
     }
 

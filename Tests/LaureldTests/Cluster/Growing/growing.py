@@ -68,10 +68,16 @@ def ipv6(cluster: Launched) -> None:
 def pipeline(cluster: Launched, turn: int) -> None:
     """Commands of both kinds on the same keys must run once and in their order."""
     commands = "".join(f"ZINCRBY set-{number} 1 ann\r\nZMSCORE set-{number} ann\r\n" for number in range(16))
-    with socket.create_connection(("127.0.0.1", cluster.redis + turn % 3)) as connection:
+    commands += "".join(f"HINCRBY hash-{number} games 1\r\n" for number in range(16))
+    replies = redis(cluster, turn % 3, commands)
+    assert replies == [str(turn)] * 32 + [f":{turn}"] * 16 + [f":{32 + len(BOARDS)}"], replies
+
+
+def redis(cluster: Launched, node: int, commands: str) -> list[str]:
+    """The values in the replies, and then the number of keys."""
+    with socket.create_connection(("127.0.0.1", cluster.redis + node)) as connection:
         connection.sendall(f"AUTH {cluster.key}\r\n{commands}DBSIZE\r\nQUIT\r\n".encode())
-        replies = [line for line in connection.makefile().read().splitlines() if line[0] not in "$*+"]
-    assert replies == [str(turn)] * 32 + [f":{16 + len(BOARDS)}"], replies
+        return [line for line in connection.makefile().read().splitlines() if line[0] not in "$*+"]
 
 
 def content(port: int, key: str) -> list[object]:
@@ -111,10 +117,12 @@ def restore(cluster: Launched, count: int, expected: list[object]) -> None:
     environment = {"LAUREL_PEPPER": json.loads((cluster.directory / "cluster.json").read_text())["pepper"], "LAUREL_SHARDS": str(count)}
     subprocess.run([cluster.laureld, "verify", f"--data-dir={data}"], env=environment, check=True)
     (data / "admin.key").write_text(cluster.key)
-    command = [str(cluster.laureld), f"--data-dir={data}", f"--http=127.0.0.1:{cluster.http}"]
+    command = [str(cluster.laureld), f"--data-dir={data}", f"--http=127.0.0.1:{cluster.http}", f"--redis=127.0.0.1:{cluster.redis}"]
     with subprocess.Popen(command, env=environment, stdout=subprocess.PIPE, text=True) as node:
         try:
-            assert node.stdout and any(f":{cluster.http}" in line for line in node.stdout)
+            assert node.stdout and any(f":{cluster.redis}" in line for line in node.stdout)
+            games = redis(cluster, 0, "".join(f"HGET hash-{number} games\r\n" for number in range(16)))
+            assert games == games[:1] * 16 + [f":{32 + len(BOARDS)}"], games
             for board in BOARDS:
                 assert cluster.add(0, board, "ann", f"{board}-1", dimensions={"car": "blue"}) == 1
             assert content(cluster.http, cluster.key) == expected

@@ -1,0 +1,48 @@
+package import Leaderboards
+
+// A *hidden* key has a sorted set or a value like any other, but no client can name it, and it is neither listed nor counted.
+// It lies beside a visible key, in whichever shard that is. Its id:
+//
+//   the visible key's id, a letter for the purpose, 16 hexadecimal digits, the id of shelves
+extension LeaderboardKey {
+    /// Stored, so never reuse a letter.
+    package enum Purpose: Character, Sendable {
+        /// What is going to replace the visible key, when it is complete.
+        case staged = "s"
+        /// What the visible key had, on its way to another shard.
+        case leaving = "l"
+        /// The commands of a crossing.
+        case intent = "i"
+        /// What a crossing has done to the visible key.
+        case footprint = "t"
+    }
+
+    private static let endingByteCount = 17 + shelfID.utf8.count
+
+    package func hidden(_ purpose: Purpose, _ number: UInt64) -> LeaderboardKey {
+        let digits = String(number, radix: 16)
+        let padding = String(repeating: "0", count: 16 - digits.utf8.count)
+        return LeaderboardKey(
+            project: project, id: "\(visible.id)\(purpose.rawValue)\(padding)\(digits)\(Self.shelfID)")
+    }
+
+    var isHidden: Bool { Self.isHidden(id) }
+
+    static func isHidden(_ id: String) -> Bool {
+        id.utf8.last == 0x80 && id.utf8.count >= endingByteCount
+            && id.utf8.reversed().starts(with: shelfID.utf8.reversed())
+    }
+
+    /// The key beside which it lies, or itself.
+    package var visible: LeaderboardKey {
+        guard isHidden else { return self }
+        return LeaderboardKey(
+            project: project, id: String(decoding: id.utf8.dropLast(Self.endingByteCount), as: UTF8.self))
+    }
+
+    /// Nil for a visible key.
+    var purpose: Purpose? {
+        guard isHidden, let letter = id.utf8.suffix(Self.endingByteCount).first else { return nil }
+        return Purpose(rawValue: Character(Unicode.Scalar(letter)))
+    }
+}

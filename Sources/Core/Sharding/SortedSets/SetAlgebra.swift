@@ -1,0 +1,122 @@
+/// A member with its score.
+package struct ScoredMember: Sendable, Hashable {
+    package var member: [UInt8]
+    package var score: Double
+    /// The exact score, if it's an integer that the double may not hold.
+    package var integer: Int64?
+
+    package init(member: [UInt8], score: Double, integer: Int64? = nil) {
+        self.member = member
+        self.score = score
+        self.integer = integer
+    }
+}
+
+/// A set or a sorted set as the input of a union, an intersection or a difference. Members of sets have the score 1.
+package enum MemberSource {
+    case sortedSet(SortedSet)
+    case set(StoredValue)
+    case nothing
+
+    package var count: Int {
+        switch self {
+        case .sortedSet(let set): set.count
+        case .set(let set): set.count
+        case .nothing: 0
+        }
+    }
+
+    func forEach(_ body: (UnsafeRawBufferPointer, Double) -> Void) {
+        switch self {
+        case .sortedSet(let set): set.forEach(0..<Int.max, body)
+        case .set(let set): set.forEach { name, _ in body(name, 1) }
+        case .nothing: break
+        }
+    }
+
+    /// Nil unless `forEach` has the member.
+    package func score(of member: [UInt8]) -> Double? {
+        switch self {
+        case .sortedSet(let set): member.withUnsafeBytes { set.visibleScore(of: $0) }
+        case .set(let set): set[member].map { _ in 1 }
+        case .nothing: nil
+        }
+    }
+}
+
+/// A union, an intersection or a difference, with the roundings of Redis.
+///
+/// Logs have these in place of large results (`Recipe`), so what they return must never change.
+package struct SetAlgebra: Hashable, Sendable {
+    /// Stored, so never reuse a number.
+    package enum Operation: UInt8, Sendable { case union = 1, intersection = 2, difference = 3 }
+    package enum Aggregate: UInt8, Sendable { case sum = 1, min = 2, max = 3 }
+
+    package var operation: Operation
+    package var aggregate: Aggregate
+    /// One for each source; nil if all are 1.
+    package var weights: [Double]?
+
+    package init(_ operation: Operation, aggregate: Aggregate = .sum, weights: [Double]? = nil) {
+        self.operation = operation
+        self.aggregate = aggregate
+        self.weights = weights
+    }
+
+    /// In the order of a sorted set. An intersection walks only through its smallest source, and a difference through its first.
+    ///
+    /// - Parameter counts: of the whole sources, if these are only the parts that matter
+    package func result(of sources: [MemberSource], counts: [Int]? = nil) -> [ScoredMember] {
+        let counts = counts ?? sources.map(\.count)
+        // The sum of doubles depends on their order: Redis starts with the smallest set.
+        let order = sources.indices.sorted { operation == .difference ? $0 < $1 : (counts[$0], $0) < (counts[$1], $1) }
+        let terms = order.map { (source: sources[$0], weight: weights?[$0] ?? 1) }
+        var result = operation == .union ? union(of: terms) : selection(from: terms)
+        result.sort { $0.score != $1.score ? $0.score < $1.score : $0.member.lexicographicallyPrecedes($1.member) }
+        return result
+    }
+
+    private typealias Term = (source: MemberSource, weight: Double)
+
+    private func union(of terms: [Term]) -> [ScoredMember] {
+        var scores: [[UInt8]: Double] = [:]
+        scores.reserveCapacity(terms.last?.source.count ?? 0)
+        for (source, weight) in terms {
+            source.forEach { member, score in
+                let term = (score * weight).orZero
+                add(term, to: &scores[Array(member)])
+            }
+        }
+        return scores.map { ScoredMember(member: $0.key, score: $0.value) }
+    }
+
+    private func add(_ term: Double, to sum: inout Double?) { sum = sum.map { combined($0, term) } ?? term }
+
+    private func selection(from terms: [Term]) -> [ScoredMember] {
+        var result: [ScoredMember] = []
+        terms[0].source.forEach { member, score in
+            var entry = ScoredMember(member: Array(member), score: (score * terms[0].weight).orZero)
+            for (source, weight) in terms.dropFirst() {
+                let other = source.score(of: entry.member)
+                guard (other == nil) == (operation == .difference) else { return }
+                // As in Redis, NaN makes the whole sum 0 here, not just one term.
+                if let other { entry.score = combined(entry.score, other * weight) }
+            }
+            result.append(entry)
+        }
+        return result
+    }
+
+    private func combined(_ left: Double, _ right: Double) -> Double {
+        switch aggregate {
+        case .sum: (left + right).orZero
+        case .min: right < left ? right : left
+        case .max: right >= left ? right : left
+        }
+    }
+}
+
+extension Double {
+    /// 0 for NaN, which results from infinity times 0, or from minus infinity plus infinity.
+    fileprivate var orZero: Double { isNaN ? 0 : self }
+}

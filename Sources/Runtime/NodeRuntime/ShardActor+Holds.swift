@@ -1,0 +1,55 @@
+internal import Leaderboards
+internal import NIOCore
+import NodeCalls
+internal import Placement
+internal import Sharding
+
+// Work whose keys a crossing holds is *parked*. It goes on in the order of its coming, right after the step that frees them.
+extension ShardActor {
+    struct Parking {
+        fileprivate var arrivals: [Arrival] = []
+        fileprivate var isResuming = false
+        fileprivate var isLookScheduled = false
+
+        var isEmpty: Bool { arrivals.isEmpty }
+    }
+
+    func isBarred(_ work: any ShardWork) -> Bool { work.touches { shard.holds.bars($0, for: work.holder) } }
+
+    func park(_ arrival: Arrival) {
+        if parking.arrivals.count >= environment.configuration.waitersMax, case .work(let work, _) = arrival {
+            return work.finish(.failure(.overloaded(retryAfter: 1)))
+        }
+        parking.arrivals.append(arrival)
+        scheduleLook()
+    }
+
+    func resumeParked() {
+        if parking.isResuming { return }
+        parking.isResuming = true
+        defer { parking.isResuming = false }
+        while shard.holds.takeNews() {
+            for arrival in exchange(&parking.arrivals, with: []) {
+                if case .work(let work, _) = arrival, isBarred(work) { park(arrival) } else { take(arrival) }
+            }
+        }
+    }
+
+    /// A holder may have died, or the shard may have stopped or got another owner.
+    func scheduleLook() {
+        if parking.isLookScheduled { return }
+        parking.isLookScheduled = true
+        eventLoop.scheduleTask(in: .milliseconds(100)) { self.assumeIsolated { $0.lookAtHolds() } }
+    }
+
+    private func lookAtHolds() {
+        parking.isLookScheduled = false
+        if role == .owner {
+            shard.holds.dropLapsed(at: state == .stopping ? .distantFuture : environment.clock.now())
+            // Blocked clients may have waited for such a key.
+            if !waiting.isEmpty, (try? admitWrite()) != nil, shard.holds.takeNews() { _ = step { _ in } }
+            if !shard.holds.isEmpty { scheduleLook() }
+        }
+        for arrival in exchange(&parking.arrivals, with: []) { take(arrival) }
+    }
+}

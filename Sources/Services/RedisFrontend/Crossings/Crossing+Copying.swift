@@ -1,0 +1,114 @@
+internal import Leaderboards
+internal import NIOCore
+import NodeCalls
+internal import RESP
+internal import Sharding
+
+// Contents on their way between shards. A union, an intersection or a difference runs on a *scratch* shard of the crossing's own,
+// which gets copies of what the command reads.
+extension Crossing {
+    enum Origin {
+        case key(LeaderboardKey, CrossingStep.Scope)
+        case scratch(CommandRunner, LeaderboardKey)
+    }
+
+    /// What fits in a record beside a key and a footprint.
+    private var partByteCountMax: Int { courier.configuration.transactionByteCountMax - 4096 }
+
+    /// Replaces what a key has, in one step after any number of hidden ones. Returns the number of members, or an error.
+    func transfer(_ origin: Origin, to key: LeaderboardKey, _ number: CrossingStep.Number, isMoved: Bool = false)
+        async throws(ServiceError) -> (count: Int, failure: ByteBuffer?)
+    {
+        var (cursor, isFirst, count) = (Optional(0), true, 0)
+        while let from = cursor {
+            let page = try await page(of: origin, from: from)
+            if case .key(_, .range) = origin, case .value = page.kind { return (0, ByteBuffer(.wrongType)) }
+            guard page.isExact else { return (0, ByteBuffer(.noDouble)) }
+            // It may expire on the way.
+            if page.kind == .nothing { isFirst = true }
+            (cursor, count) = (page.next, page.count)
+            let parts = page.parts(byteCountMax: partByteCountMax)
+            for (index, contents) in parts.enumerated() {
+                let part = CrossingStep.Part(
+                    contents: contents, isFirst: isFirst, isLast: cursor == nil && index == parts.count - 1,
+                    isMoved: isMoved)
+                let answer = try await ask(.store(part, footprint(number, at: key)), of: key)
+                if answer.isRepeated || answer.failure != nil { return (count, answer.failure) }
+                isFirst = false
+            }
+        }
+        return (count, nil)
+    }
+
+    private func page(of origin: Origin, from cursor: Int) async throws(ServiceError) -> KeyContents {
+        // A page ends a little later, and should still be one part.
+        let byteCount = partByteCountMax / 8 * 7
+        switch origin {
+        case .key(let key, let scope):
+            return try await ask(.read(scope, cursor: cursor, byteCount: byteCount), of: key).contents
+        case .scratch(let runner, let key): return runner.page(of: key, from: cursor, byteCount: byteCount)
+        }
+    }
+
+    // MARK: Combining
+
+    func combine(_ piece: PreparedCommand, _ number: CrossingStep.Number) async throws(ServiceError) -> ByteBuffer {
+        var scratch = CommandRunner(
+            Shard(id: ShardID(0)), at: Timestamp(seconds: 0), project: piece.keys[0].project,
+            seed: .random(in: 0 ... .max),
+            replies: ReplyWriter(version: version), replyByteCountMax: courier.configuration.replyByteCountMax)
+        let isExact = try await copySources(of: piece, to: &scratch)
+        var record = scratch.shard.makeRecord(at: scratch.now)
+        let reply = scratch.reply(to: piece.command, &record)
+        if reply.isErrorReply { return reply }
+        guard isExact || piece.name == .zintercard else { return ByteBuffer(.noDouble) }
+        guard piece.destinationCount == 1 else { return reply }
+        return try await transfer(.scratch(scratch, piece.keys[0]), to: piece.keys[0], number).failure ?? reply
+    }
+
+    /// Of the other sources, an intersection needs only the members of its smallest one, and a difference those of its first.
+    /// Returns whether all scores are exact.
+    private func copySources(of piece: PreparedCommand, to scratch: inout CommandRunner) async throws(ServiceError)
+        -> Bool
+    {
+        var keys: [LeaderboardKey] = []
+        for key in piece.keys.dropFirst(piece.destinationCount) where scratch.sourceCounts[key] == nil {
+            let outline = try await page(of: .key(key, .outline), from: 0)
+            scratch.sourceCounts[key] = outline.count
+            switch outline.kind {
+            case .nothing, .value(.set): keys.append(key)
+            case .sortedSet where piece.name.definition.group == .sortedSet: keys.append(key)
+            default:
+                // The command then fails as it would.
+                scratch.put(KeyContents(kind: .value(.string), fields: [ValueField([])]), into: key)
+                return true
+            }
+        }
+        let (operation, counts) = (piece.name.setOperation, scratch.sourceCounts)
+        if operation == .intersection { keys.sort { counts[$0]! < counts[$1]! } }
+        var (leading, isExact) = ([[[UInt8]]](), true)
+        for key in keys where counts[key]! > 0 {
+            let isLeading = key == keys[0]
+            var pages = operation != .union && counts[key]! > counts[keys[0]]! ? leading[...] : nil
+            var cursor = Optional(0)
+            while let from = cursor, pages?.isEmpty != true {
+                let page = try await page(of: .key(key, pages?.popFirst().map { .members($0) } ?? .all), from: from)
+                if pages == nil { cursor = page.next }
+                if isLeading, operation != .union { leading.append(page.fields.map(\.name)) }
+                isExact = isExact && page.isExact
+                scratch.put(page, into: key)
+            }
+        }
+        return isExact
+    }
+}
+
+extension CommandRunner {
+    /// On a scratch shard, which has no log and no limits.
+    fileprivate func put(_ contents: KeyContents, into key: LeaderboardKey) {
+        var record = shard.makeRecord(at: now)
+        do throws(CommandError) { try put(contents, into: key, &record) } catch {
+            preconditionFailure("a scratch shard refuses nothing that a shard has: \(error.text)")
+        }
+    }
+}

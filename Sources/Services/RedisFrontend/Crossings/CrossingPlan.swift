@@ -1,0 +1,121 @@
+internal import Leaderboards
+internal import NIOCore
+import NodeCalls
+internal import RESP
+
+/// The commands of a crossing as *pieces*, and the order in which shards get them.
+///
+/// A command that treats each of its keys alone becomes a piece for each. Pieces don't depend on where keys lie, so their
+/// numbers are the same for whoever finishes the crossing.
+struct CrossingPlan: Sendable {
+    enum Stage: Sendable {
+        /// For each shard the pieces that it runs in one step. All shards do so at the same time.
+        case together([[Int]])
+        /// A piece whose keys lie in several shards.
+        case across(Int)
+    }
+
+    let commands: [PreparedCommand]
+    private(set) var pieces: [PreparedCommand] = []
+    private(set) var stages: [Stage] = []
+    /// The pieces of each command.
+    private var ranges: [Range<Int>] = []
+
+    init(_ commands: [PreparedCommand], place: (LeaderboardKey) -> ShardPlace) {
+        self.commands = commands
+        for command in commands {
+            let first = pieces.count
+            pieces += command.pieces
+            ranges.append(first..<pieces.count)
+        }
+        var batches: [ShardPlace: [Int]] = [:]
+        func close() {
+            if !batches.isEmpty { stages.append(.together(batches.values.sorted { $0[0] < $1[0] })) }
+            batches = [:]
+        }
+        for (index, piece) in pieces.enumerated() {
+            let first = place(piece.keys[0])
+            if piece.keys.dropFirst().allSatisfy({ place($0) == first }) {
+                batches[first, default: []].append(index)
+            } else {
+                close()
+                stages.append(.across(index))
+            }
+        }
+        close()
+    }
+
+    /// Whether more than one step changes something, so that a crash could come between.
+    var needsIntent: Bool {
+        stages.reduce(0) { count, stage in
+            switch stage {
+            case .together(let batches): count + batches.count { $0.contains { pieces[$0].isWrite } }
+            case .across(let index): count + pieces[index].changingStepCount
+            }
+        } > 1
+    }
+
+    /// Estimate of the most that one step adds to a record, with footprints: they name each key twice more.
+    var changedByteCountMax: Int {
+        func byteCount(_ batch: [Int]) -> Int {
+            let writes = batch.map { pieces[$0] }.filter(\.isWrite)
+            return writes.reduce(0) { $0 + $1.changedByteCountMax }
+                + Set(writes.map { $0.keys[0] }).reduce(0) { $0 + 2 * $1.id.utf8.count + 96 }
+        }
+        return stages.map { if case .together(let batches) = $0 { batches.map(byteCount).max() ?? 0 } else { 0 } }.max()
+            ?? 0
+    }
+
+    /// The replies to the commands, made of those to the pieces.
+    func replies(of parts: [ByteBuffer], version: ProtocolVersion, byteCountMax: Int) -> [ByteBuffer] {
+        zip(commands, ranges).map { command, range in
+            let parts = parts[range]
+            if let only = parts.count == 1 ? parts.first : parts.first(where: \.isErrorReply) { return only }
+            var writer = ReplyWriter(version: version)
+            switch command.name {
+            case .mset: writer.simpleString("OK")
+            case .mget where parts.reduce(0, { $0 + $1.readableBytes }) > byteCountMax:
+                writer.error(.replyTooLong(byteCountMax))
+            case .mget:
+                writer.arrayHeader(parts.count)
+                // Without the header of an array of one.
+                for part in parts { writer.buffer.writeBytes(part.readableBytesView.dropFirst(4)) }
+            default: writer.integer(parts.reduce(0) { $0 + ($1.integerReply ?? 0) })
+            }
+            return writer.buffer
+        }
+    }
+}
+
+extension PreparedCommand {
+    fileprivate var pieces: [PreparedCommand] {
+        let width: Int
+        switch name {
+        case .del, .unlink, .exists, .touch, .mget: width = 1
+        case .mset where arguments.count % 2 == 1: width = 2
+        default: return [self]
+        }
+        return stride(from: 1, to: arguments.count, by: width).map {
+            derived([arguments[0]] + arguments[$0..<$0 + width])
+        }
+    }
+
+    /// If its keys lie in several shards: 0, 1, or 2 for more.
+    fileprivate var changingStepCount: Int {
+        switch name {
+        case .rename, .renamenx, .smove, .msetnx: 2
+        default: isWrite ? 1 : 0
+        }
+    }
+
+    /// Another command of the same project. Precondition: it is valid, because its arguments are taken from this one.
+    func derived(_ words: [Argument]) -> PreparedCommand {
+        do throws(CommandError) { return try PreparedCommand(Arguments(words), project: keys[0].project) } catch {
+            preconditionFailure("a part of a valid command is invalid: \(error.text)")
+        }
+    }
+
+    func derived(_ name: CommandName, _ words: Argument...) -> PreparedCommand {
+        derived([Array(name.rawValue.utf8)[...]] + words)
+    }
+}

@@ -1,0 +1,216 @@
+internal import Leaderboards
+import NodeCalls
+internal import Sharding
+
+/// What a crossing asks of one shard:
+///
+///   u64     the crossing, u64 the holder; the keys; the keys to release; u8 the number of the action, and its values in order
+struct CrossingStep: Hashable, Sendable {
+    /// Counts through a crossing. A shard does a numbered step only once, and then repeats the beginning of its reply.
+    typealias Number = UInt32
+
+    let crossing: UInt64
+    /// One attempt at the crossing.
+    let holder: UInt64
+    /// All in one shard. Most actions are about the first.
+    let keys: [LeaderboardKey]
+    let action: Action
+    /// Free afterwards.
+    var released: [LeaderboardKey] = []
+
+    enum Action: Hashable, Sendable {
+        /// Logs the crossing's commands, so that it is finished even if this node dies.
+        case intend([UInt8])
+        /// Waits until the keys are free, and holds them. With `isCareful` it answers only what is durable.
+        case hold(watched: [LeaderboardKey: SetFingerprint], isCareful: Bool)
+        case run(CommandsRequest, [Number?])
+        case read(Scope, cursor: Int, byteCount: Int)
+        case store(Part, Number?)
+        /// Hides what the key has, as the first step of RENAME. Then it goes back, or is dropped when it has arrived.
+        case setAside(Number)
+        case putBack(Number)
+        case dropAside(Number)
+        case dropIntent
+        case dropFootprints
+        case release
+    }
+
+    enum Scope: Hashable, Sendable {
+        case outline
+        case all
+        case members([[UInt8]])
+        /// Of a ZRANGESTORE.
+        case range(CommandsRequest)
+        case aside(Number)
+    }
+
+    struct Part: Hashable, Sendable {
+        let contents: KeyContents
+        let isFirst: Bool
+        let isLast: Bool
+        /// It comes from another key, and so doesn't count towards the project's plan again.
+        let isMoved: Bool
+    }
+
+    /// Whether doing it twice is the same as doing it once.
+    var isRepeatable: Bool {
+        switch action {
+        case .hold, .read, .dropAside, .dropFootprints, .release: true
+        case .intend, .run, .store, .setAside, .putBack, .dropIntent: false
+        }
+    }
+}
+
+/// The answer to a step: the replies, the contents, varint done steps and each as u32, then the three flags.
+struct CrossingAnswer: Hashable, Sendable {
+    /// One for each command. Other actions have one if they failed.
+    var replies = CommandReplies([])
+    var contents = KeyContents()
+    /// Of `hold`: the steps that were done to the keys.
+    var done: [CrossingStep.Number] = []
+    /// Of `hold`: a watched key has changed, and nothing is held.
+    var hasChanged = false
+    /// Of `hold`: the first key has the crossing's intent. Of `dropIntent`: nobody else ever had to finish the crossing.
+    var hasIntent = false
+    /// Somebody else has done the step, or a part of it.
+    var isRepeated = false
+}
+
+extension CrossingStep: PeerMessage {
+    func write(to writer: inout ByteWriter) {
+        writer.write(crossing)
+        writer.write(holder)
+        keys.write(to: &writer)
+        released.write(to: &writer)
+        action.write(to: &writer)
+    }
+
+    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        crossing = try reader.read()
+        holder = try reader.read()
+        keys = try reader.readValue()
+        released = try reader.readValue()
+        action = try reader.readValue()
+        if keys.isEmpty { throw .invalid("step without keys") }
+    }
+}
+
+extension CrossingStep.Action: PeerMessage {
+    func write(to writer: inout ByteWriter) {
+        switch self {
+        case .intend(let bytes):
+            writer.write(UInt8(1))
+            writer.writeRun(bytes)
+        case .hold(let watched, let isCareful):
+            writer.write(UInt8(2))
+            writer.write(watched: watched)
+            writer.write(flag: isCareful)
+        case .run(let commands, let numbers):
+            writer.write(UInt8(3))
+            commands.write(to: &writer)
+            writer.writeCount(numbers.count)
+            for number in numbers { writer.writeOptional(count: number.map(Int.init)) }
+        case .read(let scope, let cursor, let byteCount):
+            writer.write(UInt8(4))
+            scope.write(to: &writer)
+            writer.writeCount(cursor)
+            writer.writeCount(byteCount)
+        case .store(let part, let number):
+            writer.write(UInt8(5))
+            part.contents.write(to: &writer)
+            for flag in [part.isFirst, part.isLast, part.isMoved] { writer.write(flag: flag) }
+            writer.writeOptional(count: number.map(Int.init))
+        case .setAside(let number): writer.write(6, number)
+        case .putBack(let number): writer.write(7, number)
+        case .dropAside(let number): writer.write(8, number)
+        case .dropIntent: writer.write(UInt8(9))
+        case .dropFootprints: writer.write(UInt8(10))
+        case .release: writer.write(UInt8(11))
+        }
+    }
+
+    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        switch try reader.read(UInt8.self) {
+        case 1: self = .intend(try reader.readArray())
+        case 2: self = .hold(watched: try reader.readWatched(), isCareful: try reader.readFlag())
+        case 3:
+            var (commands, numbers) = (try CommandsRequest(from: &reader), [CrossingStep.Number?]())
+            for _ in 0..<(try reader.readCount()) { numbers.append(try reader.readOptionalNumber()) }
+            self = .run(commands, numbers)
+        case 4: self = .read(try reader.readValue(), cursor: try reader.readCount(), byteCount: try reader.readCount())
+        case 5:
+            let part = CrossingStep.Part(
+                contents: try reader.readValue(), isFirst: try reader.readFlag(), isLast: try reader.readFlag(),
+                isMoved: try reader.readFlag())
+            self = .store(part, try reader.readOptionalNumber())
+        case 6: self = .setAside(try reader.read())
+        case 7: self = .putBack(try reader.read())
+        case 8: self = .dropAside(try reader.read())
+        case 9: self = .dropIntent
+        case 10: self = .dropFootprints
+        case 11: self = .release
+        default: throw .invalid("action of a crossing")
+        }
+    }
+}
+
+extension CrossingStep.Scope: PeerMessage {
+    func write(to writer: inout ByteWriter) {
+        switch self {
+        case .outline: writer.write(UInt8(1))
+        case .all: writer.write(UInt8(2))
+        case .members(let members):
+            writer.write(UInt8(3))
+            writer.writeCount(members.count)
+            for member in members { writer.writeRun(member) }
+        case .range(let command):
+            writer.write(UInt8(4))
+            command.write(to: &writer)
+        case .aside(let number): writer.write(5, number)
+        }
+    }
+
+    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        switch try reader.read(UInt8.self) {
+        case 1: self = .outline
+        case 2: self = .all
+        case 3:
+            var members: [[UInt8]] = []
+            for _ in 0..<(try reader.readCount()) { members.append(try reader.readArray()) }
+            self = .members(members)
+        case 4: self = .range(try reader.readValue())
+        case 5: self = .aside(try reader.read())
+        default: throw .invalid("what to read")
+        }
+    }
+}
+
+extension CrossingAnswer: PeerMessage {
+    func write(to writer: inout ByteWriter) {
+        replies.write(to: &writer)
+        contents.write(to: &writer)
+        writer.writeCount(done.count)
+        for number in done { writer.write(number) }
+        for flag in [hasChanged, hasIntent, isRepeated] { writer.write(flag: flag) }
+    }
+
+    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        replies = try reader.readValue()
+        contents = try reader.readValue()
+        for _ in 0..<(try reader.readCount()) { done.append(try reader.read()) }
+        (hasChanged, hasIntent, isRepeated) = (try reader.readFlag(), try reader.readFlag(), try reader.readFlag())
+    }
+}
+
+extension ByteWriter {
+    fileprivate mutating func write(_ tag: UInt8, _ number: CrossingStep.Number) {
+        write(tag)
+        write(number)
+    }
+}
+
+extension ByteReader {
+    fileprivate mutating func readOptionalNumber() throws(Problem) -> CrossingStep.Number? {
+        try readOptionalCount().map { CrossingStep.Number(truncatingIfNeeded: $0) }
+    }
+}

@@ -1,0 +1,92 @@
+internal import Leaderboards
+internal import Sharding
+
+/// A page of what a key has, on its way to another shard:
+///
+///   u8      0 nothing, a `ValueKind`, or 4 a sorted set
+///   varint  members of the whole; optional deadline; optional cursor of the next page; u8 whether scores are exact
+///   varint  fields, then two runs for each
+struct KeyContents: Hashable, Sendable {
+    enum Kind: Hashable, Sendable {
+        case nothing
+        case sortedSet
+        case value(ValueKind)
+    }
+
+    var kind = Kind.nothing
+    var count = 0
+    var deadline: Timestamp?
+    var next: Int?
+    /// False if a double can't hold one of the scores.
+    var isExact = true
+    /// The value of a sorted set's member is its score. A string is the name of one field.
+    var fields: [ValueField] = []
+
+    /// As a record counts a field.
+    static func byteCount(of field: ValueField) -> Int { field.name.count + field.value.count + 24 }
+
+    mutating func add(_ entry: ScoredMember) {
+        if !entry.isDouble { isExact = false }
+        fields.append(ValueField(entry.member, withUnsafeBytes(of: entry.score.bitPattern.bigEndian) { Array($0) }))
+    }
+
+    static func score(of field: ValueField) -> Double {
+        Double(bitPattern: field.value.reduce(0) { $0 << 8 | UInt64($1) })
+    }
+
+    /// At least one. A part is larger only if it is a single field of a hash.
+    func parts(byteCountMax: Int) -> [KeyContents] {
+        var pieces = fields
+        if kind == .value(.string), let bytes = fields.first?.name, bytes.count > byteCountMax {
+            pieces = stride(from: 0, to: bytes.count, by: byteCountMax).map {
+                ValueField(Array(bytes[$0...].prefix(byteCountMax)))
+            }
+        }
+        var empty = self
+        empty.fields = []
+        var (parts, byteCount) = ([empty], 0)
+        for field in pieces {
+            if byteCount > 0, byteCount + Self.byteCount(of: field) > byteCountMax {
+                parts.append(empty)
+                byteCount = 0
+            }
+            parts[parts.count - 1].fields.append(field)
+            byteCount += Self.byteCount(of: field)
+        }
+        return parts
+    }
+}
+
+extension KeyContents: ByteCoded {
+    func write(to writer: inout ByteWriter) {
+        switch kind {
+        case .nothing: writer.write(UInt8(0))
+        case .value(let kind): writer.write(kind.rawValue)
+        case .sortedSet: writer.write(UInt8(4))
+        }
+        writer.writeCount(count)
+        writer.writeOptional(deadline)
+        writer.writeOptional(count: next)
+        writer.write(flag: isExact)
+        writer.writeCount(fields.count)
+        for field in fields {
+            writer.writeRun(field.name)
+            writer.writeRun(field.value)
+        }
+    }
+
+    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        let number: UInt8 = try reader.read()
+        guard number <= 4 else { throw .invalid("type of a key") }
+        kind = ValueKind(rawValue: number).map(Kind.value) ?? (number == 0 ? .nothing : .sortedSet)
+        count = try reader.readCount()
+        deadline = try reader.readOptionalTime()
+        next = try reader.readOptionalCount()
+        isExact = try reader.readFlag()
+        for _ in 0..<(try reader.readCount()) {
+            let field = ValueField(try reader.readArray(), try reader.readArray())
+            if kind == .sortedSet, Self.score(of: field).isNaN { throw .invalid("score") }
+            fields.append(field)
+        }
+    }
+}

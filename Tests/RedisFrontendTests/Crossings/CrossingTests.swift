@@ -1,0 +1,136 @@
+import Leaderboards
+import NodeCalls
+import RESP
+import Sharding
+import TestSupport
+import Testing
+
+@testable import RedisFrontend
+
+/// `LaureldTests/Redis` compares their replies with Redis, and runs many at once.
+@Suite("Transactions with keys in several shards")
+struct CrossingTests {
+    private static let transactions: [[String]] = [
+        ["ZINCRBY day0 1 ann", "ZINCRBY week1 1 ann", "HINCRBY ann2 games 1", "ZINCRBY day0 1 ann", "ZCARD day0"],
+        ["RENAME day0 week1"],
+        ["RENAMENX day0 last2", "ZADD day0 1 new", "RENAMENX week1 last2"],
+        ["RENAME ann2 bob0", "RENAME text1 text2", "APPEND text2 !"],
+        ["ZINCRBY day0 5 m1", "ZUNIONSTORE week1 2 week1 day0", "DEL day0 ann2", "ZINCRBY week1 1 m1"],
+        [
+            "COPY day0 copy1", "ZINCRBY copy1 1 m1", "ZRANGESTORE top2 copy1 0 150 REV",
+            "ZINTERSTORE both0 2 top2 friends1",
+        ],
+        ["SMOVE friends1 foes2 m1", "SMOVE foes2 friends1 nobody", "SUNIONSTORE all0 friends1 foes2"],
+        ["MSETNX one0 1 two1 2 one0 3", "INCR one0", "MSET two1 5 three2 6", "INCR three2"],
+        ["ZMPOP 3 none2 day0 week1 MIN COUNT 2", "BZPOPMAX none2 week1 0"],
+    ]
+
+    private func prepared(shards count: Int = 3) async throws -> MortalShards {
+        let shards = MortalShards(count: count)
+        for part in 0..<3 {
+            let entries = (0..<80).map { "\($0 % 9) m\(part * 80 + $0)" }.joined(separator: " ")
+            try await shards.transaction(["ZADD day0 \(entries)"])
+            try await shards.transaction(["APPEND text1 \(String(repeating: "\(part)", count: 3000))"])
+        }
+        for line in [
+            "ZADD week1 7 m1 8 ann", "HSET ann2 games 1", "SADD friends1 m1 m7 m8", "EXPIREAT day0 4000000000",
+        ] {
+            try await shards.transaction([line])
+        }
+        return shards
+    }
+
+    @Test(
+        "Wherever a node dies, and those that go on after it, all of it is done once, or nothing",
+        arguments: transactions)
+    func deaths(transaction: [String]) async throws {
+        let twin = try await prepared(shards: 1)
+        let (before, replies, after) = (twin.contents, try await twin.transaction(transaction), twin.contents)
+        #expect(before != after && !replies.contains("-"))
+        var (chance, hasSeenPart) = (SplitMix64(seed: 1), false)
+        for steps in 0... {
+            let shards = try await prepared()
+            var answer = ""
+            let hasDied = try await shards.run(dyingAfter: steps) { answer = try await shards.transaction(transaction) }
+            let isUntouched = shards.contents == before
+            if !isUntouched, shards.contents != after { hasSeenPart = true }
+            let finisher = CrossingFinisher(shards, configuration: MortalShards.configuration)
+            for life in [chance.below(12), chance.below(24), .max] {
+                _ = await shards.run(dyingAfter: life) { try? await finisher.finish(shards.wait(.seconds(6))) }
+            }
+            #expect(answer == replies || answer.hasPrefix("-"), "after \(steps) steps")
+            #expect(
+                shards.contents == after || (answer != replies && isUntouched && shards.contents == before),
+                "after \(steps) steps")
+            // Nothing hidden is left for ever.
+            #expect(shards.wait(.seconds(8 * 24 * 3600)) == [] && shards.isAtRest, "after \(steps) steps")
+            #expect(
+                shards.holdings.entries
+                    == shards.contents.values.reduce(0) { $0 + ($1.kind == .sortedSet ? $1.count : 0) })
+            if !hasDied { break }
+        }
+        #expect(hasSeenPart, "without a finisher, some death leaves a part")
+    }
+
+    @Test("One that ends well leaves nothing to wait for", arguments: transactions)
+    func tidiness(transaction: [String]) async throws {
+        let shards = try await prepared()
+        try await shards.transaction(transaction)
+        let byteCount = shards.holdings.storedBytes
+        #expect(!shards.hasHolds && shards.wait(.seconds(8 * 24 * 3600)) == [])
+        #expect(shards.holdings.storedBytes == byteCount, "nothing was left to expire")
+    }
+
+    @Test("What is written after a death in the middle of RENAME stays")
+    func writeAfterDeath() async throws {
+        let shards = try await prepared()
+        _ = try await shards.run(dyingAfter: 6) { try await shards.transaction(["RENAME day0 week1"]) }
+        let intents = shards.wait(.seconds(6))
+        #expect(try await shards.transaction(["ZADD day0 1 late", "ZCARD week1"]) == ":1 :2")
+        try await CrossingFinisher(shards, configuration: MortalShards.configuration).finish(intents)
+        #expect(try await shards.transaction(["ZCARD day0", "ZCARD week1"]) == ":1 :240")
+    }
+
+    @Test("Beside older nodes only what changes a single shard is possible, and what is too large is refused at once")
+    func refusals() async throws {
+        let shards = try await prepared()
+        let (before, long) = (shards.contents, String(repeating: "x", count: 5000))
+        #expect(
+            try await shards.transaction(["SET a0 \(long)", "SET b1 \(long)"]).hasPrefix("-ERR one command can change"))
+        shards.refuseNewOperations()
+        #expect(try await shards.transaction(["ZADD day0 1 x", "ZADD week1 1 x"]).hasPrefix("-CROSSSLOT"))
+        #expect(try await shards.transaction(["COPY day0 copy1"]).contains("after all nodes have been upgraded"))
+        #expect(shards.contents == before)
+        #expect(try await shards.transaction(["ZINTERSTORE both2 2 day0 week1"]) == ":1")
+    }
+
+    @Test("Steps are read back as they were written, and damaged ones never trap")
+    func messages() throws {
+        let key = LeaderboardKey(project: "p", id: "a")
+        let commands = CommandsRequest(
+            project: "p", version: .v3, [try PreparedCommand(arguments("get a"), project: "p")])
+        var contents = KeyContents(kind: .sortedSet, count: 2, deadline: Timestamp(seconds: 1), next: 7)
+        contents.add(ScoredMember(member: [1], score: 1.5))
+        let part = CrossingStep.Part(contents: contents, isFirst: true, isLast: false, isMoved: true)
+        let scopes: [CrossingStep.Scope] = [.outline, .all, .members([[1], []]), .range(commands), .aside(3)]
+        let actions: [CrossingStep.Action] =
+            [
+                .intend([1]), .hold(watched: [key: .absent(lastDeleted: 1)], isCareful: true),
+                .run(commands, [nil, 4]),
+                .store(part, 5), .setAside(1), .putBack(2), .dropAside(3), .dropIntent, .dropFootprints, .release,
+            ] + scopes.map { .read($0, cursor: 1, byteCount: 2) }
+        var chance = SplitMix64(seed: 2)
+        for step in actions.map({ CrossingStep(crossing: 1, holder: 2, keys: [key], action: $0, released: [key]) }) {
+            #expect(try CrossingStep.decode(step.encoded) == step)
+            for _ in 0..<200 {
+                var bytes = step.encoded
+                bytes[chance.below(bytes.count)] = chance.pick([0, 1, 4, 0x7F, 0xFF])
+                _ = try? CrossingStep.decode(bytes)
+            }
+        }
+        let answer = CrossingAnswer(replies: CommandReplies([.ok]), contents: contents, done: [1, 9], hasIntent: true)
+        #expect(try CrossingAnswer.decode(answer.encoded) == answer)
+        // Intents are stored.
+        #expect(CrossingIntent(crossing: 1, commands: commands).encoded == [1, 0, 0, 0, 0, 0, 0, 0] + commands.encoded)
+    }
+}

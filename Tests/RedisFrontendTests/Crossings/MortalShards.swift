@@ -1,0 +1,125 @@
+import Leaderboards
+import NIOCore
+import NodeCalls
+import RESP
+import Sharding
+import Synchronization
+
+@testable import RedisFrontend
+
+/// Shards that a node loses after so many steps, as if it had died.
+///
+/// Sendable because everything is done under one lock.
+final class MortalShards: SortedSetService, @unchecked Sendable {
+    private let lock = Mutex(())
+    private let shards: [Shard]
+    private var now = Timestamp(seconds: 1_800_000_000)
+    private var stepsLeft = Int.max
+    private var hasRefused = false
+
+    /// Small, so that a few hundred members take several pages.
+    static var configuration: RedisConfiguration {
+        var configuration = RedisConfiguration()
+        configuration.transactionByteCountMax = 8192
+        return configuration
+    }
+
+    init(count: Int) { shards = (0..<count).map { Shard(id: ShardID(UInt16($0))) } }
+
+    /// Returns whether a step was lost.
+    func run(dyingAfter steps: Int, _ body: () async throws -> Void) async rethrows -> Bool {
+        lock.withLock { _ in (stepsLeft, hasRefused) = (steps, false) }
+        try await body()
+        return lock.withLock { _ in
+            stepsLeft = .max
+            return hasRefused
+        }
+    }
+
+    /// Runs commands as a transaction. Returns their replies on one line.
+    @discardableResult
+    func transaction(_ lines: [String]) async throws -> String {
+        let commands = try lines.map { try PreparedCommand(arguments($0), project: "p") }
+        let background = BackgroundTasks()
+        let replies: [ByteBuffer]
+        do throws(CommandError) {
+            replies =
+                try await Crossing(commands, version: .v2, by: CrossingCourier(self, Self.configuration)).run(
+                    background) ?? []
+        } catch {
+            replies = [ByteBuffer(error)]
+        }
+        background.finish()
+        await background.runAll()
+        return replies.map { String(buffer: $0) }.joined().split(separator: "\r\n").joined(separator: " ")
+    }
+
+    /// Lets holds lapse, and returns the intents that are overdue.
+    func wait(_ time: Duration) -> [[UInt8]] {
+        lock.withLock { _ in
+            now = now.advanced(by: time)
+            return shards.flatMap { shard in
+                shard.holds.dropLapsed(at: now)
+                var record = shard.makeRecord(at: now)
+                _ = shard.deleteExpired(shard.expiredSets(at: now, countMax: 100).numbers, into: &record)
+                shard.doDueWork(into: &record)
+                return exchange(&shard.overdueCrossings, with: [])
+            }
+        }
+    }
+
+    /// Every key with all that it has.
+    var contents: [String: KeyContents] {
+        lock.withLock { _ in
+            var all: [String: KeyContents] = [:]
+            for shard in shards {
+                let runner = CommandRunner(
+                    shard, at: now, project: "p", seed: 1, replies: .init(), replyByteCountMax: 1 << 20)
+                for key in shard.keys(of: "p", at: now) {
+                    all[key.id] = runner.page(of: key, from: 0, byteCount: .max)
+                    all[key.id]?.fields.sort { $0.name.lexicographicallyPrecedes($1.name) }
+                }
+            }
+            return all
+        }
+    }
+
+    /// Of hidden keys, too.
+    var holdings: Holdings {
+        lock.withLock { _ in shards.reduce(into: Holdings()) { $0 += $1.usage(of: "p").holdings } }
+    }
+    var hasHolds: Bool { lock.withLock { _ in shards.contains { !$0.holds.isEmpty } } }
+    /// Whether nothing waits for its deadline.
+    var isAtRest: Bool { lock.withLock { _ in shards.allSatisfy { $0.nextDeadline == nil } } }
+
+    func refuseNewOperations() { lock.withLock { _ in for shard in shards { shard.mayUseNewOperations = false } } }
+
+    // MARK: SortedSetService
+
+    /// The last digit of a key names its shard.
+    func place(of key: LeaderboardKey) -> ShardPlace { ShardPlace(index: Int(key.id.utf8.last! % 48) % shards.count) }
+
+    func enqueue(_ work: any ShardWork, at place: ShardPlace) {
+        let isDone = lock.withLock { _ in
+            stepsLeft -= 1
+            if stepsLeft < 0 { hasRefused = true }
+            guard stepsLeft >= 0 else { return false }
+            var record = shards[place.index].makeRecord(at: now)
+            work.run(ShardStep(shard: shards[place.index], seed: 7, waiting: nil), into: &record)
+            return true
+        }
+        work.finish(isDone ? .success(.start) : .failure(.outcomeUnknown("the node has died")))
+    }
+
+    func perform<Value: Sendable>(
+        at place: ShardPlace, loading keys: [LeaderboardKey], changing: Bool,
+        _ body: @escaping @Sendable (Shard, inout RecordBuilder, _ seed: UInt64) -> Value
+    ) async throws(ServiceError) -> Value { throw .stopping }
+
+    func wait(_ work: any WaitingWork, at place: ShardPlace) { work.finish(.failure(.stopping)) }
+    func endWait(of work: any WaitingWork, at place: ShardPlace) {}
+    func waitingCount() async -> Int { 0 }
+    func keys(of project: String) async throws(ServiceError) -> [LeaderboardKey] { [] }
+    func deletePlainSets(of project: String, at place: ShardPlace) async throws(ServiceError) {}
+    func readiness() async -> Readiness { .ready }
+}

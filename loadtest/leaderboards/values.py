@@ -19,6 +19,7 @@ from typing import NamedTuple
 
 from telemetry import running
 
+PROJECTS = ("game~redis", "spread")
 FIELDS = 20
 COMMANDS = ["SET s:__rand_int__ text", "GET s:__rand_int__", "HSET player:__rand_int__ field-3 other", "HGETALL player:__rand_int__"]
 
@@ -28,13 +29,20 @@ class Server(NamedTuple):
     port: int
     login: list[str]
 
-    def resident(self) -> int:
+    def memory(self, figure: str = "VmRSS") -> int:
         lines = pathlib.Path(f"/proc/{self.pid}/status").read_text().splitlines()
-        return next(int(line.split()[1]) * 1024 for line in lines if line.startswith("VmRSS"))
+        return next(int(line.split()[1]) * 1024 for line in lines if line.startswith(figure))
 
-    def fill(self, numbers: range) -> float:
-        """The resident bytes that each of these hashes adds. Their names are those that redis-benchmark makes."""
-        before = self.resident()
+    def settled(self) -> int:
+        """The resident bytes when they have been the same for five seconds, and so no checkpoint has copies of pages."""
+        before, now = 0, self.memory()
+        while abs(now - before) > 1 << 20:
+            time.sleep(5)
+            before, now = now, self.memory()
+        return now
+
+    def fill(self, numbers: range) -> None:
+        """Adds hashes. Their names are those that redis-benchmark makes."""
         for start in range(0, len(numbers), 10_000):
             lines = [
                 f"HSET player:{number:012d} " + " ".join(f"field-{field} value-{number}" for field in range(FIELDS)) + "\r\n"
@@ -43,7 +51,6 @@ class Server(NamedTuple):
             command = ["redis-cli", "-p", str(self.port), *self.login, "--pipe"]
             said = subprocess.run(command, input="".join(lines).encode(), capture_output=True, check=True).stdout.decode()
             assert f"errors: 0, replies: {len(lines)}" in said, said
-        return (self.resident() - before) / len(numbers)
 
     def rate(self, command: str, keys: int) -> float:
         load = ["-c", "32", "-P", "16", "-n", "200000", "-r", str(keys), "--csv", *command.split()]
@@ -52,10 +59,10 @@ class Server(NamedTuple):
 
 
 @contextlib.contextmanager
-def redis() -> Iterator[Server]:
+def redis(*options: str) -> Iterator[Server]:
     with socket.create_server(("127.0.0.1", 0)) as free:
         port = free.getsockname()[1]
-    command = ["redis-server", "--bind", "127.0.0.1", "--port", str(port), "--save", ""]
+    command = ["redis-server", "--bind", "127.0.0.1", "--port", str(port), "--save", "", *options]
     with tempfile.TemporaryDirectory() as directory, subprocess.Popen(command, cwd=directory, stdout=subprocess.PIPE, text=True) as process:
         try:
             assert process.stdout is not None
@@ -66,8 +73,8 @@ def redis() -> Iterator[Server]:
 
 
 @contextlib.contextmanager
-def laurel(laureld: str, project: str) -> Iterator[Server]:
-    with running(laureld, "--durability", "relaxed", "--set", "history=off") as node:
+def laurel(laureld: str, project: str, durability: str = "relaxed") -> Iterator[Server]:
+    with running(laureld, "--durability", durability, "--set", "history=off") as node:
         node.administer("POST", "tenants/default/projects", {"id": project, "name": "Game"})
         key = node.administer("POST", f"projects/{project}/keys", {"name": "Key", "scopes": ["read", "write", "admin"]})["key"]
         port = int(node.said("Laurel speaks Redis on").rsplit(":", 1)[1])
@@ -80,17 +87,19 @@ def main() -> None:
     parser.add_argument("--hashes", type=int, default=100_000)
     options = parser.parse_args()
     count = options.hashes
-    with redis() as peer, laurel(options.laureld, "game~redis") as ours:
-        for numbers in (range(count), range(count, 10 * count)):
-            begun = time.monotonic()
-            theirs, mine = peer.fill(numbers), ours.fill(numbers)
-            print(f"to {numbers.stop} hashes, {time.monotonic() - begun:.0f} s: {mine:.0f} and {theirs:.0f} bytes, {mine / theirs:.2f}")
-        print(f"the whole process: {ours.resident() >> 20} and {peer.resident() >> 20} MiB", flush=True)
-        for command in COMMANDS:
-            turns = [(ours.rate(command, 10 * count), peer.rate(command, 10 * count)) for _ in range(3)]
-            print(f"{command}: {statistics.median(a for a, _ in turns):.0f}/s, {statistics.median(a / b for a, b in turns):.2f} of Redis")
-    with laurel(options.laureld, "spread") as spread:
-        print(f"{count} hashes of a project that is spread: {spread.fill(range(count)):.0f} bytes")
+    for project in PROJECTS:
+        with redis() as peer, laurel(options.laureld, project) as ours:
+            empty = {server.pid: server.settled() for server in (ours, peer)}
+            for numbers in (range(count), range(count, 10 * count)):
+                for server in (ours, peer):
+                    server.fill(numbers)
+                mine, theirs = ((server.settled() - empty[server.pid]) / numbers.stop for server in (ours, peer))
+                most = (ours.memory("VmHWM") - empty[ours.pid]) / numbers.stop
+                print(f"{project}, {numbers.stop} hashes: {mine:.0f} bytes, {mine / theirs:.2f} of Redis; at most {most / theirs:.2f}")
+            for command in COMMANDS:
+                turns = [(ours.rate(command, 10 * count), peer.rate(command, 10 * count)) for _ in range(3)]
+                rate, ratio = statistics.median(a for a, _ in turns), statistics.median(a / b for a, b in turns)
+                print(f"{project}, {command}: {rate:.0f}/s, {ratio:.2f} of Redis", flush=True)
 
 
 if __name__ == "__main__":

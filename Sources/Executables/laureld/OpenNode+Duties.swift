@@ -66,11 +66,12 @@ extension OpenNode {
 
     /// The same for Redis transactions, also on a node without a Redis port.
     var crossingFinisher: any Service {
-        let (node, finisher) = (node, CrossingFinisher(service, configuration: redis))
-        return SoleDuty(
-            complaint: "Redis transactions are finished later", pause: .milliseconds(250), logger: context.logger,
-            start: (),
-            isResponsible: { true }, step: { _ in try await finisher.finish(node.takeOverdueCrossings()) })
+        let (node, finisher, logger) = (node, CrossingFinisher(service, configuration: redis), context.logger)
+        return SoleDuty(complaint: "", pause: .zero, logger: logger, start: (), isResponsible: { true }) { _ in
+            await finisher.run(taking: node.takeOverdueCrossings) {
+                logger.warning("a Redis transaction is finished later: \($0.text)")
+            }
+        }
     }
 
     var bookkeeper: any Service {

@@ -39,16 +39,23 @@ extension ShardActor {
     func scheduleLook() {
         if parking.isLookScheduled { return }
         parking.isLookScheduled = true
-        eventLoop.scheduleTask(in: .milliseconds(100)) { self.assumeIsolated { $0.lookAtHolds() } }
+        eventLoop.scheduleTask(in: TimeAmount(Self.lookPause)) { self.assumeIsolated { $0.lookAtHolds() } }
     }
+
+    private static var lookPause: Duration { .milliseconds(100) }
 
     private func lookAtHolds() {
         parking.isLookScheduled = false
         if role == .owner {
-            shard.holds.dropLapsed(at: state == .stopping ? .distantFuture : environment.clock.now())
+            if state == .stopping { shard.holds.releaseAll() } else { shard.holds.pass(Self.lookPause) }
             // Blocked clients may have waited for such a key.
             if !waiting.isEmpty, (try? admitWrite()) != nil, shard.holds.takeNews() { _ = step { _ in } }
             if !shard.holds.isEmpty { scheduleLook() }
+        } else if !isLent {
+            // Another owner knows nothing of them.
+            shard.holds.releaseAll()
+        } else {
+            scheduleLook()
         }
         for arrival in exchange(&parking.arrivals, with: []) { take(arrival) }
     }

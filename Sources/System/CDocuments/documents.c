@@ -405,6 +405,12 @@ static const embedded_document documents[] = {
     {"", "docs/decisions/0048-one-place-by-name.md", (const char[]){
 #embed "../../../docs/decisions/0048-one-place-by-name.md" suffix(,)
     0}},
+    {"", "docs/decisions/0049-the-log-has-recipes.md", (const char[]){
+#embed "../../../docs/decisions/0049-the-log-has-recipes.md" suffix(,)
+    0}},
+    {"", "docs/decisions/0050-crossings.md", (const char[]){
+#embed "../../../docs/decisions/0050-crossings.md" suffix(,)
+    0}},
     {"", "cluster/jetstream/server.conf", (const char[]){
 #embed "../../../cluster/jetstream/server.conf" suffix(,)
     0}},

@@ -54,9 +54,8 @@ struct CrossingTests {
             let hasDied = try await shards.run(dyingAfter: steps) { answer = try await shards.transaction(transaction) }
             let isUntouched = shards.contents == before
             if !isUntouched, shards.contents != after { hasSeenPart = true }
-            let finisher = CrossingFinisher(shards, configuration: MortalShards.configuration)
             for life in [chance.below(12), chance.below(24), .max] {
-                _ = await shards.run(dyingAfter: life) { try? await finisher.finish(shards.wait(.seconds(6))) }
+                _ = await shards.run(dyingAfter: life) { await shards.finish(shards.wait(.seconds(6))) }
             }
             #expect(answer == replies || answer.hasPrefix("-"), "after \(steps) steps")
             #expect(
@@ -87,8 +86,44 @@ struct CrossingTests {
         _ = try await shards.run(dyingAfter: 6) { try await shards.transaction(["RENAME day0 week1"]) }
         let intents = shards.wait(.seconds(6))
         #expect(try await shards.transaction(["ZADD day0 1 late", "ZCARD week1"]) == ":1 :2")
-        try await CrossingFinisher(shards, configuration: MortalShards.configuration).finish(intents)
+        await shards.finish(intents)
         #expect(try await shards.transaction(["ZCARD day0", "ZCARD week1"]) == ":1 :240")
+    }
+
+    @Test("A write that comes in while the holds have lapsed isn't overwritten", arguments: [[], ["INCR other2"]])
+    func lapse(more: [String]) async throws {
+        for steps in 0... {
+            let shards = try await prepared()
+            let wasInterrupted = try await shards.run(interruptedAfter: steps, by: "ZINCRBY week1 100 ann") {
+                #expect(try await shards.transaction(["ZUNIONSTORE week1 2 week1 day0"] + more).hasPrefix(":241"))
+            }
+            guard wasInterrupted else { return #expect(steps > 8) }
+            #expect(
+                try await shards.transaction(["ZSCORE week1 ann", "ZSCORE week1 m1"]) == "$3 108 $1 8",
+                "after \(steps) steps")
+        }
+    }
+
+    @Test("A command that has failed isn't tried again on what later ones have left")
+    func failedPiece() async throws {
+        for steps in 0... {
+            let shards = try await prepared()
+            let hasDied = try await shards.run(dyingAfter: steps) {
+                try await shards.transaction(["ZUNIONSTORE week1 2 day0 ann2", "DEL ann2 text1"])
+            }
+            await shards.finish(shards.wait(.seconds(6)))
+            #expect(shards.contents["week1"]?.count == 2, "after \(steps) steps")
+            if !hasDied { break }
+        }
+    }
+
+    @Test("A set that was on its way goes in the end, even if nobody finishes its RENAME")
+    func orphan() async throws {
+        let shards = try await prepared()
+        _ = try await shards.run(dyingAfter: 6) { try await shards.transaction(["RENAME day0 week1"]) }
+        #expect(shards.holdings.entries > 240)
+        _ = shards.wait(.seconds(8 * 24 * 3600))
+        #expect(shards.holdings.entries == 2)
     }
 
     @Test("Beside older nodes only what changes a single shard is possible, and what is too large is refused at once")
@@ -97,6 +132,9 @@ struct CrossingTests {
         let (before, long) = (shards.contents, String(repeating: "x", count: 5000))
         #expect(
             try await shards.transaction(["SET a0 \(long)", "SET b1 \(long)"]).hasPrefix("-ERR one command can change"))
+        // Each key would get a footprint.
+        let pairs = (0..<60).map { "key\($0) ''" }.joined(separator: " ")
+        #expect(try await shards.transaction(["MSETNX \(pairs)"]).hasPrefix("-ERR one command can change"))
         shards.refuseNewOperations()
         #expect(try await shards.transaction(["ZADD day0 1 x", "ZADD week1 1 x"]).hasPrefix("-CROSSSLOT"))
         #expect(try await shards.transaction(["COPY day0 copy1"]).contains("after all nodes have been upgraded"))
@@ -118,6 +156,7 @@ struct CrossingTests {
                 .intend([1]), .hold(watched: [key: .absent(lastDeleted: 1)], isCareful: true),
                 .run(commands, [nil, 4]),
                 .store(part, 5), .setAside(1), .putBack(2), .dropAside(3), .dropIntent, .dropFootprints, .release,
+                .renew, .skip(6),
             ] + scopes.map { .read($0, cursor: 1, byteCount: 2) }
         var chance = SplitMix64(seed: 2)
         for step in actions.map({ CrossingStep(crossing: 1, holder: 2, keys: [key], action: $0, released: [key]) }) {

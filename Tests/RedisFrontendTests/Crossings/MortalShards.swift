@@ -16,6 +16,7 @@ final class MortalShards: SortedSetService, @unchecked Sendable {
     private var now = Timestamp(seconds: 1_800_000_000)
     private var stepsLeft = Int.max
     private var hasRefused = false
+    private var interruption: (stepsLeft: Int, line: String)?
 
     /// Small, so that a few hundred members take several pages.
     static var configuration: RedisConfiguration {
@@ -34,6 +35,34 @@ final class MortalShards: SortedSetService, @unchecked Sendable {
             stepsLeft = .max
             return hasRefused
         }
+    }
+
+    /// After so many steps all holds lapse, and another client's command comes between. Returns whether it did.
+    func run(interruptedAfter steps: Int, by line: String, _ body: () async throws -> Void) async rethrows -> Bool {
+        lock.withLock { _ in interruption = (steps, line) }
+        try await body()
+        return lock.withLock { _ in exchange(&interruption, with: nil) == nil }
+    }
+
+    private func interrupt() {
+        interruption?.stepsLeft -= 1
+        guard let (stepsLeft, line) = interruption, stepsLeft < 0,
+            let command = try? PreparedCommand(arguments(line), project: "p")
+        else { return }
+        interruption = nil
+        for shard in shards { shard.holds.releaseAll() }
+        let shard = shards[place(of: command.keys[0]).index]
+        var (runner, record) = (runner(on: shard), shard.makeRecord(at: now))
+        runner.run(command.command, &record)
+    }
+
+    private func runner(on shard: Shard) -> CommandRunner {
+        CommandRunner(shard, at: now, project: "p", seed: 1, replies: ReplyWriter(), replyByteCountMax: 1 << 20)
+    }
+
+    /// Does what the owners of overdue intents do, as far as the shards let them.
+    func finish(_ intents: [[UInt8]]) async {
+        for intent in intents { try? await CrossingFinisher(self, configuration: Self.configuration).finish(intent) }
     }
 
     /// Runs commands as a transaction. Returns their replies on one line.
@@ -59,7 +88,7 @@ final class MortalShards: SortedSetService, @unchecked Sendable {
         lock.withLock { _ in
             now = now.advanced(by: time)
             return shards.flatMap { shard in
-                shard.holds.dropLapsed(at: now)
+                shard.holds.pass(time)
                 var record = shard.makeRecord(at: now)
                 _ = shard.deleteExpired(shard.expiredSets(at: now, countMax: 100).numbers, into: &record)
                 shard.doDueWork(into: &record)
@@ -73,8 +102,7 @@ final class MortalShards: SortedSetService, @unchecked Sendable {
         lock.withLock { _ in
             var all: [String: KeyContents] = [:]
             for shard in shards {
-                let runner = CommandRunner(
-                    shard, at: now, project: "p", seed: 1, replies: .init(), replyByteCountMax: 1 << 20)
+                let runner = runner(on: shard)
                 for key in shard.keys(of: "p", at: now) {
                     all[key.id] = runner.page(of: key, from: 0, byteCount: .max)
                     all[key.id]?.fields.sort { $0.name.lexicographicallyPrecedes($1.name) }
@@ -101,6 +129,7 @@ final class MortalShards: SortedSetService, @unchecked Sendable {
 
     func enqueue(_ work: any ShardWork, at place: ShardPlace) {
         let isDone = lock.withLock { _ in
+            interrupt()
             stepsLeft -= 1
             if stepsLeft < 0 { hasRefused = true }
             guard stepsLeft >= 0 else { return false }

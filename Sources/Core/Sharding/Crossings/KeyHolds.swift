@@ -4,15 +4,12 @@ package import Leaderboards
 ///
 /// Only the owner's memory has holds, and they lapse: nothing that is stored depends on them.
 package struct KeyHolds {
-    private struct Hold {
-        let holder: UInt64
-        let end: Timestamp
-    }
-
     /// How long a hold lasts unless it is renewed.
-    package static let term = Duration.seconds(5)
+    private static let term = Duration.seconds(5)
 
-    private var holds: [LeaderboardKey: Hold] = [:]
+    private var holds: [LeaderboardKey: (holder: UInt64, end: Duration)] = [:]
+    /// The time that `pass` was told of. A shard that was paused or busy couldn't take renewals, so that doesn't count.
+    private var age = Duration.zero
     /// Whether keys became free since the last `takeNews`.
     private var hasNews = false
 
@@ -23,18 +20,28 @@ package struct KeyHolds {
         !holds.isEmpty && holds[key].map { $0.holder != holder } ?? false
     }
 
+    package func has(_ key: LeaderboardKey, for holder: UInt64) -> Bool { holds[key]?.holder == holder }
+
     /// Precondition: none of them is barred.
-    package mutating func take(_ keys: [LeaderboardKey], for holder: UInt64, at now: Timestamp) {
-        for key in keys { holds[key] = Hold(holder: holder, end: now.advanced(by: Self.term)) }
+    package mutating func take(_ keys: [LeaderboardKey], for holder: UInt64) {
+        for key in keys { holds[key] = (holder, age + Self.term) }
+    }
+
+    /// Those that have lapsed stay so.
+    package mutating func renew(_ keys: [LeaderboardKey], of holder: UInt64) {
+        take(keys.filter { has($0, for: holder) }, for: holder)
     }
 
     package mutating func release(_ keys: [LeaderboardKey], of holder: UInt64) {
-        for key in keys where holds[key]?.holder == holder { (holds[key], hasNews) = (nil, true) }
+        for key in keys where has(key, for: holder) { (holds[key], hasNews) = (nil, true) }
     }
 
-    package mutating func dropLapsed(at now: Timestamp) {
-        for (key, hold) in holds where hold.end <= now { (holds[key], hasNews) = (nil, true) }
+    package mutating func pass(_ time: Duration) {
+        age += time
+        for key in holds.filter({ $0.value.end <= age }).keys { (holds[key], hasNews) = (nil, true) }
     }
+
+    package mutating func releaseAll() { pass(Self.term) }
 
     package mutating func takeNews() -> Bool { exchange(&hasNews, with: false) }
 }

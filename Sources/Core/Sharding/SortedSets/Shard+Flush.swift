@@ -46,10 +46,11 @@ extension Shard {
         }
     }
 
-    /// With the shelf in place of its values.
+    /// With the shelf in place of its values, and sets on their way between shards.
     private func flushedKeys(of project: String, at now: Timestamp) -> [LeaderboardKey] {
         keys(of: project, from: .behind(id: nil), countMax: .max, at: now)
             + [LeaderboardKey(project: project, id: LeaderboardKey.shelfID)]
+            + leaderboards.values.map(\.key).filter { $0.isHidden && $0.project == project }.sorted()
     }
 
     /// Deletes the plain sets of a project, up to some hundred thousand per record. Returns whether that was all.

@@ -34,7 +34,12 @@ struct PreparedCommand: Sendable {
     }
 
     /// Estimate of what it adds to a record, as far as its arguments tell.
-    var changedByteCountMax: Int { isWrite ? arguments[0...].reduce(32) { $0 + $1.count + 16 } : 0 }
+    var changedByteCountMax: Int {
+        // The id of a key that isn't text is longer than its name.
+        isWrite
+            ? arguments[0...].reduce(32) { $0 + $1.count + 16 }
+                + keys.reduce(0) { $0 + $1.id.utf8.count - $1.name.count } : 0
+    }
 
     static let keyByteCountMax = 512
 }

@@ -25,8 +25,8 @@ extension CommandExecution {
         work.holder = step.holder
         switch step.action {
         case .hold(_, let isCareful): work.waitsForLog = isCareful
-        case .release: (work.waitsForLog, work.usesKeys) = (false, false)
-        case .intend, .dropIntent, .dropFootprints: work.usesKeys = false
+        case .release, .renew: (work.waitsForLog, work.usesKeys) = (false, false)
+        case .intend, .dropIntent, .dropFootprints, .skip: work.usesKeys = false
         case .run, .read, .store, .setAside, .putBack, .dropAside: break
         }
         work.hiddenKeys = step.hiddenKey.map { [$0] } ?? []
@@ -37,9 +37,21 @@ extension CommandExecution {
 extension CrossingStep {
     fileprivate func isChanging(_ commands: [PreparedCommand]) -> Bool {
         switch action {
-        case .hold, .read, .release: false
+        case .hold, .read, .release, .renew: false
         case .run(_, let numbers): commands.contains { $0.isWrite } || numbers.contains { $0 != nil }
-        case .intend, .store, .setAside, .putBack, .dropAside, .dropIntent, .dropFootprints: true
+        case .intend, .store, .setAside, .putBack, .dropAside, .dropIntent, .dropFootprints, .skip: true
+        }
+    }
+
+    /// Whether the attempt can and must go back if its keys were free in between. It can't while other shards run their
+    /// commands.
+    fileprivate func needsHold(_ commands: [PreparedCommand]) -> Bool {
+        switch action {
+        case .read(.aside, _, _): false
+        case .read: true
+        case .store(let part, _): !part.isMoved
+        case .run(_, let numbers): commands.contains { $0.isWrite } && numbers.allSatisfy { $0 == nil }
+        default: false
         }
     }
 
@@ -61,14 +73,19 @@ private struct CrossingVisit {
     var runner: CommandRunner
     var answer = CrossingAnswer()
 
-    /// Enough for a number, a type, and to tell nothing or an error from an entry.
+    /// Enough to tell numbers, nothing, errors and entries from each other.
     private static let keptByteCountMax = 8
+    /// What was set aside goes after this long, if a flush has taken the intent. Its own deadline is in the footprint.
+    private static let asideTime = Duration.seconds(7 * 24 * 3600)
 
     private var shard: Shard { runner.shard }
     private var key: LeaderboardKey { step.keys[0] }
 
     mutating func carryOut(_ record: inout RecordBuilder) -> CrossingAnswer {
-        do throws(CommandError) { try act(&record) } catch { answer.replies = CommandReplies([ByteBuffer(error)]) }
+        answer.isHoldLost = step.needsHold(commands) && !step.keys.allSatisfy { shard.holds.has($0, for: step.holder) }
+        do throws(CommandError) { if !answer.isHoldLost { try act(&record) } } catch {
+            answer.replies = CommandReplies([ByteBuffer(error)])
+        }
         shard.holds.release(step.released, of: step.holder)
         return answer
     }
@@ -86,22 +103,32 @@ private struct CrossingVisit {
         case .store(let part, let number):
             once(number, isComplete: part.isLast, &record) { runner, record throws(CommandError) in
                 try runner.store(part, in: hidden.visible, stagedAs: hidden, &record)
+                return []
             }
             if answer.isRepeated || answer.replies.count > 0 { shard.remove(hidden, into: &record) }
         case .setAside(let number):
             once(number, &record) { runner, record throws(CommandError) in
                 guard let item = KeyItem(hidden.visible, in: runner.shard, at: runner.now) else { throw .noSuchKey }
                 try item.requirePlain()
+                let deadline = item.deadline
                 runner.shard.rename(hidden.visible, to: hidden, seed: seed, into: &record)
+                runner.setDeadline(runner.now.advanced(by: Self.asideTime), ifAny: hidden, &record)
+                return deadline.map { Array(":\($0.milliseconds)\r\n".utf8) } ?? []
             }
-        case .putBack:
+        case .putBack(let number):
             guard KeyItem(hidden, in: shard, at: runner.now) != nil else { return }
             try KeyItem(key, in: shard, at: runner.now)?.requirePlain()
             shard.rename(hidden, to: key, seed: seed, into: &record)
+            runner.setDeadline(deadline(setAsideAt: number), ifAny: key, &record)
         case .dropAside: shard.remove(hidden, into: &record)
         case .dropIntent: answer.hasIntent = shard.dropIntent(of: step.crossing, beside: key, into: &record)
         case .dropFootprints:
-            for key in step.keys { shard.remove(key.hidden(.footprint, step.crossing), into: &record) }
+            // Any others expire.
+            for key in step.keys where !record.isFull {
+                shard.remove(key.hidden(.footprint, step.crossing), into: &record)
+            }
+        case .skip(let number): once(number, &record) { _, _ in [] }
+        case .renew: shard.holds.renew(step.keys, of: step.holder)
         case .release: break
         }
     }
@@ -112,7 +139,7 @@ private struct CrossingVisit {
 
     private mutating func hold(unlessChanged watched: [LeaderboardKey: SetFingerprint], isCareful: Bool) {
         answer.hasChanged = watched.contains { shard.fingerprint(of: $0.key, at: runner.now) != $0.value }
-        if !answer.hasChanged { shard.holds.take(step.keys, for: step.holder, at: runner.now) }
+        if !answer.hasChanged { shard.holds.take(step.keys, for: step.holder) }
         guard isCareful else { return }
         answer.hasIntent = shard.hasIntent(of: step.crossing, beside: key)
         answer.done = step.keys.flatMap { shard.footprint(of: step.crossing, at: $0).keys }.sorted()
@@ -146,7 +173,11 @@ private struct CrossingVisit {
     {
         switch scope {
         case .outline: return runner.outline(of: key)
-        case .all, .aside: return runner.page(of: key, from: cursor, byteCount: byteCount)
+        case .all: return runner.page(of: key, from: cursor, byteCount: byteCount)
+        case .aside(let number):
+            var page = runner.page(of: key, from: cursor, byteCount: byteCount)
+            page.deadline = deadline(setAsideAt: number)
+            return page
         case .members(let members): return runner.page(of: key, with: members)
         case .range:
             guard case .storeRange(_, let query)? = commands.first?.command else { return KeyContents() }
@@ -154,26 +185,34 @@ private struct CrossingVisit {
         }
     }
 
+    private func deadline(setAsideAt number: CrossingStep.Number) -> Timestamp? {
+        let noted = shard.footprint(of: step.crossing, at: key)[number] ?? []
+        return ByteBuffer(bytes: noted).integerReply.map { Timestamp(milliseconds: Int64($0)) }
+    }
+
     /// Does what isn't a command, unless it was done before. Replies only if it fails.
     ///
-    /// - Parameter isComplete: false if more of the same step follows
+    /// - Parameters:
+    ///   - isComplete: false if more of the same step follows
+    ///   - body: returns what the footprint is to say
     private mutating func once(
         _ number: CrossingStep.Number?, isComplete: Bool = true, _ record: inout RecordBuilder,
-        _ body: (CommandRunner, inout RecordBuilder) throws(CommandError) -> Void
+        _ body: (CommandRunner, inout RecordBuilder) throws(CommandError) -> [UInt8]
     ) {
-        var reply = ByteBuffer()
+        var (reply, noted) = (ByteBuffer(), [UInt8]())
         if let number, let earlier = shard.footprint(of: step.crossing, at: key)[number] {
             (reply, answer.isRepeated) = (ByteBuffer(bytes: earlier), true)
         } else {
             do throws(CommandError) {
                 if number != nil { try requireNewOperations() }
-                try body(runner, &record)
+                noted = try body(runner, &record)
             } catch {
                 reply = ByteBuffer(error)
+                noted = Self.kept(reply)
             }
             if let number, isComplete || reply.isErrorReply, shard.mayUseNewOperations {
                 shard.noteSteps(
-                    [(number, Self.kept(reply))], of: step.crossing, at: key, seed: runner.seed, into: &record)
+                    [(number, noted)], of: step.crossing, at: key, seed: runner.seed, into: &record)
             }
         }
         if reply.isErrorReply { answer.replies = CommandReplies([reply]) }

@@ -83,7 +83,7 @@ extension CommandRunner {
         if part.contents.kind == .sortedSet {
             for field in part.contents.fields { try requireLength(of: field.name, in: nil) }
         }
-        if part.isFirst { try requireRoom(for: part, in: key) }
+        try requireRoom(for: part, in: key)
         let target = part.isFirst && part.isLast ? key : staged
         if part.isFirst {
             shard.remove(target, into: &record)
@@ -113,11 +113,11 @@ extension CommandRunner {
         }
     }
 
-    /// The size of the whole is estimated from its first part.
+    /// The parts before it count already, and what the key has now is going to go.
     private func requireRoom(for part: CrossingStep.Part, in key: LeaderboardKey) throws(CommandError) {
         let contents = part.contents
         if contents.fields.isEmpty { return }
-        let byteCount = part.isMoved ? 0 : contents.fields.byteCount * contents.count / contents.fields.count
+        let byteCount = part.isMoved ? 0 : contents.fields.byteCount
         do throws(Refusal) {
             guard part.isLast || shard.mayUseNewOperations else { throw .objection(.olderNodes) }
             guard contents.kind == .sortedSet else {
@@ -127,14 +127,14 @@ extension CommandRunner {
             try shard.requireRoomForLeaderboard()
             if part.isMoved { return }
             try shard.requireBudget(
-                toReplace: shard.sortedSet(key, at: now), withMembers: contents.count,
-                nameByteCount: byteCount - 16 * contents.count, of: key)
+                toReplace: shard.sortedSet(key, at: now), withMembers: contents.fields.count,
+                nameByteCount: byteCount - 16 * contents.fields.count, of: key)
         } catch {
             throw CommandError(error)
         }
     }
 
-    private func setDeadline(_ deadline: Timestamp?, ifAny key: LeaderboardKey, _ record: inout RecordBuilder) {
+    func setDeadline(_ deadline: Timestamp?, ifAny key: LeaderboardKey, _ record: inout RecordBuilder) {
         guard let item = KeyItem(key, in: shard, at: now), item.deadline != deadline else { return }
         setDeadline(deadline, of: key, item, &record)
     }

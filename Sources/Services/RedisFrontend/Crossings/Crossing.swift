@@ -6,25 +6,21 @@ internal import Sharding
 
 /// One attempt at a transaction or a command whose keys lie in several shards (docs/decisions/0050).
 ///
-/// It holds the keys, shard after shard in one order, and then runs its stages. If several steps change something, it logs its
-/// *intent* first, and each step leaves a *footprint*. With these, another attempt does what is left, and nothing twice.
+/// It holds the keys, and then runs its stages. If several steps change something, it logs its *intent* first, and each step
+/// leaves a *footprint*. With these, another attempt does what is left, and nothing twice.
 final class Crossing {
+    typealias Watched = [LeaderboardKey: SetFingerprint]
+
     let plan: CrossingPlan
     let courier: CrossingCourier
     let version: ProtocolVersion
-    /// Whether there is an intent.
-    let hasIntent: Bool
-    private let id: UInt64
-    private let holder = UInt64.random(in: 1 ... .max)
-    /// The keys of each shard, in the order in which they are held. The one with the intent leads its shard's.
-    private let groups: [[LeaderboardKey]]
-    private var held: [[LeaderboardKey]] = []
-    private var renewedAt = NIODeadline.now()
+    private let hasIntent: Bool
+    private var holds: CrossingHolds
     private var markedKeys: Set<LeaderboardKey> = []
     private var hasMetAnother = false
 
-    /// Well within the term of a hold, and before an intent is overdue.
-    private static let renewal = TimeAmount.seconds(1)
+    /// How often a stage is begun whose holds get lost, as with a new owner.
+    private static let tryCountMax = 3
 
     /// - Parameter id: of a crossing that another attempt has begun
     init(
@@ -38,16 +34,14 @@ final class Crossing {
             places[key] = place
             groups[place, default: []].append(key)
         }
-        // Regions number each other differently, so between them only the term of holds ends a wait in a circle.
-        self.groups = groups.sorted { ($0.key.index, $0.key.region ?? -1) < ($1.key.index, $1.key.region ?? -1) }.map(
-            \.value)
+        holds = CrossingHolds(of: id ?? .random(in: 0 ... .max), on: groups, by: courier)
         plan = CrossingPlan(commands) { places[$0]! }
         hasIntent = id != nil || plan.needsIntent
-        self.id = id ?? .random(in: 0 ... .max)
         self.version = version
         self.courier = courier
     }
 
+    /// The intent lies beside it.
     private var anchor: LeaderboardKey { plan.commands[0].keys[0] }
 
     // MARK: For a client
@@ -55,49 +49,48 @@ final class Crossing {
     /// Returns a reply for each command, or nil if a watched key has changed.
     ///
     /// - Parameter background: where the intent and the footprints are removed, after the reply
-    func run(unlessChanged watched: [LeaderboardKey: SetFingerprint] = [:], _ background: BackgroundTasks)
-        async throws(CommandError) -> [ByteBuffer]?
+    func run(unlessChanged watched: Watched = [:], _ background: BackgroundTasks) async throws(CommandError)
+        -> [ByteBuffer]?
     {
-        let byteCountMax = courier.configuration.transactionByteCountMax
+        let (start, byteCountMax) = (ContinuousClock.now, courier.configuration.transactionByteCountMax)
         guard plan.changedByteCountMax <= byteCountMax else { throw .tooMuchAtOnce(byteCountMax) }
         if hasIntent { try await intend(byteCountMax: byteCountMax) }
         var hasBegun = false
+        let replies: [ByteBuffer]?
         do throws(ServiceError) {
-            hasBegun = try await begin(unlessChanged: watched)
-            let replies = hasBegun ? try await runStages() : nil
-            await release()
-            tidy(background)
-            if hasMetAnother { throw .outcomeUnknown("it took so long that another node has finished it") }
-            return replies.map {
-                plan.replies(of: $0, version: version, byteCountMax: courier.configuration.replyByteCountMax)
-            }
+            hasBegun = try await begin(unlessChanged: watched, since: start)
+            replies = hasBegun ? try await runStages(unlessChanged: hasIntent ? [:] : watched) : nil
         } catch {
-            await release()
-            guard hasBegun, hasIntent else {
-                tidy(background)
-                throw CommandError(error)
-            }
-            throw CommandError("ERR a shard failed, so the command takes effect wholly or not at all: \(error.text)")
+            await holds.release()
+            if hasBegun, hasIntent { throw .unfinished(error.text) }
+            tidy(background)
+            throw CommandError(error)
+        }
+        await holds.release()
+        tidy(background)
+        if hasMetAnother { throw .finishedByAnother }
+        return replies.map {
+            plan.replies(of: $0, version: version, byteCountMax: courier.configuration.replyByteCountMax)
         }
     }
 
     private func intend(byteCountMax: Int) async throws(CommandError) {
-        let intent = CrossingIntent(
-            crossing: id, commands: CommandsRequest(project: anchor.project, version: version, plan.commands)
-        ).encoded
+        let commands = CommandsRequest(project: anchor.project, version: version, plan.commands)
+        let intent = CrossingIntent(crossing: holds.crossing, commands: commands).encoded
         guard intent.count <= byteCountMax else { throw .tooMuchAtOnce(byteCountMax) }
         let answer: CrossingAnswer
-        do { answer = try await courier.send(step(.intend(intent), on: [anchor])) } catch { throw CommandError(error) }
-        if answer.replies.count > 0 { throw .scatteredDuringUpgrade }
+        do { answer = try await ask(.intend(intent), of: anchor) } catch { throw CommandError(error) }
+        if answer.failure != nil { throw .scatteredDuringUpgrade }
     }
 
     /// False if a watched key has changed.
-    private func begin(unlessChanged watched: [LeaderboardKey: SetFingerprint]) async throws(ServiceError) -> Bool {
-        if try await hold(unlessChanged: watched, isCareful: false).hasChanged { return false }
-        guard .now() - renewedAt > Self.renewal else { return true }
+    private func begin(unlessChanged watched: Watched, since start: ContinuousClock.Instant) async throws(ServiceError)
+        -> Bool
+    {
+        if try await holds.take(unlessChanged: watched, isCareful: false).hasChanged { return false }
+        guard .now - start > CrossingHolds.renewal else { return true }
         // The first holds may have lapsed, and somebody may have dropped the intent of a crossing that had done nothing.
-        renewedAt = .now()
-        let again = try await hold(unlessChanged: watched, isCareful: true)
+        let again = try await holds.take(unlessChanged: watched, isCareful: true)
         if again.hasChanged { return false }
         guard again.hasIntent || !hasIntent else { throw .overloaded(retryAfter: 1) }
         return true
@@ -105,10 +98,9 @@ final class Crossing {
 
     private func tidy(_ background: BackgroundTasks) {
         guard hasIntent else { return }
-        let (courier, end) = (courier, step(.dropIntent, on: [anchor]))
-        let footprints = groups.map { $0.filter(markedKeys.contains) }.filter { !$0.isEmpty }.map {
-            step(.dropFootprints, on: $0)
-        }
+        let (courier, end) = (courier, holds.step(.dropIntent, on: [anchor]))
+        let marked = holds.groups.map { $0.filter(markedKeys.contains) }.filter { !$0.isEmpty }
+        let footprints = marked.map { holds.step(.dropFootprints, on: $0) }
         // What fails here is done when the intent is overdue, and when the footprints expire.
         _ = background.run {
             if (try? await courier.send(end))?.hasIntent == true { _ = await courier.send(footprints) }
@@ -117,81 +109,81 @@ final class Crossing {
 
     // MARK: For another attempt
 
-    /// Does the rest of a crossing that has done anything, and drops its intent. The footprints stay: the first attempt may still go on.
+    /// Does the rest of a crossing that has done anything, and drops its intent. The footprints stay: the first attempt may
+    /// still go on.
     func finish() async throws(ServiceError) {
         do throws(ServiceError) {
-            let found = try await hold(unlessChanged: [:], isCareful: true)
+            let found = try await holds.take(unlessChanged: [:], isCareful: true)
             if found.hasIntent, !found.done.isEmpty { _ = try await runStages(without: Set(found.done)) }
-            _ = try await courier.send(step(.dropIntent, on: [anchor]))
-            await release()
+            _ = try await ask(.dropIntent, of: anchor)
+            await holds.release()
         } catch {
-            await release()
+            await holds.release()
             throw error
         }
     }
 
-    // MARK: Holds
+    // MARK: Stages
 
-    private func hold(unlessChanged watched: [LeaderboardKey: SetFingerprint], isCareful: Bool)
-        async throws(ServiceError) -> CrossingAnswer
-    {
-        var all = CrossingAnswer()
-        for (index, keys) in groups.enumerated() where !all.hasChanged {
-            var own: [LeaderboardKey: SetFingerprint] = [:]
-            for key in keys { own[key] = watched[key] }
-            if held.count == index { held.append(keys) }
-            // Only the log can tell that a node still owns what it compares.
-            let answer = try await courier.send(
-                step(.hold(watched: own, isCareful: isCareful || !own.isEmpty), on: keys))
-            all.hasChanged = answer.hasChanged
-            all.hasIntent = all.hasIntent || answer.hasIntent
-            all.done += answer.done
-        }
-        return all
-    }
-
-    private func renew() async throws(ServiceError) {
-        guard .now() - renewedAt > Self.renewal else { return }
-        renewedAt = .now()
-        _ = try await hold(unlessChanged: [:], isCareful: false)
-    }
-
-    private func release() async {
-        // Holds that can't be released lapse.
-        if !held.isEmpty { _ = await courier.send(exchange(&held, with: []).map(releasing)) }
-    }
-
-    private func releasing(_ keys: [LeaderboardKey]) -> CrossingStep {
-        CrossingStep(crossing: id, holder: holder, keys: keys, action: .release, released: keys)
-    }
-
-    // MARK: Steps
-
-    /// Returns a reply for each piece.
+    /// Returns a reply for each piece, or nil if a watched key has changed while it wasn't held.
     ///
     /// - Parameter done: what earlier attempts have done, if there were any. Nobody waits for replies then
-    private func runStages(without done: Set<CrossingStep.Number>? = nil) async throws(ServiceError) -> [ByteBuffer] {
-        var replies = [ByteBuffer](repeating: ByteBuffer(), count: plan.pieces.count)
-        func isLeft(_ index: Int) -> Bool {
-            done.map { plan.pieces[index].isWrite && !$0.contains(Self.number(ofPiece: index)) } ?? true
-        }
-        for (count, stage) in plan.stages.enumerated() {
-            switch stage {
-            case .across(let index): if isLeft(index) { replies[index] = try await runAcross(index) }
-            case .together(let all):
-                let batches = all.map { $0.filter(isLeft) }.filter { !$0.isEmpty }
-                let numbered = batches.map { batch in
-                    batch.map { (plan.pieces[$0], plan.pieces[$0].isWrite ? Self.number(ofPiece: $0) : nil) }
-                }
-                for (batch, found) in zip(batches, try await run(numbered, isLast: count == plan.stages.count - 1)) {
-                    for (index, reply) in zip(batch, found) { replies[index] = reply }
+    private func runStages(unlessChanged watched: Watched = [:], without done: Set<CrossingStep.Number>? = nil)
+        async throws(ServiceError) -> [ByteBuffer]?
+    {
+        let (renewed, isLong) = (holds, plan.hasPiecesAcross)
+        async let _ = isLong ? renewed.renew() : ()
+        var (replies, watched) = ([ByteBuffer](repeating: ByteBuffer(), count: plan.pieces.count), watched)
+        for (index, stage) in plan.stages.enumerated() {
+            let hadMetAnother = hasMetAnother
+            for count in 1... {
+                do throws(ServiceError) {
+                    try await run(stage, isLast: index == plan.stages.count - 1, without: done, into: &replies)
+                    // It has met its own footprints.
+                    if count > 1 { hasMetAnother = hadMetAnother }
+                    break
+                } catch {
+                    guard error == .holdLost, count < Self.tryCountMax else { throw error }
+                    await holds.release()
+                    if try await holds.take(unlessChanged: watched, isCareful: false).hasChanged { return nil }
                 }
             }
+            if plan.changingStepCount(of: stage) > 0 { watched = [:] }
         }
         return replies
     }
 
-    /// Step 0 is the whole piece in one shard.
+    private func run(
+        _ stage: CrossingPlan.Stage, isLast: Bool, without done: Set<CrossingStep.Number>?,
+        into replies: inout [ByteBuffer]
+    ) async throws(ServiceError) {
+        func number(_ index: Int) -> CrossingStep.Number? {
+            plan.pieces[index].isWrite ? Self.number(ofPiece: index) : nil
+        }
+        func isLeft(_ index: Int) -> Bool {
+            done.map { done in number(index).map { !done.contains($0) } ?? false } ?? true
+        }
+        switch stage {
+        case .across(let index):
+            guard isLeft(index) else { return }
+            replies[index] = try await runAcross(index)
+            // It may have failed before it left a footprint, and would succeed on what later commands leave.
+            let key = plan.pieces[index].keys[0]
+            if replies[index].isErrorReply, let number = footprint(number(index), at: key) {
+                _ = try await ask(.skip(number), of: key)
+            }
+        case .together(let all):
+            let batches = all.map { $0.filter(isLeft) }.filter { !$0.isEmpty }
+            let numbered = batches.map { batch in batch.map { (plan.pieces[$0], number($0)) } }
+            for (batch, found) in zip(batches, try await run(numbered, isLast: isLast)) {
+                for (index, reply) in zip(batch, found) { replies[index] = reply }
+            }
+        }
+    }
+
+    // MARK: Steps
+
+    /// Step 0 is the whole piece.
     static func number(ofPiece index: Int, step: Int = 0) -> CrossingStep.Number {
         CrossingStep.Number(index * 4 + step)
     }
@@ -199,35 +191,16 @@ final class Crossing {
     typealias Numbered = (command: PreparedCommand, number: CrossingStep.Number?)
 
     /// Runs each batch in its shard, and returns their replies.
-    ///
-    /// - Parameter isLast: the keys are free as soon as their shard has run its batch, and so don't wait for the log
     func run(_ batches: [[Numbered]], isLast: Bool = false) async throws(ServiceError) -> [[ByteBuffer]] {
-        try await renew()
-        var steps = batches.map { batch in
+        let steps = batches.map { batch in
             let request = CommandsRequest(project: anchor.project, version: version, batch.map(\.command))
-            return step(
-                .run(request, batch.map { footprint($0.number, at: $0.command.keys[0]) }),
-                on: batch.flatMap(\.command.keys))
-        }
-        let all = held
-        if isLast {
-            let positions = Dictionary(steps.indices.map { (steps[$0].keys[0], $0) }) { first, _ in first }
-            for keys in exchange(&held, with: []) {
-                if let position = keys.lazy.compactMap({ positions[$0] }).first {
-                    steps[position].released = keys
-                } else {
-                    steps.append(releasing(keys))
-                }
-            }
+            let numbers = batch.map { footprint($0.number, at: $0.command.keys[0]) }
+            return holds.step(.run(request, numbers), on: batch.flatMap(\.command.keys))
         }
         var replies: [[ByteBuffer]] = []
-        for (batch, result) in zip(batches, await courier.send(steps)) {
-            guard case .success(let answer) = result, answer.replies.count == batch.count else {
-                held = all
-                _ = try result.get()
-                throw .unavailable("a shard can't take part until all nodes have been upgraded", retryAfter: 5)
-            }
-            if answer.isRepeated { hasMetAnother = true }
+        for (batch, result) in zip(batches, isLast ? await holds.release(with: steps) : await courier.send(steps)) {
+            let answer = try checked(result.get())
+            guard answer.replies.count == batch.count else { throw .refused(.objection(.olderNodes)) }
             replies.append(answer.replies.replies)
         }
         return replies
@@ -235,8 +208,11 @@ final class Crossing {
 
     /// A step about one key.
     func ask(_ action: CrossingStep.Action, of key: LeaderboardKey) async throws(ServiceError) -> CrossingAnswer {
-        try await renew()
-        let answer = try await courier.send(step(action, on: [key]))
+        try checked(await courier.send(holds.step(action, on: [key])))
+    }
+
+    private func checked(_ answer: CrossingAnswer) throws(ServiceError) -> CrossingAnswer {
+        if answer.isHoldLost { throw .holdLost }
         if answer.isRepeated { hasMetAnother = true }
         return answer
     }
@@ -247,14 +223,15 @@ final class Crossing {
         markedKeys.insert(key)
         return number
     }
-
-    private func step(_ action: CrossingStep.Action, on keys: [LeaderboardKey]) -> CrossingStep {
-        CrossingStep(crossing: id, holder: holder, keys: keys, action: action)
-    }
 }
 
 extension CommandError {
-    static let scatteredDuringUpgrade = CommandError(
-        "CROSSSLOT the keys of this command are in different shards, which is possible after all nodes have been upgraded"
-    )
+    fileprivate static let scatteredDuringUpgrade = CommandError(
+        "CROSSSLOT keys in different shards can be changed together after all nodes have been upgraded")
+    fileprivate static let finishedByAnother = CommandError(
+        "ERR the command has taken effect, but so slowly that another node finished it: its reply is lost")
+
+    fileprivate static func unfinished(_ reason: String) -> CommandError {
+        CommandError("ERR a shard failed, so the command takes effect wholly or not at all: \(reason)")
+    }
 }

@@ -1,5 +1,6 @@
 package import NodeCalls
 internal import Sharding
+internal import Synchronization
 
 /// Finishes Redis transactions with keys in several shards, if the node that began them died or lost a shard.
 package struct CrossingFinisher: Sendable {
@@ -9,27 +10,40 @@ package struct CrossingFinisher: Sendable {
         courier = CrossingCourier(service, configuration)
     }
 
-    /// Throws the first error after it has tried all. Their shards report those again that are left.
+    /// Runs until it is cancelled. None waits for another, since one may wait for a long RENAME that is still under way.
     ///
-    /// - Parameter intents: from `Node.takeOverdueCrossings`
-    package func finish(_ intents: [[UInt8]]) async throws(ServiceError) {
-        let problem = await withTaskGroup(of: ServiceError?.self) { group in
-            for bytes in Set(intents) {
-                group.addTask {
-                    do throws(ServiceError) { try await finish(try decodeRequest(bytes)) } catch { return error }
-                    return nil
+    /// - Parameters:
+    ///   - overdue: `Node.takeOverdueCrossings`. It returns an intent again if that is left
+    ///   - failed: told why one is left
+    package func run(taking overdue: () -> [[UInt8]], failed: @escaping @Sendable (ServiceError) -> Void) async {
+        let busy = BusyIntents()
+        await withDiscardingTaskGroup { group in
+            while (try? await Task.sleep(for: .milliseconds(250))) != nil {
+                for bytes in overdue() where busy.begin(bytes) {
+                    group.addTask {
+                        do throws(ServiceError) { try await finish(bytes) } catch { failed(error) }
+                        busy.end(bytes)
+                    }
                 }
             }
-            return await group.reduce(nil) { $0 ?? $1 }
         }
-        if let problem { throw problem }
     }
 
-    private func finish(_ intent: CrossingIntent) async throws(ServiceError) {
+    func finish(_ bytes: [UInt8]) async throws(ServiceError) {
+        let intent: CrossingIntent = try decodeRequest(bytes)
         let commands = try intent.commands.prepared(courier.configuration)
         guard !commands.isEmpty else { throw .corrupted("a transaction has no commands") }
         try await Crossing(commands, version: intent.commands.version, id: intent.crossing, by: courier).finish()
     }
+}
+
+private final class BusyIntents: Sendable {
+    private static let countMax = 1000
+    private let all = Mutex<Set<[UInt8]>>([])
+
+    /// False if it is being finished, or too many are.
+    func begin(_ intent: [UInt8]) -> Bool { all.withLock { $0.count < Self.countMax && $0.insert(intent).inserted } }
+    func end(_ intent: [UInt8]) { all.withLock { _ = $0.remove(intent) } }
 }
 
 /// What another attempt needs to know of a crossing. Stored: u64 the crossing, then its commands.

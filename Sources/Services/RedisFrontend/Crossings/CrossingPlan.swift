@@ -46,24 +46,32 @@ struct CrossingPlan: Sendable {
     }
 
     /// Whether more than one step changes something, so that a crash could come between.
-    var needsIntent: Bool {
-        stages.reduce(0) { count, stage in
-            switch stage {
-            case .together(let batches): count + batches.count { $0.contains { pieces[$0].isWrite } }
-            case .across(let index): count + pieces[index].changingStepCount
-            }
-        } > 1
+    var needsIntent: Bool { stages.reduce(0) { $0 + changingStepCount(of: $1) } > 1 }
+
+    var hasPiecesAcross: Bool { stages.contains { if case .across = $0 { true } else { false } } }
+
+    func changingStepCount(of stage: Stage) -> Int {
+        switch stage {
+        case .together(let batches): batches.count { $0.contains { pieces[$0].isWrite } }
+        case .across(let index): pieces[index].changingStepCount
+        }
     }
 
-    /// Estimate of the most that one step adds to a record, with footprints: they name each key twice more.
+    /// Estimate of the most that one step adds to a record. A footprint names its key twice. It counts double, because it is
+    /// added even to a record that commands have filled.
     var changedByteCountMax: Int {
         func byteCount(_ batch: [Int]) -> Int {
             let writes = batch.map { pieces[$0] }.filter(\.isWrite)
+            let marked = Set(writes.flatMap { $0.destinationCount == 1 ? [$0.keys[0]] : $0.keys })
             return writes.reduce(0) { $0 + $1.changedByteCountMax }
-                + Set(writes.map { $0.keys[0] }).reduce(0) { $0 + 2 * $1.id.utf8.count + 96 }
+                + marked.reduce(0) { $0 + 4 * $1.id.utf8.count + 192 }
         }
-        return stages.map { if case .together(let batches) = $0 { batches.map(byteCount).max() ?? 0 } else { 0 } }.max()
-            ?? 0
+        return stages.reduce(0) { most, stage in
+            switch stage {
+            case .together(let batches): batches.reduce(most) { max($0, byteCount($1)) }
+            case .across(let index): max(most, byteCount([index]))
+            }
+        }
     }
 
     /// The replies to the commands, made of those to the pieces.

@@ -33,6 +33,9 @@ struct CrossingStep: Hashable, Sendable {
         case dropIntent
         case dropFootprints
         case release
+        case renew
+        /// Leaves a footprint, and does nothing else.
+        case skip(Number)
     }
 
     enum Scope: Hashable, Sendable {
@@ -55,13 +58,13 @@ struct CrossingStep: Hashable, Sendable {
     /// Whether doing it twice is the same as doing it once.
     var isRepeatable: Bool {
         switch action {
-        case .hold, .read, .dropAside, .dropFootprints, .release: true
+        case .hold, .read, .dropAside, .dropFootprints, .release, .renew, .skip: true
         case .intend, .run, .store, .setAside, .putBack, .dropIntent: false
         }
     }
 }
 
-/// The answer to a step: the replies, the contents, varint done steps and each as u32, then the three flags.
+/// The answer to a step: the replies, the contents, varint done steps and each as u32, then the four flags.
 struct CrossingAnswer: Hashable, Sendable {
     /// One for each command. Other actions have one if they failed.
     var replies = CommandReplies([])
@@ -74,6 +77,8 @@ struct CrossingAnswer: Hashable, Sendable {
     var hasIntent = false
     /// Somebody else has done the step, or a part of it.
     var isRepeated = false
+    /// Nothing was done, because others may have changed the keys since they were taken.
+    var isHoldLost = false
 }
 
 extension CrossingStep: PeerMessage {
@@ -126,6 +131,8 @@ extension CrossingStep.Action: PeerMessage {
         case .dropIntent: writer.write(UInt8(9))
         case .dropFootprints: writer.write(UInt8(10))
         case .release: writer.write(UInt8(11))
+        case .renew: writer.write(UInt8(12))
+        case .skip(let number): writer.write(13, number)
         }
     }
 
@@ -149,6 +156,8 @@ extension CrossingStep.Action: PeerMessage {
         case 9: self = .dropIntent
         case 10: self = .dropFootprints
         case 11: self = .release
+        case 12: self = .renew
+        case 13: self = .skip(try reader.read())
         default: throw .invalid("action of a crossing")
         }
     }
@@ -191,7 +200,7 @@ extension CrossingAnswer: PeerMessage {
         contents.write(to: &writer)
         writer.writeCount(done.count)
         for number in done { writer.write(number) }
-        for flag in [hasChanged, hasIntent, isRepeated] { writer.write(flag: flag) }
+        for flag in [hasChanged, hasIntent, isRepeated, isHoldLost] { writer.write(flag: flag) }
     }
 
     init(from reader: inout ByteReader) throws(ByteReader.Problem) {
@@ -199,6 +208,7 @@ extension CrossingAnswer: PeerMessage {
         contents = try reader.readValue()
         for _ in 0..<(try reader.readCount()) { done.append(try reader.read()) }
         (hasChanged, hasIntent, isRepeated) = (try reader.readFlag(), try reader.readFlag(), try reader.readFlag())
+        isHoldLost = try reader.readFlag()
     }
 }
 

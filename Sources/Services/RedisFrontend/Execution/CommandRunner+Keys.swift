@@ -33,7 +33,7 @@ extension CommandRunner {
         for name in names {
             guard let item = item(name) else { continue }
             try item.requirePlain()
-            if case .value = item { byteCount += name.count + 8 }
+            if case .value = item { byteCount += key(name).id.utf8.count + 12 }
         }
         try requireRoom(forMembersOf: byteCount, count: 0)
         var count = 0

@@ -84,7 +84,7 @@ extension CommandRunner {
         let pairs = stride(from: 1, to: arguments.count, by: 2).map { (key: arguments[$0], bytes: arguments[$0 + 1]) }
         if name == .msetnx, pairs.contains(where: { item($0.key) != nil }) { return reply.integer(0) }
         // A key that has a deadline is named twice.
-        let byteCount = pairs.reduce(0) { $0 + 2 * $1.key.count + $1.bytes.count }
+        let byteCount = pairs.reduce(0) { $0 + 2 * key($1.key).id.utf8.count + $1.bytes.count }
         try requireRoom(forMembersOf: byteCount, count: pairs.count)
         var growth = 0
         for pair in pairs { growth += try requireRoom(toSet: pair.key, item(pair.key), to: pair.bytes, beside: growth) }

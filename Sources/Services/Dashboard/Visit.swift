@@ -18,6 +18,8 @@ struct Visit: Sendable {
     var project: Project?
     /// Scores that wait for a decision.
     var openReviews: [Review] = []
+    /// Whether a rule checks scores of the project. Set only for the pages Today and Review.
+    var checksScores = false
 
     init(_ dashboard: DashboardResponder, _ desk: any Desk, query: Form, form: Form, at now: Timestamp) {
         self.dashboard = dashboard
@@ -61,6 +63,7 @@ struct Visit: Sendable {
             var wanted = ReviewQuery(project: project.id.text)
             (wanted.state, wanted.limit) = (.open, 100)
             openReviews = try await history.reviews(wanted)
+            if rest.isEmpty || rest == ["review"] { checksScores = try await hasReviewRules() }
         }
         return try await page(rest)
     }

@@ -292,6 +292,25 @@ extension RealProcess {
             }
         }
 
+        @Test("All is clear only if a rule checks scores")
+        func unchecked() async throws {
+            try await TemporaryDirectory.with { directory in
+                let node = try AdminNode(directory)
+                let visitor = try Visitor(node)
+                _ = try visitor.ask("GET", try signInPath(node))
+                let client = node.laureld.client()
+                try client.createLeaderboard(#"{"id":"race"}"#)
+                try client.submit("race", "ann", 120)
+                let before = try visitor.ask("GET", "/p/default/review").text
+                #expect(before.contains("No score is checked") && before.contains("set a rule"))
+                #expect(!before.contains("All clear"))
+                #expect(try !visitor.ask("GET", "/p/default").text.contains("All clear"))
+                let rules = #"{"rules":[{"rule":"beyond","score":1000}]}"#
+                #expect(try client.send("PUT", "/v1/leaderboards/race/rules", body: Array(rules.utf8)).status == 200)
+                #expect(try visitor.ask("GET", "/p/default/review").text.contains("All clear"))
+            }
+        }
+
         @Test("Roles decide what is there")
         func roles() async throws {
             try await TemporaryDirectory.with { directory in

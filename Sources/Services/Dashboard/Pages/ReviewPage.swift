@@ -19,10 +19,11 @@ extension Visit {
             case 1: "<strong>One score</strong> is waiting for your decision."
             case let count: "<strong>\(Words.first(count)) scores</strong> are waiting for your decision."
             }
-        let empty: HTML? =
-            openReviews.isEmpty
-            ? "<section class=\"empty\"><h2>All clear</h2><p>When a score looks too good to be true, it waits here until you decide. You’ll see it on Today.</p><p><a href=\"/docs/guides/reviews\">Rules</a> say what is too good.</p></section>"
-            : nil
+        let clear: HTML =
+            checksScores
+            ? "<h2>All clear</h2><p>When a score looks too good to be true, it waits here until you decide. You’ll see it on Today.</p><p><a href=\"/docs/guides/reviews\">Rules</a> say what is too good. A leaderboard without a rule isn’t checked.</p>"
+            : "<h2>No score is checked</h2><p>\(whyUnchecked)</p>"
+        let empty: HTML? = openReviews.isEmpty ? "<section class=\"empty\">\(clear)</section>" : nil
         return frame(
             "Review", in: "Review", scripts: ["review.js"],
             """
@@ -30,6 +31,37 @@ extension Visit {
             <div class="wide page">\(cases)\(empty)\(decided)</div>
             \(decision())
             """)
+    }
+
+    /// Whether a leaderboard of the project has a rule. The rules of a deleted one don't count.
+    func hasReviewRules() async throws -> Bool {
+        guard let history = dashboard.history, let project else { return false }
+        let all = try await history.reviewRules()
+        for (board, rules) in all where board.project == project.id.text && !rules.isEmpty {
+            do throws(ServiceError) {
+                _ = try await service.describe(board)
+                return true
+            } catch {
+                // A leaderboard that can't be asked now still exists.
+                guard case .refused = error else { return true }
+            }
+        }
+        return false
+    }
+
+    /// What Today says if no score waits.
+    var nothingToReview: HTML {
+        if checksScores {
+            return "<h3>All clear</h3><p>When a score looks too good to be true, it waits here until you decide.</p>"
+        }
+        return "<h3>No score is checked</h3><p>\(whyUnchecked)</p>"
+    }
+
+    /// Why no score is checked, and how to change that.
+    var whyUnchecked: HTML {
+        if dashboard.history == nil { return "Checking scores takes a history, and this service keeps none." }
+        return
+            "No leaderboard has a rule that says which scores are too good to be true. A developer can <a href=\"/docs/guides/reviews#rules\">set a rule</a> with one request."
     }
 
     private func article(_ review: Review) async throws -> HTML {

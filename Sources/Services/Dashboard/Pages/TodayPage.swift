@@ -124,7 +124,7 @@ extension Visit {
         items += warnings
         guard !items.isEmpty else {
             return
-                "<h2 id=\"waiting\">Nothing is waiting for you</h2><ul class=\"todos\"><li class=\"todo done\"><h3>All clear</h3><p>When a score looks too good to be true, it waits here until you decide.</p></li></ul>"
+                "<h2 id=\"waiting\">Nothing is waiting for you</h2><ul class=\"todos\"><li class=\"todo done\">\(nothingToReview)</li></ul>"
         }
         let title = items.count == 1 ? "One thing is" : "\(Words.first(items.count)) things are"
         return "<h2 id=\"waiting\">\(title) waiting for you</h2><ul class=\"todos\">\(items)</ul>"

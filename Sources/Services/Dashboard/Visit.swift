@@ -83,6 +83,7 @@ struct Visit: Sendable {
         case ("player", 1): return dashboard.page(try await playerPage())
         case ("players", 1): return dashboard.page(try await playersPage())
         case ("players", 2): return try await playersTable(path[1])
+        case ("hidden", 1): return dashboard.page(try await hiddenPage())
         case ("review", 1): return dashboard.page(try await reviewPage())
         case ("connections", 1): return dashboard.page(try await connectionsPage())
         case ("connections", 2): return dashboard.page(try await endpointPage(path[1]))

@@ -204,7 +204,7 @@ extension RealProcess {
                     "", "/leaderboards", "/leaderboards/race", "/leaderboards/race/end",
                     "/leaderboards/race/rules?see=1&highest=9000",
                     "/leaderboards/race/replay", "/leaderboards/race/contest",
-                    "/player?user=cheat", "/player", "/review",
+                    "/player?user=cheat", "/player", "/review", "/hidden",
                     "/connections", "/connections/\(endpoint.id)?event=\(endpoint.event)",
                     "/players", "/plan", "/plan/\(month)", "/new",
                 ].map { "/p/default" + $0 }
@@ -308,6 +308,32 @@ extension RealProcess {
                 let rules = #"{"rules":[{"rule":"beyond","score":1000}]}"#
                 #expect(try client.send("PUT", "/v1/leaderboards/race/rules", body: Array(rules.utf8)).status == 200)
                 #expect(try visitor.ask("GET", "/p/default/review").text.contains("All clear"))
+            }
+        }
+
+        @Test("One page lists the hidden players, a hundred at a time")
+        func hiddenPlayers() async throws {
+            try await TemporaryDirectory.with { directory in
+                let node = try AdminNode(directory)
+                let visitor = try Visitor(node)
+                _ = try visitor.ask("GET", try signInPath(node))
+                try fill(node)
+                let (race, hidden) = ("/p/default/leaderboards/race", "/p/default/hidden")
+                #expect(try visitor.ask("GET", "/p/default/players").text.contains(hidden))
+                #expect(try visitor.ask("GET", hidden).text.contains("<strong>Nobody</strong> is hidden"))
+                #expect(try visitor.ask("POST", race, "do=hide&user=cheat").status == 303)
+                for number in 100...200 {
+                    #expect(try visitor.ask("POST", "/p/default/player", "do=hide&user=bot\(number)").status == 303)
+                }
+                let first = try visitor.ask("GET", hidden).text
+                for words in ["On all boards", "<bdi>cheat</bdi>", "<bdi>bot199</bdi>", "hidden?after=bot199"] {
+                    #expect(first.contains(words))
+                }
+                let second = try visitor.ask("GET", hidden + "?after=bot199").text
+                #expect(!first.contains("bot200") && second.contains("bot200") && !second.contains("bot198"))
+                #expect(try visitor.ask("GET", hidden + "?on=race").text.contains("<bdi>cheat</bdi>"))
+                #expect(try visitor.ask("POST", race, "do=show&user=cheat").status == 303)
+                #expect(try !visitor.ask("GET", hidden).text.contains("<bdi>cheat</bdi>"))
             }
         }
 

@@ -26,7 +26,7 @@ extension Visit {
             "Players", in: "Players",
             """
             <header class="field"><div class="wide"><h1 class="say">\(sentences(course, days[29]))</h1>
-            <p class="also"><strong>\(Words.number(days[29].players))</strong> today, and <strong>\(Words.number(course.playerCount))</strong> since the first score.</p></div></header>
+            <p class="also"><strong>\(Words.number(days[29].players))</strong> today, and <strong>\(Words.number(course.playerCount))</strong> since the first score. \(hiddenLink)</p></div></header>
             <div class="wide page">
               <section aria-labelledby="how-many"><h2 id="how-many" class="unseen">How many</h2>\(counts(days.dropLast()))</section>
               <section aria-labelledby="new"><h2 id="new">New and returning, day by day</h2>\(chart(days.suffix(28)))</section>
@@ -68,7 +68,7 @@ extension Visit {
             "Players", in: "Players",
             """
             <header class="field"><div class="wide"><h1 class="say">\(title)</h1>
-            <p class="also">\(reason) <a href="/docs/guides/players">How it works</a></p></div></header>
+            <p class="also">\(reason) <a href="/docs/guides/players">How it works</a></p><p class="also">\(hiddenLink)</p></div></header>
             """)
     }
 

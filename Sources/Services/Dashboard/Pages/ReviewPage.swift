@@ -27,7 +27,7 @@ extension Visit {
         return frame(
             "Review", in: "Review", scripts: ["review.js"],
             """
-            <header class="field"><div class="wide"><h1 class="say">\(title)</h1><p class="also">You can undo whatever you decide.</p></div></header>
+            <header class="field"><div class="wide"><h1 class="say">\(title)</h1><p class="also">You can undo whatever you decide. \(hiddenLink)</p></div></header>
             <div class="wide page">\(cases)\(empty)\(decided)</div>
             \(decision())
             """)

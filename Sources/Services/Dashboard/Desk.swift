@@ -2,6 +2,7 @@ package import Charges
 package import ControlPlane
 package import Feeds
 package import Leaderboards
+import PageParts
 
 /// What the dashboard asks about projects, keys and plans, in the name of somebody who is signed in.
 ///
@@ -96,11 +97,15 @@ package enum EndpointAction: Hashable, Sendable {
 }
 
 package struct Visitor: Hashable, Sendable {
+    /// As the audit log and decisions store it.
     package var name: String
+    /// Nil for the operator.
+    package var email: String?
     package var isOperator: Bool
 
-    package init(name: String, isOperator: Bool) {
+    package init(name: String, email: String? = nil, isOperator: Bool) {
         self.name = name
+        self.email = email
         self.isOperator = isOperator
     }
 }
@@ -117,6 +122,17 @@ package struct ServiceReport: Sendable {
     package var figures: [(name: String, value: String)] = []
 
     package init() {}
+
+    package mutating func addFigure(_ name: String, bytes: Int) { figures.append((name, Words.size(bytes))) }
+
+    package mutating func addFigure(_ name: String, records: Int) {
+        figures.append((name, Words.count(records, "record")))
+    }
+
+    /// - Parameter waiting: records; nil if unknown
+    package mutating func addReader(_ name: String, of log: String, waiting: Int?) {
+        readers.append((log, name, waiting.map { Words.count($0, "record") } ?? "unknown"))
+    }
 
     package struct Node: Sendable {
         package var number: UInt64

@@ -64,7 +64,7 @@ extension Visit {
                 <p>As of <time datetime="\(now.description)">\(Words.clock(now))</time> UTC</p>
                 <ul>
                   <li><a href="/docs/">Help</a></li>
-                  <li><form method="post" action="/sign-out"><button class="link">Sign out (\(desk.visitor.name))</button></form></li>
+                  <li><form method="post" action="/sign-out"><button class="link">Sign out (\(desk.visitor.email ?? desk.visitor.name))</button></form></li>
                 </ul>
               </div>
             </footer>

@@ -337,6 +337,18 @@ extension RealProcess {
             }
         }
 
+        @Test("Service gives sizes with a unit that people read")
+        func sizes() async throws {
+            try await TemporaryDirectory.with { directory in
+                let node = try AdminNode(directory)
+                let visitor = try Visitor(node)
+                _ = try visitor.ask("GET", try signInPath(node))
+                try fill(node)
+                let page = try visitor.ask("GET", "/service")
+                #expect(page.status == 200 && page.text.firstMatch(of: /\d bytes/) == nil)
+            }
+        }
+
         @Test("Roles decide what is there")
         func roles() async throws {
             try await TemporaryDirectory.with { directory in
@@ -363,6 +375,7 @@ extension RealProcess {
                 }
                 let race = try visitor.ask("GET", "/p/default/leaderboards/race")
                 #expect(race.status == 200 && !race.text.contains(">Hide"))
+                #expect(race.text.contains("Sign out (mira@example.com)"))
                 #expect(try !visitor.ask("GET", "/p/default/connections").text.contains("Make a key"))
                 #expect(try visitor.ask("POST", "/p/default/leaderboards/race", "do=hide&user=cheat").status == 403)
                 #expect(try visitor.ask("GET", "/service").status == 403)

@@ -19,7 +19,12 @@ struct FrontDesk: Reception {
             guard let administrator = try await administration.owner(ofToken: token, operator: self.token) else {
                 return nil
             }
-            return OpenDesk(administration: administration, call: AdminCall(administrator), service: service)
+            let call = AdminCall(administrator)
+            var desk = OpenDesk(administration: administration, call: call, service: service)
+            if case .member(let id, _, _) = administrator {
+                desk.email = try await administration.member(id, call).email
+            }
+            return desk
         } catch let problem as AdminProblem {
             throw DashboardProblem(problem)
         }
@@ -31,11 +36,15 @@ struct OpenDesk: Desk {
     let administration: Administration
     let call: AdminCall
     let service: any LeaderboardService
+    /// Nil for the operator.
+    var email: String?
 
     /// More than anybody can choose among.
     private static let countMax = 500
 
-    var visitor: Visitor { Visitor(name: call.administrator.text, isOperator: call.administrator == .operator) }
+    var visitor: Visitor {
+        Visitor(name: call.administrator.text, email: email, isOperator: call.administrator == .operator)
+    }
 
     func projects() async throws -> [Project] {
         try await ask { try await $0.projects(of: nil, limit: Self.countMax, call).items }
@@ -109,10 +118,10 @@ extension OpenDesk {
                     "The history lacks \(gaps.count) pieces. laurel feed refill fills them from a backup.")
             }
             if let waiting = status.waitingBytes {
-                report.figures.append(("The history has yet to read", "\(waiting) bytes"))
+                report.addFigure("The history has yet to read", bytes: Int(clamping: waiting))
             }
             if let waiting = status.waitingRecords {
-                report.figures.append(("The history has yet to read", "\(waiting) records"))
+                report.addFigure("The history has yet to read", records: Int(clamping: waiting))
             }
         } catch let problem as AdminProblem where problem.code == .notPossible {
             report.figures.append(("History", "off"))
@@ -143,7 +152,9 @@ extension ServiceReport {
         }
         for log in cluster.logs {
             if let fill = log.fill { figures.append(("Log \(log.name) is full to", "\(Int(fill * 100))%")) }
-            readers += log.readers.map { (log.name, $0.name, $0.waiting.map { "\($0) records" } ?? "unknown") }
+            for reader in log.readers {
+                addReader(reader.name, of: log.name, waiting: reader.waiting.map { Int(clamping: $0) })
+            }
         }
     }
 }

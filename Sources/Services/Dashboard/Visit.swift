@@ -77,7 +77,7 @@ struct Visit: Sendable {
         case ("leaderboards", 2): return dashboard.page(try await leaderboardPage(path[1]))
         case ("leaderboards", 3) where path[2] == "table.csv": return try await rankingTable(path[1])
         case ("leaderboards", 3) where path[2] == "end": return dashboard.page(try await seasonEndPage(path[1]))
-        case ("leaderboards", 3) where path[2] == "rules": return dashboard.page(try await rulesPage(path[1]))
+        case ("leaderboards", 3) where path[2] == "rules": return try await rulesPage(path[1])
         case ("leaderboards", 3) where path[2] == "replay": return dashboard.page(try await replayPage(path[1]))
         case ("leaderboards", 3) where path[2] == "contest": return dashboard.page(try await contestPage(path[1]))
         case ("player", 1): return dashboard.page(try await playerPage())

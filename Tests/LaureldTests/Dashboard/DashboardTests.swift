@@ -349,6 +349,25 @@ extension RealProcess {
             }
         }
 
+        @Test("A mistake in the form of a leaderboard leads back to the filled form")
+        func mistakes() async throws {
+            try await TemporaryDirectory.with { directory in
+                let node = try AdminNode(directory)
+                let visitor = try Visitor(node)
+                _ = try visitor.ask("GET", try signInPath(node))
+                let (boards, form) = ("/p/default/leaderboards", "id=race&operator=sum")
+                #expect(try visitor.ask("POST", boards, form).status == 303)
+                let twice = try visitor.ask("POST", boards, form)
+                #expect(twice.status == 409 && twice.text.contains("with this name already"))
+                #expect(twice.text.contains(#"value="race""#) && twice.text.contains(#"value="sum" checked"#))
+                let spaced = try visitor.ask("POST", boards, "id=my%20race")
+                #expect(spaced.status == 422 && spaced.text.contains(#"value="my race""#))
+                let rules = try visitor.ask("GET", boards + "/race/rules?see=1&lowest=5&highest=much")
+                #expect(rules.status == 422 && rules.text.contains("isn’t a number"))
+                #expect(rules.text.contains(#"value="5""#) && rules.text.contains(#"value="much""#))
+            }
+        }
+
         @Test("Roles decide what is there")
         func roles() async throws {
             try await TemporaryDirectory.with { directory in

@@ -6,13 +6,22 @@ import Sharding
 
 /// What if other rules held from now on?
 extension Visit {
-    func rulesPage(_ id: String) async throws -> HTML {
+    func rulesPage(_ id: String) async throws -> Response {
         let definition = try await service.describe(key(id)).value.definition
         let current = BoardRules(of: definition)
-        let wanted = query["see"] == nil ? current : try BoardRules(query, for: definition)
+        var wanted = current
+        var mistake: DashboardProblem?
+        if query["see"] != nil {
+            do throws(DashboardProblem) { wanted = try BoardRules(query, for: definition) } catch { mistake = error }
+        }
+        let complaint: HTML? = mistake.map { "<p class=\"error\" role=\"alert\">\($0.words)</p>" }
         let changes = current.changes(to: wanted)
         let address = "\(home)/leaderboards/\(Form.encoded(id))"
-        let values = Dictionary(uniqueKeysWithValues: wanted.fields.map { ($0.name, $0.value) })
+        // After a mistake, the fields keep what was typed.
+        let filled: [(String, String)] = wanted.fields.map {
+            ($0.name, mistake == nil ? $0.value : query[$0.name] ?? "")
+        }
+        let values = Dictionary(uniqueKeysWithValues: filled)
         func input(_ name: String, _ label: HTML, _ hint: HTML) -> HTML {
             """
             <div class="input"><label for="\(name)">\(label)</label><input id="\(name)" name="\(name)" inputmode="decimal" value="\(values[name] ?? "")" autocomplete="off" aria-describedby="\(name)-hint"><p class="hint" id="\(name)-hint">\(hint)</p></div>
@@ -22,7 +31,7 @@ extension Visit {
             changes.isEmpty
             ? "What should <strong>hold</strong> on \(id)?"
             : "<strong>\(Words.first(changes.count)) \(changes.count == 1 ? "thing" : "things")</strong> would change on \(id)."
-        return frame(
+        let html = frame(
             "Rules of \(id)", in: "Leaderboards",
             """
             <header class="field"><div class="wide">
@@ -32,7 +41,7 @@ extension Visit {
             </header>
             <div class="wide page split">
               <section aria-labelledby="rules"><h2 id="rules" class="unseen">Rules</h2>
-                <form class="stack" action="\(address)/rules"><input type="hidden" name="see" value="1">
+                <form class="stack" action="\(address)/rules"><input type="hidden" name="see" value="1">\(complaint)
                   \(input("lowest", "The lowest possible score", "Leave it empty for no limit. Scores that are there already stay."))
                   \(input("highest", "The highest possible score", "Whoever sends more has cheated, or found a mistake."))
                   \(input("idle", "Days without a score until somebody leaves the board", "Empty: everybody stays."))
@@ -43,6 +52,7 @@ extension Visit {
             </div>
             \(deletion(id, address))
             """)
+        return dashboard.page(html, status: mistake?.status ?? 200)
     }
 
     private func proposal(_ changes: [String], _ wanted: BoardRules, _ version: UInt32, _ address: String) -> HTML? {

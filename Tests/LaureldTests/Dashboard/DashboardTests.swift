@@ -368,6 +368,17 @@ extension RealProcess {
             }
         }
 
+        @Test("Figures that are stored at intervals say so")
+        func lateFigures() async throws {
+            try await TemporaryDirectory.with { directory in
+                let node = try AdminNode(directory)
+                let visitor = try Visitor(node)
+                _ = try visitor.ask("GET", try signInPath(node))
+                #expect(try visitor.ask("GET", "/p/default/connections").text.contains("half a minute to show"))
+                #expect(try visitor.ask("GET", "/p/default/plan").text.contains("every 15 seconds"))
+            }
+        }
+
         @Test("Roles decide what is there")
         func roles() async throws {
             try await TemporaryDirectory.with { directory in

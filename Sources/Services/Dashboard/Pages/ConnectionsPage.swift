@@ -33,7 +33,7 @@ extension Visit {
             let end: HTML? = record.expiresAt.map { " <small>ends on \(Words.date($0))</small>" }
             return """
                 <tr><th scope="row"><strong>\(record.name)</strong> <small><code>\(record.hint)…</code></small></th><td class="extra">\(scopes)\(boards)</td>\
-                <td>\(lastUse.map { Words.ago($0, now) } ?? "never")\(end)</td>\
+                <td>\(lastUse.map { Words.ago($0, now) } ?? "not yet")\(end)</td>\
                 <td class="act">\(mayManage ? actions(on: record) : nil)</td></tr>
                 """
         }
@@ -43,6 +43,7 @@ extension Visit {
             : """
             <table class="list"><thead><tr><th scope="col">Key</th><th scope="col" class="extra">Can</th><th scope="col">Last used</th><th scope="col" class="act"><span class="unseen">Actions</span></th></tr></thead>
             <tbody>\(rows)</tbody></table>
+            <p class="small soft">A use can take half a minute to show here.</p>
             """
         return frame(
             "Connections", in: "Connections",

@@ -120,6 +120,7 @@ extension Visit {
         }
         return """
             <table class="list"><thead><tr><th scope="col">What</th><th scope="col" class="num">Used</th><th scope="col" class="strip">Limit</th></tr></thead><tbody>\(rows)</tbody></table>
+            <p class="small soft">Requests are added up every 15 seconds, so the latest ones may be missing.</p>
             """
     }
 }

@@ -1153,7 +1153,7 @@ components:
             season: {type: string}
             starts_at: {type: string, format: date-time}
             ends_at: {type: [string, "null"], format: date-time}
-            entries: {type: integer, minimum: 0}
+            entries: {type: integer, minimum: 0, description: "Of season.closed: all entries, those of hidden users too. It can exceed the total of the ranking."}
             hash: {type: string}
             first: {type: array, maxItems: 100, items: {$ref: "#/components/schemas/FinalEntry"}}
             version: {type: integer}

@@ -36,15 +36,17 @@ class Documents(Stage):
         return block
 
     def test_the_first_score_takes_five_lines(self) -> None:
-        self.create("career", SUM)
+        for page in ["README.md", "docs/quickstart.md"]:
+            self.assertIn("""/v1/leaderboards --json '{"id":"race"}'""", (REPOSITORY / page).read_text())
+        self.create("race", SUM)
         for language in ["bash", *SDKS]:
             (block,) = self.blocks("docs/quickstart.md", language)
             self.assertLessEqual(block.count("\n"), 5)
             self.assertEqual(run(*examples(language, block, []), env=self.environment), "1\n")
-        self.assertEqual(self.scores("career"), {"ann": 600})
+        self.assertEqual(self.scores("race"), {"ann": 600})
 
     def test_each_sdk_installs_from_a_git_url(self) -> None:
-        self.create("career", SUM)
+        self.create("race", SUM)
         origin = self.folder / "laurel.git"
         run("git", "clone", "--bare", REPOSITORY, origin)
         run("git", "tag", "--force", "99.0.0", cwd=origin)
@@ -57,7 +59,7 @@ class Documents(Stage):
         write_manifest(self.folder / "swift", "laurel", f'url: "{origin.as_uri()}", from: "99.0.0"')
         for language in SDKS:
             run(*examples(language, self.blocks("docs/quickstart.md", language)[0], [], self.folder / language), env=self.environment)
-        self.assertEqual(self.scores("career"), {"ann": 480})
+        self.assertEqual(self.scores("race"), {"ann": 480})
 
     def test_a_week_its_friends_and_neighbours_are_as_the_comments_say(self) -> None:
         block = self.example("javascript", "sprint")

@@ -53,8 +53,8 @@ export interface Leaderboard {
   around(user: string, query?: Ranking & Pick<Query, 'radius'>): Promise<Page>
   /** Null if the user has no entry. */
   rank(user: string, query?: Ranking): Promise<(Entry & { total: number; percentile: number }) | null>
-  /** Up to 500 users, in the given order. */
-  ranks(users: string[], query?: Ranking): Promise<{ entries: Entry[]; notFound: string[]; total: number }>
+  /** Up to 500 users, in the given order, or with `sorted` in that of their ranks. */
+  ranks(users: string[], query?: Ranking & { sorted?: boolean }): Promise<{ entries: Entry[]; notFound: string[]; total: number }>
   /**
    * Calls `onPage` at once and after changes, and reconnects by itself. Returns a function that stops.
    * An error that ends it goes to `onError`, or else becomes an unhandled rejection.
@@ -99,6 +99,8 @@ export interface Query extends Ranking {
 
 export interface Entry {
   rank: number
+  /** The rank among the given users. Only `ranks` with `sorted` gives it. */
+  relativeRank?: number
   user: string
   /** The first of `scores`. */
   score: Score
@@ -144,6 +146,12 @@ export interface WindowPlace {
   scores?: Score[]
 }
 
+export interface FieldError {
+  field: string
+  code: string
+  message: string
+}
+
 export class LaurelError extends Error {
   private constructor()
   /** One of docs/errors.md, or `network`, `timeout`, `no_token`, `bad_answer`, `queue_full`. */
@@ -151,6 +159,8 @@ export class LaurelError extends Error {
   /** 0 without an answer. */
   readonly status: number
   readonly detail: string
+  /** What is wrong with single fields of the request. Often empty. */
+  readonly errors: FieldError[]
   readonly requestId: string | null
   /** In seconds. */
   readonly retryAfter: number | null

@@ -1,4 +1,4 @@
-// Laurel's client. Apache-2.0. See laurel.d.ts.
+// Laurel's client. Apache-2.0.
 
 /** @typedef {import('./laurel.js').Options} Options */
 /** @typedef {import('./laurel.js').Query} Query */
@@ -16,11 +16,12 @@ export class LaurelError extends Error {
   /** @type {string | undefined} */
   idempotencyKey
 
-  /** @param {string} code @param {string} detail @param {Response} [response] */
-  constructor(code, detail, response) {
+  /** @param {string} code @param {string} detail @param {Response} [response] @param {any} errors */
+  constructor(code, detail, response, errors = []) {
     super(`${code}: ${detail}`)
     this.code = code
     this.detail = detail
+    this.errors = errors
     this.status = response?.status ?? 0
     this.requestId = response?.headers.get('X-Request-Id') ?? null
     this.retryAfter = Number(response?.headers.get('Retry-After')) || null
@@ -370,7 +371,7 @@ function answerOf(response, text) {
   if (response.ok && /ndjson|csv/.test(type)) return text
   const json = parse(text)
   if (response.ok && json) return json
-  if (type.includes('problem+json') && json?.code) throw new LaurelError(json.code, json.detail, response)
+  if (type.includes('problem+json') && json?.code) throw new LaurelError(json.code, json.detail, response, json.errors)
   throw new LaurelError('bad_answer', "The answer isn't from Laurel.", response)
 }
 

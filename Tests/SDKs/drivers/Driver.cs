@@ -37,6 +37,7 @@ static class Driver
     {
         ["error"] = error.Code, ["status"] = error.Status, ["detail"] = error.Detail, ["request"] = error.RequestId,
         ["retry_after"] = error.RetryAfter?.TotalSeconds, ["key"] = error.IdempotencyKey,
+        ["errors"] = error.Errors.Select(each => $"{each.Field} {each.Code} {each.Message}"),
     };
 
     static async Task Run(Document given)
@@ -103,8 +104,13 @@ static class Driver
                     ["at"] = entry?.UpdatedAt.Value.ToUnixTimeMilliseconds(),
                 };
             case "ranks":
-                var found = await board.RanksAsync(step.At<List<object>>("users").Cast<string>(), ranking);
-                return new Document { ["entries"] = found.Entries.Select(Row), ["not_found"] = found.NotFound };
+                var users = step.At<List<object>>("users").Cast<string>();
+                var found = await (step.At<bool>("sorted") ? board.RanksAsync(users, true, ranking) : board.RanksAsync(users, ranking));
+                return new Document
+                {
+                    ["entries"] = found.Entries.Select(Row), ["not_found"] = found.NotFound,
+                    ["relative"] = found.Entries.Select(each => each.RelativeRank ?? 0),
+                };
             case "together":
                 var places = await Task.WhenAll(Enumerable.Range(0, 5).Select(_ => board.SubmitAsync(user, 1)));
                 return new Document { ["ranks"] = places.Select(each => each.Rank) };

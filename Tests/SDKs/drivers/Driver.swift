@@ -21,9 +21,10 @@ func rows(_ page: Page?) throws -> JSON {
 }
 
 func problem(_ error: LaurelError) throws -> JSON {
-    try [
+    let errors: [String] = error.errors.map { "\($0.field) \($0.code) \($0.message)" }
+    return try [
         "error": json(error.code), "status": json(error.status), "detail": json(error.detail),
-        "request": json(error.requestID),
+        "request": json(error.requestID), "errors": json(errors),
         "retry_after": json(error.retryAfter?.components.seconds), "key": json(error.idempotencyKey),
     ]
 }
@@ -104,8 +105,13 @@ struct Driver {
                 "at": json(time),
             ]
         case "ranks":
-            let found = try await board.ranks(users: step["users"].array!.map { $0.string! }, in: ranking)
-            return try ["entries": .array(found.entries.map(row)), "not_found": json(found.notFound)]
+            let users = step["users"].array!.map { $0.string! }
+            let found = try await board.ranks(users: users, sorted: step["sorted"] == true, in: ranking)
+            let relative: [Int] = found.entries.map { $0.relativeRank ?? 0 }
+            return try [
+                "entries": .array(found.entries.map(row)), "not_found": json(found.notFound),
+                "relative": json(relative),
+            ]
         case "together":
             var ranks: [Int?] = []
             for task in (0..<5).map({ _ in Task { try await board.submit(user: user!, score: 1) } }) {

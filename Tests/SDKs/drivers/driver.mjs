@@ -12,7 +12,8 @@ const rows = page => (page ? { entries: page.entries.map(row), me: row(page.me),
 function problem(error) {
   if (!(error instanceof LaurelError)) throw error
   const { code, status, detail, requestId, retryAfter, idempotencyKey } = error
-  return { error: code, status, detail, request: requestId, retry_after: retryAfter, key: idempotencyKey }
+  const errors = error.errors.map(each => `${each.field} ${each.code} ${each.message}`)
+  return { error: code, status, detail, errors, request: requestId, retry_after: retryAfter, key: idempotencyKey }
 }
 
 const options = JSON.parse(process.argv[2])
@@ -57,8 +58,8 @@ async function call(step) {
       return { entry: row(entry), metadata: entry?.metadata, percentile: entry?.percentile, at: Date.parse(entry?.updatedAt ?? '') }
     }
     case 'ranks': {
-      const found = await board.ranks(step.users, ranking)
-      return { entries: found.entries.map(row), not_found: found.notFound }
+      const found = await board.ranks(step.users, { ...ranking, sorted: step.sorted })
+      return { entries: found.entries.map(row), not_found: found.notFound, relative: found.entries.map(each => each.relativeRank ?? 0) }
     }
     case 'together': return { ranks: await Promise.all(Array.from({ length: 5 }, async () => (await board.submit(user, 1)).rank)) }
     case 'request': return { answer: await laurel.request(step.method, step.path, step.body) }

@@ -34,7 +34,8 @@ def rows(page: Page | AsyncPage | None) -> Document:
 def problem(error: LaurelError) -> Document:
     return {
         "error": error.code, "status": error.status, "detail": error.detail, "request": error.request_id,
-        "retry_after": error.retry_after, "key": error.idempotency_key}
+        "retry_after": error.retry_after, "key": error.idempotency_key,
+        "errors": [f"{each.field} {each.code} {each.message}" for each in error.errors]}
 
 
 def user_of(item: Queued) -> object:
@@ -87,8 +88,10 @@ class Driver:
                 more = entry and {"metadata": entry.metadata, "percentile": entry.percentile, "at": entry.updated_at.timestamp() * 1000}
                 return {"entry": row(entry), **(more or {})}
             case "ranks":
-                found = await use(board.ranks, step["users"], **ranking)
-                return {"entries": list(map(row, found.entries)), "not_found": found.not_found}
+                found = await use(board.ranks, step["users"], sorted=step.get("sorted", False), **ranking)
+                return {
+                    "entries": list(map(row, found.entries)), "not_found": found.not_found,
+                    "relative": [each.relative_rank or 0 for each in found.entries]}
             case "together":
                 return {"ranks": [place.rank for place in await asyncio.gather(*(use(board.submit, user, 1) for _ in range(5)))]}
             case "request":

@@ -1,10 +1,20 @@
 """The error that calls raise, and what follows from it."""
 
 import random
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
 
 # Refusals that aren't about the score.
 WAITING = {"address_denied", "bad_answer", "missing_scope", "not_found", "plan_limit", "slow_body", "tenant_suspended"}
+
+
+@dataclass(frozen=True)
+class FieldError:
+    """What is wrong with one field of a request."""
+
+    field: str
+    code: str
+    message: str
 
 
 class LaurelError(Exception):
@@ -13,9 +23,12 @@ class LaurelError(Exception):
     `status` is 0 without an answer, and `retry_after` is in seconds. A submission can be sent again with `idempotency_key`.
     """
 
-    def __init__(self, code: str, detail: str, status: int = 0, headers: Mapping[str, str] | None = None) -> None:
+    def __init__(
+            self, code: str, detail: str, status: int = 0, headers: Mapping[str, str] | None = None,
+            errors: Sequence[FieldError] = ()) -> None:
         super().__init__(code, detail)
         self.code, self.detail, self.status = code, detail, status
+        self.errors = list(errors)
         self.request_id = (headers or {}).get("x-request-id")
         seconds = (headers or {}).get("retry-after", "")
         self.retry_after = int(seconds) if seconds.isdecimal() else None

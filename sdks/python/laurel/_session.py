@@ -12,7 +12,7 @@ from collections.abc import AsyncGenerator, Awaitable, Callable, Iterator, Mappi
 from contextlib import ExitStack, contextmanager
 from typing import Any, TypedDict
 
-from ._errors import LaurelError, backoff, is_passing
+from ._errors import FieldError, LaurelError, backoff, is_passing
 from ._http import FAILURES, Connection, Pool
 from ._values import Place, parse
 
@@ -152,7 +152,9 @@ class Session:
         if is_good and answer is not None:
             return answer
         if "problem+json" in kind and answer and "code" in answer:
-            raise LaurelError(answer["code"], answer.get("detail", ""), connection.status, connection.headers)
+            errors = [
+                FieldError(each.get("field", ""), each.get("code", ""), each.get("message", "")) for each in answer.get("errors") or []]
+            raise LaurelError(answer["code"], answer.get("detail", ""), connection.status, connection.headers, errors)
         raise LaurelError("bad_answer", "The answer isn't from Laurel.", connection.status, connection.headers)
 
     async def _read(self, connection: Connection, seconds: float | None = None) -> bytes:

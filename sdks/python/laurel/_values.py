@@ -46,7 +46,7 @@ class Scored:
 
 @dataclass(frozen=True)
 class Entry(Scored):
-    """Only `rank()` gives `total` and `percentile`."""
+    """Only `rank()` gives `total` and `percentile`, and only `ranks(sorted=True)` gives `relative_rank`."""
 
     rank: int
     user: str
@@ -54,11 +54,13 @@ class Entry(Scored):
     metadata: Document | None
     total: int | None
     percentile: float | None
+    relative_rank: int | None = None
 
     @classmethod
     def of(cls, row: Document) -> Self:
         return cls(
-            scores(row), row["rank"], row["user"], moment(row["updated_at"]), row.get("metadata"), row.get("total"), row.get("percentile"))
+            scores(row), row["rank"], row["user"], moment(row["updated_at"]), row.get("metadata"), row.get("total"), row.get("percentile"),
+            row.get("relative_rank"))
 
 
 @dataclass(frozen=True)

@@ -18,6 +18,8 @@ namespace Laurel
         public readonly long? Total;
         /// <summary>Only RankAsync gives it.</summary>
         public readonly double? Percentile;
+        /// <summary>The rank among the given users. Only RanksAsync with sorted gives it.</summary>
+        public readonly long? RelativeRank;
 
         internal Entry(object json)
         {
@@ -29,6 +31,7 @@ namespace Laurel
             Metadata = json.Get("metadata") as Dictionary<string, object>;
             Total = json.Number("total");
             Percentile = json.Get("percentile") as double? ?? json.Number("percentile");
+            RelativeRank = json.Number("relative_rank");
         }
     }
 

@@ -1,4 +1,5 @@
 using System;
+using System.Collections.Generic;
 using System.Diagnostics;
 using System.IO;
 using System.Text;
@@ -49,7 +50,8 @@ namespace Laurel
             var json = Fields.Parse(text);
             if (head.Status < 300 && json != null) return json;
             if (!head.Type.Contains("problem+json") || json.Text("code") == null) throw LaurelException.BadAnswer(head);
-            throw new LaurelException(json.Text("code"), json.Text("detail"), head);
+            var errors = json.Get("errors") as List<object> ?? new List<object>();
+            throw new LaurelException(json.Text("code"), json.Text("detail"), head) { Errors = errors.ConvertAll(each => new FieldError(each)) };
         }
 
         void Read(string line)

@@ -1,8 +1,22 @@
 using System;
+using System.Collections.Generic;
 using System.Linq;
 
 namespace Laurel
 {
+    /// <summary>What is wrong with one field of a request.</summary>
+    public sealed class FieldError
+    {
+        public readonly string Field, Code, Message;
+
+        internal FieldError(object json)
+        {
+            Field = json.Text("field");
+            Code = json.Text("code");
+            Message = json.Text("message");
+        }
+    }
+
     public sealed class LaurelException : Exception
     {
         // Refusals that aren't about the score.
@@ -12,6 +26,8 @@ namespace Laurel
         /// <summary>One of docs/errors.md, or network, timeout, no_token, bad_answer, queue_full.</summary>
         public string Code { get; }
         public string Detail { get; }
+        /// <summary>Often empty.</summary>
+        public IReadOnlyList<FieldError> Errors { get; internal set; } = new FieldError[0];
         /// <summary>0 without an answer.</summary>
         public int Status { get; }
         public string RequestId { get; }

@@ -76,9 +76,14 @@ namespace Laurel
         }
 
         /// <summary>Up to 500 users, in the given order.</summary>
-        public async Task<Ranks> RanksAsync(IEnumerable<string> users, Ranking ranking = null, CancellationToken cancel = default(CancellationToken))
+        public Task<Ranks> RanksAsync(IEnumerable<string> users, Ranking ranking = null, CancellationToken cancel = default(CancellationToken)) =>
+            RanksAsync(users, false, ranking, cancel);
+
+        /// <summary>With sorted, entries are in the order of their ranks, and have RelativeRank.</summary>
+        public async Task<Ranks> RanksAsync(
+            IEnumerable<string> users, bool sorted, Ranking ranking = null, CancellationToken cancel = default(CancellationToken))
         {
-            var request = new Request("POST", Path("ranks", Query(ranking)), "{\"users\":" + Json.Write(users) + "}");
+            var request = new Request("POST", Path("ranks", Query(ranking) + Pair("sorted", sorted ? "true" : null)), "{\"users\":" + Json.Write(users) + "}");
             return new Ranks(await session.RequestAsync(request, 0, cancel));
         }
 

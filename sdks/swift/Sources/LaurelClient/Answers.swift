@@ -12,6 +12,8 @@ public struct Entry: Sendable, Hashable {
     public let total: Int?
     /// Only `rank` gives it.
     public let percentile: Double?
+    /// The rank among the given users. Only `ranks` with `sorted` gives it.
+    public let relativeRank: Int?
 
     init(_ json: JSON) throws {
         rank = try required(json["rank"].int)
@@ -21,6 +23,7 @@ public struct Entry: Sendable, Hashable {
         metadata = json["metadata"]
         total = json["total"].int
         percentile = json["percentile"].number?.double
+        relativeRank = json["relative_rank"].int
     }
 }
 

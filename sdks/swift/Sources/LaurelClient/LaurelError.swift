@@ -1,9 +1,24 @@
 import Foundation
 
+/// What is wrong with one field of a request.
+public struct FieldError: Sendable, Hashable {
+    public let field: String
+    public let code: String
+    public let message: String
+
+    init(_ json: JSON) {
+        field = json["field"].string ?? ""
+        code = json["code"].string ?? ""
+        message = json["message"].string ?? ""
+    }
+}
+
 public struct LaurelError: Error, Hashable, LocalizedError, CustomStringConvertible {
     /// One of docs/errors.md, or `network`, `timeout`, `no_token`, `bad_answer`, `queue_full`.
     public let code: String
     public let detail: String
+    /// Often empty.
+    public let errors: [FieldError]
     /// 0 without an answer.
     public let status: Int
     public let requestID: String?
@@ -11,8 +26,9 @@ public struct LaurelError: Error, Hashable, LocalizedError, CustomStringConverti
     /// Of a submission: with this key it can be sent again.
     public internal(set) var idempotencyKey: String?
 
-    init(_ code: String, _ detail: String, _ head: Head? = nil) {
+    init(_ code: String, _ detail: String, _ head: Head? = nil, errors: [FieldError] = []) {
         self.code = code
+        self.errors = errors
         self.detail = detail
         status = head?.status ?? 0
         requestID = head?.requestID

@@ -72,10 +72,11 @@ public struct Leaderboard: Sendable {
         }
     }
 
-    /// Up to 500 users, in the given order.
-    public func ranks(users: [String], in ranking: Ranking = Ranking()) async throws -> Ranks {
+    /// Up to 500 users, in the given order, or with `sorted` in that of their ranks.
+    public func ranks(users: [String], sorted: Bool = false, in ranking: Ranking = Ranking()) async throws -> Ranks {
+        let query: Query = ranking.query + [("sorted", sorted ? "true" : nil)]
         let body: JSON = ["users": .array(users.map(JSON.string))]
-        return try await Ranks(session.request(Request("POST", path("ranks", ranking.query), body: body.text())))
+        return try await Ranks(session.request(Request("POST", path("ranks", query), body: body.text())))
     }
 
     /// Yields the page at once and after changes, and reconnects by itself. A slow reader gets the newest one.

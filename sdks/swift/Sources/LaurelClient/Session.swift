@@ -116,7 +116,8 @@ struct Session: Sendable {
         guard head.type.contains("problem+json"), let code = json["code"].string else {
             throw LaurelError.badAnswer(head)
         }
-        throw LaurelError(code, json["detail"].string ?? "", head)
+        let errors = (json["errors"].array ?? []).map { FieldError($0) }
+        throw LaurelError(code, json["detail"].string ?? "", head, errors: errors)
     }
 }
 

@@ -19,6 +19,16 @@ import Testing
         #expect(decimals.map { Words.number(.decimal($0)) } == ["1,234,567.5", "-1,234.05", "0.00005", "1,000.0"])
     }
 
+    @Test("Any two scores have a difference")
+    func differences() {
+        #expect(Words.difference(.integer(3), .integer(1203)) == "1,200")
+        #expect(Words.difference(.integer(0), .integer(.max)) == "9,223,372,036,854,775,807")
+        #expect(Words.difference(.integer(.min), .integer(0)) == Words.number(.decimal(0x1p63)))
+        #expect(Words.difference(.integer(-1), .integer(.max)) == Words.number(.decimal(0x1p63)))
+        #expect(Words.difference(.integer(.max), .integer(.min)) == Words.number(.decimal(0x1p64)))
+        #expect(Words.difference(.decimal(.infinity), .decimal(.infinity)) == "0")
+    }
+
     @Test("Times have their two largest units")
     func times() {
         #expect(

@@ -50,8 +50,10 @@ extension Words {
     package static func difference(_ first: Column.Value, _ second: Column.Value) -> String {
         if case .integer(let first) = first, case .integer(let second) = second {
             let (difference, overflows) = first.subtractingReportingOverflow(second)
-            if !overflows { return number(.integer(abs(difference))) }
+            if !overflows, difference != .min { return number(.integer(abs(difference))) }
         }
+        // Infinite scores of a sorted set can't be subtracted from each other.
+        if first.double == second.double { return "0" }
         return number(.decimal(abs(first.double - second.double)))
     }
 }

@@ -308,7 +308,7 @@ import Testing
             #expect(
                 ill.json["problems"] == [
                     "node 3 does not answer: away", "1 shard is without an owner: 0", "1 shard is quarantined: 2",
-                    "log LAUREL_test_0: 1 replica is behind or unreachable",
+                    "log LAUREL_test_0: 1 replica is behind or unreachable: n2",
                     "log LAUREL_test_0 is nearly full: 95 of 100 bytes",
                 ])
             #expect(ill.json["moves"] == [["from": "1", "shard": 1, "state": "moving", "to": "2"]])

@@ -38,10 +38,10 @@ struct ClusterStatus {
         }
         for group in logGroups {
             if let problem = group.problem { problems.append("log \(group.name): \(problem)") }
-            let behind = group.replicas.count { !$0.isCurrent }
-            if behind > 0 {
-                let are = behind == 1 ? "1 replica is" : "\(behind) replicas are"
-                problems.append("log \(group.name): \(are) behind or unreachable")
+            let behind: [String] = group.replicas.filter { !$0.isCurrent }.map(\.name)
+            if !behind.isEmpty {
+                let are = behind.count == 1 ? "1 replica is" : "\(behind.count) replicas are"
+                problems.append("log \(group.name): \(are) behind or unreachable: \(behind.joined(separator: ", "))")
             }
             if let used = group.byteCount, let most = group.byteCountMax, used > most / 10 * 9 {
                 problems.append("log \(group.name) is nearly full: \(used) of \(most) bytes")

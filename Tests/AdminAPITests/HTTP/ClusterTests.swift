@@ -316,6 +316,22 @@ import Testing
         }
     }
 
+    @Test("The status is shown while the database is unreachable, and says what it lacks")
+    func statusWithoutDatabase() async throws {
+        let site = try await AdminSite()
+        try await site.run { client in
+            site.office.database.isReachable = false
+            let status = try await client.get("cluster")
+            #expect(status.json["healthy"] == .boolean(false))
+            #expect(
+                status.json["problems"] == [
+                    "the control database can't be read: drains, removals, pins and other orders aren't shown",
+                    "node 4 is dead",
+                ])
+            #expect(status.json["shards"]?["owned"] == 4)
+        }
+    }
+
     @Test("No orders are made while the database is unreachable")
     func away() async throws {
         let site = try await AdminSite()

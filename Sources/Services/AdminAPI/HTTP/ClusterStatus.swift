@@ -10,8 +10,10 @@ struct ClusterStatus {
     private let logGroups: [LogCondition]
     private let shards: [ShardState]
     private let consumers: [ConsumerState]
+    private let knowsOrders: Bool
 
-    init(_ state: ClusterState, logGroups: [LogCondition]) {
+    init(_ state: ClusterState, logGroups: [LogCondition], knowsOrders: Bool = true) {
+        self.knowsOrders = knowsOrders
         self.state = state
         self.logGroups = logGroups
         shards = state.shards
@@ -21,6 +23,9 @@ struct ClusterStatus {
     /// Everything that needs attention. Moves in progress don't.
     var problems: [String] {
         var problems: [String] = []
+        if !knowsOrders {
+            problems.append("the control database can't be read: drains, removals, pins and other orders aren't shown")
+        }
         // Nodes without a share of the shards come and go with the load.
         for node in state.listed where node.member.state != .left || node.member.weight > 0 {
             let name = "node \(node.member.title)"

@@ -26,8 +26,23 @@ extension Administration {
 
     /// - Parameter shards: the shards on which nodes report; all if it is empty
     func state(ofShards shards: [Int] = [], _ call: AdminCall) async throws -> ClusterState {
-        let (inspection, name) = try cluster(call)
+        let (_, name) = try cluster(call)
         let orders = try await reading { try await store.orders(of: name) }
+        return try await state(ofShards: shards, with: orders, call)
+    }
+
+    /// Works without the control database too: an operator needs the status most during an outage.
+    func status(_ call: AdminCall) async throws -> ClusterStatus {
+        let (inspection, name) = try cluster(call)
+        let orders: [ClusterOrder]? = try? await store.orders(of: name)
+        let state = try await state(ofShards: [], with: orders ?? [], call)
+        return ClusterStatus(state, logGroups: await inspection.logGroups(), knowsOrders: orders != nil)
+    }
+
+    private func state(
+        ofShards shards: [Int], with orders: [ClusterOrder], _ call: AdminCall
+    ) async throws -> ClusterState {
+        let (inspection, name) = try cluster(call)
         return ClusterState(
             cluster: name, shardCount: inspection.shardCount, nodes: await inspection.nodes(shards: shards),
             orders: orders, division: inspection.layout.isDividing ? inspection.layout : nil)

@@ -6,9 +6,8 @@ import NodeCalls
 extension AdminRoute {
     static let nodes: [AdminRoute] = [
         AdminRoute(.get, "cluster") { exchange in
-            let inspection = try exchange.administration.inspection(exchange.call)
-            let state = try await exchange.administration.state(exchange.call)
-            return AdminAnswer(ClusterStatus(state, logGroups: await inspection.logGroups()).json)
+            let status = try await exchange.administration.status(exchange.call)
+            return AdminAnswer(status.json)
         },
         AdminRoute(.get, "nodes") { exchange in
             let state = try await exchange.administration.state(exchange.call)

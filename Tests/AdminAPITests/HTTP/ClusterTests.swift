@@ -316,6 +316,16 @@ import Testing
         }
     }
 
+    @Test("A refusal has the name of the node beside its number")
+    func namedRefusals() async throws {
+        let site = try await AdminSite()
+        site.cluster.change { $0.sights[3].member.name = "db4" }
+        try await site.run { client in
+            let refused = try await client.post("shards/0/move", #"{"to":"db4"}"#)
+            #expect(refused.json["detail"] == "Node db4 (4) is dead.")
+        }
+    }
+
     @Test("The status is shown while the database is unreachable, and says what it lacks")
     func statusWithoutDatabase() async throws {
         let site = try await AdminSite()

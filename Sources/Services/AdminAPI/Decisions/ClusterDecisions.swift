@@ -35,7 +35,7 @@ struct Signature {
 extension ClusterState {
     func drain(_ number: UInt64, _ signature: Signature) throws(AdminProblem) -> ClusterDecision {
         let node = try node(number)
-        guard !isRemoved(node) else { throw AdminProblem(.notPossible, "Node \(number) was removed.") }
+        guard !isRemoved(node) else { throw AdminProblem(.notPossible, "Node \(node.member.title) was removed.") }
         let others = nodes.filter { other in
             other.member.id != node.member.id && other.member.state == .alive && other.member.weight > 0
                 && !isDrained(other) && !isRemoved(other)
@@ -63,17 +63,17 @@ extension ClusterState {
             guard !node.member.isPresent else {
                 throw AdminProblem(
                     .notPossible,
-                    "Node \(number) is \(node.member.state.rawValue): stop it first. With force, it hands over all of "
-                        + "its shards and gets none until it is resumed."
+                    "Node \(node.member.title) is \(node.member.state.rawValue): stop it first. With force, it hands "
+                        + "over all of its shards and gets none until it is resumed."
                 )
             }
             let owned = shards(ownedBy: number)
             guard owned.isEmpty else {
                 throw AdminProblem(
                     .notPossible,
-                    "By their logs, node \(number) still owns \(owned.count) shards, beginning with \(owned[0].id). "
-                        + "Other nodes will take them over soon. With force, the node is removed now, and its pins "
-                        + "are lifted."
+                    "By their logs, node \(node.member.title) still owns \(owned.count) shards, beginning with "
+                        + "\(owned[0].id). Other nodes will take them over soon. With force, the node is removed now, "
+                        + "and its pins are lifted."
                 )
             }
         }
@@ -93,16 +93,17 @@ extension ClusterState {
             throw AdminProblem(.notPossible, "Shard \(id) is quarantined: \(reason).")
         }
         let target = try node(number)
+        let title = target.member.title
         guard target.member.state == .alive, !isRemoved(target) else {
             let state = isRemoved(target) ? "removed" : target.member.state.rawValue
-            throw AdminProblem(.notPossible, "Node \(number) is \(state).")
+            throw AdminProblem(.notPossible, "Node \(title) is \(state).")
         }
         guard !isDrained(target), target.member.weight > 0 else {
             throw AdminProblem(
-                .notPossible, "Node \(number) is drained or has no weight, so it takes no shards: resume it first.")
+                .notPossible, "Node \(title) is drained or has no weight, so it takes no shards: resume it first.")
         }
         guard case .success? = target.report else {
-            throw AdminProblem(.notPossible, "Node \(number) does not answer.")
+            throw AdminProblem(.notPossible, "Node \(title) does not answer.")
         }
         let sight = shard.views.first { $0.node == number }?.sight
         // A node must have the shard in memory before it becomes the owner.

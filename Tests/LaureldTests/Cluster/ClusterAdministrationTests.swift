@@ -105,6 +105,9 @@ extension RealClusters {
             #expect(try site.node(1)["name"] as? String == "node-2")
             #expect(try site.laurel("nodes", "drain", "node-2", "--dry-run").output == planned.output)
             #expect(try site.laurel("nodes", "drain", "node-9", "--dry-run").code == 3)
+            let named = try site.laurel("shards", "list", "--names").output
+            #expect(named.contains("node-2") && !named.contains(id), "\(named)")
+            #expect(try site.laurel("shards", "list").output.contains(id))
             #expect(try site.node(1)["drained"] as? Bool == false)
             let ordered = try site.laurel("nodes", "drain", id, "--no-wait")
             #expect(ordered.code == 0, "\(ordered.complaint)")

@@ -18,12 +18,19 @@ struct Shards: ParsableCommand {
         static let configuration = CommandConfiguration(
             abstract:
                 "List all shards: their owners, and their followers with the number of records that each is behind.")
+        @Flag(help: "Show nodes by their names. The default on a terminal.") var names = false
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run {
-                let shards: Answer<Page<Shard>> = try await $0.send(.get, "shards")
-                try options.show(shards.content.items, as: Shards.columns)
+            try await options.run { client in
+                let shards: Answer<Page<Shard>> = try await client.send(.get, "shards")
+                guard !options.json, names || Output.isTerminal else {
+                    return try options.show(shards.content.items, as: Shards.columns)
+                }
+                let nodes: Answer<Page<Node>> = try await client.send(.get, "nodes")
+                let known: [Node] = nodes.content.items.map(\.content)
+                let named: [Shard] = shards.content.items.map { $0.content.naming(known) }
+                Output.say(Table(columns: Shards.columns, items: named).text)
             }
         }
     }
@@ -142,4 +149,19 @@ struct Shards: ParsableCommand {
         Column("kind", \.kind), Column("shard", \.shard), Column("state", \.state), Column("reason", \.reason),
         Column("by", \.by), Column("at", \.at),
     ]
+}
+
+extension Shard {
+    /// With names in place of the numbers of nodes. A node keeps its number if it has no name, or shares it.
+    fileprivate func naming(_ nodes: [Node]) -> Shard {
+        func title(_ id: String) -> String {
+            guard let name = nodes.first(where: { $0.id == id })?.name, !name.isEmpty else { return id }
+            return nodes.contains(where: { $0.name == name && $0.id != id }) ? id : name
+        }
+        var named = self
+        named.owner = owner.map(title)
+        named.pinnedTo = pinnedTo.map(title)
+        named.followers = followers.map { Follower(node: title($0.node), lag: $0.lag) }
+        return named
+    }
 }

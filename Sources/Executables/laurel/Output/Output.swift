@@ -26,9 +26,11 @@ enum Output {
         throw Failure(.unwritten, "The command was done all the same.")
     }
 
+    static var isTerminal: Bool { isatty(STDOUT_FILENO) == 1 }
+
     /// Clears the screen of a terminal.
     static func clear() {
-        if isatty(STDOUT_FILENO) == 1 { say("\u{1B}[2J\u{1B}[H") }
+        if isTerminal { say("\u{1B}[2J\u{1B}[H") }
     }
 
     static func complain(_ text: String) {

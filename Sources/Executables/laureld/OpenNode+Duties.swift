@@ -3,6 +3,7 @@ import ControlPlane
 import Feeds
 import LaureldSettings
 import Leaderboards
+import Logging
 import NodeCalls
 import NodeLink
 import NodeRuntime

@@ -54,7 +54,7 @@ extension CommandRunner {
         if onlyIfFree, old != nil { return reply.integer(0) }
         if name.elementsEqual(new) {
             // Nothing changes.
-        } else if shard.mayUseNewOperations {
+        } else if item.isValue || isWorkedOut(membersOf: item.byteCount, count: 0) {
             try old?.requirePlain()
             shard.rename(key(name), to: key(new), seed: seed, into: &record)
         } else {

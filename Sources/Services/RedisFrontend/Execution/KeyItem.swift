@@ -16,6 +16,8 @@ enum KeyItem {
         }
     }
 
+    var isValue: Bool { if case .value = self { true } else { false } }
+
     /// As TYPE says it.
     var type: String {
         guard case .value(let value) = self else { return "zset" }

@@ -74,7 +74,7 @@ class LargeSets(Session):
             add(dict(entries[start:start + 250]))
 
     def test_sorted_sets_are_copied_combined_renamed_and_trimmed(self) -> None:
-        client = self.client
+        client, leaderboards = self.client, self.client.dbsize()
         self.fill(lambda part: client.zadd("{a}day", part))
         client.expireat("{a}day", 4_000_000_000)
         client.sadd("friends", *list(LARGE)[10:13], "stranger")
@@ -89,7 +89,7 @@ class LargeSets(Session):
             self.assertEqual(client.zremrangebyrank(tag + "week", 0, -3), len(LARGE) - 2)
             self.assertEqual([score for _, score in pairs(client.zrange(tag + "week", 0, -1, withscores=True))], [11996, 11998])
             self.assertEqual(len(client.zpopmin(tag + "rest", len(LARGE))), len(LARGE) - 1)
-        self.assertEqual(client.dbsize(), 7)
+        self.assertEqual(client.dbsize(), leaderboards + 7)
 
     def test_hashes_and_sets_are_copied_combined_and_renamed(self) -> None:
         client = self.client

@@ -95,7 +95,8 @@ struct CrossingTests {
         for steps in 0... {
             let shards = try await prepared()
             let wasInterrupted = try await shards.run(interruptedAfter: steps, by: "ZINCRBY week1 100 ann") {
-                #expect(try await shards.transaction(["ZUNIONSTORE week1 2 week1 day0"] + more).hasPrefix(":241"))
+                let replies = try await shards.transaction(["ZUNIONSTORE week1 2 week1 day0"] + more)
+                #expect(replies.hasPrefix(":241"))
             }
             guard wasInterrupted else { return #expect(steps > 8) }
             #expect(

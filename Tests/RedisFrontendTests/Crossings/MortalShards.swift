@@ -52,7 +52,8 @@ final class MortalShards: SortedSetService, @unchecked Sendable {
         interruption = nil
         for shard in shards { shard.holds.releaseAll() }
         let shard = shards[place(of: command.keys[0]).index]
-        var (runner, record) = (runner(on: shard), shard.makeRecord(at: now))
+        var runner = runner(on: shard)
+        var record = shard.makeRecord(at: now)
         runner.run(command.command, &record)
     }
 

@@ -1,8 +1,8 @@
-internal import Glibc
 internal import Leaderboards
 import NodeCalls
 internal import RESP
 internal import Synchronization
+internal import Telemetry
 internal import Tenancy
 
 // Commands about the connection and the server, which need no data.
@@ -160,12 +160,11 @@ extension ClientSession {
     // MARK: What the server is
 
     private mutating func tellTime() {
-        var now = timeval()
-        gettimeofday(&now, nil)
+        let (seconds, nanoseconds) = Stopwatch.now.quotientAndRemainder(dividingBy: 1_000_000_000)
         answer { writer in
             writer.arrayHeader(2)
-            writer.bulk(String(now.tv_sec))
-            writer.bulk(String(now.tv_usec))
+            writer.bulk(String(seconds))
+            writer.bulk(String(nanoseconds / 1000))
         }
     }
 

@@ -88,7 +88,7 @@ class Driver:
                 more = entry and {"metadata": entry.metadata, "percentile": entry.percentile, "at": entry.updated_at.timestamp() * 1000}
                 return {"entry": row(entry), **(more or {})}
             case "ranks":
-                found = await use(board.ranks, step["users"], sorted=step.get("sorted", False), **ranking)
+                found = await use(board.ranks, step["users"], by_rank=step.get("sorted", False), **ranking)
                 return {
                     "entries": list(map(row, found.entries)), "not_found": found.not_found,
                     "relative": [each.relative_rank or 0 for each in found.entries]}

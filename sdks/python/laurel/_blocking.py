@@ -122,9 +122,9 @@ class Leaderboard:
         """None if the user has no entry."""
         return wait(self._board.rank(user, **query))
 
-    def ranks(self, users: Sequence[str], *, sorted: bool = False, **query: Unpack[Ranking]) -> Ranks:
-        """Up to 500 users, in the given order, or with `sorted` in that of their ranks."""
-        return wait(self._board.ranks(users, sorted=sorted, **query))
+    def ranks(self, users: Sequence[str], *, by_rank: bool = False, **query: Unpack[Ranking]) -> Ranks:
+        """Up to 500 users, in the given order, or with `by_rank` in that of their ranks."""
+        return wait(self._board.ranks(users, by_rank=by_rank, **query))
 
     def live(self, **query: Unpack[Query]) -> Generator[Page, None, None]:
         """Yields the page at once and after changes, and reconnects by itself."""

@@ -84,9 +84,9 @@ class AsyncLeaderboard:
                 return None
             raise
 
-    async def ranks(self, users: Sequence[str], *, sorted: bool = False, **query: Unpack[Ranking]) -> Ranks:
-        """Up to 500 users, in the given order, or with `sorted` in that of their ranks."""
-        answer = await self._session.request("POST", self._path("ranks", {**query, "sorted": sorted or None}), {"users": users})
+    async def ranks(self, users: Sequence[str], *, by_rank: bool = False, **query: Unpack[Ranking]) -> Ranks:
+        """Up to 500 users, in the given order, or with `by_rank` in that of their ranks."""
+        answer = await self._session.request("POST", self._path("ranks", {**query, "sorted": by_rank or None}), {"users": users})
         return Ranks([Entry.of(row) for row in answer["entries"]], answer["not_found"], answer["total"])
 
     async def live(self, **query: Unpack[Query]) -> AsyncGenerator[AsyncPage, None]:

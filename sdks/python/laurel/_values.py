@@ -46,7 +46,7 @@ class Scored:
 
 @dataclass(frozen=True)
 class Entry(Scored):
-    """Only `rank()` gives `total` and `percentile`, and only `ranks(sorted=True)` gives `relative_rank`."""
+    """Only `rank()` gives `total` and `percentile`, and only `ranks(by_rank=True)` gives `relative_rank`."""
 
     rank: int
     user: str

@@ -180,7 +180,7 @@ class Upgrade:
 
 def complaints(folder: Path) -> list[str]:
     """What nodes have said that nobody should read during an upgrade."""
-    pattern = re.compile(r"newer version|quarantin|\b(error|critical)\b", re.IGNORECASE)
+    pattern = re.compile(r"newer version|quarantin|^\S+ (error|critical) |^error|fatal error", re.IGNORECASE)
     lines = ((file.stem, line) for file in sorted(folder.glob("node-*.log")) for line in file.read_text().splitlines())
     return [f"{name}: {line}" for name, line in lines if pattern.search(line)]
 

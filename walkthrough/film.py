@@ -3,7 +3,7 @@
 
     film.py LAURELD FILM
 
-`make walkthrough` runs it. The film takes about as long as the recording, some two minutes.
+`make walkthrough` runs it. The film takes about as long as the recording, some three minutes.
 """
 
 import base64
@@ -199,6 +199,10 @@ def play(server: Server, guide: Guide) -> None:
     guide.say("Beside it: their other laps, and those of the best.")
     guide.click(page.get_by_role("button", name="Hide it").first)
     guide.say("One click, or the key H. And Undo, should we be wrong.")
+    guide.click(page.get_by_role("link", name="Players", exact=True).first)
+    guide.say("How many play each day, and how many come back.")
+    guide.click(page.get_by_role("link", name="Hidden and banned players"))
+    guide.say("Whoever is hidden stands here, and can be shown again at any time.")
 
     guide.type(page.get_by_label("Find a player"), "Mira")
     page.keyboard.press("Enter")
@@ -212,6 +216,8 @@ def play(server: Server, guide: Guide) -> None:
     guide.click(page.get_by_label("read", exact=True))
     guide.click(page.get_by_role("button", name="Make a key"))
     guide.say("A key for the website, which can only read. It's shown this once.")
+    guide.click(page.get_by_role("link", name="Plan", exact=True).first)
+    guide.say("What the game uses, and how much the plan allows.")
     guide.click(page.get_by_role("link", name="Today"))
     guide.say("That was the first day. Nobody had to read a manual.")
 

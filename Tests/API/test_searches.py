@@ -115,7 +115,7 @@ class Searches(Stage):
         self.assertEqual([self.read("tiers", ranks=1, user=user)["me"]["tier"] for user in ("max", "a", "min")], [1, 1, 2])
 
     def test_a_score_on_the_edge_of_a_bucket_is_in_it(self) -> None:
-        self.create("race", {"columns": [{"type": "decimal"}]})
+        self.create("race", {"columns": [{"type": "decimal"}], "dimensions": ["team"]})
         for tenths in range(-3, 7):
             self.enter(f"u{tenths}", tenths / 10)
         buckets = self.read("histogram", buckets=10, max_score=0.7)["buckets"]

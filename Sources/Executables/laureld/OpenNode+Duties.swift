@@ -3,7 +3,6 @@ import ControlPlane
 import Feeds
 import LaureldSettings
 import Leaderboards
-import Logging
 import NodeCalls
 import NodeLink
 import NodeRuntime
@@ -67,11 +66,7 @@ extension OpenNode {
 
     /// The same for Redis transactions, also on a node without a Redis port.
     var crossingFinisher: any Service {
-        let (node, finisher, logger) = (node, CrossingFinisher(service, configuration: redis), context.logger)
-        return SoleDuty(complaint: "", pause: .zero, logger: logger, start: (), isResponsible: { true }) { _ in
-            await finisher.run(taking: node.takeOverdueCrossings) {
-                logger.warning("a Redis transaction is finished later: \($0.text)")
-            }
+        CrossingFinisher(service, configuration: redis, logger: context.logger) { [node] in node.takeOverdueCrossings()
         }
     }
 

@@ -63,7 +63,7 @@ final class MortalShards: SortedSetService, @unchecked Sendable {
 
     /// Does what the owners of overdue intents do, as far as the shards let them.
     func finish(_ intents: [[UInt8]]) async {
-        for intent in intents { try? await CrossingFinisher(self, configuration: Self.configuration).finish(intent) }
+        for intent in intents { try? await CrossingCourier(self, Self.configuration).finish(intent) }
     }
 
     /// Runs commands as a transaction. Returns their replies on one line.

@@ -43,8 +43,7 @@ extension ValueOperation: ByteCoded {
         case .putFields(let kind, let fields):
             writer.write(UInt8(3))
             writer.write(kind.rawValue)
-            writer.writeCount(fields.count)
-            writer.writeRuns(of: fields)
+            fields.write(to: &writer)
         case .removeFields(let names):
             writer.write(UInt8(4))
             writer.writeCount(names.count)
@@ -67,11 +66,7 @@ extension ValueOperation: ByteCoded {
         case 2: change = .patch(offset: try reader.readCount(atMost: 1 << 24), try reader.readArray())
         case 3:
             guard let kind = ValueKind(rawValue: try reader.read()), kind != .string else { throw .invalid("kind") }
-            var fields: [ValueField] = []
-            for _ in try reader.readIndices() {
-                fields.append(ValueField(try reader.readArray(), try reader.readArray()))
-            }
-            change = .putFields(kind, fields)
+            change = .putFields(kind, try reader.readValue())
         case 4:
             var names: [[UInt8]] = []
             for _ in try reader.readIndices() { names.append(try reader.readArray()) }
@@ -83,11 +78,14 @@ extension ValueOperation: ByteCoded {
     }
 }
 
-extension ByteWriter {
-    mutating func writeRuns(of fields: [ValueField]) {
-        for field in fields {
-            writeRun(field.name)
-            writeRun(field.value)
-        }
+// A field: a run for its name, and one for its value.
+extension ValueField: ByteCoded {
+    package func write(to writer: inout ByteWriter) {
+        writer.writeRun(name)
+        writer.writeRun(value)
+    }
+
+    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        self.init(try reader.readArray(), try reader.readArray())
     }
 }

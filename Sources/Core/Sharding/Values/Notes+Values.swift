@@ -69,7 +69,7 @@ extension Notes {
         while head.large == nil, let field = rest.popFirst() {
             let (place, count) = head.find(field.name)
             var writer = ByteWriter(capacity: field.name.count + field.value.count + 16)
-            writer.writeRuns(of: [field])
+            field.write(to: &writer)
             head.packed.replaceSubrange(place ?? head.packed.count..<head.packed.count, with: writer.bytes)
             if (place == nil && count >= ValueHead.packedCountMax) || head.packed.count > ValueHead.packedByteCountMax {
                 rest = (head.packedFields + rest)[...]

@@ -101,11 +101,7 @@ final class BlockedPop: WaitingWork, @unchecked Sendable {
 
 // The keys belong to another node, or to several shards. Clients can't be blocked there, so this node asks repeatedly.
 extension BlockedPop {
-    private var nothing: ByteBuffer {
-        var writer = ReplyWriter(version: reply.version)
-        writer.nullArray()
-        return writer.buffer
-    }
+    private var nothing: ByteBuffer { ByteBuffer(nothingIn: reply.version) }
 
     private func askShards() async {
         context.clients.polling.add(1, ordering: .relaxed)

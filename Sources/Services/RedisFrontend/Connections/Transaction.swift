@@ -91,9 +91,7 @@ extension ClientSession {
 
     private func fingerprint(of key: LeaderboardKey) async throws(ServiceError) -> SetFingerprint {
         do throws(ServiceError) {
-            return try await context.service.perform(
-                at: context.service.place(of: key), loading: [key], changing: false
-            ) { shard, record, _ in shard.fingerprint(of: key, at: record.time) }
+            return try await context.execution.fingerprint(of: key)
         } catch {
             guard error.isRouted, let forwarder = context.forwarder else { throw error }
             return try await forwarder.fingerprint(of: key, after: error)

@@ -54,15 +54,14 @@ extension Crossing {
         var before = Array(piece.arguments[0..<names.startIndex])
         // It ends with the number of keys, unless it is the name alone.
         if before.count > 1 { before[before.count - 1] = [UInt8(ascii: "1")] }
-        var nothing = ReplyWriter(version: version)
-        nothing.nullArray()
+        let nothing = ByteBuffer(nothingIn: version)
         var seen: Set<Argument> = []
         for name in names where seen.insert(name).inserted {
             let reply = try await run(
                 piece.derived(before + [name] + piece.arguments[names.endIndex...]), number(index, .taking))
-            if reply != nothing.buffer { return reply }
+            if reply != nothing { return reply }
         }
-        return nothing.buffer
+        return nothing
     }
 
     /// SMOVE

@@ -1,39 +1,52 @@
+package import Logging
 package import NodeCalls
+internal import ServiceLifecycle
 internal import Sharding
 internal import Synchronization
 
 /// Finishes Redis transactions with keys in several shards, if the node that began them died or lost a shard.
-package struct CrossingFinisher: Sendable {
+package struct CrossingFinisher: Service {
     private let courier: CrossingCourier
+    private let overdue: @Sendable () -> [[UInt8]]
+    private let logger: Logger
 
-    package init(_ service: any SortedSetService, configuration: RedisConfiguration) {
+    /// - Parameter overdue: `Node.takeOverdueCrossings`. It returns an intent again if that is left
+    package init(
+        _ service: any SortedSetService, configuration: RedisConfiguration, logger: Logger,
+        overdue: @escaping @Sendable () -> [[UInt8]]
+    ) {
         courier = CrossingCourier(service, configuration)
+        self.overdue = overdue
+        self.logger = logger
     }
 
-    /// Runs until it is cancelled. None waits for another, since one may wait for a long RENAME that is still under way.
-    ///
-    /// - Parameters:
-    ///   - overdue: `Node.takeOverdueCrossings`. It returns an intent again if that is left
-    ///   - failed: told why one is left
-    package func run(taking overdue: () -> [[UInt8]], failed: @escaping @Sendable (ServiceError) -> Void) async {
+    /// None waits for another, since one may wait for a long RENAME that is still under way.
+    package func run() async {
         let busy = BusyIntents()
-        await withDiscardingTaskGroup { group in
-            while (try? await Task.sleep(for: .milliseconds(250))) != nil {
-                for bytes in overdue() where busy.begin(bytes) {
-                    group.addTask {
-                        do throws(ServiceError) { try await finish(bytes) } catch { failed(error) }
-                        busy.end(bytes)
+        await cancelWhenGracefulShutdown {
+            await withDiscardingTaskGroup { group in
+                while (try? await Task.sleep(for: .milliseconds(250))) != nil {
+                    for bytes in overdue() where busy.begin(bytes) {
+                        group.addTask {
+                            defer { busy.end(bytes) }
+                            do throws(ServiceError) { try await courier.finish(bytes) } catch {
+                                logger.warning("a Redis transaction is finished later: \(error.text)")
+                            }
+                        }
                     }
                 }
             }
         }
     }
+}
 
+extension CrossingCourier {
+    /// Makes another attempt at the crossing of a stored intent.
     func finish(_ bytes: [UInt8]) async throws(ServiceError) {
         let intent: CrossingIntent = try decodeRequest(bytes)
-        let commands = try intent.commands.prepared(courier.configuration)
+        let commands = try intent.commands.prepared(configuration)
         guard !commands.isEmpty else { throw .corrupted("a transaction has no commands") }
-        try await Crossing(commands, version: intent.commands.version, id: intent.crossing, by: courier).finish()
+        try await Crossing(commands, version: intent.commands.version, id: intent.crossing, by: self).finish()
     }
 }
 

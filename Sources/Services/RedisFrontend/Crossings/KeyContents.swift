@@ -68,11 +68,7 @@ extension KeyContents: ByteCoded {
         writer.writeOptional(deadline)
         writer.writeOptional(count: next)
         writer.write(flag: isExact)
-        writer.writeCount(fields.count)
-        for field in fields {
-            writer.writeRun(field.name)
-            writer.writeRun(field.value)
-        }
+        fields.write(to: &writer)
     }
 
     init(from reader: inout ByteReader) throws(ByteReader.Problem) {
@@ -83,10 +79,7 @@ extension KeyContents: ByteCoded {
         deadline = try reader.readOptionalTime()
         next = try reader.readOptionalCount()
         isExact = try reader.readFlag()
-        for _ in 0..<(try reader.readCount()) {
-            let field = ValueField(try reader.readArray(), try reader.readArray())
-            if kind == .sortedSet, Self.score(of: field).isNaN { throw .invalid("score") }
-            fields.append(field)
-        }
+        fields = try reader.readValue()
+        if kind == .sortedSet, fields.contains(where: { Self.score(of: $0).isNaN }) { throw .invalid("score") }
     }
 }

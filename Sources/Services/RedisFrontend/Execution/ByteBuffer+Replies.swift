@@ -1,13 +1,20 @@
 internal import NIOCore
 internal import RESP
 
-// Single replies that are the same in both versions of the protocol.
+// Single replies.
 extension ByteBuffer {
     static let ok = ByteBuffer(string: "+OK\r\n")
 
     init(_ error: CommandError) {
         var writer = ReplyWriter()
         writer.error(error)
+        self = writer.buffer
+    }
+
+    /// What a pop returns if it finds no entry.
+    init(nothingIn version: ProtocolVersion) {
+        var writer = ReplyWriter(version: version)
+        writer.nullArray()
         self = writer.buffer
     }
 

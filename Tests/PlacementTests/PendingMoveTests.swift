@@ -25,10 +25,7 @@ struct PendingMoveTests {
         #expect(!pending.isEmpty)
         while let shard = pending.isEmpty ? nil : pending.keys.sorted()[random.below(pending.count)] {
             owners[shard] = pending.removeValue(forKey: shard)
-            // It doesn't matter what a node was told before, or in which order.
-            let table = PlacementTable(shards, on: nodes, current: owners, orders: orders) { _ in
-                nodes.map(\.id).shuffled(using: &random)
-            }
+            let table = PlacementTable(shards, on: nodes.shuffled(using: &random), current: owners, orders: orders)
             #expect(targets(owners, table) == pending)
         }
     }

@@ -11,9 +11,11 @@ struct FollowerChoice {
     let members: PoolMembers
 
     /// Fewer than `count` if there are no more.
-    func followers(of shard: ShardID, owner: NodeID, count: Int) -> [NodeID] {
+    ///
+    /// - Parameter zone: the owner's, if it isn't among the nodes
+    func followers(of shard: ShardID, owner: NodeID, in zone: Zone? = nil, count: Int) -> [NodeID] {
         var usesOfZone: [Zone: Int] = [:]
-        if let profile = nodes.first(where: { $0.id == owner }) { usesOfZone[profile.zone] = 1 }
+        if let zone = nodes.first(where: { $0.id == owner })?.zone ?? zone { usesOfZone[zone] = 1 }
         var remaining = preference(of: shard).filter { nodes[$0].id != owner }
         var followers: [NodeID] = []
         while followers.count < count, !remaining.isEmpty {

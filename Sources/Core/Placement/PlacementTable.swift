@@ -1,7 +1,8 @@
 package import Leaderboards
 
 /// Which node should own each shard and which should follow it: a function of the nodes present and of the current
-/// owners. It only suggests; the log decides who owns a shard.
+/// owners. It only suggests; the log decides who owns a shard. It must not depend on an earlier table: two nodes could then
+/// each take the other for the target of a shard, and neither would claim it.
 ///
 /// Invariants: no node owns more than a tenth above its share of its pool, or the least that can't be avoided, unless
 /// pins want it; from one table to the next only as many shards move as must (docs/decisions/0013); a pinned shard is
@@ -19,11 +20,10 @@ package struct PlacementTable: Hashable, Sendable {
     ///   - nodes: in any order; of several with the same id one counts
     ///   - current: the known owners. A shard stays where it is within the bounds
     ///   - orders: what operators want
-    ///   - copies: the followers of a shard whose owner is gone, in the order in which they get it before others. Not
-    ///     asked if the owner is present and takes no shards
+    ///   - zones: those of owners that are gone. They decide which nodes have followed their shards, and get them first
     package init(
         _ shards: ShardSet, on nodes: [NodeProfile], current: [ShardID: NodeID] = [:],
-        orders: PlacementOrders = .none, copies: (ShardID) -> [NodeID] = { _ in [] }
+        orders: PlacementOrders = .none, zones: [NodeID: Zone] = [:]
     ) {
         self.shards = shards
         self.orders = orders
@@ -32,12 +32,8 @@ package struct PlacementTable: Hashable, Sendable {
         var balancing = Balancing(
             shards: shards, nodes: self.nodes, members: members, current: current, pins: orders.pins)
         let choice = FollowerChoice(shards: shards, nodes: self.nodes, members: members)
-        let present = Set(nodes.map(\.id))
         owners = balancing.owners { shard in
-            // While an owner that takes no shards is present, all nodes know the shard's followers, and always the same
-            // ones.
-            guard let owner = current[shard], present.contains(owner) else { return copies(shard) }
-            return choice.followers(of: shard, owner: owner, count: present.count)
+            current[shard].map { choice.followers(of: shard, owner: $0, in: zones[$0], count: nodes.count) } ?? []
         }
     }
 
@@ -49,9 +45,8 @@ package struct PlacementTable: Hashable, Sendable {
 
     /// The same, with other orders.
     package func adapted(to nodes: [NodeProfile], _ orders: PlacementOrders) -> PlacementTable {
-        PlacementTable(shards, on: nodes, current: current, orders: orders) {
-            followers(of: $0, count: self.nodes.count)
-        }
+        let zones = Dictionary(uniqueKeysWithValues: self.nodes.map { ($0.id, $0.zone) })
+        return PlacementTable(shards, on: nodes, current: current, orders: orders, zones: zones)
     }
 
     /// The owner of each shard.

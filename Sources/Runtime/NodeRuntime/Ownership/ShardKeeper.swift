@@ -54,6 +54,7 @@ actor ShardKeeper {
         var profiles: [NodeProfile]
         var owners: [ShardID: NodeID]
         var orders: PlacementOrders
+        var zones: [NodeID: Zone]
         var shardCount: Int
     }
 
@@ -232,15 +233,17 @@ actor ShardKeeper {
         if isDraining {
             for index in profiles.indices where profiles[index].id == me { profiles[index].weight = 0 }
         }
-        let basis = TableBasis(profiles: profiles, owners: owners, orders: orders, shardCount: shards.count)
+        let basis = TableBasis(
+            profiles: profiles, owners: owners, orders: orders, zones: zonesOfAbsent, shardCount: shards.count)
         guard basis != tableBasis else { return }
         if profiles != tableBasis?.profiles || orders != tableBasis?.orders { following = [:] }
         tableBasis = basis
-        let before = table
-        table = PlacementTable(shardSet, on: profiles, current: owners, orders: orders) { shard in
-            before.nodes.isEmpty || shard.number >= before.shards.count
-                ? [] : before.followers(of: shard, count: before.nodes.count)
-        }
+        table = PlacementTable(shardSet, on: profiles, current: owners, orders: orders, zones: basis.zones)
+    }
+
+    var zonesOfAbsent: [NodeID: Zone] {
+        let absent = cluster.membership.members().filter { $0.state != .alive }
+        return Dictionary(absent.map { ($0.id, Zone($0.zone)) }) { first, _ in first }
     }
 
     /// Carries out a step of a shard that is marked as busy.

@@ -347,12 +347,9 @@ let package = Package(
         .target(
             name: "RedisFrontend",
             dependencies: [
-                "Signals", "Telemetry", "NodeCalls", "Outboxes", "Tenancy", "Admission", "ControlPlane", "Leaderboards",
-                "Sharding", "RESP",
-                "Randomness",
-                logging, lifecycle, tls,
+                "Telemetry", "NodeCalls", "Outboxes", "Tenancy", "Admission", "ControlPlane", "Leaderboards",
+                "Sharding", "RESP", "Randomness", logging, lifecycle, tls,
                 .product(name: "NIOExtras", package: "swift-nio-extras"),
-                .product(name: "NIOConcurrencyHelpers", package: "swift-nio"),
             ] + nio,
             path: "Sources/Services/RedisFrontend", swiftSettings: shared),
 
@@ -360,7 +357,7 @@ let package = Package(
         .target(
             name: "NodeLink",
             dependencies: [
-                "Leaderboards", "NodeCalls", "Regions", "RESP", logging, lifecycle, tls,
+                "Leaderboards", "NodeCalls", "Regions", "RESP", "Sharding", logging, lifecycle, tls,
                 .product(name: "NIOExtras", package: "swift-nio-extras"),
                 "Randomness",
             ] + nio,
@@ -467,7 +464,7 @@ let package = Package(
                 "JetStreamLog", "JetStreamEvents", "NATSClient", "UDPGossip", "Gossip", "Placement", "Regions",
                 "Sharding", "NodeLink",
                 "UringLog", "UringSockets", "RocksDBCheckpoints", "TLSCertificates", "CommitLogs", "CheckpointStores",
-                "ControlPlane", "Cryptography", "EventDocuments", "JSON",
+                "ControlPlane", "Cryptography", "EventDocuments", "HTTPConventions", "JSON",
                 "BackupFiles", "Feeds", "HostProcess", "LaureldSettings",
                 "Leaderboards", "LogRecords", "Admission", hummingbird, lifecycle, logging, "Yams",
                 .product(name: "UnixSignals", package: "swift-service-lifecycle"),
@@ -689,7 +686,7 @@ let package = Package(
             name: "HTTPGatewayTests",
             dependencies: [
                 "Sheets", "HTTPGateway", "NodeCalls", "Outboxes", "Tenancy", "Admission", "AccessSupport",
-                "ControlPlane",
+                "ControlPlane", "EventDocuments",
                 "Leaderboards",
                 "Feeds", "LogRecords", "Sharding", "TestSupport", "Gzip", "JSON", "HTTPConventions",
                 "SigningSupport",
@@ -709,8 +706,7 @@ let package = Package(
             name: "WebhooksTests",
             dependencies: [
                 "JSON", "Webhooks", "Admission", "ControlPlane", "EventDocuments", "Feeds", "Leaderboards",
-                "LogRecords",
-                "NodeCalls", "Sharding", "TestSupport", logging,
+                "LogRecords", "NodeCalls", "Sharding", logging,
             ],
             swiftSettings: shared),
         .testTarget(
@@ -718,7 +714,7 @@ let package = Package(
         .testTarget(
             name: "PagePartsTests", dependencies: ["PageParts", "Leaderboards"], swiftSettings: shared),
         .testTarget(
-            name: "DashboardTests", dependencies: ["Dashboard", "Leaderboards"], swiftSettings: shared),
+            name: "DashboardTests", dependencies: ["Dashboard", "Leaderboards", "Randomness"], swiftSettings: shared),
         .testTarget(
             name: "AdminAPITests",
             dependencies: [
@@ -761,7 +757,8 @@ let package = Package(
                 "Redis/differential.py", "Billing/months.py", "Telemetry/collector.py", "Telemetry/drill.py",
                 "Telemetry/panels.py", "Telemetry/requirements.txt", "Telemetry/stage.py", "Telemetry/watching.py",
                 "Cluster/Growing/growing.py", "Cluster/Growing/launched.py", "Live/demo.py", "Live/public.py",
-                "Redis/Programs", "Transport/swap.py", "Webhooks/receiver.py", "Webhooks/requirements.txt",
+                "Redis/Programs", "Redis/random_commands.py", "Transport/swap.py", "Webhooks/receiver.py",
+                "Webhooks/requirements.txt",
             ],
             swiftSettings: shared),
         .testTarget(name: "ArchitectureTests", dependencies: ["LaureldSettings"], swiftSettings: shared),

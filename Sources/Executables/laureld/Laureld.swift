@@ -25,9 +25,6 @@ struct Laureld: ParsableCommand {
         // For the libraries too: the usual handlers block when nobody reads standard error.
         LoggingSystem.bootstrap { StreamLogHandler(label: $0, stream: StandardStreams.errors) }
         NIOSingletons.groupLoopCountSuggestion = usableCoreCount
-        // Before any task starts, so that a request can stay on the thread of its connection. The gain was within noise so
-        // far (docs/benchmarks.md).
-        _ = NIOSingletons.unsafeTryInstallSingletonPosixEventLoopGroupAsConcurrencyGlobalExecutor()
         var patience = Self.patience
         do {
             var command = try parseAsRoot()

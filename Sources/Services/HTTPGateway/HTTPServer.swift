@@ -7,9 +7,6 @@ package import NodeCalls
 package import Tenancy
 
 /// The gateway as a service, ready to run.
-///
-/// `eventLoops` should be the group that is installed as Swift's global executor, if there is one: a request then stays
-/// on its connection's thread.
 package func makeHTTPServer(
     configuration: HTTPConfiguration, service: any LeaderboardService, gatekeeper: Gatekeeper,
     eventLoops: EventLoopGroupProvider = .singleton,

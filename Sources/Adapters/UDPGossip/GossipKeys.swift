@@ -5,8 +5,6 @@ package struct GossipKey: Sendable {
     package let id: UInt32
     let secret: SealingKey
 
-    package static let secretBytes = SealingKey.byteCount
-
     /// Nil unless the secret has 32 bytes.
     package init?(id: UInt32, secret: [UInt8]) {
         guard let secret = SealingKey(secret) else { return nil }

@@ -19,7 +19,6 @@ package final class InMemoryCommitLog: CommitLog {
         var waitingForShard: [ShardID: [CheckedContinuation<Void, Never>]] = [:]
         var isHolding = false
         var held: [CheckedContinuation<Void, Never>] = []
-        var waitingForHeld: [(count: Int, continuation: CheckedContinuation<Void, Never>)] = []
         var waitingForIdle: [CheckedContinuation<Void, Never>] = []
         var failures: [(error: AppendError, keepsRecord: Bool)] = []
         /// Watchers that have seen all records.
@@ -123,17 +122,6 @@ package final class InMemoryCommitLog: CommitLog {
         for continuation in held { continuation.resume() }
     }
 
-    /// Returns once `count` appends are held.
-    package func waitUntilHeld(_ count: Int) async {
-        await withCheckedContinuation { continuation in
-            let isReached = state.withLock { state in
-                if state.held.count < count { state.waitingForHeld.append((count, continuation)) }
-                return state.held.count >= count
-            }
-            if isReached { continuation.resume() }
-        }
-    }
-
     // MARK: Waiting
 
     private func waitForShard(_ shard: ShardID) async {
@@ -149,15 +137,11 @@ package final class InMemoryCommitLog: CommitLog {
 
     private func holdIfAsked() async {
         await withCheckedContinuation { continuation in
-            let (isHeld, reached) = state.withLock { state -> (Bool, [CheckedContinuation<Void, Never>]) in
-                guard state.isHolding else { return (false, []) }
-                state.held.append(continuation)
-                let count = state.held.count
-                defer { state.waitingForHeld.removeAll { $0.count <= count } }
-                return (true, state.waitingForHeld.filter { $0.count <= count }.map(\.continuation))
+            let isHeld = state.withLock { state in
+                if state.isHolding { state.held.append(continuation) }
+                return state.isHolding
             }
             if !isHeld { continuation.resume() }
-            for continuation in reached { continuation.resume() }
         }
     }
 }

@@ -59,7 +59,6 @@ extension CivilTime {
     package var month: Int { date.month }
     package var day: Int { date.day }
     package var weekday: Weekday { date.weekday }
-    package var isoWeek: ISOWeek { ISOWeek(containing: date) }
 
     /// Without seconds and milliseconds.
     package var timeOfDay: TimeOfDay { TimeOfDay(existingHour: hour, minute: minute) }

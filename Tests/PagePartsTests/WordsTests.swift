@@ -19,6 +19,31 @@ import Testing
         #expect(decimals.map { Words.number(.decimal($0)) } == ["1,234,567.5", "-1,234.05", "0.00005", "1,000.0"])
     }
 
+    @Test("A list has as few decimals as tell its scores apart")
+    func lists() {
+        func texts(_ numbers: Double...) -> [String] {
+            let scores = numbers.map { Score([.decimal($0)]) }
+            let format = ScoreFormat(scores)
+            return scores.map { format.text($0) }
+        }
+        #expect(texts(61.23412, 61.23412, 70.5) == ["61.234", "61.234", "70.5"])
+        #expect(texts(61.23412, 61.23441, 70.5, 1200) == ["61.2341", "61.2344", "70.5", "1,200"])
+        #expect(texts(-0.0001, -0.0001002) == ["-0.0001", "-0.0001002"])
+        #expect(texts(999.9999, 1000) == ["999.9999", "1,000"])
+        #expect(texts(0.3, 0.1 + 0.2) == ["0.3", "0.30000000000000004"])
+        #expect(texts(1.1e-20, 1.2e-20, .infinity) == ["1.1e-20", "1.2e-20", "inf"])
+        let pairs = [Score([.decimal(1.00011), .decimal(2.00011)]), Score([.decimal(1.00021), .decimal(3.5)])]
+        #expect(ScoreFormat(pairs).text(pairs[0]) == "1.0001 · 2.0")
+        #expect(Words.exact(.decimal(1234.00005)) == "1,234.00005")
+    }
+
+    @Test("Only zero shows as 0")
+    func smallNumbers() {
+        let numbers: [Double] = [0, 1.2e-7, -3e-12, 1e-300]
+        #expect(numbers.map { Words.number(.decimal($0)) } == ["0", "0.0000001", "-0.000000000003", "1e-300"])
+        #expect(Words.difference(.decimal(5), .decimal(5.00000001)) == "0.00000001")
+    }
+
     @Test("Any two scores have a difference")
     func differences() {
         #expect(Words.difference(.integer(3), .integer(1203)) == "1,200")
@@ -44,6 +69,8 @@ import Testing
         let chart = try #require(Charts.evidence("c", 11.2, own: [46, 62], best: [38.7, 41])).text
         #expect(chart.contains("This score: 11.2. Their others: 46 to 62. The best of all others: 38.7 to 41."))
         #expect(chart.split(separator: "<circle").count == 5)
+        let close = try #require(Charts.evidence("c", 61.2341, own: [61.2344], best: [])).text
+        #expect(close.contains("This score: 61.2341. Their others: 61.2344 to 61.2344."))
         #expect(Charts.evidence("c", 5, own: [], best: []) == nil)
         #expect(Charts.evidence("c", 5, own: [5], best: [5]) == nil)
         #expect(Charts.evidence("c", .greatestFiniteMagnitude, own: [-.greatestFiniteMagnitude], best: []) == nil)

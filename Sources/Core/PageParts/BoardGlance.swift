@@ -35,9 +35,10 @@ package struct BoardGlance: Sendable {
     package var ground: HTML? {
         guard let last = page.entries.last, let spread, spread != "0" else { return nil }
         let (first, count) = (page.entries[0], page.entries.count)
+        let format = ScoreFormat(page.entries.map(\.score))
         return Charts.sprouts(
-            "first-ten", scores, first: "1st \(Words.number(first.score.value(0)))",
-            last: "\(Words.ordinal(count)) \(Words.number(last.score.value(0)))",
+            "first-ten", scores, first: "1st \(format.text(first.score, column: 0))",
+            last: "\(Words.ordinal(count)) \(format.text(last.score, column: 0))",
             "The first \(count) by their scores: the last of them is \(spread) behind the first.")
     }
 

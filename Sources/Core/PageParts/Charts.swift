@@ -106,19 +106,22 @@ package enum Charts {
         func dots(_ values: [Double], _ kind: HTML, y: Int) -> [HTML] {
             values.map { "<circle class=\"\(kind)\" cx=\"\(place($0))\" cy=\"\(y)\" r=\"4\"/>" }
         }
-        let marks: [HTML] = steps(start, high).map { value in
-            "<line x1=\"\(place(value))\" x2=\"\(place(value))\" y2=\"104\"/><text x=\"\(place(value))\" y=\"120\">\(Words.number(.decimal(value)))</text>"
+        let ticks = steps(start, high)
+        let (decimals, tickDecimals) = (Words.decimals(toTellApart: all), Words.decimals(toTellApart: ticks))
+        func text(_ value: Double) -> String { Words.number(.decimal(value), decimals: decimals) }
+        let marks: [HTML] = ticks.map { value in
+            "<line x1=\"\(place(value))\" x2=\"\(place(value))\" y2=\"104\"/><text x=\"\(place(value))\" y=\"120\">\(Words.number(.decimal(value), decimals: tickDecimals))</text>"
         }
         func range(_ name: String, _ values: [Double]) -> String {
             guard let low = values.min(), let high = values.max() else { return "" }
-            return " \(name): \(Words.number(.decimal(low))) to \(Words.number(.decimal(high)))."
+            return " \(name): \(text(low)) to \(text(high))."
         }
         let label =
-            "This score: \(Words.number(.decimal(score)))." + range("Their others", own)
+            "This score: \(text(score))." + range("Their others", own)
             + range("The best of all others", best)
         var figures = Figures(chart: id, caption: label, columns: ["Whose", "Score"])
         for (name, values) in [("This score", [score]), ("Theirs", own), ("Another’s", best)] {
-            figures.rows += values.map { .init(name: name, values: [Words.number(.decimal($0))], x: percent($0)) }
+            figures.rows += values.map { .init(name: name, values: [text($0)], x: percent($0)) }
         }
         return """
             <div class="proof"><ul aria-hidden="true"><li>This score</li><li>Their last \(own.count == 1 ? "one" : String(own.count))</li><li>The best others</li></ul>\

@@ -13,22 +13,6 @@ package enum Words {
         return number < 0 ? "-" + text : text
     }
 
-    package static func number(_ value: Column.Value) -> String {
-        switch value {
-        case .integer(let number): return self.number(Int(number))
-        case .decimal(let number):
-            if number.magnitude < 0x1p53, number == number.rounded() { return self.number(Int(number)) }
-            guard number.magnitude < 1e12 else { return String(number) }
-            let factor = number.magnitude < 1 ? 1_000_000 : 1000
-            let parts = Int((number.magnitude * Double(factor)).rounded())
-            // The leading 1 keeps the zeros after the point.
-            var fraction = String(factor + parts % factor).dropFirst()
-            while fraction.count > 1, fraction.last == "0" { fraction.removeLast() }
-            let (sign, whole) = (number < 0 ? "-" : "", parts / factor)
-            return "\(sign)\(self.number(whole)).\(fraction)"
-        }
-    }
-
     /// 1.9 GB
     package static func size(_ bytes: Int) -> String {
         var (size, units) = (Double(bytes), ["B", "kB", "MB", "GB", "TB"][...])
@@ -49,10 +33,6 @@ package enum Words {
         case .decimal(let number):
             number == number.rounded() && number.magnitude < 0x1p53 ? String(Int64(number)) : String(number)
         }
-    }
-
-    package static func score(_ score: Score) -> String {
-        (0..<score.count).map { number(score.value($0)) }.joined(separator: " · ")
     }
 
     /// 1st

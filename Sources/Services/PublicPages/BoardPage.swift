@@ -32,7 +32,6 @@ extension BoardPages {
             own = try await page(key, selector, .around(user: name, radius: 0))?.entries.first
         }
         let title = board.title ?? board.leaderboard
-        let isOn = own.map { own in shown.entries.contains { $0.user == own.user } } ?? true
         let end: HTML? = glance.end.map { end -> HTML in
             if glance.isOver(at: clock.now()) { return " It is over." }
             let left = Words.seconds(from: clock.now(), to: end)
@@ -42,7 +41,6 @@ extension BoardPages {
         let missing: HTML? =
             wanted != nil && own == nil
             ? "<p class=\"hint\" role=\"status\"><bdi>\(wanted!)</bdi> isn’t on it.</p>" : nil
-        let ownRow: HTML? = isOn ? nil : own.map { "<tbody>\(BoardRows.row($0, isOwn: true))</tbody>" }
         let ground: HTML? = glance.ground.map { "<div class=\"ground\"><div class=\"wide\">\($0)</div></div>" }
         return HTML.document(
             "\(title) · \(project.name)", at: clock.now(), scripts: ["laurel.js", "board.js"], kind: "stage",
@@ -59,7 +57,7 @@ extension BoardPages {
                   <button class="button">Find me</button>
                 </form>\(missing)
               </header>
-              \(table(board, shown, of: own, glance, rows, further: ownRow))
+              \(table(board, shown, of: own, glance, rows))
             </main>
             \(ground)
             <footer><p class="wide"><a href="/docs/"><img src="\(PageFile.path)/laurel.svg" alt="Laurel" width="60" height="20"></a> counts every place exactly, and at once.</p></footer>
@@ -73,17 +71,20 @@ extension BoardPages {
             title, at: clock.now(), scripts: ["board.js"], frame: "clear", kind: "overlay", style: board.style,
             """
             <main><h1 class="unseen">\(title)</h1>
-            \(table(board, page, of: nil, nil, rowCount, further: nil))</main>
+            \(table(board, page, of: nil, nil, rowCount))</main>
             """)
     }
 
     private func table(
-        _ board: PublicBoard, _ page: Page, of own: Entry?, _ glance: BoardGlance?, _ rowCount: Int, further: HTML?
+        _ board: PublicBoard, _ page: Page, of own: Entry?, _ glance: BoardGlance?, _ rowCount: Int
     ) -> HTML {
+        let format = ScoreFormat(page.entries.map(\.score) + (own.map { [$0.score] } ?? []))
+        let isOn = page.entries.contains { $0.user == own?.user }
+        let further: HTML? = isOn ? nil : own.map { "<tbody>\(BoardRows.row($0, format, isOwn: true))</tbody>" }
         let places = glance.map { Charts.places($0.scores) } ?? []
         let rows: [HTML] = page.entries.enumerated().map { index, entry in
             BoardRows.row(
-                entry, isOwn: entry.user == own?.user, x: places.indices.contains(index) ? places[index] : nil)
+                entry, format, isOwn: entry.user == own?.user, x: places.indices.contains(index) ? places[index] : nil)
         }
         let user = own.map { "&user=" + Form.encoded(EventDocument.text(of: $0.user)) } ?? ""
         return """

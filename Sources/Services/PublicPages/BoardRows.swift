@@ -6,13 +6,13 @@ import Sharding
 /// Rows of a ranking, in the form in which board.js makes them, too.
 enum BoardRows {
     /// - Parameter x: where the chart shows it, in percent
-    static func row(_ entry: Entry, isOwn: Bool = false, x: Double? = nil) -> HTML {
+    static func row(_ entry: Entry, _ format: ScoreFormat, isOwn: Bool = false, x: Double? = nil) -> HTML {
         let name = EventDocument.text(of: entry.user)
         let rank = entry.rank.number
         let place: HTML = rank <= 3 ? "<span class=\"medal m\(rank)\">\(rank)</span>" : "\(Words.number(rank))"
         let at: HTML? = x.map { " data-x=\"\(Charts.short($0))\"" }
         return """
-            <tr data-user="\(name)" class="\(isOwn ? "own" : "")"\(at)><td class="place">\(place)</td><th scope="row"><bdi>\(name)</bdi></th><td class="num score">\(Words.score(entry.score))</td></tr>
+            <tr data-user="\(name)" class="\(isOwn ? "own" : "")"\(at)><td class="place">\(place)</td><th scope="row"><bdi>\(name)</bdi></th><td class="num score">\(format.text(entry.score))</td></tr>
             """
     }
 }

@@ -61,7 +61,8 @@ extension Demonstration {
     }
 
     private func board(_ title: HTML, _ unit: HTML, _ address: String, _ page: Page, live: String) -> HTML {
-        let rows: [HTML] = page.entries.map { BoardRows.row($0) }
+        let format = ScoreFormat(page.entries.map(\.score))
+        let rows: [HTML] = page.entries.map { BoardRows.row($0, format) }
         return """
             <section><h2><a href="\(address)">\(title)</a></h2><table class="ranking" data-board="\(live)">
               <thead class="silent"><tr><th scope="col" class="place">Place</th><th scope="col">Player</th><th scope="col" class="num">\(unit)</th></tr></thead>

@@ -368,6 +368,30 @@ extension RealProcess {
             }
         }
 
+        @Test("Different scores look different on every page")
+        func closeScores() async throws {
+            try await TemporaryDirectory.with { directory in
+                let node = try AdminNode(directory)
+                let (client, visitor) = (node.laureld.client(), try Visitor(node))
+                _ = try visitor.ask("GET", try signInPath(node))
+                try client.createLeaderboard(#"{"id":"race"}"#)
+                let lines = [("ann", "61.23412"), ("bob", "61.23441")].map {
+                    #"{"leaderboard":"race","user":"\#($0.0)","score":\#($0.1)}"#
+                }
+                let summary: UploadSummary = try client.upload(lines).decoded()
+                #expect(summary.accepted == 2)
+                let race = "/p/default/leaderboards/race"
+                #expect(try visitor.ask("POST", race, "do=publish").status == 303)
+                let shown = try eventually("the page is public") {
+                    let page = try client.get("/b/race")
+                    return page.status == 200 ? page.text : nil
+                }
+                for page in [shown, try visitor.ask("GET", race).text, try visitor.ask("GET", race + "/end").text] {
+                    #expect(page.contains(">61.2341</td>") && page.contains(">61.2344</td>"))
+                }
+            }
+        }
+
         @Test("Figures that are stored at intervals say so")
         func lateFigures() async throws {
             try await TemporaryDirectory.with { directory in

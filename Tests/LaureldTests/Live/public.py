@@ -95,6 +95,20 @@ def size(visitor: Visitor) -> None:
     page.context.close()
 
 
+def decimals(visitor: Visitor) -> None:
+    """Rows that arrive later have as few decimals as tell them apart, too."""
+    page = visitor.browser.new_context().new_page()
+    scores = [1000, 999.99991, 61.23441, 61.23412, 1.2e-7]
+    entries = [{"rank": index + 1, "user": f"late {index}", "score": score} for index, score in enumerate(scores)]
+    event = f"data: {json.dumps({'entries': entries, 'total': len(entries)})}\n\n"
+    page.route("**/b/race/live?*", lambda route: route.fulfill(content_type="text/event-stream", body=event))
+    page.goto(visitor.server + "/b/race")
+    page.get_by_text("late 4").wait_for()
+    shown = page.locator(".ranking .score").all_inner_texts()
+    visitor.expect(shown == ["1,000", "999.9999", "61.2344", "61.2341", "0.0000001"], f"close scores show as {shown}")
+    page.context.close()
+
+
 def embedding(visitor: Visitor) -> None:
     """Another site shows it, as high as it is."""
     text = f'<!doctype html><title>A game</title><script src="{visitor.server}/b/embed.js"></script>\n'
@@ -133,6 +147,7 @@ def main() -> None:
         movement(visitor)
         looks(visitor)
         size(visitor)
+        decimals(visitor)
         embedding(visitor)
         browser.close()
     print("\n".join(dict.fromkeys(visitor.problems)))

@@ -5,13 +5,28 @@ for (const table of document.querySelectorAll('[data-board]')) {
   const body = table.tBodies[0]
   const still = matchMedia('(prefers-reduced-motion: reduce)')
   const whole = new Intl.NumberFormat('en')
-  const decimal = new Intl.NumberFormat('en', { minimumFractionDigits: 1, maximumFractionDigits: 6 })
-  const number = value => {
-    if (Number.isInteger(value)) return whole.format(value)
-    const factor = Math.abs(value) < 1 ? 1e6 : 1e3
-    return decimal.format(Math.round(value * factor) / factor)
+
+  // Scores have as few decimals as tell them apart, by the rules of ScoreFormat.swift.
+  const formats = []
+  const rounded = (value, decimals) => {
+    const size = Math.abs(value)
+    for (let places = Math.max(decimals, size < 1 ? 6 : 3); places <= 20 && size < 1e12; places++) {
+      formats[places] ??= new Intl.NumberFormat('en', { minimumFractionDigits: 1, maximumFractionDigits: places })
+      const text = formats[places].format(value)
+      if (!value || /[1-9]/.test(text)) return text
+    }
+    return String(value)
   }
-  const words = entry => (entry.scores ?? [entry.score]).map(number).join(' · ')
+  const toTellApart = values => {
+    const different = [...new Set(values)]
+    let decimals = 0
+    while (decimals <= 20 && new Set(different.map(value => rounded(value, decimals))).size < different.length) decimals++
+    return decimals
+  }
+  let decimals = [], shown = [], own
+  const columns = entry => entry.scores ?? [entry.score]
+  const number = (value, column = 0) => Number.isInteger(value) ? whole.format(value) : rounded(value, decimals[column])
+  const words = entry => columns(entry).map(number).join(' · ')
   const make = (tag, className, textContent = '') => Object.assign(document.createElement(tag), { className, textContent })
 
   const fill = (row, entry) => {
@@ -33,6 +48,15 @@ for (const table of document.querySelectorAll('[data-board]')) {
     return row
   }
 
+  // The visitor's own row, below the others, is part of the same list.
+  const fillAll = () => {
+    const scores = [...shown, ...own ? [own] : []].map(columns)
+    decimals = scores[0]?.map((_, column) => toTellApart(scores.map(score => score[column]))) ?? []
+    shown.forEach((entry, i) => fill(body.rows[i], entry))
+    const row = table.tBodies[1]?.rows[0]
+    if (own && row) fill(row, own)
+  }
+
   const draw = ({ entries, total }) => {
     const rows = new Map([...body.rows].map(row => [row.dataset.user, row]))
     const tops = new Map([...body.rows].map(row => [row, row.getBoundingClientRect().top]))
@@ -40,11 +64,12 @@ for (const table of document.querySelectorAll('[data-board]')) {
       const row = rows.get(entry.user) ?? add(entry)
       rows.delete(entry.user)
       if (body.rows[i] !== row) body.insertBefore(row, body.rows[i] ?? null)
-      fill(row, entry)
     })
     for (const row of rows.values()) row.remove()
+    shown = entries
+    fillAll()
     for (const place of document.querySelectorAll('[data-total]')) place.textContent = whole.format(total)
-    grow(entries.slice(0, 10).map(entry => entry.scores?.[0] ?? entry.score))
+    grow(entries.slice(0, 10).map(entry => columns(entry)[0]))
     if (still.matches) return
     for (const [row, top] of tops) {
       const way = row.isConnected && top - row.getBoundingClientRect().top
@@ -76,9 +101,8 @@ for (const table of document.querySelectorAll('[data-board]')) {
     source = new EventSource(table.dataset.board)
     source.onmessage = event => { latest = JSON.parse(event.data); show() }
     source.addEventListener('me', event => {
-      const { me } = JSON.parse(event.data)
-      const own = table.tBodies[1]?.rows[0]
-      if (me && own) fill(own, me)
+      own = JSON.parse(event.data).me
+      fillAll()
     })
   }
   const end = () => { source?.close(); source = undefined }

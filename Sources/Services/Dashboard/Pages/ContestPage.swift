@@ -62,10 +62,11 @@ extension Visit {
         var board = board
         board.dimension = rule.dimension
         let page = try await service.answer(GroupQuestion(key(id), board, offset: 0, limit: Self.contestRowCount)).value
+        let format = ScoreFormat(page.groups.map(\.score))
         let rows: [HTML] = page.groups.map { group in
             """
             <tr><td class="place">\(group.rank)</td><th scope="row"><bdi>\(text(of: group.name))</bdi></th>\
-            <td class="num extra soft">\(Words.number(group.memberCount))</td><td class="num score">\(Words.score(group.score))</td></tr>
+            <td class="num extra soft">\(Words.number(group.memberCount))</td><td class="num score">\(format.text(group.score))</td></tr>
             """
         }
         let counted = rule.top.map { "its best \(Words.count($0, "member"))" } ?? "all its members"

@@ -104,10 +104,11 @@ extension Visit {
     /// What the ground shows.
     private func figures(_ glance: BoardGlance) -> HTML? {
         guard let spread = glance.spread, spread != "0" else { return nil }
+        let format = ScoreFormat(glance.page.entries.map(\.score))
         let rows = zip(glance.page.entries, Charts.places(glance.scores)).map { entry, x in
             Figures.Row(
                 name: Words.ordinal(entry.rank.number),
-                values: [text(of: entry.user), Words.number(entry.score.value(0))], x: x)
+                values: [text(of: entry.user), format.text(entry.score, column: 0)], x: x)
         }
         return Figures(
             chart: "first-ten", caption: "The first \(rows.count)", columns: ["Place", "Player", "Score"], rows: rows
@@ -162,6 +163,7 @@ extension Visit {
     // MARK: The ranking
 
     private func ranking(_ page: Page, of wanted: String?) -> HTML {
+        let format = ScoreFormat(page.entries.map(\.score))
         var last: Entry?
         let rows: [HTML] = page.entries.map { entry in
             let name = text(of: entry.user)
@@ -172,7 +174,7 @@ extension Visit {
             let when = entry.updatedAt.map { Words.ago($0, now) } ?? ""
             return """
                 <tr class="\(name == wanted ? "own" : "")"><td class="place">\(place)</td><th scope="row">\(link(to: name))</th>\
-                <td class="num score">\(Words.score(entry.score))</td><td class="num extra soft gap">\(gap ?? (rank == 1 ? "leads" : ""))</td>\
+                <td class="num score">\(format.text(entry.score))</td><td class="num extra soft gap">\(gap ?? (rank == 1 ? "leads" : ""))</td>\
                 <td class="num extra soft">\(when)</td>\
                 <td class="act">\(mayChange ? hiding(name) : nil)</td></tr>
                 """
@@ -216,8 +218,9 @@ extension Visit {
         guard glance.page.total >= 20 else { return nil }
         let found = try await service.distribution(key(id), board, ReadOptions()).value
         let names = [1: "Top 1%", 10: "Top 10%", 25: "Top quarter", 50: "Top half"]
+        let format = ScoreFormat(found.marks.filter { names[$0.percent] != nil }.map(\.score))
         let items: [HTML] = found.marks.compactMap { mark in
-            names[mark.percent].map { "<li>\($0) <strong>\(Words.number(mark.score.value(0)))</strong></li>" }
+            names[mark.percent].map { "<li>\($0) <strong>\(format.text(mark.score, column: 0))</strong></li>" }
         }
         return "<section><h2>What it takes</h2><ul class=\"marks\">\(items)</ul></section>"
     }

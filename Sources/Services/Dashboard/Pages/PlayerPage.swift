@@ -96,13 +96,14 @@ extension Visit {
                 }
         }
         let rows: [HTML] = telling.map { standing in
+            let format = ScoreFormat(telling.filter { $0.board.key == standing.board.key }.map(\.entry.score))
             let total = standing.page.total
             let better = total > 1 ? 100 * (total - standing.page.offset - 1) / (total - 1) : 100
             let changed = standing.entry.updatedAt.map { Words.ago($0, now) } ?? ""
             return """
                 <tr><th scope="row">\(link(toBoard: standing.board.key.id)) <small>\(standing.season ?? "all time")</small></th>\
                 <td class="num">\(Words.number(standing.entry.rank.number)) <small>of \(Words.number(total))</small></td><td class="num extra">\(better)%</td>\
-                <td class="num">\(Words.score(standing.entry.score))</td><td class="num extra soft">\(changed)</td></tr>
+                <td class="num">\(format.text(standing.entry.score))</td><td class="num extra soft">\(changed)</td></tr>
                 """
         }
         return """
@@ -113,12 +114,16 @@ extension Visit {
 
     private func table(_ events: [EventDocument]) -> HTML {
         if events.isEmpty { return "<p class=\"soft\">No events are kept about them.</p>" }
+        let decimals = Dictionary(grouping: events, by: \.leaderboard).mapValues { events in
+            Words.decimals(toTellApart: events.compactMap { Details($0).score })
+        }
         let rows: [HTML] = events.map { event in
             let details = Details(event)
+            let score = details.text("score", decimals: decimals[event.leaderboard] ?? 0) ?? ""
             let rank = details.text("rank").map { Words.ordinal(Int($0.filter(\.isNumber)) ?? 0) } ?? ""
             return """
                 <tr><td><time datetime="\(event.at.description)">\(Words.whenShort(event.at, now))</time></td><td>\(event.leaderboard)</td>\
-                <td class="extra">\(event.type.inWords)\(details.of("season"))</td><td class="num">\(details.text("score") ?? "")</td><td class="num">\(rank)</td></tr>
+                <td class="extra">\(event.type.inWords)\(details.of("season"))</td><td class="num">\(score)</td><td class="num">\(rank)</td></tr>
                 """
         }
         return """

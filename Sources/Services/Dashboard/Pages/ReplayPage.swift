@@ -89,8 +89,9 @@ extension Visit {
                 "<tr><th scope=\"row\">\(link(to: text(of: move.user)))</th><td class=\"num\">\(Words.number(move.before.number))</td><td class=\"num\">\(after)</td></tr>"
         }
         func first(_ title: HTML, _ entries: [Entry]) -> HTML {
+            let format = ScoreFormat(entries.map(\.score))
             let rows: [HTML] = entries.map {
-                "<tr><td class=\"place\">\(Words.number($0.rank.number))</td><th scope=\"row\">\(link(to: text(of: $0.user)))</th><td class=\"num score\">\(Words.score($0.score))</td></tr>"
+                "<tr><td class=\"place\">\(Words.number($0.rank.number))</td><th scope=\"row\">\(link(to: text(of: $0.user)))</th><td class=\"num score\">\(format.text($0.score))</td></tr>"
             }
             return
                 "<section><h2>\(title)</h2><table class=\"ranking\"><thead><tr><th scope=\"col\" class=\"place\">Place</th><th scope=\"col\">Player</th><th scope=\"col\" class=\"num\">Score</th></tr></thead><tbody>\(rows)</tbody></table></section>"

@@ -26,11 +26,12 @@ extension Visit {
             page.nextReset.map {
                 "\(lead) on <strong>\(Words.date($0)) at \(Words.clock($0))</strong> UTC."
             } ?? "It has no seasons, so it never ends."
+        let format = ScoreFormat(page.entries.map(\.score))
         let rows: [HTML] = page.entries.map { entry in
             let rank = entry.rank.number
             let place: HTML = rank <= 3 ? "<span class=\"medal m\(rank)\">\(rank)</span>" : "\(Words.number(rank))"
             return
-                "<tr><td class=\"place\">\(place)</td><th scope=\"row\">\(link(to: text(of: entry.user)))</th><td class=\"num score\">\(Words.score(entry.score))</td></tr>"
+                "<tr><td class=\"place\">\(place)</td><th scope=\"row\">\(link(to: text(of: entry.user)))</th><td class=\"num score\">\(format.text(entry.score))</td></tr>"
         }
         let first = page.entries.prefix(3).map { entry in
             let user = JSONValue.string(text(of: entry.user)).description

@@ -45,12 +45,12 @@ struct BoardRules: Equatable, Sendable {
         var changes: [String] = []
         if lowest != new.lowest {
             changes.append(
-                new.lowest.map { "Scores below \(Words.number($0)) are refused from now on." }
+                new.lowest.map { "Scores below \(Words.exact($0)) are refused from now on." }
                     ?? "Scores have no lower limit any more.")
         }
         if highest != new.highest {
             changes.append(
-                new.highest.map { "Scores above \(Words.number($0)) are refused from now on." }
+                new.highest.map { "Scores above \(Words.exact($0)) are refused from now on." }
                     ?? "Scores have no upper limit any more.")
         }
         if idleDays != new.idleDays {

@@ -17,11 +17,11 @@ struct Details {
         return ", \(text)"
     }
 
-    func text(_ name: String) -> String? {
+    func text(_ name: String, decimals: Int = 0) -> String? {
         switch json?[name] {
         case .string(let text)?: text
         case .integer(let number)?: Words.number(.integer(number))
-        case .decimal(let number)?: Words.number(.decimal(number))
+        case .decimal(let number)?: Words.number(.decimal(number), decimals: decimals)
         default: nil
         }
     }

@@ -16,6 +16,12 @@ package struct Form: Sendable {
         fields.first { $0.name == name }.flatMap { $0.value.isEmpty ? nil : $0.value }
     }
 
+    /// The same without white space at its ends. Nil if nothing else is in it.
+    package func trimmed(_ name: String) -> String? {
+        guard let text = self[name], let last = text.lastIndex(where: { !$0.isWhitespace }) else { return nil }
+        return String(text[...last].drop(while: \.isWhitespace))
+    }
+
     /// Whether the name occurs, even without a value.
     package func has(_ name: String) -> Bool { fields.contains { $0.name == name } }
 

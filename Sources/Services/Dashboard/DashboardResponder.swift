@@ -12,7 +12,7 @@ import PageParts
 /// The pages on which producers see how their games are doing, and do something about it.
 ///
 /// All of them are complete without scripts. What changes something is a form, and leads back to a page that says so
-/// and can take it back.
+/// and can take it back. If it is refused, its page comes again with the reason.
 package struct DashboardResponder: Sendable {
     package typealias History = EventHistory & ReviewStore & ReplayStore & PlayStore
 
@@ -72,9 +72,7 @@ package struct DashboardResponder: Sendable {
             return try await answer(request, path, Form(target.count > 1 ? target[1] : ""))
         } catch {
             let problem = problem(of: error)
-            if problem.status >= 500 {
-                logger.warning("a page of the dashboard failed: \(type(of: error)) \(problem.words)")
-            }
+            log(problem, of: error)
             return page(problemPage(problem), status: problem.status)
         }
     }
@@ -231,7 +229,12 @@ package struct DashboardResponder: Sendable {
             ], body: ResponseBody(byteBuffer: ByteBuffer(string: text)))
     }
 
-    private func problem(of error: any Error) -> DashboardProblem {
+    func log(_ problem: DashboardProblem, of error: any Error) {
+        guard problem.status >= 500 else { return }
+        logger.warning("a page of the dashboard failed: \(type(of: error)) \(problem.words)")
+    }
+
+    func problem(of error: any Error) -> DashboardProblem {
         switch error {
         case let problem as DashboardProblem: problem
         case let error as ServiceError: DashboardProblem(error)

@@ -57,7 +57,7 @@ extension Visit {
               </div>
             </header>
             <main id="main" tabindex="-1">
-            \(main)
+            \(main)\(refusalToast(besides: main))
             </main>
             <footer class="foot">
               <div class="wide">
@@ -69,6 +69,8 @@ extension Visit {
               </div>
             </footer>
             """
+        // After a refusal the browser is at the form's address, where live.js would fetch another page.
+        let scripts = scripts.filter { refusal == nil || $0 != "live.js" }
         return HTML.document(
             "\(title) · \(own?.name ?? "Laurel") · Laurel", at: now, scripts: ["laurel.js"] + scripts, body)
     }

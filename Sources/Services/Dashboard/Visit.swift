@@ -10,7 +10,7 @@ import Sharding
 struct Visit: Sendable {
     let dashboard: DashboardResponder
     let desk: any Desk
-    let query: Form
+    var query: Form
     let form: Form
     let now: Timestamp
     var projects: [Project] = []
@@ -20,6 +20,8 @@ struct Visit: Sendable {
     var openReviews: [Review] = []
     /// Whether a rule checks scores of the project. Set only for the pages Today and Review.
     var checksScores = false
+    /// Why the form that was sent changed nothing, while its page is shown again.
+    var refusal: DashboardProblem?
 
     init(_ dashboard: DashboardResponder, _ desk: any Desk, query: Form, form: Form, at now: Timestamp) {
         self.dashboard = dashboard
@@ -46,19 +48,25 @@ struct Visit: Sendable {
             }
             return dashboard.redirect(to: "/p/\(first.id.text)")
         }
-        if path == ["service"] {
-            return try await isChange
-                ? changeNode() : dashboard.page(servicePage(), frames: dashboard.settings.panels)
+        if path != ["service"] {
+            guard path[0] == "p", path.count > 1, let project = projects.first(where: { $0.id.text == path[1] })
+            else { throw DashboardProblem.notFound }
+            self.project = project
         }
-        guard path[0] == "p", path.count > 1, let project = projects.first(where: { $0.id.text == path[1] }) else {
-            throw DashboardProblem.notFound
-        }
-        self.project = project
-        let rest = Array(path.dropFirst(2))
-        if isChange {
+        guard isChange else { return try await show(path) }
+        do {
+            if project == nil { return try await changeNode() }
             guard mayChange else { throw DashboardProblem(403, "Your role lets you look, but not change anything.") }
-            return try await change(rest)
+            return try await change(Array(path.dropFirst(2)))
+        } catch {
+            return try await pageAgain(path, after: error)
         }
+    }
+
+    /// A page of the project, or else that of the service.
+    mutating func show(_ path: [String]) async throws -> Response {
+        guard let project else { return dashboard.page(try await servicePage(), frames: dashboard.settings.panels) }
+        let rest = Array(path.dropFirst(2))
         if let history = dashboard.history {
             var wanted = ReviewQuery(project: project.id.text)
             (wanted.state, wanted.limit) = (.open, 100)
@@ -99,7 +107,7 @@ struct Visit: Sendable {
         case ("leaderboards", 2): try await changeLeaderboard(path[1])
         case ("player", 1): try await changePlayer()
         case ("review", 1): try await decide()
-        case ("connections", 1): try await form["url"] == nil ? changeKey() : makeEndpoint()
+        case ("connections", 1): try await form.has("url") ? makeEndpoint() : changeKey()
         case ("connections", 2): try await changeEndpoint(path[1])
         case ("plan", 1): try await changePlan()
         default: throw DashboardProblem.notFound

@@ -392,6 +392,37 @@ extension RealProcess {
             }
         }
 
+        @Test("A refused form comes back on its page, with the reason and with what was typed")
+        func refusals() async throws {
+            try await TemporaryDirectory.with { directory in
+                let node = try AdminNode(directory)
+                try fill(node)
+                _ = try charge(node)
+                let visitor = try Visitor(node)
+                _ = try visitor.ask("GET", try signInPath(node))
+                func refused(_ path: String, _ form: String, _ status: Int, _ parts: String...) throws {
+                    let page = try visitor.ask("POST", "/p/default/" + path, form)
+                    #expect(page.status == status, "\(form)")
+                    #expect(page.text.ranges(of: #"id="refusal""#).count == 1, "\(form)")
+                    for part in parts { #expect(page.text.contains(part), "\(form)") }
+                }
+                let (race, long) = ("leaderboards/race", String(repeating: "w", count: 300))
+                try refused(
+                    "plan", "budget=much&at33=on", 422, "A budget is a number", #"value="much""#, #""at33" checked"#)
+                try refused("connections", "do=make&name=+&can=site", 422, "needs a name", #"value="site" checked"#)
+                try refused("connections", "url=nowhere&types=", 422, #"value="nowhere""#, #"value="" selected"#)
+                try refused("player", "do=forget&user=cheat&sure=chat", 422, "nothing was erased", #"value="chat""#)
+                try refused(race, "do=delete&sure=%22rice", 422, "nothing was deleted", #"value="&quot;rice""#)
+                try refused(race, "do=change&highest=77&version=99", 409, "in the meantime", #"value="77""#)
+                try refused(race, "do=refuse-build&build=+", 422, "Name the build", "Refused builds")
+                try refused(race, "do=replay&order=asc&without=" + long, 422, #"value="\#(long)""#, #""asc" selected"#)
+                // A button has no field for the reason.
+                try refused(race, "do=fill", 403, "test projects only", "toast shown", "The next seasons")
+                let gone = try visitor.ask("POST", "/p/default/leaderboards/gone", "do=delete&sure=gone")
+                #expect(gone.status == 404 && gone.text.contains("no such leaderboard"))
+            }
+        }
+
         @Test("Figures that are stored at intervals say so")
         func lateFigures() async throws {
             try await TemporaryDirectory.with { directory in

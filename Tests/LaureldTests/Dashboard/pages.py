@@ -161,6 +161,22 @@ def rules(visitor: Visitor) -> None:
         visitor.expect(value == "", f"an undone limit is still {value}")
 
 
+def mistyped(visitor: Visitor, **settings: Any) -> None:
+    """A mistyped confirmation stays in its dialog with the reason, and the dialog can be left."""
+    with visitor.page(**settings) as page:
+        visitor.open(page, RACE + "/rules")
+        page.get_by_role("link", name="Delete race…").click()
+        name = page.get_by_label("Type its name to be sure")
+        name.fill("rice")
+        page.get_by_role("button", name="Delete it").click()
+        page.get_by_role("alert").filter(has_text="nothing was deleted").wait_for()
+        page.wait_for_load_state()
+        visitor.expect(name.input_value() == "rice", f"a mistyped name is gone {settings}")
+        page.get_by_role("link", name="Keep it").click()
+        name.wait_for(state="hidden")
+        visitor.problems = [problem for problem in visitor.problems if "status of 422" not in problem]
+
+
 def replay(visitor: Visitor) -> None:
     """Other rules show who would move, hold when somebody says so, and can be taken back."""
     with visitor.page() as page:
@@ -249,6 +265,8 @@ def main() -> None:
         hiding(visitor)
         hiding(visitor, java_script_enabled=False)
         rules(visitor)
+        mistyped(visitor)
+        mistyped(visitor, java_script_enabled=False)
         replay(visitor)
         key(visitor)
         season_end(visitor)

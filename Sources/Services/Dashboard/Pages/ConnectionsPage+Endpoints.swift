@@ -35,7 +35,7 @@ extension Visit {
             "<p class=\"also\">Nothing is lost: <strong>\(Words.count(count, "event"))</strong> \(count == 1 ? "is" : "are") waiting, and will be sent in order.</p>"
     }
 
-    func endpoints(_ endpoints: [EndpointGlance], _ mistake: (url: String, words: String)?) -> HTML {
+    func endpoints(_ endpoints: [EndpointGlance]) -> HTML {
         let troubled = endpoints.filter { $0.standing.pause != nil || $0.standing.failingSince != nil }
         let cases: [HTML] = troubled.map(article)
         let rows: [HTML] = endpoints.filter { $0.standing.pause == nil && $0.standing.failingSince == nil }.map {
@@ -59,7 +59,7 @@ extension Visit {
             : nil
         return """
             <section aria-labelledby="told"><h2 id="told">Where events go</h2>\(cases)\(table)\(empty)</section>
-            \(mayChange ? newEndpoint(mistake) : nil)
+            \(mayChange ? newEndpoint() : nil)
             """
     }
 
@@ -107,34 +107,33 @@ extension Visit {
             """
     }
 
-    private func newEndpoint(_ mistake: (url: String, words: String)?) -> HTML {
-        let options: [HTML] = Self.choices.map { "<option value=\"\($0.types)\">\($0.words)</option>" }
-        let wrong: HTML = mistake == nil ? "" : " wrong"
-        let state: HTML = mistake == nil ? "" : " aria-invalid=\"true\" aria-describedby=\"url-error\""
-        let error: HTML? = mistake.map { "<p class=\"error\" id=\"url-error\">\($0.words)</p>" }
+    private func newEndpoint() -> HTML {
+        let mistake = mistake(if: form.has("url"))
+        let chosen = mistake.isMade ? mistake.typed["types"] ?? "" : Self.choices[0].types
+        let options: [HTML] = Self.choices.map {
+            "<option value=\"\($0.types)\"\($0.types == chosen ? " selected" : "")>\($0.words)</option>"
+        }
         return """
             <section aria-labelledby="endpoint"><h2 id="endpoint">Send events to another address</h2>
-              <form class="inline" method="post" action="\(home)/connections#endpoint">
-                <div class="input\(wrong)"><label for="url">Address</label>
-                <input id="url" name="url" type="url" value="\(mistake?.url ?? "")" placeholder="https://hooks.example.com/laurel" required maxlength="2000" autocomplete="off"\(state)>\(error)</div>
+              <form class="inline" method="post" action="\(home)/connections">
+                <div class="input\(mistake.mark)"><label for="url">Address</label>
+                <input id="url" name="url" type="url" value="\(mistake.typed["url"] ?? "")" placeholder="https://hooks.example.com/laurel" required maxlength="2000" autocomplete="off"\(mistake.state())>\(mistake.message)</div>
                 <div class="input"><label for="of">Send</label><select id="of" name="types">\(options)</select></div>
                 <button class="button">Add</button></form></section>
             """
     }
 
     func makeEndpoint() async throws -> Response {
-        guard let project, let url = form["url"]?.trimmingPrefix(while: \.isWhitespace) else {
-            throw DashboardProblem.notFound
-        }
+        guard let project else { throw DashboardProblem.notFound }
+        guard let url = form.trimmed("url") else { throw DashboardProblem(422, "Give the address of your server.") }
         let choice = form["types"] ?? ""
         guard Self.choices.contains(where: { $0.types == choice }) else { throw DashboardProblem.notFound }
         let types = choice.isEmpty ? [] : [choice]
         do {
-            let secret = try await desk.makeEndpoint(String(url), types, in: project.id)
-            return try await page(showing: (String(url), secret))
+            let secret = try await desk.makeEndpoint(url, types, in: project.id)
+            return try await page(showing: (url, secret))
         } catch let problem as DashboardProblem where problem.status == 422 {
-            let words = String(problem.words.trimmingPrefix("url: "))
-            return dashboard.page(try await connectionsPage(mistake: (String(url), words)), status: 422)
+            throw DashboardProblem(422, String(problem.words.trimmingPrefix("url: ")))
         }
     }
 }

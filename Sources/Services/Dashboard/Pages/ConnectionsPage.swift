@@ -10,12 +10,8 @@ extension Visit {
         ("game", [.read, .write], "send scores, read"), ("site", .read, "read"), ("all", .all, "everything"),
     ]
 
-    /// - Parameters:
-    ///   - fresh: a key or a secret that was made just now, which is shown this once
-    ///   - mistake: the address of an endpoint that can't be one, and why
-    func connectionsPage(
-        _ fresh: (name: String, key: String)? = nil, mistake: (url: String, words: String)? = nil
-    ) async throws -> HTML {
+    /// - Parameter fresh: a key or a secret that was made just now, which is shown this once
+    func connectionsPage(_ fresh: (name: String, key: String)? = nil) async throws -> HTML {
         guard let project else { throw DashboardProblem.notFound }
         let keys = try await desk.keys(of: project.id).filter { $0.record.replacedBy == nil }
         let mayManage = desk.may(.manageKeys, in: project)
@@ -51,7 +47,7 @@ extension Visit {
             <header class="field"><div class="wide"><h1 class="say">\(title)</h1>\(waiting(endpoints ?? []))</div></header>
             <div class="wide page">
               \(fresh.map(shown))
-              \(endpoints.map { self.endpoints($0, mistake) })
+              \(endpoints.map { self.endpoints($0) })
               <section aria-labelledby="keys"><h2 id="keys">Keys</h2>\(table)</section>
               \(mayManage ? newKey() : nil)
             </div>
@@ -69,14 +65,16 @@ extension Visit {
     }
 
     private func newKey() -> HTML {
-        let choices: [HTML] = Self.uses.enumerated().map { index, use in
-            "<label><input type=\"radio\" name=\"can\" value=\"\(use.name)\"\(index == 0 ? " checked" : "" as HTML)> \(use.words)</label>"
+        let mistake = mistake(if: form["do"] == "make")
+        let chosen = mistake.typed["can"] ?? Self.uses[0].name
+        let choices: [HTML] = Self.uses.map { use in
+            "<label><input type=\"radio\" name=\"can\" value=\"\(use.name)\"\(use.name == chosen ? " checked" : "" as HTML)> \(use.words)</label>"
         }
         return """
             <section aria-labelledby="new"><h2 id="new">New key</h2>
               <form class="stack" method="post" action="\(home)/connections"><input type="hidden" name="do" value="make">
-                <div class="input"><label for="name">Who will use it?</label>
-                <input id="name" name="name" required maxlength="\(KeyRecord.nameByteCountMax / 4)" placeholder="game servers" autocomplete="off"></div>
+                <div class="input\(mistake.mark)"><label for="name">Who will use it?</label>
+                <input id="name" name="name" required maxlength="\(KeyRecord.nameByteCountMax / 4)" placeholder="game servers" value="\(mistake.typed["name"] ?? "")" autocomplete="off"\(mistake.state())>\(mistake.message)</div>
                 <fieldset class="choices"><legend>It can</legend>\(choices)</fieldset>
                 <p class="acts"><button class="button first">Make a key</button></p></form></section>
             """
@@ -113,7 +111,7 @@ extension Visit {
     func changeKey() async throws -> Response {
         guard let project else { throw DashboardProblem.notFound }
         if form["do"] == "make" {
-            guard let name = form["name"], let use = Self.uses.first(where: { $0.name == form["can"] }) else {
+            guard let name = form.trimmed("name"), let use = Self.uses.first(where: { $0.name == form["can"] }) else {
                 throw DashboardProblem(422, "A key needs a name, so that you know later whose it is.")
             }
             return try await page(showing: (name, try await desk.makeKey(named: name, use.scopes, in: project.id)))

@@ -18,10 +18,11 @@ extension Visit {
             items.isEmpty
             ? "<p>Scores of all builds count.</p>"
             : "<ul class=\"marks\">\(items)</ul><p>To take their earlier scores out, <a href=\"\(address)/replay\">rank all scores again</a>.</p>"
+        let mistake = mistake(if: self.form["do"] == "refuse-build")
         let form: HTML = """
-            <form class="input joined" method="post" action="\(address)"><input type="hidden" name="do" value="refuse-build">\
-            <label class="unseen" for="build">Build</label><input id="build" name="build" placeholder="1.4.2" required autocomplete="off">\
-            <button class="button">Refuse</button></form>
+            <form class="input joined\(mistake.mark)" method="post" action="\(address)"><input type="hidden" name="do" value="refuse-build">\
+            <label class="unseen" for="build">Build</label><input id="build" name="build" placeholder="1.4.2" value="\(mistake.typed["build"] ?? "")" required autocomplete="off"\(mistake.state())>\
+            <button class="button">Refuse</button></form>\(mistake.message)
             """
         return "<section><h2>Refused builds</h2>\(list)\(mayChange ? form : nil)</section>"
     }
@@ -57,7 +58,9 @@ extension Visit {
     }
 
     private func setBuild(isRefused: Bool, on id: String) async throws {
-        guard let build = form["build"] else { throw DashboardProblem(422, "Name the build.") }
+        guard let build = isRefused ? form.trimmed("build") : form["build"] else {
+            throw DashboardProblem(422, "Name the build.")
+        }
         var definition = try await service.describe(key(id)).value.definition
         definition.contest.builds.refused.removeAll { $0 == build }
         if isRefused { definition.contest.builds.refused.append(build) }

@@ -72,19 +72,11 @@ extension Visit {
             "<h1 class=\"say\">Nothing here yet. <strong>Make your first leaderboard</strong>: four questions.</h1>")
     }
 
-    /// - Parameter mistake: why the form that was sent made no leaderboard
     func newLeaderboardPage(
-        _ heading: HTML = "<h1 class=\"say\"><strong>New leaderboard</strong>: four questions.</h1>",
-        mistake: String? = nil
-    )
-        -> HTML
-    {
-        let new = NewBoard(mistake == nil ? query : form)
-        let wrong: HTML = mistake == nil ? "" : " wrong"
-        let state: HTML =
-            mistake == nil
-            ? "aria-describedby=\"id-hint\"" : "aria-invalid=\"true\" aria-describedby=\"id-error id-hint\""
-        let complaint: HTML? = mistake.map { "<p class=\"error\" id=\"id-error\">\($0)</p>" }
+        _ heading: HTML = "<h1 class=\"say\"><strong>New leaderboard</strong>: four questions.</h1>"
+    ) -> HTML {
+        let mistake = mistake()
+        let new = NewBoard(mistake.isMade ? mistake.typed : query)
         func choices<Value: Equatable>(
             _ field: String, _ legend: String, _ all: [(String, Value, String)], _ chosen: Value
         ) -> HTML {
@@ -105,9 +97,9 @@ extension Visit {
             <header class="field"><div class="wide">\(heading)</div></header>
             <div class="wide page split">
               <form method="post" action="\(home)/leaderboards" class="stack" id="new">
-                <div class="input\(wrong)">
+                <div class="input\(mistake.mark)">
                   <label for="id">Name, as your game will send it</label>
-                  <input id="id" name="id" required maxlength="128" pattern="[A-Za-z0-9_.:\\-]+" title="Letters, digits and the signs _-.: without spaces" placeholder="race" value="\(new.id ?? "")" autocomplete="off" \(state)>\(complaint)
+                  <input id="id" name="id" required maxlength="128" pattern="[A-Za-z0-9_.:\\-]+" title="Letters, digits and the signs _-.: without spaces" placeholder="race" value="\(new.id ?? "")" autocomplete="off"\(mistake.state(hint: "id-hint"))>\(mistake.message)
                   <p class="hint" id="id-hint">Letters, digits and the signs <code>_-.:</code>, without spaces. You can’t change it later.</p>
                 </div>
                 \(choices("operator", "What counts", NewBoard.operations, new.operation))
@@ -127,16 +119,9 @@ extension Visit {
 
     func createLeaderboard() async throws -> Response {
         guard let project, let id = form["id"], LeaderboardDefinition.isID(Array(id.utf8)) else {
-            return dashboard.page(
-                newLeaderboardPage(mistake: "A name has 1 to 128 letters, digits and _ - . :"), status: 422)
+            throw DashboardProblem(422, "A name has 1 to 128 letters, digits and _ - . :")
         }
-        do throws(ServiceError) {
-            _ = try await service.create(key(id), NewBoard(form).definition)
-        } catch {
-            guard case .refused = error else { throw error }
-            let problem = DashboardProblem(error)
-            return dashboard.page(newLeaderboardPage(mistake: problem.words), status: problem.status)
-        }
+        _ = try await service.create(key(id), NewBoard(form).definition)
         try await desk.note("leaderboard.create", id, in: project)
         let isFirst = try await service.list(project: project.id.text, after: nil, limit: 2).count == 1
         return dashboard.redirect(to: isFirst ? home : "\(home)/leaderboards/\(Form.encoded(id))")

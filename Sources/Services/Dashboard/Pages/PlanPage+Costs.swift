@@ -114,15 +114,18 @@ extension Visit {
 
     func budget(_ account: Account, _ statement: Statement, _ project: Project) -> HTML? {
         guard desk.may(.setBudgets, in: project) else { return nil }
-        let chosen = account.moneyBudget?.percents ?? MonthlyBudget.usualPercents
-        let marks: [HTML] = Set(MonthlyBudget.usualPercents + chosen).sorted().map {
+        let mistake = mistake(if: form.has("budget"))
+        let saved = account.moneyBudget?.percents ?? MonthlyBudget.usualPercents
+        let chosen = mistake.isMade ? Self.percents(in: mistake.typed) : saved
+        let amount = mistake.isMade ? mistake.typed["budget"] : account.moneyBudget?.amount.rawValue
+        let marks: [HTML] = Set(MonthlyBudget.usualPercents + saved + chosen).sorted().map {
             "<label><input type=\"checkbox\" name=\"at\($0)\"\(chosen.contains($0) ? " checked" : "")> \($0)%</label>"
         }
         return """
             <div class="beside"><section aria-labelledby="your-budget"><h2 id="your-budget">Your budget</h2>
               <form class="stack" method="post" action="\(home)/plan">
-                <div class="input"><label for="budget">For a month, in \(statement.currency.rawValue)</label>
-                  <input id="budget" name="budget" inputmode="decimal" value="\(account.moneyBudget?.amount.rawValue ?? "")" aria-describedby="budget-hint">
+                <div class="input\(mistake.mark)"><label for="budget">For a month, in \(statement.currency.rawValue)</label>
+                  <input id="budget" name="budget" inputmode="decimal" value="\(amount ?? "")"\(mistake.state(hint: "budget-hint"))>\(mistake.message)
                   <p class="hint" id="budget-hint">It warns on Today and by webhook. Empty: no budget.</p></div>
                 <fieldset class="choices"><legend>Tell me at</legend>\(marks)</fieldset>
                 <button class="button">Save</button></form></section></div>

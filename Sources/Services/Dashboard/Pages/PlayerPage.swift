@@ -136,6 +136,7 @@ extension Visit {
 
     private func actions(_ name: String, _ isBanned: Bool, _ hiddenOn: [LeaderboardDescription]) -> HTML {
         let address = "\(home)/player"
+        let mistake = mistake(if: form["do"] == "forget")
         let showing: [HTML] = hiddenOn.map { board in
             let place = "window=\(Form.encoded(board.definition.usualBoard.window ?? "all"))"
             return button(
@@ -150,10 +151,10 @@ extension Visit {
             <section><h2>If something is wrong</h2><div class="stack">\(showing)\(hiding)</div>
             <div class="stack"><a class="button danger" href="#forget">Forget this player…</a><p class="small soft">For when they ask you to. You can’t undo it.</p></div></section>
             <dialog id="forget" class="dialog" aria-labelledby="forget-title">
-              <form method="post" action="\(address)"><input type="hidden" name="do" value="forget"><input type="hidden" name="user" value="\(name)">
+              <form method="post" action="\(address)#forget"><input type="hidden" name="do" value="forget"><input type="hidden" name="user" value="\(name)">
                 <h2 id="forget-title">Forget <bdi>\(name)</bdi> for good?</h2>
                 <p>This erases their places, scores and every mention in past seasons. Nobody can bring them back.</p>
-                <div class="input"><label for="sure">Type their name to be sure</label><input id="sure" name="sure" required autocomplete="off" spellcheck="false"></div>
+                <div class="input\(mistake.mark)"><label for="sure">Type their name to be sure</label><input id="sure" name="sure" value="\(mistake.typed["sure"] ?? "")" required autocomplete="off" spellcheck="false"\(mistake.state())>\(mistake.message)</div>
                 <p class="acts"><button class="button danger first">Forget them</button> <a class="button" href="#main" data-close>Keep them</a></p>
               </form>
             </dialog>

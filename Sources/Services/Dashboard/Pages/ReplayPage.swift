@@ -53,6 +53,8 @@ extension Visit {
             return
                 "<p>This leaderboard compares several values. Its rules can be changed <a href=\"/docs/guides/rules\">with a file</a>.</p>"
         }
+        let mistake = mistake(if: form["do"] == "replay")
+        let sent = mistake.isMade ? NewBoard(mistake.typed) : nil
         func choice<Value: Equatable>(
             _ field: String, _ label: HTML, _ all: [(name: String, value: Value, words: String)], _ chosen: Value
         ) -> HTML {
@@ -64,10 +66,10 @@ extension Visit {
         }
         return """
             <section aria-labelledby="rules"><h2 id="rules">Rank all scores again</h2>
-              <form class="stack" method="post" action="\(address)"><input type="hidden" name="do" value="replay">
-                \(choice("operator", "What counts", NewBoard.operations.map { ($0.name, $0.operation, $0.words) }, column.operator))
-                \(choice("order", "What is better", NewBoard.orders.map { ($0.name, $0.order, $0.words) }, column.order))
-                <div class="input"><label for="without">Whose scores don’t count</label><input id="without" name="without" autocomplete="off" aria-describedby="without-hint"><p class="hint" id="without-hint">Names, with commas between. Empty: everybody’s count.</p></div>
+              <form class="stack" method="post" action="\(address)"><input type="hidden" name="do" value="replay">\(mistake.message)
+                \(choice("operator", "What counts", NewBoard.operations.map { ($0.name, $0.operation, $0.words) }, sent?.operation ?? column.operator))
+                \(choice("order", "What is better", NewBoard.orders.map { ($0.name, $0.order, $0.words) }, sent?.order ?? column.order))
+                <div class="input"><label for="without">Whose scores don’t count</label><input id="without" name="without" value="\(mistake.typed["without"] ?? "")" autocomplete="off" aria-describedby="without-hint"><p class="hint" id="without-hint">Names, with commas between. Empty: everybody’s count.</p></div>
                 \(mayChange ? "<p class=\"acts\"><button class=\"button first\">Show me who would move</button></p>" : nil)
                 <p class="small soft">Nobody sees it until you say so.</p></form></section>
             """
@@ -139,6 +141,7 @@ extension Visit {
         var progress = Replay.Progress(at: now)
         for name in (form["without"] ?? "").split(separator: ",") {
             let name = name.trimmingPrefix(while: \.isWhitespace)
+            if name.isEmpty { continue }
             guard let user = playerName(String(name)) else {
                 throw DashboardProblem(422, "Nobody can be called \(name).")
             }

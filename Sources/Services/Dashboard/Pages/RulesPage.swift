@@ -11,15 +11,17 @@ extension Visit {
         let current = BoardRules(of: definition)
         var wanted = current
         var mistake: DashboardProblem?
-        if query["see"] != nil {
-            do throws(DashboardProblem) { wanted = try BoardRules(query, for: definition) } catch { mistake = error }
+        let refused = self.mistake(if: form["do"] == "change")
+        let typed = refused.isMade ? refused.typed : query
+        if refused.isMade || query["see"] != nil {
+            do throws(DashboardProblem) { wanted = try BoardRules(typed, for: definition) } catch { mistake = error }
         }
-        let complaint: HTML? = mistake.map { "<p class=\"error\" role=\"alert\">\($0.words)</p>" }
+        let complaint: HTML? = refused.message ?? mistake.map { "<p class=\"error\" role=\"alert\">\($0.words)</p>" }
         let changes = current.changes(to: wanted)
         let address = "\(home)/leaderboards/\(Form.encoded(id))"
         // After a mistake, the fields keep what was typed.
         let filled: [(String, String)] = wanted.fields.map {
-            ($0.name, mistake == nil ? $0.value : query[$0.name] ?? "")
+            ($0.name, mistake == nil ? $0.value : typed[$0.name] ?? "")
         }
         let values = Dictionary(uniqueKeysWithValues: filled)
         func input(_ name: String, _ label: HTML, _ hint: HTML) -> HTML {
@@ -65,16 +67,18 @@ extension Visit {
             """
     }
 
+    /// The fragment in the form's address opens the dialog again after a refusal.
     private func deletion(_ id: String, _ address: String) -> HTML {
-        """
-        <dialog id="delete" class="dialog" aria-labelledby="delete-title">
-          <form method="post" action="\(address)"><input type="hidden" name="do" value="delete">
-            <h2 id="delete-title">Delete \(id) for good?</h2>
-            <p>All its scores and past seasons go with it. Nobody can bring them back.</p>
-            <div class="input"><label for="sure">Type its name to be sure</label><input id="sure" name="sure" required autocomplete="off" spellcheck="false"></div>
-            <p class="acts"><button class="button danger first">Delete it</button> <a class="button" href="#main" data-close>Keep it</a></p></form>
-        </dialog>
-        """
+        let mistake = mistake(if: form["do"] == "delete")
+        return """
+            <dialog id="delete" class="dialog" aria-labelledby="delete-title">
+              <form method="post" action="\(address)#delete"><input type="hidden" name="do" value="delete">
+                <h2 id="delete-title">Delete \(id) for good?</h2>
+                <p>All its scores and past seasons go with it. Nobody can bring them back.</p>
+                <div class="input\(mistake.mark)"><label for="sure">Type its name to be sure</label><input id="sure" name="sure" value="\(mistake.typed["sure"] ?? "")" required autocomplete="off" spellcheck="false"\(mistake.state())>\(mistake.message)</div>
+                <p class="acts"><button class="button danger first">Delete it</button> <a class="button" href="#main" data-close>Keep it</a></p></form>
+            </dialog>
+            """
     }
 
     // MARK: Changing

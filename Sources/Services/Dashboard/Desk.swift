@@ -29,6 +29,10 @@ package protocol Desk: Sendable {
     func setStopsAtLimits(_ stops: Bool, of project: ProjectID) async throws
     /// Who changed what, the latest first.
     func changes(limit: Int) async throws -> [AuditEntry]
+    /// Also of a member who was removed.
+    func email(of member: MemberID) async throws -> String
+    /// Also of a key that has ended.
+    func name(of key: KeyID) async throws -> String
     /// What only an operator sees.
     func service() async throws -> ServiceReport
     /// Moves the shards of a node to others, so that it can be switched off, or lets it have shards again.

@@ -423,6 +423,34 @@ extension RealProcess {
             }
         }
 
+        @Test("Decisions and changes name a member by their address, also after they have left")
+        func memberNames() async throws {
+            try await TemporaryDirectory.with { directory in
+                let node = try AdminNode(directory)
+                try fill(node)
+                let ids = try ["jonas", "mira"].map { name in
+                    let added = try node.run(
+                        "members", "add", "--tenant", "default", "--email", "\(name)@example.com", "--role", "owner",
+                        "--json")
+                    return try #require(try added.json()["id"] as? String)
+                }
+                let file = directory.path + "/mira.token"
+                try node.run("members", "token", "create", ids[1], "--name", "laptop", "--token-file", file)
+                let token = try String(contentsOfFile: file, encoding: .utf8).trimmingCharacters(in: .newlines)
+                let (mira, visitor, review) = (try Visitor(node), try Visitor(node), "/p/default/review")
+                _ = try mira.ask("POST", "/sign-in", "token=\(token)")
+                let waiting = try mira.ask("GET", review).text
+                let id = try #require(waiting.firstMatch(of: /name="case" value="([^"]+)"/)).1
+                #expect(try mira.ask("POST", review, "do=keep&case=\(id)").status == 303)
+                #expect(try mira.ask("GET", review).text.contains("by mira@example.com,"))
+                #expect(try node.run("members", "remove", ids[1]).code == 0)
+                _ = try visitor.ask("GET", try signInPath(node))
+                let audit = try visitor.ask("GET", "/service").text
+                #expect(audit.contains("<strong>mira@example.com</strong> kept") && !audit.contains("mem_"))
+                #expect(audit.contains("added the member <bdi>jonas@example.com") && audit.contains("admin.key (key_"))
+            }
+        }
+
         @Test("Figures that are stored at intervals say so")
         func lateFigures() async throws {
             try await TemporaryDirectory.with { directory in

@@ -81,6 +81,14 @@ struct OpenDesk: Desk {
         try await ask { try await $0.audit(of: nil, limit: limit, call).items }
     }
 
+    func email(of member: MemberID) async throws -> String {
+        try await ask { try await $0.member(member, call).email }
+    }
+
+    func name(of key: KeyID) async throws -> String {
+        try await ask { try await $0.key(key, call).record.name }
+    }
+
     func may(_ right: VisitorRight, in project: Project) -> Bool {
         (try? call.administrator.check(right == .change ? .configure : .manage, in: project.tenant)) != nil
     }

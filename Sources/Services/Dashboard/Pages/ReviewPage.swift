@@ -110,9 +110,10 @@ extension Visit {
         }
         if decided.isEmpty { return nil }
         let latest = decided.sorted { $0.decision?.at ?? $0.finding.at > $1.decision?.at ?? $1.finding.at }.prefix(20)
+        let names = await names(of: latest.compactMap { $0.decision?.by })
         let rows: [HTML] = latest.map { review in
             let isKept = review.state == .kept
-            let when = review.decision.map { "by \($0.by), \(Words.whenPast($0.at, now))" } ?? ""
+            let when = review.decision.map { "by \(names[$0.by] ?? $0.by), \(Words.whenPast($0.at, now))" } ?? ""
             return """
                 <tr><th scope="row">\(link(to: review.finding.user))</th><td class="extra">\(review.finding.reason)</td>\
                 <td>\(isKept ? "kept" : "hidden") <small>\(when)</small></td>\

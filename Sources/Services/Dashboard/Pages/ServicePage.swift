@@ -30,10 +30,13 @@ extension Visit {
                 tenant.status == .active ? nil : " <span class=\"badge bad\">\(tenant.status.rawValue)</span>"
             return "<tr><th scope=\"row\">\(tenant.name)\(badge)</th><td>\(links)</td><td>\(tenant.plan.text)</td></tr>"
         }
+        let names = await names(of: changes.flatMap { [$0.note.actor, $0.note.target] })
         let audit: [HTML] = changes.map { change in
-            let target: HTML? = change.note.target.isEmpty ? nil : " <bdi>\(change.note.target)</bdi>"
+            let actor = names[change.note.actor] ?? change.note.actor
+            let name = names[change.note.target] ?? change.note.target
+            let target: HTML? = name.isEmpty ? nil : " <bdi>\(name)</bdi>"
             return
-                "<li><time datetime=\"\(change.at.description)\">\(Words.whenShort(change.at, now))</time> <span><strong>\(change.note.actor)</strong> \(change.note.inWords)\(target)</span></li>"
+                "<li><time datetime=\"\(change.at.description)\">\(Words.whenShort(change.at, now))</time> <span><strong>\(actor)</strong> \(change.note.inWords)\(target)</span></li>"
         }
         return frame(
             "Service", in: "Service",

@@ -163,7 +163,10 @@ package struct DashboardResponder: Sendable {
 
     private func enter(_ query: Form) async throws -> Response {
         guard let code = query["code"], let token = sessions.token(ofLink: code, at: settings.now()) else {
-            throw DashboardProblem(403, "The link was used before, or is too old. laurel dashboard prints a new one.")
+            throw DashboardProblem(
+                403,
+                "The link was used before, or is too old. laurel dashboard prints a new one. "
+                    + "Or go to the first page, and sign in with a token.")
         }
         return welcome(token, next: nil)
     }

@@ -451,6 +451,19 @@ extension RealProcess {
             }
         }
 
+        @Test("The sign-in page says where the operator's token is, and takes it")
+        func operatorSignIn() async throws {
+            try await TemporaryDirectory.with { directory in
+                let node = try AdminNode(directory)
+                let visitor = try Visitor(node)
+                #expect(try visitor.ask("GET", "/enter?code=old").text.contains("sign in with a token"))
+                #expect(try visitor.ask("GET", "/sign-in").text.contains("<code>operator.key</code>"))
+                let token = try String(contentsOfFile: node.directory + "/laurel-data/operator.key", encoding: .utf8)
+                #expect(try visitor.ask("POST", "/sign-in", "token=" + token).status == 303)
+                #expect(try visitor.ask("GET", "/service").status == 200)
+            }
+        }
+
         @Test("Figures that are stored at intervals say so")
         func lateFigures() async throws {
             try await TemporaryDirectory.with { directory in

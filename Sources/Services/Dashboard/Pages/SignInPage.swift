@@ -22,13 +22,14 @@ extension DashboardResponder {
                     <label for="token">Your token</label>
                     <input id="token" name="token" type="password" autocomplete="current-password" required aria-describedby="token-hint\(isWrong ? " token-error" : "")">
                     \(error)
-                    <p class="hint" id="token-hint">It begins with <code>lrl_member_</code>. Your browser can remember it.</p>
+                    <p class="hint" id="token-hint">It begins with <code>lrl_member_</code> or <code>lrl_operator_</code>. Your browser can remember it.</p>
                   </div>
                   <button class="button first">Sign in</button>
                 </form>
                 <details class="small">
                   <summary>I have no token</summary>
                   <p>Whoever runs Laurel at your studio makes one for you. On the machine itself, <code>laurel dashboard</code> prints a link that signs you in once.</p>
+                  <p>If you started Laurel yourself, your token is in the file <code>operator.key</code> in its data directory: <code>laurel-data</code>, or <code>/var/lib/laurel</code> with the package.</p>
                 </details>
               </div>
             </main>

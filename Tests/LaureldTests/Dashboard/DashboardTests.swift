@@ -464,6 +464,22 @@ extension RealProcess {
             }
         }
 
+        @Test("A search that finds nobody keeps the name, and points out a stray space")
+        func straySpace() async throws {
+            try await TemporaryDirectory.with { directory in
+                let node = try AdminNode(directory)
+                let (client, visitor) = (node.laureld.client(), try Visitor(node))
+                _ = try visitor.ask("GET", try signInPath(node))
+                try client.createLeaderboard(#"{"id":"race"}"#)
+                try client.submit("race", "ann", 120)
+                for path in ["/p/default/player", "/p/default/leaderboards/race"] {
+                    let spaced = try visitor.ask("GET", path + "?user=ann+").text
+                    #expect(spaced.contains(#"value="ann ""#) && spaced.contains("ends with a space"))
+                    #expect(try !visitor.ask("GET", path + "?user=anne").text.contains("ends with a space"))
+                }
+            }
+        }
+
         @Test("Figures that are stored at intervals say so")
         func lateFigures() async throws {
             try await TemporaryDirectory.with { directory in

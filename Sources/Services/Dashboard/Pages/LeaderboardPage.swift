@@ -48,7 +48,7 @@ extension Visit {
               <div class="beside">
                 <section><h2>Find a player</h2>
                   <form class="input joined" action="\(address)"><label class="unseen" for="who">Name</label>
-                  <input id="who" name="user" placeholder="Name" autocomplete="off"><button class="button">Find</button></form></section>
+                  <input id="who" name="user" value="\(wanted ?? "")" placeholder="Name" autocomplete="off"><button class="button">Find</button></form></section>
                 \(try await marks(id, board, glance))
                 <section><h2>How it counts</h2><p>\(definition.inSentences)</p>\(expiry(definition))\(mayChange ? "<p><a href=\"\(address)/rules\">Change the rules</a>, or see what <a href=\"\(address)/replay\">other rules</a> would have made of it</p>" : nil)</section>
                 <section><h2>The end</h2><p class="links"><a href="\(address)/end">Who would win if it ended now?</a></p><p class="links"><a href="\(address)/contest">Rewards, groups and the next seasons</a></p></section>
@@ -192,7 +192,9 @@ extension Visit {
     }
 
     private func missing(_ player: String) -> HTML {
-        "<p class=\"error\" role=\"status\"><bdi>\(player)</bdi> has no score here. Names are compared letter by letter.</p>"
+        let hint: HTML = query.trimmed("user") == player ? "" : " This one begins or ends with a space."
+        return
+            "<p class=\"error\" role=\"status\"><bdi>\(player)</bdi> has no score here. Names are compared letter by letter.\(hint)</p>"
     }
 
     private func pager(_ page: Page, _ address: String, _ place: String) -> HTML? {

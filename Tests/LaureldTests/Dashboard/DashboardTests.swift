@@ -487,7 +487,8 @@ extension RealProcess {
                 let visitor = try Visitor(node)
                 _ = try visitor.ask("GET", try signInPath(node))
                 #expect(try visitor.ask("GET", "/p/default/connections").text.contains("half a minute to show"))
-                #expect(try visitor.ask("GET", "/p/default/plan").text.contains("every 15 seconds"))
+                let plan = try visitor.ask("GET", "/p/default/plan").text
+                #expect(plan.contains("every 15 seconds") && plan.contains("an entry in each ranking"))
             }
         }
 

@@ -120,7 +120,7 @@ extension Visit {
         }
         return """
             <table class="list"><thead><tr><th scope="col">What</th><th scope="col" class="num">Used</th><th scope="col" class="strip">Limit</th></tr></thead><tbody>\(rows)</tbody></table>
-            <p class="small soft">Requests are added up every 15 seconds, so the latest ones may be missing.</p>
+            <p class="small soft">Requests are added up every 15 seconds, so the latest ones may be missing. A player has an entry in each ranking that they are in, such as all time and each season.</p>
             """
     }
 }

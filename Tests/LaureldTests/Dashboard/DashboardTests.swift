@@ -7,7 +7,7 @@ extension RealProcess {
     @Suite("The dashboard")
     struct DashboardTests {
         /// A browser without one: keeps the cookie.
-        private final class Visitor {
+        final class Visitor {
             let port: Int
             var cookie = ""
 
@@ -28,7 +28,7 @@ extension RealProcess {
             }
         }
 
-        private func signInPath(_ node: AdminNode) throws -> String {
+        func signInPath(_ node: AdminNode) throws -> String {
             let line = try #require(node.laureld.process.output.line(containing: "The dashboard, for whoever"))
             return try "/" + #require(line.split(separator: "/", maxSplits: 3).last)
         }
@@ -78,7 +78,7 @@ extension RealProcess {
             return (0..<20).map { "\(index)\(around)\(names[$0 % names.count].prefix(60))\($0)" }
         }
 
-        private func fill(_ node: AdminNode) throws {
+        func fill(_ node: AdminNode) throws {
             let client = node.laureld.client()
             try client.createLeaderboard(
                 #"{"id":"race","columns":[{"name":"points","type":"integer"}],"windows":[{"name":"weekly","every":"week"}]}"#
@@ -98,7 +98,7 @@ extension RealProcess {
         }
 
         /// Gives the plan prices, and the tenant a budget that is nearly used. Returns the month.
-        private func charge(_ node: AdminNode) throws -> String {
+        func charge(_ node: AdminNode) throws -> String {
             let prices =
                 #"{"currency":"EUR","base":"29","meters":{"scores":{"included":100,"tiers":[{"per_million":"2"}]}}}"#
             try prices.write(toFile: node.directory + "/prices.json", atomically: true, encoding: .utf8)
@@ -349,25 +349,6 @@ extension RealProcess {
             }
         }
 
-        @Test("A mistake in the form of a leaderboard leads back to the filled form")
-        func mistakes() async throws {
-            try await TemporaryDirectory.with { directory in
-                let node = try AdminNode(directory)
-                let visitor = try Visitor(node)
-                _ = try visitor.ask("GET", try signInPath(node))
-                let (boards, form) = ("/p/default/leaderboards", "id=race&operator=sum")
-                #expect(try visitor.ask("POST", boards, form).status == 303)
-                let twice = try visitor.ask("POST", boards, form)
-                #expect(twice.status == 409 && twice.text.contains("with this name already"))
-                #expect(twice.text.contains(#"value="race""#) && twice.text.contains(#"value="sum" checked"#))
-                let spaced = try visitor.ask("POST", boards, "id=my%20race")
-                #expect(spaced.status == 422 && spaced.text.contains(#"value="my race""#))
-                let rules = try visitor.ask("GET", boards + "/race/rules?see=1&lowest=5&highest=much")
-                #expect(rules.status == 422 && rules.text.contains("isn’t a number"))
-                #expect(rules.text.contains(#"value="5""#) && rules.text.contains(#"value="much""#))
-            }
-        }
-
         @Test("Different scores look different on every page")
         func closeScores() async throws {
             try await TemporaryDirectory.with { directory in
@@ -389,37 +370,6 @@ extension RealProcess {
                 for page in [shown, try visitor.ask("GET", race).text, try visitor.ask("GET", race + "/end").text] {
                     #expect(page.contains(">61.2341</td>") && page.contains(">61.2344</td>"))
                 }
-            }
-        }
-
-        @Test("A refused form comes back on its page, with the reason and with what was typed")
-        func refusals() async throws {
-            try await TemporaryDirectory.with { directory in
-                let node = try AdminNode(directory)
-                try fill(node)
-                _ = try charge(node)
-                let visitor = try Visitor(node)
-                _ = try visitor.ask("GET", try signInPath(node))
-                func refused(_ path: String, _ form: String, _ status: Int, _ parts: String...) throws {
-                    let page = try visitor.ask("POST", "/p/default/" + path, form)
-                    #expect(page.status == status, "\(form)")
-                    #expect(page.text.ranges(of: #"id="refusal""#).count == 1, "\(form)")
-                    for part in parts { #expect(page.text.contains(part), "\(form)") }
-                }
-                let (race, long) = ("leaderboards/race", String(repeating: "w", count: 300))
-                try refused(
-                    "plan", "budget=much&at33=on", 422, "A budget is a number", #"value="much""#, #""at33" checked"#)
-                try refused("connections", "do=make&name=+&can=site", 422, "needs a name", #"value="site" checked"#)
-                try refused("connections", "url=nowhere&types=", 422, #"value="nowhere""#, #"value="" selected"#)
-                try refused("player", "do=forget&user=cheat&sure=chat", 422, "nothing was erased", #"value="chat""#)
-                try refused(race, "do=delete&sure=%22rice", 422, "nothing was deleted", #"value="&quot;rice""#)
-                try refused(race, "do=change&highest=77&version=99", 409, "in the meantime", #"value="77""#)
-                try refused(race, "do=refuse-build&build=+", 422, "Name the build", "Refused builds")
-                try refused(race, "do=replay&order=asc&without=" + long, 422, #"value="\#(long)""#, #""asc" selected"#)
-                // A button has no field for the reason.
-                try refused(race, "do=fill", 403, "test projects only", "toast shown", "The next seasons")
-                let gone = try visitor.ask("POST", "/p/default/leaderboards/gone", "do=delete&sure=gone")
-                #expect(gone.status == 404 && gone.text.contains("no such leaderboard"))
             }
         }
 
@@ -448,35 +398,6 @@ extension RealProcess {
                 let audit = try visitor.ask("GET", "/service").text
                 #expect(audit.contains("<strong>mira@example.com</strong> kept") && !audit.contains("mem_"))
                 #expect(audit.contains("added the member <bdi>jonas@example.com") && audit.contains("admin.key (key_"))
-            }
-        }
-
-        @Test("The sign-in page says where the operator's token is, and takes it")
-        func operatorSignIn() async throws {
-            try await TemporaryDirectory.with { directory in
-                let node = try AdminNode(directory)
-                let visitor = try Visitor(node)
-                #expect(try visitor.ask("GET", "/enter?code=old").text.contains("sign in with a token"))
-                #expect(try visitor.ask("GET", "/sign-in").text.contains("<code>operator.key</code>"))
-                let token = try String(contentsOfFile: node.directory + "/laurel-data/operator.key", encoding: .utf8)
-                #expect(try visitor.ask("POST", "/sign-in", "token=" + token).status == 303)
-                #expect(try visitor.ask("GET", "/service").status == 200)
-            }
-        }
-
-        @Test("A search that finds nobody keeps the name, and points out a stray space")
-        func straySpace() async throws {
-            try await TemporaryDirectory.with { directory in
-                let node = try AdminNode(directory)
-                let (client, visitor) = (node.laureld.client(), try Visitor(node))
-                _ = try visitor.ask("GET", try signInPath(node))
-                try client.createLeaderboard(#"{"id":"race"}"#)
-                try client.submit("race", "ann", 120)
-                for path in ["/p/default/player", "/p/default/leaderboards/race"] {
-                    let spaced = try visitor.ask("GET", path + "?user=ann+").text
-                    #expect(spaced.contains(#"value="ann ""#) && spaced.contains("ends with a space"))
-                    #expect(try !visitor.ask("GET", path + "?user=anne").text.contains("ends with a space"))
-                }
             }
         }
 

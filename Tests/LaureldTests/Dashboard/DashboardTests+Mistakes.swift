@@ -1,0 +1,85 @@
+import Foundation
+import TestSupport
+import Testing
+
+/// What the pages answer when somebody gets something wrong.
+extension RealProcess.DashboardTests {
+    @Test("A mistake in the form of a leaderboard leads back to the filled form")
+    func mistakes() async throws {
+        try await TemporaryDirectory.with { directory in
+            let node = try AdminNode(directory)
+            let visitor = try Visitor(node)
+            _ = try visitor.ask("GET", try signInPath(node))
+            let (boards, form) = ("/p/default/leaderboards", "id=race&operator=sum")
+            #expect(try visitor.ask("POST", boards, form).status == 303)
+            let twice = try visitor.ask("POST", boards, form)
+            #expect(twice.status == 409 && twice.text.contains("with this name already"))
+            #expect(twice.text.contains(#"value="race""#) && twice.text.contains(#"value="sum" checked"#))
+            let spaced = try visitor.ask("POST", boards, "id=my%20race")
+            #expect(spaced.status == 422 && spaced.text.contains(#"value="my race""#))
+            let rules = try visitor.ask("GET", boards + "/race/rules?see=1&lowest=5&highest=much")
+            #expect(rules.status == 422 && rules.text.contains("isn’t a number"))
+            #expect(rules.text.contains(#"value="5""#) && rules.text.contains(#"value="much""#))
+        }
+    }
+
+    @Test("A refused form comes back on its page, with the reason and with what was typed")
+    func refusals() async throws {
+        try await TemporaryDirectory.with { directory in
+            let node = try AdminNode(directory)
+            try fill(node)
+            _ = try charge(node)
+            let visitor = try Visitor(node)
+            _ = try visitor.ask("GET", try signInPath(node))
+            func refused(_ path: String, _ form: String, _ status: Int, _ parts: String...) throws {
+                let page = try visitor.ask("POST", "/p/default/" + path, form)
+                #expect(page.status == status, "\(form)")
+                #expect(page.text.ranges(of: #"id="refusal""#).count == 1, "\(form)")
+                for part in parts { #expect(page.text.contains(part), "\(form)") }
+            }
+            let (race, long) = ("leaderboards/race", String(repeating: "w", count: 300))
+            try refused(
+                "plan", "budget=much&at33=on", 422, "A budget is a number", #"value="much""#, #""at33" checked"#)
+            try refused("connections", "do=make&name=+&can=site", 422, "needs a name", #"value="site" checked"#)
+            try refused("connections", "url=nowhere&types=", 422, #"value="nowhere""#, #"value="" selected"#)
+            try refused("player", "do=forget&user=cheat&sure=chat", 422, "nothing was erased", #"value="chat""#)
+            try refused(race, "do=delete&sure=%22rice", 422, "nothing was deleted", #"value="&quot;rice""#)
+            try refused(race, "do=change&highest=77&version=99", 409, "in the meantime", #"value="77""#)
+            try refused(race, "do=refuse-build&build=+", 422, "Name the build", "Refused builds")
+            try refused(race, "do=replay&order=asc&without=" + long, 422, #"value="\#(long)""#, #""asc" selected"#)
+            // A button has no field for the reason.
+            try refused(race, "do=fill", 403, "test projects only", "toast shown", "The next seasons")
+            let gone = try visitor.ask("POST", "/p/default/leaderboards/gone", "do=delete&sure=gone")
+            #expect(gone.status == 404 && gone.text.contains("no such leaderboard"))
+        }
+    }
+
+    @Test("The sign-in page says where the operator's token is, and takes it")
+    func operatorSignIn() async throws {
+        try await TemporaryDirectory.with { directory in
+            let node = try AdminNode(directory)
+            let visitor = try Visitor(node)
+            #expect(try visitor.ask("GET", "/enter?code=old").text.contains("sign in with a token"))
+            #expect(try visitor.ask("GET", "/sign-in").text.contains("<code>operator.key</code>"))
+            let token = try node.token
+            #expect(try visitor.ask("POST", "/sign-in", "token=" + token).status == 303)
+            #expect(try visitor.ask("GET", "/service").status == 200)
+        }
+    }
+
+    @Test("A search that finds nobody keeps the name, and points out a stray space")
+    func straySpace() async throws {
+        try await TemporaryDirectory.with { directory in
+            let node = try AdminNode(directory)
+            let (client, visitor) = (node.laureld.client(), try Visitor(node))
+            _ = try visitor.ask("GET", try signInPath(node))
+            try client.createLeaderboard(#"{"id":"race"}"#)
+            try client.submit("race", "ann", 120)
+            for path in ["/p/default/player", "/p/default/leaderboards/race"] {
+                let spaced = try visitor.ask("GET", path + "?user=ann+").text
+                #expect(spaced.contains(#"value="ann ""#) && spaced.contains("ends with a space"))
+                #expect(try !visitor.ask("GET", path + "?user=anne").text.contains("ends with a space"))
+            }
+        }
+    }
+}

@@ -142,3 +142,10 @@ class Copying(Stage):
         done = self.copy("--prune", code=1, ports=(self.redis, self.source_port), REDISCLI_AUTH=self.key, LAUREL_KEY=PASSWORD)
         self.assertIn("--to", done.stderr)
         self.assertEqual(self.source.dbsize(), 4)
+
+    def test_a_forgotten_database_is_named_and_nothing_is_pruned(self) -> None:
+        self.fill(b"")
+        self.copy()
+        self.source.swapdb(0, 3)
+        self.assertIn("database", self.copy("--prune", code=1).stderr)
+        self.assertEqual(self.target.dbsize(), 4)

@@ -47,6 +47,12 @@ package final class KeyCopy {
             for first in stride(from: 0, to: new.count, by: 100) { try copy(Array(new[first...].prefix(100))) }
             progress(seen.count)
         }
+        // Usually the address lacks its database, and `prune` would then delete the whole copy.
+        if seen.isEmpty {
+            throw ImportProblem(
+                "No key at \(source.name) matches '\(pattern)', so nothing was copied or pruned. "
+                    + "A database other than 0 goes into the address, as in redis://\(source.name)/3.")
+        }
     }
 
     /// Deletes the matching keys that `run` hasn't found in the source. Leaderboards with a definition stay.

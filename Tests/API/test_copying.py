@@ -149,3 +149,13 @@ class Copying(Stage):
         self.source.swapdb(0, 3)
         self.assertIn("database", self.copy("--prune", code=1).stderr)
         self.assertEqual(self.target.dbsize(), 4)
+
+    def test_a_rate_limit_only_slows_the_copy(self) -> None:
+        for number in range(25):
+            self.fill(b"%d:" % number)
+        for key in self.source.keys("*"):
+            self.source.pexpire(key, HOUR_MILLISECONDS)
+        slow = self.make_key("read", "write", "admin", rate={"requests": 100, "seconds": 1, "burst": 20})
+        self.assertEqual(self.copy("--prune", LAUREL_KEY=slow).stdout, "100 keys copied, 0 pruned, 0 skipped.\n")
+        self.assertEqual(contents(self.target), contents(self.source))
+        self.assertEqual([key for key in self.target.keys("*") if self.target.ttl(key) < 0], [])

@@ -12,6 +12,9 @@ final class RedisSocket {
     private var parser = ReplyParser()
     private var part = [UInt8](repeating: 0, count: 1 << 16)
 
+    /// Each stall takes a tenth of a second.
+    private static let stallCountMax = 600
+
     init(_ address: String, password: String?) throws {
         guard let url = URLComponents(string: address), url.scheme == "redis", let host = url.host, url.password == nil
         else {
@@ -34,15 +37,22 @@ final class RedisSocket {
         return reply
     }
 
-    /// Sends all before it reads a reply. Precondition: the commands or their replies are short.
+    /// Waits while Laurel's rate limit refuses commands, and throws if none passes for a minute.
+    ///
+    /// Precondition: the commands or their replies are short, and it is harmless to repeat the commands from any one on.
     func ask(each commands: [Words]) throws -> [Reply] {
-        var request: [UInt8] = []
-        for command in commands {
-            request += "*\(command.count)\r\n".utf8
-            for word in command { request += Array("$\(word.count)\r\n".utf8) + word + [13, 10] }
+        var replies: [Reply] = []
+        var stallCount = 0
+        while true {
+            // Also those that passed after a refused one: an expiry has no effect before its key is written.
+            let latest = try exchange(Array(commands[replies.count...]))
+            let passedCount = latest.firstIndex(where: { $0.rateRefusal != nil }) ?? latest.count
+            replies.append(contentsOf: latest[..<passedCount])
+            guard passedCount < latest.count, let refusal = latest[passedCount].rateRefusal else { return replies }
+            stallCount = passedCount == 0 ? stallCount + 1 : 0
+            if stallCount > Self.stallCountMax { throw problem(refusal) }
+            usleep(100_000)
         }
-        guard send(socket, request, request.count, Int32(MSG_NOSIGNAL)) == request.count else { throw foreign }
-        return try commands.map { _ in try nextReply() }
     }
 
     /// Calls `take` with each part of a scan.
@@ -62,6 +72,17 @@ final class RedisSocket {
 
     private var foreign: ImportProblem {
         ImportProblem("The server at \(name) has closed the connection, or isn't Redis.")
+    }
+
+    /// Sends all before it reads a reply.
+    private func exchange(_ commands: [Words]) throws -> [Reply] {
+        var request: [UInt8] = []
+        for command in commands {
+            request += "*\(command.count)\r\n".utf8
+            for word in command { request += Array("$\(word.count)\r\n".utf8) + word + [13, 10] }
+        }
+        guard send(socket, request, request.count, Int32(MSG_NOSIGNAL)) == request.count else { throw foreign }
+        return try commands.map { _ in try nextReply() }
     }
 
     private func nextReply() throws -> Reply {
@@ -97,6 +118,12 @@ func words(_ texts: String...) -> RedisSocket.Words { texts.map { Array($0.utf8)
 
 extension Reply {
     var bytes: [UInt8]? { if case .bulk(let bytes) = self { Array(buffer: bytes) } else { nil } }
+
+    /// The error's text, if a rate limit has refused the command.
+    var rateRefusal: String? {
+        guard case .error(let text) = self, text.hasPrefix("RATELIMIT") else { return nil }
+        return text
+    }
 
     /// Of a reply to SCAN and its kin.
     var scanned: (cursor: String, items: RedisSocket.Words)? {

@@ -159,3 +159,7 @@ class Copying(Stage):
         self.assertEqual(self.copy("--prune", LAUREL_KEY=slow).stdout, "100 keys copied, 0 pruned, 0 skipped.\n")
         self.assertEqual(contents(self.target), contents(self.source))
         self.assertEqual([key for key in self.target.keys("*") if self.target.ttl(key) < 0], [])
+
+    def test_a_wrong_password_is_reported_with_its_origin(self) -> None:
+        self.assertIn("from REDISCLI_AUTH", self.copy(code=1, REDISCLI_AUTH="mistaken").stderr)
+        self.assertIn("from --key or LAUREL_KEY", self.copy(code=1, LAUREL_KEY="mistaken").stderr)

@@ -31,7 +31,7 @@ package final class KeyCopy {
         throws
     {
         self.source = try RedisSocket(source, password: password)
-        self.target = try RedisSocket(target, password: key)
+        self.target = try RedisSocket(target, password: key, passwordOrigin: "--key or LAUREL_KEY")
         self.pattern = pattern
         // With the two mixed up, the copy would delete what it is to save.
         let facts = String(decoding: try self.target.ask(words("INFO")).bytes ?? [], as: UTF8.self)

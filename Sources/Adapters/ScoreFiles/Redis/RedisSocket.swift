@@ -8,6 +8,8 @@ final class RedisSocket {
 
     /// Host and port.
     let name: String
+    /// The variable or option that the password comes from.
+    private let passwordOrigin: String
     private let socket: Int32
     private var parser = ReplyParser()
     private var part = [UInt8](repeating: 0, count: 1 << 16)
@@ -15,7 +17,7 @@ final class RedisSocket {
     /// Each stall takes a tenth of a second.
     private static let stallCountMax = 600
 
-    init(_ address: String, password: String?) throws {
+    init(_ address: String, password: String?, passwordOrigin: String = "REDISCLI_AUTH") throws {
         guard let url = URLComponents(string: address), url.scheme == "redis", let host = url.host, url.password == nil
         else {
             throw ImportProblem(
@@ -23,6 +25,7 @@ final class RedisSocket {
             )
         }
         name = "\(host):\(url.port ?? 6379)"
+        self.passwordOrigin = passwordOrigin
         socket = try Self.connect(to: host.trimmingCharacters(in: ["[", "]"]), port: url.port ?? 6379)
         if let password { _ = try ask(words("AUTH", url.user ?? "default", password)) }
         if url.path.count > 1 { _ = try ask(words("SELECT", String(url.path.dropFirst()))) }
@@ -67,7 +70,9 @@ final class RedisSocket {
     }
 
     func problem(_ text: String) -> ImportProblem {
-        ImportProblem("Redis at \(name) says: \(text)\(text.hasPrefix("NOAUTH") ? " Set REDISCLI_AUTH." : "")")
+        let isAboutPassword = text.hasPrefix("NOAUTH") || text.hasPrefix("WRONGPASS")
+        let advice = isAboutPassword ? " The password comes from \(passwordOrigin)." : ""
+        return ImportProblem("The server at \(name) says: \(text)\(advice)")
     }
 
     private var foreign: ImportProblem {

@@ -10,7 +10,12 @@ import PageParts
 package protocol Desk: Sendable {
     var visitor: Visitor { get }
 
-    func projects() async throws -> [Project]
+    /// Nil if it doesn't exist, is deleted, or is another tenant's.
+    func project(_ id: ProjectID) async throws -> Project?
+    /// In the order of their ids. Without a tenant, all that the visitor may see.
+    func projects(of tenant: TenantID?, after id: ProjectID?, limit: Int) async throws -> Listing<Project>
+    /// In the order of their ids. Only for an operator.
+    func tenants(after id: TenantID?, limit: Int) async throws -> Listing<Tenant>
     /// The valid keys of a project, with the time of their last use.
     func keys(of project: ProjectID) async throws -> [(record: KeyRecord, lastUse: Timestamp?)]
     /// Returns the key itself, which nobody can see again.
@@ -115,7 +120,6 @@ package struct Visitor: Hashable, Sendable {
 }
 
 package struct ServiceReport: Sendable {
-    package var tenants: [Tenant] = []
     /// What an operator should look at, in sentences.
     package var problems: [String] = []
     /// Empty if the node stands alone.

@@ -22,7 +22,7 @@ extension Visit {
     ///   - current: the name of the section that the page is in
     ///   - scripts: further files
     func frame(_ title: String, in current: String?, scripts: [String] = [], _ main: HTML) -> HTML {
-        let own = project ?? projects.first
+        let own = project ?? menu.items.first
         let home = own.map { "/p/\($0.id.text)" } ?? "/"
         let reviews: HTML? =
             openReviews.isEmpty
@@ -35,11 +35,14 @@ extension Visit {
         let serviceMark: HTML = current == "Service" ? " aria-current=\"page\"" : ""
         let serviceLink: HTML? =
             desk.visitor.isOperator ? "<li><a href=\"/service\"\(serviceMark)>Service</a></li>" : nil
-        let links: [HTML] = projects.map { project in
+        var projects = menu.items
+        if let own, !projects.contains(where: { $0.id == own.id }) { projects.insert(own, at: 0) }
+        var links: [HTML] = projects.map { project in
             let mark: HTML = project.id == own?.id ? " aria-current=\"true\"" : ""
             let badge: HTML? = project.environment == .test ? " <span class=\"badge\">test</span>" : nil
             return "<li><a href=\"/p/\(project.id.text)\"\(mark)>\(project.name)\(badge)</a></li>"
         }
+        if menu.next != nil { links.append("<li><a href=\"/p\">All projects…</a></li>") }
         let body: HTML = """
             <a class="skip" href="#main">Skip to the content</a>
             <header class="bar">

@@ -13,7 +13,8 @@ struct Visit: Sendable {
     var query: Form
     let form: Form
     let now: Timestamp
-    var projects: [Project] = []
+    /// The first projects, for the menu.
+    var menu = Listing<Project>()
     /// The project that the page is about. Nil on pages about the service.
     var project: Project?
     /// Scores that wait for a decision.
@@ -31,6 +32,8 @@ struct Visit: Sendable {
         self.now = now
     }
 
+    private static let menuCount = 20
+
     var service: any LeaderboardService { dashboard.service }
 
     /// Where a project's pages begin.
@@ -41,15 +44,16 @@ struct Visit: Sendable {
     func key(_ id: String) -> LeaderboardKey { LeaderboardKey(project: project?.id.text ?? "", id: id) }
 
     mutating func answer(_ path: [String], isChange: Bool) async throws -> Response {
-        projects = try await desk.projects()
         if path.isEmpty {
-            guard let first = projects.first else {
+            guard let first = try await desk.projects(of: nil, after: nil, limit: Self.menuCount).items.first else {
                 throw DashboardProblem(404, "You have no project yet. Whoever runs Laurel for you can make one.")
             }
             return dashboard.redirect(to: "/p/\(first.id.text)")
         }
+        menu = try await desk.projects(of: nil, after: nil, limit: Self.menuCount)
+        if path == ["p"], !isChange { return dashboard.page(try await projectsPage()) }
         if path != ["service"] {
-            guard path[0] == "p", path.count > 1, let project = projects.first(where: { $0.id.text == path[1] })
+            guard path[0] == "p", path.count > 1, let id = ProjectID(path[1]), let project = try await desk.project(id)
             else { throw DashboardProblem.notFound }
             self.project = project
         }

@@ -211,7 +211,8 @@ extension RealProcess {
                 let names = Self.names.map {
                     "/p/default/player?user=" + $0.addingPercentEncoding(withAllowedCharacters: .alphanumerics)!
                 }
-                try look(["pages.py", link] + paths + ["/service", try cup(node) + "/contest"] + names.prefix(3))
+                try look(
+                    ["pages.py", link] + paths + ["/service", "/p", try cup(node) + "/contest"] + names.prefix(3))
             }
         }
 

@@ -46,8 +46,41 @@ struct OpenDesk: Desk {
         Visitor(name: call.administrator.text, email: email, isOperator: call.administrator == .operator)
     }
 
-    func projects() async throws -> [Project] {
-        try await ask { try await $0.projects(of: nil, limit: Self.countMax, call).items }
+    func project(_ id: ProjectID) async throws -> Project? {
+        do {
+            let project = try await administration.project(id, call)
+            return project.isDeleted ? nil : project
+        } catch let problem as AdminProblem {
+            if problem.code == .unknownProject { return nil }
+            throw DashboardProblem(problem)
+        }
+    }
+
+    func projects(of tenant: TenantID?, after id: ProjectID?, limit: Int) async throws -> Listing<Project> {
+        let found = try await collect(limit + 1, after: id) {
+            try await administration.projects(of: tenant, after: $0, limit: limit + 1, call)
+        }
+        return Listing(found, limit: limit) { $0.id.text }
+    }
+
+    func tenants(after id: TenantID?, limit: Int) async throws -> Listing<Tenant> {
+        let found = try await collect(limit + 1, after: id) {
+            try await administration.tenants(after: $0, limit: limit + 1, call)
+        }
+        return Listing(found, limit: limit) { $0.id.text }
+    }
+
+    /// Reads pages until it has `count` items or all. A page can be short, since deleted records use up its places.
+    private func collect<ID: RecordID, Item>(
+        _ count: Int, after id: ID?, page: (ID?) async throws -> AdminPage<Item>
+    ) async throws -> [Item] {
+        var (items, place): ([Item], ID?) = ([], id)
+        repeat {
+            let part = try await ask { _ in try await page(place) }
+            items += part.items
+            place = part.next.map { ID(unchecked: $0) }
+        } while place != nil && items.count < count
+        return items
     }
 
     func keys(of project: ProjectID) async throws -> [(record: KeyRecord, lastUse: Timestamp?)] {
@@ -112,7 +145,6 @@ struct OpenDesk: Desk {
 extension OpenDesk {
     func service() async throws -> ServiceReport {
         var report = ServiceReport()
-        report.tenants = try await ask { try await $0.tenants(limit: Self.countMax, call).items }
         let readiness = await service.readiness()
         if readiness != .ready { report.problems.append("This node is \(readiness.text).") }
         report.figures.append(("State", readiness.text))

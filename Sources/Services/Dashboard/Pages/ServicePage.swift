@@ -5,6 +5,8 @@ import PageParts
 
 /// Can the operator sleep tonight?
 extension Visit {
+    private static let serviceRowCount = 20
+
     func servicePage() async throws -> HTML {
         guard desk.visitor.isOperator else { throw DashboardProblem(403, "Only an operator may see the service.") }
         let report = try await desk.service()
@@ -23,13 +25,7 @@ extension Visit {
         let figures: [HTML] = report.figures.map {
             "<tr><th scope=\"row\">\($0.name)</th><td class=\"num\">\($0.value)</td></tr>"
         }
-        let tenants: [HTML] = report.tenants.map { tenant in
-            let own = projects.filter { $0.tenant == tenant.id }
-            let links: [HTML] = own.map { "<a href=\"/p/\($0.id.text)\">\($0.name)</a> " }
-            let badge: HTML? =
-                tenant.status == .active ? nil : " <span class=\"badge bad\">\(tenant.status.rawValue)</span>"
-            return "<tr><th scope=\"row\">\(tenant.name)\(badge)</th><td>\(links)</td><td>\(tenant.plan.text)</td></tr>"
-        }
+        let tenants = try await tenants()
         let names = await names(of: changes.flatMap { [$0.note.actor, $0.note.target] })
         let audit: [HTML] = changes.map { change in
             let actor = names[change.note.actor] ?? change.note.actor
@@ -45,7 +41,7 @@ extension Visit {
             <div class="wide page">\(todo)\(nodes(report))\(readers(report))\(panels())
               <div class="half">
               <section aria-labelledby="node"><h2 id="node">This node</h2><table class="list"><thead class="unseen"><tr><th scope="col">What</th><th scope="col">Value</th></tr></thead><tbody>\(figures)</tbody></table></section>
-              <section aria-labelledby="tenants"><h2 id="tenants">Tenants</h2><table class="list"><thead><tr><th scope="col">Tenant</th><th scope="col">Projects</th><th scope="col">Plan</th></tr></thead><tbody>\(tenants)</tbody></table></section>
+              \(tenants)
               </div>
               <section aria-labelledby="audit"><h2 id="audit">Who changed what</h2><ol class="happened dated">\(audit)</ol></section>
             </div>
@@ -54,6 +50,27 @@ extension Visit {
 }
 
 extension Visit {
+    /// With `after`, the rest of the list.
+    private func tenants() async throws -> HTML {
+        let tenants = try await desk.tenants(
+            after: query["after"].flatMap { TenantID($0) }, limit: Self.serviceRowCount)
+        var rows: [HTML] = []
+        for tenant in tenants.items {
+            let own = try await desk.projects(of: tenant.id, after: nil, limit: 10)
+            var links: [HTML] = own.items.map { "<a href=\"/p/\($0.id.text)\">\($0.name)</a> " }
+            if own.next != nil { links.append("<a href=\"/p?tenant=\(tenant.id.text)\">and more</a>") }
+            let badge: HTML? =
+                tenant.status == .active ? nil : " <span class=\"badge bad\">\(tenant.status.rawValue)</span>"
+            rows.append(
+                "<tr><th scope=\"row\">\(tenant.name)\(badge)</th><td>\(links)</td><td>\(tenant.plan.text)</td></tr>")
+        }
+        return """
+            <section aria-labelledby="tenants"><h2 id="tenants">Tenants</h2><table class="list">
+            <thead><tr><th scope="col">Tenant</th><th scope="col">Projects</th><th scope="col">Plan</th></tr></thead>
+            <tbody>\(rows)</tbody></table>\(tenants.link("More tenants", to: "/service?after="))</section>
+            """
+    }
+
     private func nodes(_ report: ServiceReport) -> HTML? {
         if report.nodes.isEmpty { return nil }
         let shardCount = Double(report.nodes.reduce(0) { $0 + $1.ownedCount })

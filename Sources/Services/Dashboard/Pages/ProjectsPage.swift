@@ -1,0 +1,30 @@
+import ControlPlane
+import PageParts
+
+/// Which projects are there, beyond those in the menu?
+extension Visit {
+    private static let projectCountMax = 100
+
+    /// With `tenant`, only theirs. With `after`, the rest of the list.
+    func projectsPage() async throws -> HTML {
+        let tenant = query["tenant"].flatMap { TenantID($0) }
+        let projects = try await desk.projects(
+            of: tenant, after: query["after"].flatMap { ProjectID($0) }, limit: Self.projectCountMax)
+        let rows: [HTML] = projects.items.map { project in
+            let badge: HTML? = project.environment == .test ? " <span class=\"badge\">test</span>" : nil
+            return """
+                <tr><th scope="row"><a href="/p/\(project.id.text)">\(project.name)</a>\(badge) <small>\(project.id.text)</small></th>\
+                <td>\(project.tenant.text)</td></tr>
+                """
+        }
+        let address = "/p?" + (tenant.map { "tenant=\($0.text)&" } ?? "") + "after="
+        return frame(
+            "Projects", in: nil,
+            """
+            <header class="field"><div class="wide"><h1 class="say">Which <strong>project</strong>?</h1></div></header>
+            <div class="wide page"><section><table class="list">
+              <thead><tr><th scope="col">Project</th><th scope="col">Tenant</th></tr></thead><tbody>\(rows)</tbody></table>
+              \(projects.link("More projects", to: address))</section></div>
+            """)
+    }
+}

@@ -1,0 +1,48 @@
+import Foundation
+import TestSupport
+import Testing
+
+/// A page that shows a part of a list says so, and leads to the rest.
+extension RealProcess.DashboardTests {
+    /// Asks the admin API as the operator, which is quicker than starting the command.
+    @discardableResult
+    private func administer(_ node: AdminNode, _ method: String, _ path: String, _ json: String? = nil) throws -> String
+    {
+        let connection = try HTTPConnection(port: try Visitor(node).port)
+        let headers = [("Authorization", "Bearer " + (try node.token)), ("Content-Type", "application/json")]
+        try connection.send(
+            HTTPConnection.request(method, "/admin/v1/" + path, headers: headers, body: json.map { Array($0.utf8) }))
+        let answer = try connection.receive()
+        try #require(answer.status < 300, "\(answer.text)")
+        return answer.text
+    }
+
+    @Test("Every project and tenant can be reached, however many come before it")
+    func manyProjects() async throws {
+        try await TemporaryDirectory.with { directory in
+            let node = try AdminNode(directory)
+            let visitor = try Visitor(node)
+            _ = try visitor.ask("GET", try signInPath(node))
+            for number in 100...201 {
+                try administer(
+                    node, "POST", "tenants/default/projects", #"{"id":"game-\#(number)","name":"G\#(number)"}"#)
+            }
+            try administer(node, "DELETE", "projects/game-100")
+            #expect(try visitor.ask("GET", "/p/game-100").status == 404)
+            let last = try visitor.ask("GET", "/p/game-201")
+            #expect(last.status == 200 && last.text.contains(#"aria-current="true">G201"#))
+            #expect(last.text.contains(#"<a href="/p">"#) && !last.text.contains("G150"))
+            let first = try visitor.ask("GET", "/p").text
+            #expect(first.contains(">G199<") && !first.contains(">G200<") && first.contains("/p?after=game-199"))
+            let rest = try visitor.ask("GET", "/p?after=game-199").text
+            #expect(rest.contains(">G201<") && !rest.contains("More projects"))
+            for number in 10...29 {
+                try administer(
+                    node, "POST", "tenants", #"{"id":"studio-\#(number)","name":"S\#(number)","plan":"free"}"#)
+            }
+            let service = try visitor.ask("GET", "/service").text
+            #expect(service.contains("/p?tenant=default") && service.contains("/service?after=studio-28"))
+            #expect(try visitor.ask("GET", "/service?after=studio-28").text.contains(">S29<"))
+        }
+    }
+}

@@ -45,4 +45,29 @@ extension RealProcess.DashboardTests {
             #expect(try visitor.ask("GET", "/service?after=studio-28").text.contains(">S29<"))
         }
     }
+
+    @Test("Pages lead to the leaderboards after the first 200")
+    func manyLeaderboards() async throws {
+        try await TemporaryDirectory.with { directory in
+            let node = try AdminNode(directory)
+            let visitor = try Visitor(node)
+            _ = try visitor.ask("GET", try signInPath(node))
+            let client = node.laureld.client()
+            for number in 100...300 { try client.createLeaderboard(#"{"id":"b\#(number)"}"#) }
+            try client.submit("b300", "ann", 120)
+            func page(_ path: String) throws -> String { try visitor.ask("GET", "/p/default" + path).text }
+            #expect(try page("").contains("of the first 100 by name"))
+            #expect(try page("/leaderboards").contains("leaderboards?after=b299"))
+            #expect(try page("/leaderboards?after=b299").contains(">b300</a>"))
+            try eventually("her event names the leaderboard") {
+                try page("/player?user=ann").contains("</strong> of 1 on") ? () : nil
+            }
+            let stranger = try page("/player?user=bob")
+            #expect(stranger.contains("user=bob&amp;after=b299") && !stranger.contains("never played"))
+            #expect(try visitor.ask("POST", "/p/default/leaderboards/b300", "do=hide&user=ann").status == 303)
+            #expect(try page("/player?user=ann&after=b299").contains("Hidden on b300"))
+            #expect(try page("/hidden").contains("hidden?behind=b299"))
+            #expect(try page("/hidden?behind=b299").contains("<bdi>ann</bdi>"))
+        }
+    }
 }

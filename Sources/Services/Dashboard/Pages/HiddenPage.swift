@@ -10,20 +10,24 @@ extension Visit {
     private static let hidingBoardCountMax = 200
 
     /// The start of each list. With `after`, the rest of one: that of the leaderboard `on`, or else the project's.
+    /// With `behind`, the lists of the leaderboards after that one.
     func hiddenPage() async throws -> HTML {
         let id = project?.id.text ?? ""
         let after: [UInt8]? = query["after"].flatMap { playerName($0) }
         var sections: [HTML] = []
-        var boards: [LeaderboardDescription] = []
+        var listing = Listing<LeaderboardDescription>()
         if let board = query["on"] {
-            boards = [try await service.describe(key(board)).value]
+            listing.items = [try await service.describe(key(board)).value]
+        } else if let board = query["behind"] {
+            listing = try await leaderboards(after: board, limit: Self.hidingBoardCountMax)
         } else {
             let banned = try await service.banned(project: id, after: after, limit: Self.hiddenCountMax + 1)
             if !banned.isEmpty { sections.append(hiddenSection(banned, on: nil)) }
             if after == nil {
-                boards = try await service.list(project: id, after: nil, limit: Self.hidingBoardCountMax)
+                listing = try await leaderboards(after: nil, limit: Self.hidingBoardCountMax)
             }
         }
+        let boards = listing.items
         let lists: [[[UInt8]]] = try await boards.concurrently { board in
             let question = HiddenQuestion(board.key, after: after, limit: Self.hiddenCountMax + 1)
             return try await service.answer(question).value.names
@@ -31,12 +35,11 @@ extension Visit {
         for (board, names) in zip(boards, lists) where !names.isEmpty {
             sections.append(hiddenSection(names, on: board))
         }
+        let scope = listing.next == nil && query["behind"] == nil ? "" : " on these \(boards.count) leaderboards"
         let title: HTML =
-            sections.isEmpty ? "<strong>Nobody</strong> is hidden." : "These players are <strong>hidden</strong>."
-        let more: HTML? =
-            boards.count == Self.hidingBoardCountMax
-            ? "<p class=\"small soft\">This covers the first \(boards.count) leaderboards. For another one, add <code>?on=</code> and its name to the address.</p>"
-            : nil
+            sections.isEmpty
+            ? "<strong>Nobody</strong> is hidden\(scope)." : "These players are <strong>hidden</strong>."
+        let more = listing.link("Look at further leaderboards", to: "\(home)/hidden?behind=")
         return frame(
             "Hidden players", in: "Players",
             """

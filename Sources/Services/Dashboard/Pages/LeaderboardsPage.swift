@@ -7,21 +7,20 @@ extension Visit {
     private static let boardCountMax = 200
 
     func leaderboardsPage() async throws -> HTML {
-        let boards = try await glances(limit: Self.boardCountMax)
-        if boards.isEmpty { return firstLeaderboardPage() }
-        let count = Words.first(boards.count)
+        let after = query["after"]
+        let listing = try await glances(after: after, limit: Self.boardCountMax)
+        let boards = listing.items
+        if boards.isEmpty, after == nil { return firstLeaderboardPage() }
+        let count = Words.first(boards.count) + (after == nil ? "" : " more")
         let title: HTML =
-            "<strong>\(count) \(boards.count == 1 ? "board" : "boards")</strong> \(boards.count == 1 ? "is" : "are") in play."
+            "<strong>\(count) \(boards.count == 1 ? "board" : "boards")</strong> \(boards.count == 1 ? "is" : "are") in play\(listing.next == nil ? "" : ", and others follow")."
         let next = boards.filter { $0.end != nil && !$0.isOver(at: now) }.min { $0.end! < $1.end! }
         let end: HTML? = next.map { board in
             let end = board.end!
             return
-                "<br> \(link(toBoard: board.id)) ends first, in <strong><time datetime=\"\(end.description)\" data-left=\"long\">\(Words.span(Words.seconds(from: now, to: end)))</time></strong>."
+                "<br> \(after == nil && listing.next == nil ? "" : "Of these, ")\(link(toBoard: board.id)) ends first, in <strong><time datetime=\"\(end.description)\" data-left=\"long\">\(Words.span(Words.seconds(from: now, to: end)))</time></strong>."
         }
-        let more: HTML? =
-            boards.count == Self.boardCountMax
-            ? "<p class=\"small soft\">These are the first \(boards.count). Every board has its page: its name is the end of the address.</p>"
-            : nil
+        let more = listing.link("More leaderboards", to: "\(home)/leaderboards?after=")
         return frame(
             "Leaderboards", in: "Leaderboards",
             """

@@ -16,18 +16,32 @@ extension Visit {
         var entry: Entry
     }
 
+    private static let standingBoardCountMax = 200
+    private static let eventCountMax = 20
+
+    /// With `after`, their places on the leaderboards after that one.
     func playerPage() async throws -> HTML {
         guard let (name, bytes) = try? player(query) else { return findPage() }
-        let standings = try await standings(of: bytes)
-        let events = try await dashboard.history?.latest(of: project?.id.text ?? "", user: name, limit: 20) ?? []
-        if standings.isEmpty, events.isEmpty { return findPage(missing: name) }
+        let events =
+            try await dashboard.history?.latest(of: project?.id.text ?? "", user: name, limit: Self.eventCountMax) ?? []
+        let boards = try await leaderboards(after: query["after"], limit: Self.standingBoardCountMax)
+        let isPartial = boards.next != nil || query["after"] != nil
+        let recent = isPartial ? try await leaderboards(in: events, besides: boards.items) : []
+        let standings = try await standings(of: bytes, on: boards.items + recent)
+        if standings.isEmpty, events.isEmpty, !isPartial { return findPage(missing: name) }
+        let further = boards.link(
+            "Look at further leaderboards", to: "\(home)/player?user=\(Form.encoded(name))&after=")
+        let partial: HTML? =
+            isPartial
+            ? "<p class=\"small soft\">This covers \(Words.count(boards.items.count, "leaderboard")) in the order of their names, and those of the player’s latest events.</p>\(further)"
+            : nil
         let isBanned = try await isBanned(bytes)
         let hiddenOn = try await leaderboards(hiding: bytes, among: standings)
         let best = standings.min { ($0.entry.rank, $1.page.total) < ($1.entry.rank, $0.page.total) }
         let title: HTML =
             best.map { best in
                 "<strong><bdi>\(name)</bdi></strong> is <strong>\(Words.ordinal(best.entry.rank.number))</strong> of \(Words.number(best.page.total)) on \(link(toBoard: best.board.key.id))."
-            } ?? "<strong><bdi>\(name)</bdi></strong> is on no board now."
+            } ?? "<strong><bdi>\(name)</bdi></strong> is on \(isPartial ? "none of these boards" : "no board now")."
         let places: String = isBanned ? "all boards" : hiddenOn.map(\.key.id).joined(separator: ", ")
         let also: HTML? =
             places.isEmpty ? nil : "<p class=\"also\">Hidden on \(places): only they can still see themselves.</p>"
@@ -36,7 +50,7 @@ extension Visit {
             """
             <header class="field"><div class="wide"><p class="when"><code>\(name)</code></p><h1 class="say">\(title)</h1>\(also)</div></header>
             <div class="wide page split">
-              <section aria-labelledby="places"><h2 id="places">Where they stand</h2>\(table(standings))</section>
+              <section aria-labelledby="places"><h2 id="places">Where they stand</h2>\(table(standings))\(partial)</section>
               <section aria-labelledby="scores"><h2 id="scores">What they did</h2>\(table(events))</section>
               <div class="beside">\(mayChange ? actions(name, isBanned, hiddenOn) : nil)</div>
             </div>
@@ -44,9 +58,23 @@ extension Visit {
             """)
     }
 
+    /// The leaderboards that events name, as far as they still exist.
+    private func leaderboards(
+        in events: [EventDocument], besides known: [LeaderboardDescription]
+    ) async throws -> [LeaderboardDescription] {
+        var boards: [LeaderboardDescription] = []
+        for id in Set(events.map(\.leaderboard)).subtracting(known.map(\.key.id)).sorted() where !id.isEmpty {
+            do throws(ServiceError) {
+                boards.append(try await service.describe(key(id)).value)
+            } catch {
+                guard case .refused = error else { throw error }
+            }
+        }
+        return boards
+    }
+
     /// Their entries in the all-time rankings and the current seasons, which a hidden player has as well.
-    private func standings(of user: [UInt8]) async throws -> [Standing] {
-        let boards = try await service.list(project: project?.id.text ?? "", after: nil, limit: 200)
+    private func standings(of user: [UInt8], on boards: [LeaderboardDescription]) async throws -> [Standing] {
         let rankings = boards.flatMap { board in
             board.definition.windows.filter { $0.snapshotsKept == nil }.map { (board, Optional($0.name)) } + [
                 (board, nil)
@@ -87,7 +115,7 @@ extension Visit {
     }
 
     private func table(_ standings: [Standing]) -> HTML {
-        if standings.isEmpty { return "<p class=\"soft\">They have no entry.</p>" }
+        if standings.isEmpty { return "<p class=\"soft\">They have no entry here.</p>" }
         // All time says nothing new as long as the first season lasts.
         let telling = standings.filter { own in
             own.season != nil

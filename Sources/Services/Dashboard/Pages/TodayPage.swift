@@ -10,11 +10,14 @@ import Sharding
 
 /// How is my game doing, and does anything need me?
 extension Visit {
+    private static let todayBoardCountMax = 100
+
     func todayPage() async throws -> HTML {
         guard let project else { throw DashboardProblem.notFound }
-        let boards = try await glances(limit: 100)
+        let listing = try await glances(limit: Self.todayBoardCountMax)
+        let (boards, isPartial) = (listing.items, listing.next != nil)
         guard !boards.isEmpty else { return firstLeaderboardPage() }
-        guard boards.contains(where: { $0.description.entryCount > 0 }) else {
+        guard isPartial || boards.contains(where: { $0.description.entryCount > 0 }) else {
             return try await firstScorePage(of: boards[0].id)
         }
         // Two weeks, and the two before.
@@ -23,7 +26,10 @@ extension Visit {
         let played = boards.sorted { $0.page.total > $1.page.total }.prefix(5)
         let more: HTML? =
             boards.count > played.count
-            ? " <a class=\"more\" href=\"\(home)/leaderboards\">All \(boards.count)</a>" : nil
+            ? " <a class=\"more\" href=\"\(home)/leaderboards\">All\(isPartial ? "" : " \(boards.count)")</a>" : nil
+        let partial: HTML? =
+            isPartial
+            ? "<p class=\"small soft\">These are the largest of the first \(Self.todayBoardCountMax) by name.</p>" : nil
         return frame(
             "Today", in: "Today",
             """
@@ -39,7 +45,7 @@ extension Visit {
             <div class="wide page split">
               <section aria-labelledby="waiting">\(todos(try await pausedEndpoints(), try await planWarnings(project)))</section>
               <div class="beside"><section aria-labelledby="happened"><h2 id="happened">What happened</h2>\(happened(news))</section></div>
-              <section aria-labelledby="boards"><h2 id="boards">Leaderboards\(more)</h2>\(self.table(Array(played)))</section>
+              <section aria-labelledby="boards"><h2 id="boards">Leaderboards\(more)</h2>\(self.table(Array(played)))\(partial)</section>
             </div>
             """)
     }
@@ -169,9 +175,10 @@ extension Visit {
         }
     }
 
-    /// `GET /p/{project}/pulse`: 200 as soon as there is a score.
+    /// `GET /p/{project}/pulse`: 200 as soon as Today no longer waits for the first score.
     func pulse() async throws -> Response {
-        let boards = try await service.list(project: project?.id.text ?? "", after: nil, limit: 100)
-        return Response(status: boards.contains { $0.entryCount > 0 } ? .ok : .noContent)
+        let boards = try await leaderboards(after: nil, limit: Self.todayBoardCountMax)
+        let hasBegun = boards.next != nil || boards.items.contains { $0.entryCount > 0 }
+        return Response(status: hasBegun ? .ok : .noContent)
     }
 }

@@ -10,11 +10,17 @@ extension Visit {
         return page.map { BoardGlance(description: description, page: $0) }
     }
 
-    /// The first leaderboards of the project, in the order of their names.
-    func glances(limit: Int) async throws -> [BoardGlance] {
-        let project = project?.id.text ?? ""
-        let found = try await service.list(project: project, after: nil, limit: limit)
-        return try await found.concurrently { try await glance($0) }.compactMap(\.self)
+    /// Leaderboards of the project, in the order of their names.
+    func leaderboards(after id: String?, limit: Int) async throws -> Listing<LeaderboardDescription> {
+        if let id, !LeaderboardDefinition.isID(Array(id.utf8)) { throw DashboardProblem.notFound }
+        let found = try await service.list(project: project?.id.text ?? "", after: id, limit: limit + 1)
+        return Listing(found, limit: limit) { $0.key.id }
+    }
+
+    func glances(after id: String? = nil, limit: Int) async throws -> Listing<BoardGlance> {
+        let found = try await leaderboards(after: id, limit: limit)
+        let glances = try await found.items.concurrently { try await glance($0) }
+        return Listing(items: glances.compactMap(\.self), next: found.next)
     }
 
     /// Rows of a list of leaderboards.

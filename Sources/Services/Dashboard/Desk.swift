@@ -33,7 +33,7 @@ package protocol Desk: Sendable {
     func setBudgets(_ budgets: [MonthlyBudget], of tenant: TenantID) async throws
     func setStopsAtLimits(_ stops: Bool, of project: ProjectID) async throws
     /// Who changed what, the latest first.
-    func changes(limit: Int) async throws -> [AuditEntry]
+    func changes(before revision: Int64?, limit: Int) async throws -> Listing<AuditEntry>
     /// Also of a member who was removed.
     func email(of member: MemberID) async throws -> String
     /// Also of a key that has ended.
@@ -79,6 +79,9 @@ package struct EndpointGlance: Sendable {
     package var counts: [Delivery.State: Int]
     /// The latest first.
     package var latest: [Delivery]
+
+    /// How many deliveries `latest` has at most.
+    package static let latestCountMax = 50
 
     package init(
         endpoint: WebhookEndpoint, standing: EndpointStanding, counts: [Delivery.State: Int], latest: [Delivery]

@@ -26,7 +26,8 @@ extension Visit {
         let home = own.map { "/p/\($0.id.text)" } ?? "/"
         let reviews: HTML? =
             openReviews.isEmpty
-            ? nil : " <span class=\"count\">\(openReviews.count)<span class=\"unseen\"> to review</span></span>"
+            ? nil
+            : " <span class=\"count\">\(openReviews.count)\(hasMoreReviews ? "+" : "")<span class=\"unseen\"> to review</span></span>"
         let sections: [HTML] = Section.allCases.map { section in
             let mark: HTML = section.rawValue == current ? " aria-current=\"page\"" : ""
             let count = section == .review ? reviews : nil

@@ -17,8 +17,10 @@ struct Visit: Sendable {
     var menu = Listing<Project>()
     /// The project that the page is about. Nil on pages about the service.
     var project: Project?
-    /// Scores that wait for a decision.
+    /// The latest scores that wait for a decision.
     var openReviews: [Review] = []
+    /// Whether more scores wait than these.
+    var hasMoreReviews = false
     /// Whether a rule checks scores of the project. Set only for the pages Today and Review.
     var checksScores = false
     /// Why the form that was sent changed nothing, while its page is shown again.
@@ -33,6 +35,7 @@ struct Visit: Sendable {
     }
 
     private static let menuCount = 20
+    private static let openReviewCountMax = 100
 
     var service: any LeaderboardService { dashboard.service }
 
@@ -73,8 +76,10 @@ struct Visit: Sendable {
         let rest = Array(path.dropFirst(2))
         if let history = dashboard.history {
             var wanted = ReviewQuery(project: project.id.text)
-            (wanted.state, wanted.limit) = (.open, 100)
-            openReviews = try await history.reviews(wanted)
+            (wanted.state, wanted.limit) = (.open, Self.openReviewCountMax + 1)
+            let found = try await history.reviews(wanted)
+            openReviews = Array(found.prefix(Self.openReviewCountMax))
+            hasMoreReviews = found.count > openReviews.count
             if rest.isEmpty || rest == ["review"] { checksScores = try await hasReviewRules() }
         }
         return try await page(rest)

@@ -70,4 +70,43 @@ extension RealProcess.DashboardTests {
             #expect(try page("/hidden?behind=b299").contains("<bdi>ann</bdi>"))
         }
     }
+
+    @Test("The audit list leads to earlier changes")
+    func manyChanges() async throws {
+        try await TemporaryDirectory.with { directory in
+            let node = try AdminNode(directory)
+            let visitor = try Visitor(node)
+            _ = try visitor.ask("GET", try signInPath(node))
+            for number in 1...20 { try administer(node, "PATCH", "projects/default", #"{"name":"Game \#(number)"}"#) }
+            let latest = try visitor.ask("GET", "/service").text
+            let earlier = try #require(latest.firstMatch(of: /href="(\/service\?before=\d+)"/)).1
+            let first = try visitor.ask("GET", String(earlier)).text
+            #expect(!latest.contains("made the tenant") && first.contains("made the tenant"))
+            #expect(!first.contains("Earlier changes"))
+        }
+    }
+
+    @Test("Review and a player's page say that there is more than they show")
+    func manyReviews() async throws {
+        try await TemporaryDirectory.with { directory in
+            let node = try AdminNode(directory)
+            let visitor = try Visitor(node)
+            _ = try visitor.ask("GET", try signInPath(node))
+            let client = node.laureld.client()
+            try client.createLeaderboard(#"{"id":"race"}"#)
+            let rules = #"{"rules":[{"rule":"beyond","score":1000,"then":"note"}]}"#
+            #expect(try client.send("PUT", "/v1/leaderboards/race/rules", body: Array(rules.utf8)).status == 200)
+            let scores = (1...20).map { ("ann", $0) } + (1...101).map { ("bot\($0)", 5000) }
+            let summary: UploadSummary = try client.upload(
+                scores.map { #"{"leaderboard":"race","user":"\#($0.0)","score":\#($0.1)}"# }
+            ).decoded()
+            #expect(summary.accepted == scores.count)
+            let review = try eventually("all wait for a decision") {
+                let page = try visitor.ask("GET", "/p/default/review").text
+                return page.contains("More than 100 scores") ? page : nil
+            }
+            #expect(review.contains(">100+<") && review.contains("The others come up as you decide"))
+            #expect(try visitor.ask("GET", "/p/default/player?user=ann").text.contains("export all events"))
+        }
+    }
 }

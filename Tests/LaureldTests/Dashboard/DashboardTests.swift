@@ -165,6 +165,12 @@ extension RealProcess {
                 for words in ["Rewards of", "not yet", "<bdi>1.4.2</bdi>"] {
                     #expect(after.contains(words) && !before.contains(words))
                 }
+                for form in ["do=advance&seconds=604800", "do=fill", "do=advance&seconds=604800", "do=fill"] {
+                    #expect(try visitor.ask("POST", cup, form).status == 303)
+                }
+                let latest = try visitor.ask("GET", cup).text
+                let earlier = try #require(latest.firstMatch(of: /season=([^"]+)">Earlier</)).1
+                #expect(try visitor.ask("GET", cup + "?window=weekly&season=\(earlier)").text.contains(">Later<"))
                 try fill(node)
                 #expect(try visitor.ask("POST", "/p/default/leaderboards/race", "do=fill").status == 403)
             }

@@ -39,8 +39,8 @@ struct OpenDesk: Desk {
     /// Nil for the operator.
     var email: String?
 
-    /// More than anybody can choose among.
-    private static let countMax = 500
+    private static let keyPageCount = 500
+    private static let anomalyCountMax = 5
 
     var visitor: Visitor {
         Visitor(name: call.administrator.text, email: email, isOperator: call.administrator == .operator)
@@ -84,8 +84,10 @@ struct OpenDesk: Desk {
     }
 
     func keys(of project: ProjectID) async throws -> [(record: KeyRecord, lastUse: Timestamp?)] {
-        try await ask { try await $0.keys(of: project, limit: Self.countMax, call).items }
-            .map { ($0.record, $0.lastUsedAt) }
+        let keys = try await collect(.max, after: KeyID?.none) {
+            try await administration.keys(of: project, after: $0, limit: Self.keyPageCount, call)
+        }
+        return keys.map { ($0.record, $0.lastUsedAt) }
     }
 
     func makeKey(named name: String, _ scopes: Scopes, in project: ProjectID) async throws -> String {
@@ -110,8 +112,9 @@ struct OpenDesk: Desk {
             usage.rows, now: usage.now, days: days, isNew: project.createdAt.day >= days.lowerBound)
     }
 
-    func changes(limit: Int) async throws -> [AuditEntry] {
-        try await ask { try await $0.audit(of: nil, limit: limit, call).items }
+    func changes(before revision: Int64?, limit: Int) async throws -> Listing<AuditEntry> {
+        let found = try await ask { try await $0.audit(of: nil, before: revision, limit: limit + 1, call).items }
+        return Listing(found, limit: limit) { String($0.revision) }
     }
 
     func email(of member: MemberID) async throws -> String {
@@ -168,8 +171,10 @@ extension OpenDesk {
         } catch let problem as AdminProblem {
             report.problems.append("The history can’t be asked. \(problem.detail)")
         }
-        for anomaly in try await ask({ try await $0.anomalies(of: nil, limit: 5, call) }) {
-            report.problems.append("\(anomaly.project): \(anomaly.explanation)")
+        let anomalies = try await ask { try await $0.anomalies(of: nil, limit: Self.anomalyCountMax + 1, call) }
+        report.problems += anomalies.prefix(Self.anomalyCountMax).map { "\($0.project): \($0.explanation)" }
+        if anomalies.count > Self.anomalyCountMax {
+            report.problems.append("There are earlier anomalies too. laurel anomalies list prints them.")
         }
         return report
     }

@@ -5,15 +5,13 @@ import Feeds
 
 /// Where events go, as the admin API lets a visitor see and change it.
 extension OpenDesk {
-    private static let latestCount = 50
-
     func endpoints(of project: ProjectID) async throws -> [EndpointGlance]? {
         guard administration.hasWebhooks else { return nil }
         return try await ask { administration in
             var glances: [EndpointGlance] = []
             for report in try await administration.endpoints(of: project, call) {
                 let latest = try await administration.deliveries(
-                    to: report.endpoint.id, of: project, nil, after: nil, limit: Self.latestCount, call)
+                    to: report.endpoint.id, of: project, nil, after: nil, limit: EndpointGlance.latestCountMax, call)
                 glances.append(
                     EndpointGlance(
                         endpoint: report.endpoint, standing: report.standing, counts: report.counts, latest: latest))

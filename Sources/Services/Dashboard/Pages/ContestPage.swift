@@ -69,12 +69,16 @@ extension Visit {
             <td class="num extra soft">\(Words.number(group.memberCount))</td><td class="num score">\(format.text(group.score))</td></tr>
             """
         }
+        let more: HTML? =
+            page.total > page.groups.count
+            ? "<p class=\"small\">These are the first \(page.groups.count). <code>laurel groups list</code> prints the others too.</p>"
+            : nil
         let counted = rule.top.map { "its best \(Words.count($0, "member"))" } ?? "all its members"
         return """
             <section><h2>By \(rule.dimension)\(page.season.map { ", \($0)" } ?? "")</h2>
             <p>\(Words.count(page.total, "group")), each with the \(rule.isAverage ? "average" : "sum") of \(counted).</p>
             <table class="ranking"><thead><tr><th scope="col" class="place">Place</th><th scope="col">Group</th><th scope="col" class="num extra">Members</th><th scope="col" class="num">Score</th></tr></thead>
-            <tbody>\(rows)</tbody></table></section>
+            <tbody>\(rows)</tbody></table>\(more)</section>
             """
     }
 

@@ -28,6 +28,10 @@ extension Visit {
             endpoint.reason(now), waiting == 0 ? nil : " \(Words.count(waiting, "event")) waiting.",
             failed == 0 ? nil : " \(Words.count(failed, "event")) given up.",
         ]
+        let earlier: HTML? =
+            endpoint.latest.count < EndpointGlance.latestCountMax
+            ? nil
+            : "<p class=\"small soft\">These are the latest \(endpoint.latest.count). <code>laurel webhooks deliveries</code> prints earlier ones too.</p>"
         return frame(
             endpoint.place, in: "Connections",
             """
@@ -36,7 +40,7 @@ extension Visit {
             <div class="wide page">
               \(try await attempts(endpoint))
               <section aria-labelledby="got"><h2 id="got">What it got</h2>\
-            \(deliveries(endpoint.latest, of: endpoint, resends: mayChange) ?? "<p>Nothing yet. It gets \(endpoint.gets).</p>")</section>
+            \(deliveries(endpoint.latest, of: endpoint, resends: mayChange) ?? "<p>Nothing yet. It gets \(endpoint.gets).</p>")\(earlier)</section>
               \(mayChange ? actions(on: endpoint, address, failed) : nil)
             </div>
             \(mayChange ? dialog(endpoint, address) : nil)

@@ -133,7 +133,11 @@ extension Visit {
         else {
             return nil
         }
-        let found = try await service.seasons(key(id), window: window.name).value.prefix(3)
+        let all = try await service.seasons(key(id), window: window.name).value
+        // Three at a time: those among which the page's own is.
+        let own = all.firstIndex { board.window == window.name && $0.season.id == page.season } ?? 0
+        let start = own - own % 3
+        let found = all.dropFirst(start).prefix(3)
         func tab(_ address: String, _ words: String, isCurrent: Bool, isExtra: Bool = false) -> HTML {
             let mark: HTML = isCurrent ? " aria-current=\"page\"" : ""
             return
@@ -143,11 +147,16 @@ extension Visit {
             let selector = BoardSelector(window: window.name, season: season.season.id)
             let isCurrent = board.window == window.name && page.season == season.season.id
             // A season that is over stays open for late scores, or until the shard closes it.
-            let isNow = index == 0 && !season.isClosed
+            let isNow = start + index == 0 && !season.isClosed
             return tab(
                 seasonQuery(selector), isNow ? "Now, \(season.season.id)" : season.season.id,
-                isCurrent: isCurrent, isExtra: index == 2)
+                isCurrent: isCurrent, isExtra: index == 2 && all.count == 3)
         }
+        func step(_ words: String, to index: Int) -> HTML {
+            tab(seasonQuery(BoardSelector(window: window.name, season: all[index].season.id)), words, isCurrent: false)
+        }
+        if start > 0 { tabs.insert(step("Later", to: start - 1), at: 0) }
+        if start + 3 < all.count { tabs.append(step("Earlier", to: start + 3)) }
         for other in definition.windows where other.name != window.name {
             tabs.append(tab("window=\(Form.encoded(other.name))", other.name, isCurrent: false))
         }

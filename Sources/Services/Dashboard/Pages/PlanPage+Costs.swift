@@ -69,7 +69,7 @@ extension Visit {
 
     func table(_ statements: [Statement]) -> HTML? {
         if statements.isEmpty { return nil }
-        let rows: [HTML] = statements.prefix(36).map { statement in
+        let rows: [HTML] = statements.map { statement in
             let (address, name) = (
                 "\(home)/plan/\(statement.month)", "\(statement.month.name) \(statement.month.start.year)"
             )

@@ -51,7 +51,7 @@ extension Visit {
             <header class="field"><div class="wide"><p class="when"><code>\(name)</code></p><h1 class="say">\(title)</h1>\(also)</div></header>
             <div class="wide page split">
               <section aria-labelledby="places"><h2 id="places">Where they stand</h2>\(table(standings))\(partial)</section>
-              <section aria-labelledby="scores"><h2 id="scores">What they did</h2>\(table(events))</section>
+              <section aria-labelledby="scores"><h2 id="scores">What they did</h2>\(table(events))\(events.count < Self.eventCountMax ? nil : earlierEvents)</section>
               <div class="beside">\(mayChange ? actions(name, isBanned, hiddenOn) : nil)</div>
             </div>
             \(done(name))

@@ -9,6 +9,8 @@ import Sheets
 /// Who plays, and do they come back?
 extension Visit {
     private var zone: TimeZoneRules { project?.settings.zone ?? .utc }
+    private static let trendCountMax = 10
+
     private var today: Int { zone.day(at: now) }
 
     func playersPage() async throws -> HTML {
@@ -20,7 +22,7 @@ extension Visit {
         let course = try await history.players(of: id)
         let days = course.days(today - 29...today)
         let hours = try await history.scores(from: ScoreSpan(.hour, (today - 6) * 24, project: id), count: 7 * 24)
-        let trends = try await history.trends(of: id, today: today, limit: 10)
+        let trends = try await history.trends(of: id, today: today, limit: Self.trendCountMax + 1)
         let asOf = Words.whenPast(zone.local(at: progress.asOf).asUTC, zone.local(at: now).asUTC)
         return frame(
             "Players", in: "Players",
@@ -49,7 +51,7 @@ extension Visit {
             switch name {
             case "players.csv": Sheet(try await history.players(of: id).days(year))
             case "retention.csv": Sheet(try await history.players(of: id).cohorts(year, byWeeks: false, today: today))
-            case "leaderboards.csv": Sheet(try await history.trends(of: id, today: today, limit: 1000))
+            case "leaderboards.csv": Sheet(try await history.trends(of: id, today: today, limit: Int(Int32.max)))
             case "hours.csv":
                 try await history.scores(from: ScoreSpan(.hour, (today - 27) * 24, project: id), count: 28 * 24).sheet
             default: throw DashboardProblem.notFound
@@ -141,7 +143,11 @@ extension Visit {
 
     private func table(_ trends: [BoardTrend]) -> HTML {
         if trends.isEmpty { return "<p class=\"soft\">No scores came in the last two weeks.</p>" }
-        let rows: [HTML] = trends.map { trend in
+        let more: HTML? =
+            trends.count > Self.trendCountMax
+            ? "<p class=\"small soft\">These have the most scores. <a href=\"\(home)/players/leaderboards.csv\">All as CSV</a></p>"
+            : nil
+        let rows: [HTML] = trends.prefix(Self.trendCountMax).map { trend in
             let change = trend.change.map { "\($0 < 0 ? "−" : "+")\(Words.number(Int(abs($0).rounded())))%" } ?? "new"
             let badge: HTML? = trend.isDying ? " <span class=\"badge bad\">dying</span>" : nil
             return """
@@ -151,7 +157,7 @@ extension Visit {
         }
         return """
             <table class="list"><thead><tr><th scope="col">Scores on</th><th scope="col" class="num extra">Today</th>\
-            <th scope="col" class="num">7 days before</th><th scope="col" class="num">Change</th></tr></thead><tbody>\(rows)</tbody></table>
+            <th scope="col" class="num">7 days before</th><th scope="col" class="num">Change</th></tr></thead><tbody>\(rows)</tbody></table>\(more)
             """
     }
 }

@@ -9,15 +9,22 @@ import Sharding
 
 /// Is this score real?
 extension Visit {
+    private static let caseCountMax = 20
+
+    /// As the start of a sentence.
+    var openReviewCount: String { hasMoreReviews ? "More than \(openReviews.count)" : Words.first(openReviews.count) }
+
     func reviewPage() async throws -> HTML {
-        // The rest comes up as soon as these are decided.
-        let cases = try await Array(openReviews.prefix(20)).concurrently { try await article($0) }
+        let cases = try await Array(openReviews.prefix(Self.caseCountMax)).concurrently { try await article($0) }
+        let more: HTML? =
+            openReviews.count > cases.count
+            ? "<p class=\"small soft\">These are the latest \(cases.count). The others come up as you decide.</p>" : nil
         let decided = try await decidedEarlier()
         let title: HTML =
             switch openReviews.count {
             case 0: "<strong>Nothing</strong> is waiting for your decision."
             case 1: "<strong>One score</strong> is waiting for your decision."
-            case let count: "<strong>\(Words.first(count)) scores</strong> are waiting for your decision."
+            default: "<strong>\(openReviewCount) scores</strong> are waiting for your decision."
             }
         let clear: HTML =
             checksScores
@@ -28,7 +35,7 @@ extension Visit {
             "Review", in: "Review", scripts: ["review.js"],
             """
             <header class="field"><div class="wide"><h1 class="say">\(title)</h1><p class="also">You can undo whatever you decide. \(hiddenLink)</p></div></header>
-            <div class="wide page">\(cases)\(empty)\(decided)</div>
+            <div class="wide page">\(cases)\(more)\(empty)\(decided)</div>
             \(decision())
             """)
     }
@@ -105,11 +112,16 @@ extension Visit {
         var decided: [Review] = []
         for state in [Review.State.kept, .hidden] {
             var query = ReviewQuery(project: project.id.text)
-            (query.state, query.limit) = (state, 20)
+            (query.state, query.limit) = (state, Self.caseCountMax + 1)
             decided += try await history.reviews(query)
         }
         if decided.isEmpty { return nil }
-        let latest = decided.sorted { $0.decision?.at ?? $0.finding.at > $1.decision?.at ?? $1.finding.at }.prefix(20)
+        let latest = decided.sorted { $0.decision?.at ?? $0.finding.at > $1.decision?.at ?? $1.finding.at }.prefix(
+            Self.caseCountMax)
+        let more: HTML? =
+            decided.count > latest.count
+            ? "<p class=\"small soft\">These are the latest \(latest.count). A developer can <a href=\"/docs/guides/reviews#review\">list all decisions</a>.</p>"
+            : nil
         let names = await names(of: latest.compactMap { $0.decision?.by })
         let rows: [HTML] = latest.map { review in
             let isKept = review.state == .kept
@@ -123,7 +135,7 @@ extension Visit {
         return """
             <section aria-labelledby="earlier"><h2 id="earlier">Decided earlier</h2><table class="list">
             <thead><tr><th scope="col">Player</th><th scope="col" class="extra">Reason</th><th scope="col">Decision</th><th scope="col" class="act"><span class="unseen">Action</span></th></tr></thead>
-            <tbody>\(rows)</tbody></table></section>
+            <tbody>\(rows)</tbody></table>\(more)</section>
             """
     }
 

@@ -10,7 +10,7 @@ extension Visit {
     func servicePage() async throws -> HTML {
         guard desk.visitor.isOperator else { throw DashboardProblem(403, "Only an operator may see the service.") }
         let report = try await desk.service()
-        let changes = try await desk.changes(limit: 20)
+        let changes = try await desk.changes(before: query["before"].flatMap { Int64($0) }, limit: Self.serviceRowCount)
         let title: HTML =
             switch report.problems.count {
             case 0: "<strong>All is well.</strong>"
@@ -26,8 +26,8 @@ extension Visit {
             "<tr><th scope=\"row\">\($0.name)</th><td class=\"num\">\($0.value)</td></tr>"
         }
         let tenants = try await tenants()
-        let names = await names(of: changes.flatMap { [$0.note.actor, $0.note.target] })
-        let audit: [HTML] = changes.map { change in
+        let names = await names(of: changes.items.flatMap { [$0.note.actor, $0.note.target] })
+        let audit: [HTML] = changes.items.map { change in
             let actor = names[change.note.actor] ?? change.note.actor
             let name = names[change.note.target] ?? change.note.target
             let target: HTML? = name.isEmpty ? nil : " <bdi>\(name)</bdi>"
@@ -43,7 +43,7 @@ extension Visit {
               <section aria-labelledby="node"><h2 id="node">This node</h2><table class="list"><thead class="unseen"><tr><th scope="col">What</th><th scope="col">Value</th></tr></thead><tbody>\(figures)</tbody></table></section>
               \(tenants)
               </div>
-              <section aria-labelledby="audit"><h2 id="audit">Who changed what</h2><ol class="happened dated">\(audit)</ol></section>
+              <section aria-labelledby="audit"><h2 id="audit">Who changed what</h2><ol class="happened dated">\(audit)</ol>\(changes.link("Earlier changes", to: "/service?before="))</section>
             </div>
             """)
     }

@@ -120,10 +120,10 @@ extension Visit {
         if !openReviews.isEmpty {
             let boards = Set(openReviews.map(\.key.id)).sorted().joined(separator: ", ")
             let title =
-                openReviews.count == 1 ? "One score looks" : "\(Words.first(openReviews.count)) scores look"
+                openReviews.count == 1 ? "One score looks" : "\(openReviewCount) scores look"
             items.append(
                 """
-                <li class="todo"><h3>\(title) too good to be true</h3><p>On \(boards).</p>
+                <li class="todo"><h3>\(title) too good to be true</h3><p>\(hasMoreReviews ? "The latest are on" : "On") \(boards).</p>
                 <a class="button first" href="\(home)/review">Review \(openReviews.count == 1 ? "it" : "them")</a></li>
                 """)
         }
@@ -140,11 +140,15 @@ extension Visit {
         if news.isEmpty { return "<p class=\"small soft\">Nothing yet, or events aren’t kept.</p>" }
         // Of those who took a lead one after another, the last one is news.
         var led: Set<String> = []
-        let told = news.filter { $0.type != .leaderChanged || led.insert($0.leaderboard).inserted }.prefix(10)
-        let items: [HTML] = told.map { event in
+        let told = news.filter { $0.type != .leaderChanged || led.insert($0.leaderboard).inserted }
+        let items: [HTML] = told.prefix(10).map { event in
             "<li><time datetime=\"\(event.at.description)\">\(Words.whenShort(event.at, now))</time> <span>\(words(for: event))</span></li>"
         }
-        return "<ol class=\"happened\">\(items)</ol>"
+        return "<ol class=\"happened\">\(items)</ol>\(items.count < news.count ? earlierEvents : nil)"
+    }
+
+    var earlierEvents: HTML {
+        "<p class=\"small soft\">These are the latest. A developer can <a href=\"/docs/events#reading\">export all events</a>.</p>"
     }
 
     private func words(for event: EventDocument) -> HTML {

@@ -16,6 +16,7 @@ package protocol Desk: Sendable {
     func projects(of tenant: TenantID?, after id: ProjectID?, limit: Int) async throws -> Listing<Project>
     /// In the order of their ids. Only for an operator.
     func tenants(after id: TenantID?, limit: Int) async throws -> Listing<Tenant>
+    func rename(_ project: ProjectID, to name: String) async throws
     /// The valid keys of a project, with the time of their last use.
     func keys(of project: ProjectID) async throws -> [(record: KeyRecord, lastUse: Timestamp?)]
     /// Returns the key itself, which nobody can see again.
@@ -69,6 +70,7 @@ package enum VisitorRight: Hashable, Sendable {
     case change
     case manageKeys
     case setBudgets
+    case rename
 }
 
 /// An endpoint, and what came of its events.

@@ -44,6 +44,9 @@ extension Visit {
             return "<li><a href=\"/p/\(project.id.text)\"\(mark)>\(project.name)\(badge)</a></li>"
         }
         if menu.next != nil { links.append("<li><a href=\"/p\">All projects…</a></li>") }
+        if let own, desk.may(.rename, in: own) {
+            links.append("<li><a href=\"\(home)/name\">Rename this project…</a></li>")
+        }
         let body: HTML = """
             <a class="skip" href="#main">Skip to the content</a>
             <header class="bar">

@@ -89,6 +89,7 @@ struct Visit: Sendable {
         switch (path.first, path.count) {
         case (nil, _): return dashboard.page(try await todayPage())
         case ("pulse", 1): return try await pulse()
+        case ("name", 1): return dashboard.page(try namePage())
         case ("new", 1): return dashboard.page(newLeaderboardPage())
         case ("leaderboards", 1): return dashboard.page(try await leaderboardsPage())
         case ("leaderboards", 2): return dashboard.page(try await leaderboardPage(path[1]))
@@ -114,6 +115,7 @@ struct Visit: Sendable {
         switch (path.first, path.count) {
         case ("leaderboards", 1): try await createLeaderboard()
         case ("leaderboards", 2): try await changeLeaderboard(path[1])
+        case ("name", 1): try await rename()
         case ("player", 1): try await changePlayer()
         case ("review", 1): try await decide()
         case ("connections", 1): try await form.has("url") ? makeEndpoint() : changeKey()

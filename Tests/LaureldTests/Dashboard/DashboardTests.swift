@@ -212,7 +212,7 @@ extension RealProcess {
                     "/leaderboards/race/replay", "/leaderboards/race/contest",
                     "/player?user=cheat", "/player", "/review", "/hidden",
                     "/connections", "/connections/\(endpoint.id)?event=\(endpoint.event)",
-                    "/players", "/plan", "/plan/\(month)", "/new",
+                    "/players", "/plan", "/plan/\(month)", "/new", "/name",
                 ].map { "/p/default" + $0 }
                 let names = Self.names.map {
                     "/p/default/player?user=" + $0.addingPercentEncoding(withAllowedCharacters: .alphanumerics)!
@@ -450,6 +450,8 @@ extension RealProcess {
                 #expect(try !visitor.ask("GET", "/p/default/connections").text.contains("Make a key"))
                 #expect(try visitor.ask("POST", "/p/default/leaderboards/race", "do=hide&user=cheat").status == 403)
                 #expect(try visitor.ask("GET", "/service").status == 403)
+                #expect(!race.text.contains("Rename"))
+                #expect(try visitor.ask("POST", "/p/default/name", "name=Mine").status == 403)
             }
         }
     }

@@ -83,6 +83,10 @@ struct OpenDesk: Desk {
         return items
     }
 
+    func rename(_ project: ProjectID, to name: String) async throws {
+        _ = try await ask { try await $0.renameProject(project, to: name, call) }
+    }
+
     func keys(of project: ProjectID) async throws -> [(record: KeyRecord, lastUse: Timestamp?)] {
         let keys = try await collect(.max, after: KeyID?.none) {
             try await administration.keys(of: project, after: $0, limit: Self.keyPageCount, call)

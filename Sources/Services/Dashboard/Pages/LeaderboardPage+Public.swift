@@ -16,7 +16,7 @@ extension Visit {
         let end = mayChange ? button("Take it down", to: address, [("do", "unpublish")], kind: "quiet") : nil
         return """
             <section><h2>Everybody can see it</h2><p><a href="\(link)">\(link)</a></p>\
-            <p class="small"><a href="\(link)?overlay&rows=5">For streams</a>, and <a href="/docs/guides/live-boards">for your own site</a></p>\(end)</section>
+            <p class="small"><a href="\(link)?overlay&rows=5">For streams</a>, and <a href="/docs/guides/live-boards">for your own site</a></p>\(publicHeading)\(end)</section>
             """
     }
 

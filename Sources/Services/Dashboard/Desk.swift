@@ -39,6 +39,8 @@ package protocol Desk: Sendable {
     func email(of member: MemberID) async throws -> String
     /// Also of a key that has ended.
     func name(of key: KeyID) async throws -> String
+    /// With the address of its member: `laptop of mira@example.com`.
+    func name(of token: TokenID) async throws -> String
     /// What only an operator sees.
     func service() async throws -> ServiceReport
     /// Moves the shards of a node to others, so that it can be switched off, or lets it have shards again.

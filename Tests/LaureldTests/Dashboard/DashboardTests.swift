@@ -405,6 +405,7 @@ extension RealProcess {
                 let audit = try visitor.ask("GET", "/service").text
                 #expect(audit.contains("<strong>mira@example.com</strong> kept") && !audit.contains("mem_"))
                 #expect(audit.contains("added the member <bdi>jonas@example.com") && audit.contains("admin.key (key_"))
+                #expect(audit.contains("made the token <bdi>laptop of mira@example.com") && !audit.contains("tok_"))
             }
         }
 

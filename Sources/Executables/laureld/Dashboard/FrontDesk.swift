@@ -129,6 +129,11 @@ struct OpenDesk: Desk {
         try await ask { try await $0.key(key, call).record.name }
     }
 
+    func name(of token: TokenID) async throws -> String {
+        let record = try await ask { try await $0.token(token, call) }
+        return "\(record.name) of \(try await email(of: record.member))"
+    }
+
     func may(_ right: VisitorRight, in project: Project) -> Bool {
         (try? call.administrator.check(right == .change ? .configure : .manage, in: project.tenant)) != nil
     }

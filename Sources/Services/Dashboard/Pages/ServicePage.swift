@@ -29,10 +29,13 @@ extension Visit {
         let names = await names(of: changes.items.flatMap { [$0.note.actor, $0.note.target] })
         let audit: [HTML] = changes.items.map { change in
             let actor = names[change.note.actor] ?? change.note.actor
-            let name = names[change.note.target] ?? change.note.target
+            // A node of a later version may have written an action that this one doesn't know.
+            let words = AuditWords.ofAction[change.note.action] ?? change.note.action
+            var name = names[change.note.target] ?? change.note.target
+            if change.note.action == "player.forget" { name = String(name.prefix { $0 != "/" }) }
             let target: HTML? = name.isEmpty ? nil : " <bdi>\(name)</bdi>"
             return
-                "<li><time datetime=\"\(change.at.description)\">\(Words.whenShort(change.at, now))</time> <span><strong>\(actor)</strong> \(change.note.inWords)\(target)</span></li>"
+                "<li><time datetime=\"\(change.at.description)\">\(Words.whenShort(change.at, now))</time> <span><strong>\(actor)</strong> \(words)\(target)</span></li>"
         }
         return frame(
             "Service", in: "Service",
@@ -131,21 +134,5 @@ extension Visit {
         else { throw DashboardProblem.notFound }
         try await desk.setDrained(action == "drain", node: node)
         return dashboard.redirect(to: "/service")
-    }
-}
-
-extension AuditNote {
-    private static let verbs = [
-        "add": "added", "change": "changed", "configure": "changed the settings of", "create": "made",
-        "delete": "deleted", "drain": "drained", "forget": "erased", "hide": "hid", "keep": "kept", "move": "moved",
-        "release": "released", "remove": "removed", "rename": "renamed", "reopen": "reopened", "resume": "resumed",
-        "revoke": "ended", "rotate": "replaced", "show": "showed again", "suspend": "suspended",
-    ]
-
-    /// `made the key`
-    fileprivate var inWords: String {
-        let parts = action.split(separator: ".", maxSplits: 1).map(String.init)
-        guard parts.count == 2, let verb = Self.verbs[parts[1]] else { return action }
-        return "\(verb) the \(parts[0])"
     }
 }

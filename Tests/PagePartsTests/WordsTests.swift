@@ -30,7 +30,11 @@ import Testing
         #expect(texts(61.23412, 61.23441, 70.5, 1200) == ["61.2341", "61.2344", "70.5", "1,200"])
         #expect(texts(-0.0001, -0.0001002) == ["-0.0001", "-0.0001002"])
         #expect(texts(999.9999, 1000) == ["999.9999", "1,000"])
-        #expect(texts(0.3, 0.1 + 0.2) == ["0.3", "0.30000000000000004"])
+        #expect(texts(0.3, 0.1 + 0.2) == ["0.3", "0.3"])
+        #expect(texts(0.3, 0.1 + 0.2, 2.0 / 3) == ["0.3", "0.3", "0.666667"])
+        #expect(texts(1.00000000001, 1.00000000002, 2000.0 / 3) == ["1.00000000001", "1.00000000002", "666.666666667"])
+        #expect(texts(1.000000000001, 1.000000000002) == ["1.0", "1.0"])
+        #expect(Words.exact(.decimal(1.000000000001)) == "1.000000000001")
         #expect(texts(1.1e-20, 1.2e-20, .infinity) == ["1.1e-20", "1.2e-20", "inf"])
         let pairs = [Score([.decimal(1.00011), .decimal(2.00011)]), Score([.decimal(1.00021), .decimal(3.5)])]
         #expect(ScoreFormat(pairs).text(pairs[0]) == "1.0001 · 2.0")
@@ -47,6 +51,7 @@ import Testing
     @Test("Any two scores have a difference")
     func differences() {
         #expect(Words.difference(.integer(3), .integer(1203)) == "1,200")
+        #expect(Words.difference(.decimal(0.3), .decimal(0.1 + 0.2)) == "0")
         #expect(Words.difference(.integer(0), .integer(.max)) == "9,223,372,036,854,775,807")
         #expect(Words.difference(.integer(.min), .integer(0)) == Words.number(.decimal(0x1p63)))
         #expect(Words.difference(.integer(-1), .integer(.max)) == Words.number(.decimal(0x1p63)))

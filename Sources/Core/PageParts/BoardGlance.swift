@@ -54,7 +54,7 @@ extension Words {
             if !overflows, difference != .min { return number(.integer(abs(difference))) }
         }
         // Infinite scores of a sorted set can't be subtracted from each other.
-        if first.double == second.double { return "0" }
+        if withoutNoise(first.double) == withoutNoise(second.double) { return "0" }
         return number(.decimal(abs(first.double - second.double)))
     }
 }

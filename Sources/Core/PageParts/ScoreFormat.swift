@@ -25,30 +25,43 @@ package struct ScoreFormat: Sendable {
 extension Words {
     /// A number that needs more decimals is written as programs write it.
     private static let decimalsMax = 20
+    /// Further digits are the noise of adding doubles, as in 0.1 + 0.2.
+    fileprivate static let significantDigitsMax = 12
 
     /// Rounds to three decimals, or to six below 1. It takes more where the number would show as 0 otherwise.
+    /// Decimals beyond 12 significant digits are never shown.
     ///
     /// - Parameter decimals: rounds to no fewer than these. Zeros at the end are left out.
     package static func number(_ value: Column.Value, decimals: Int = 0) -> String {
+        text(value, decimals: decimals, isExact: false)
+    }
+
+    private static func text(_ value: Column.Value, decimals: Int, isExact: Bool) -> String {
         switch value {
         case .integer(let number): return self.number(Int(number))
         case .decimal(let number):
             if number.magnitude < 0x1p53, number == number.rounded() { return self.number(Int(number)) }
-            return rounded(number, decimals: decimals)?.text ?? String(number)
+            let shown = isExact ? number : withoutNoise(number)
+            return rounded(shown, decimals: decimals)?.text ?? String(shown)
         }
     }
 
     /// With all its decimals, for a number that somebody typed.
-    package static func exact(_ value: Column.Value) -> String { number(value, decimals: decimalsMax) }
+    package static func exact(_ value: Column.Value) -> String { text(value, decimals: decimalsMax, isExact: true) }
 
     /// The fewest `decimals` with which different numbers look different.
     package static func decimals(toTellApart numbers: [Double]) -> Int {
-        let different = Set(numbers)
+        let different = Set(numbers.map(withoutNoise))
         let enough = (0...decimalsMax).first { decimals in
             let shown = different.compactMap { rounded($0, decimals: decimals) }
             return Set(shown).count == shown.count
         }
         return enough ?? decimalsMax + 1
+    }
+
+    /// Rounded to 12 significant digits. A number with more digits before its point stays as it is.
+    static func withoutNoise(_ number: Double) -> Double {
+        number.magnitude < 999_999_999_999.5 ? DecimalDigits(number).significant : number
     }
 
     /// Nil if the number is too large or too small to be rounded.
@@ -93,6 +106,11 @@ private struct DecimalDigits: Hashable {
             result.places -= 1
         }
         return result
+    }
+
+    var significant: Double {
+        let short = rounded(to: places - max(0, String(significand.magnitude).count - Words.significantDigitsMax))
+        return Double("\(short.significand)e\(-short.places)") ?? 0
     }
 
     /// It always has a point, which shows that 1,000.0 was rounded.

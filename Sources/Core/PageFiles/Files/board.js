@@ -8,6 +8,8 @@ for (const table of document.querySelectorAll('[data-board]')) {
 
   // Scores have as few decimals as tell them apart, by the rules of ScoreFormat.swift.
   const formats = []
+  const significant = new Intl.NumberFormat('en', { maximumSignificantDigits: 12, useGrouping: false })
+  const withoutNoise = value => Math.abs(value) < 999999999999.5 ? Number(significant.format(value)) : value
   const rounded = (value, decimals) => {
     const size = Math.abs(value)
     for (let places = Math.max(decimals, size < 1 ? 6 : 3); places <= 20 && size < 1e12; places++) {
@@ -18,14 +20,14 @@ for (const table of document.querySelectorAll('[data-board]')) {
     return String(value)
   }
   const toTellApart = values => {
-    const different = [...new Set(values)]
+    const different = [...new Set(values.map(withoutNoise))]
     let decimals = 0
     while (decimals <= 20 && new Set(different.map(value => rounded(value, decimals))).size < different.length) decimals++
     return decimals
   }
   let decimals = [], shown = [], own
   const columns = entry => entry.scores ?? [entry.score]
-  const number = (value, column = 0) => Number.isInteger(value) ? whole.format(value) : rounded(value, decimals[column])
+  const number = (value, column = 0) => Number.isInteger(value) ? whole.format(value) : rounded(withoutNoise(value), decimals[column])
   const words = entry => columns(entry).map(number).join(' · ')
   const make = (tag, className, textContent = '') => Object.assign(document.createElement(tag), { className, textContent })
 

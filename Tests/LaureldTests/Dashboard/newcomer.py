@@ -11,15 +11,22 @@ from pages import Visitor
 from playwright.sync_api import sync_playwright
 
 
+def example_without_scripts(visitor: Visitor) -> None:
+    with visitor.page(java_script_enabled=False) as page:
+        visitor.open(page, "/")
+        page.get_by_label("low scores").check()
+        page.get_by_role("button", name="Try it on examples").click()
+        page.locator("#example tbody tr:first-child", has_text="cid").wait_for()
+
+
 def begin(visitor: Visitor) -> None:
     with visitor.page() as page:
         visitor.open(page, "/")
         page.get_by_label("Name, as your game will send it").fill("race")
         page.get_by_label("low scores").check()
         page.get_by_label("every Monday").check()
-        page.get_by_role("button", name="Try it on examples").click()
-        first = page.get_by_role("table").locator("tbody tr").first.inner_text()
-        visitor.expect("cid" in first and "20" in first, f"the example begins with {first}")
+        # The example follows the fields.
+        page.locator("#example tbody tr:first-child", has_text="cid").wait_for()
         page.get_by_role("button", name="Create").click()
         command = page.locator("pre", has_text="curl").inner_text()
         answer = subprocess.run(["/bin/bash", "-c", command], capture_output=True, text=True, timeout=60, check=False)
@@ -34,6 +41,7 @@ def main() -> None:
     with sync_playwright() as tools:
         browser = tools.chromium.launch(executable_path="/usr/bin/chromium", args=["--no-sandbox"])
         visitor = Visitor(browser, sys.argv[1])
+        example_without_scripts(visitor)
         begin(visitor)
         browser.close()
     print("\n".join(visitor.problems))

@@ -106,9 +106,9 @@ extension Visit {
                 \(choices("order", "What is better", NewBoard.orders, new.order))
                 \(choices("every", "A new season starts", NewBoard.periods, new.period))
                 <p class="acts"><button class="button first">Create</button>
-                <button class="button" formmethod="get" formaction="\(home)/new" formnovalidate>Try it on examples</button></p>
+                <button class="button" formmethod="get" formaction="\(home)/new" formnovalidate data-shows="example">Try it on examples</button></p>
               </form>
-              <div class="beside"><section><h2>An example</h2>
+              <div class="beside"><section id="example" aria-live="polite"><h2>An example</h2>
                 <table class="list tight"><caption class="unseen">Three players by these rules</caption>
                 <thead><tr><th scope="col" class="place">Place</th><th scope="col">Player</th><th scope="col" class="num">Score</th><th scope="col" class="num">Sent</th></tr></thead>
                 <tbody>\(rows)</tbody></table>

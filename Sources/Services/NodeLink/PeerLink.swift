@@ -56,6 +56,8 @@ final class PeerLink: @unchecked Sendable {
         backoff = Backoff(.milliseconds(configuration.firstPauseMilliseconds)...longest)
     }
 
+    private var title: String { directory.title(ofNode: node) }
+
     // MARK: Calls
 
     func begin(
@@ -192,7 +194,7 @@ final class PeerLink: @unchecked Sendable {
         state = .open(channel)
         backoff.reset()
         isOutageKnown = false
-        logger.info("node \(node) is connected")
+        logger.info("node \(title) is connected")
         send()
     }
 
@@ -221,7 +223,7 @@ final class PeerLink: @unchecked Sendable {
         case .idle, .paused, .stopped: return
         }
         // Logged once for each outage, however many attempts it takes.
-        logger.log(level: isOutageKnown ? .debug : .warning, "node \(node) can't be reached: \(reason)")
+        logger.log(level: isOutageKnown ? .debug : .warning, "node \(title) can't be reached: \(reason)")
         isOutageKnown = true
         let pause = TimeAmount(backoff.next(jitter: .random(in: 0...1)))
         state = .paused(until: eventLoop.now + pause, reason: reason)

@@ -105,6 +105,7 @@ extension RealClusters {
             #expect(try site.node(1)["name"] as? String == "node-2")
             #expect(try site.laurel("nodes", "drain", "node-2", "--dry-run").output == planned.output)
             #expect(try site.laurel("nodes", "drain", "node-9", "--dry-run").code == 3)
+            #expect(site.cluster.nodes[0].process.output.line(containing: "node node-2 (\(id)) is connected") != nil)
             let named = try site.laurel("shards", "list", "--names").output
             #expect(named.contains("node-2") && !named.contains(id), "\(named)")
             #expect(try site.laurel("shards", "list").output.contains(id))

@@ -50,6 +50,8 @@ final class GossipMembership: ClusterMembership, PeerDirectory, Service {
 
     func nodes() -> [UInt64] { state.withLock { $0.present } + [me.number] }
 
+    func title(ofNode node: UInt64) -> String { title(of: NodeID(node)) }
+
     func view() -> ClusterView { state.withLock { $0.view } }
 
     func members() -> [ClusterMember] { state.withLock { $0.members } }

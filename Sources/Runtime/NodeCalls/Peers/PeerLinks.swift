@@ -34,10 +34,13 @@ package protocol PeerDirectory: Sendable {
     func address(of node: UInt64) -> PeerAddress?
     /// All known nodes, this one included.
     func nodes() -> [UInt64]
+    /// A node's name and number, for the log. Errors have only the number, since clients read them.
+    func title(ofNode node: UInt64) -> String
 }
 
 extension PeerDirectory {
     package func nodes() -> [UInt64] { [] }
+    package func title(ofNode node: UInt64) -> String { "\(node)" }
 }
 
 /// The address for calls of other nodes and, if known, the one for Redis clients.

@@ -44,6 +44,16 @@ import Testing
         #expect(survey([letGo(1), silent], removed: [4]).problems == ["Node 4 does not answer: away."])
     }
 
+    @Test("A problem has the name of the node beside its number")
+    func names() {
+        var busy = node(2, .owner)
+        busy.member.name = "db2"
+        #expect(survey([busy]).problems == ["Node db2 (2) has not let go of the shard yet: ask again."])
+        let dead = NodeSight(ClusterMember(id: NodeID(4), name: "db4", state: .dead), nil)
+        let problem = survey([dead]).problems.first ?? ""
+        #expect(problem.hasPrefix("Node db4 (4) is dead") && problem.hasSuffix("(laurel nodes remove 4)."))
+    }
+
     @Test("Servers of the log that lag or are away may have the missing records")
     func servers() {
         var condition = LogCondition(name: "s")

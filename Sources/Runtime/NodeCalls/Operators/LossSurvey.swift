@@ -45,6 +45,8 @@ package struct LossSurvey: Sendable {
     package var bridge: ShardPoint?
     /// Nodes known to the one that was asked.
     private var heardOf: Set<UInt64> = []
+    /// Their names and numbers, for people.
+    private var titles: [UInt64: String] = [:]
 
     package init(shard: ShardID) { self.shard = shard }
 
@@ -121,15 +123,17 @@ extension LossSurvey {
         }
         for node in nodes {
             let number = node.member.id.number
+            let title = node.member.title
             heardOf.insert(number)
+            titles[number] = title
             switch node.report {
             case .success(let report)?: take(report, of: number)
-            case .failure(let error)?: problems.append("Node \(number) does not answer: \(error.text).")
+            case .failure(let error)?: problems.append("Node \(title) does not answer: \(error.text).")
             case nil:
                 // A node that said it was leaving is gone.
                 if node.member.state == .left || isRemoved(number) { continue }
                 problems.append(
-                    "Node \(number) is \(node.member.state.rawValue), and may have more of the shard than the log: start it. If it never comes back and is certain not to run, remove it first (laurel nodes remove \(number))."
+                    "Node \(title) is \(node.member.state.rawValue), and may have more of the shard than the log: start it. If it never comes back and is certain not to run, remove it first (laurel nodes remove \(number))."
                 )
             }
         }
@@ -146,17 +150,18 @@ extension LossSurvey {
     }
 
     private mutating func take(_ report: NodeReport, of node: UInt64) {
+        let title = titles[node] ?? "\(node)"
         guard let sight = report.shards.first(where: { $0.shard == shard }) else {
-            problems.append("Node \(node) does not say what it has of the shard: it is \(report.state).")
+            problems.append("Node \(title) does not say what it has of the shard: it is \(report.state).")
             return
         }
         witnesses.append(
             Witness(
                 .node(node), number: max(sight.number, sight.log.number), epoch: max(sight.epoch, sight.log.epoch)))
         if let problem = sight.problem {
-            problems.append("Node \(node) has failed with the shard and has to be restarted first: \(problem).")
+            problems.append("Node \(title) has failed with the shard and has to be restarted first: \(problem).")
         } else if sight.role != .vacant || sight.log.quarantine == nil {
-            problems.append("Node \(node) has not let go of the shard yet: ask again.")
+            problems.append("Node \(title) has not let go of the shard yet: ask again.")
         }
     }
 
@@ -166,7 +171,8 @@ extension LossSurvey {
         for node in found {
             switch node.result {
             case .failure(let error):
-                problems.append("Node \(node.node) does not say which checkpoints it has: \(error.text).")
+                let title = titles[node.node] ?? "\(node.node)"
+                problems.append("Node \(title) does not say which checkpoints it has: \(error.text).")
             case .success(let sights):
                 for sight in sights where sight.shard == shard {
                     if case .damaged = sight.verdict { continue }

@@ -1876,7 +1876,9 @@ components:
             leaderboards: {type: [integer, "null"]}
             memory_bytes: {type: [integer, "null"]}
             orders: {type: array, items: {$ref: "#/components/schemas/Order"}}
+            orders_known: {$ref: "#/components/schemas/OrdersKnown"}
             views: {type: array, description: What each node says of it., items: {type: object}}
+    OrdersKnown: {type: boolean, description: "False while the control database can't be read. Then no drain, removal, pin or other order is shown."}
     ShardComparison:
       type: object
       required: [shard, owner, number, hash, same, followers]
@@ -2120,8 +2122,8 @@ components:
               items: {type: object, required: [project, leaderboard, home], properties: {project: {type: string}, leaderboard: {type: string}, home: {type: string}}}
         items: {type: array, items: {$ref: "#/components/schemas/Region"}}
         next: {type: "null"}
-    NodePage: {type: object, required: [items, next], properties: {items: {type: array, items: {$ref: "#/components/schemas/Node"}}, next: {type: "null"}}}
-    ShardPage: {type: object, required: [items, next], properties: {items: {type: array, items: {$ref: "#/components/schemas/Shard"}}, next: {type: "null"}}}
+    NodePage: {type: object, required: [items, next], properties: {items: {type: array, items: {$ref: "#/components/schemas/Node"}}, next: {type: "null"}, orders_known: {$ref: "#/components/schemas/OrdersKnown"}}}
+    ShardPage: {type: object, required: [items, next], properties: {items: {type: array, items: {$ref: "#/components/schemas/Shard"}}, next: {type: "null"}, orders_known: {$ref: "#/components/schemas/OrdersKnown"}}}
     TenantPage: {type: object, required: [items, next], properties: {items: {type: array, items: {$ref: "#/components/schemas/Tenant"}}, next: {$ref: "#/components/schemas/Cursor"}}}
     ProjectPage: {type: object, required: [items, next], properties: {items: {type: array, items: {$ref: "#/components/schemas/Project"}}, next: {$ref: "#/components/schemas/Cursor"}}}
     MemberPage: {type: object, required: [items, next], properties: {items: {type: array, items: {$ref: "#/components/schemas/Member"}}, next: {$ref: "#/components/schemas/Cursor"}}}

@@ -342,6 +342,22 @@ import Testing
         }
     }
 
+    @Test("Nodes and shards are shown while the database is unreachable, and say that they lack the orders")
+    func listsWithoutDatabase() async throws {
+        let site = try await AdminSite()
+        try await site.run { client in
+            for isReachable in [true, false] {
+                site.office.database.isReachable = isReachable
+                for path in ["nodes", "shards", "shards/0"] {
+                    let found = try await client.get(path)
+                    #expect(found.json["orders_known"] == .boolean(isReachable), "\(path)")
+                }
+            }
+            let nodes = try await client.get("nodes").items
+            #expect(nodes.count == 4)
+        }
+    }
+
     @Test("No orders are made while the database is unreachable")
     func away() async throws {
         let site = try await AdminSite()

@@ -99,6 +99,7 @@ struct Shard: Decodable, Sendable {
     var leaderboards: Int64?
     var memoryBytes: Int64?
     var views: [View]?
+    var ordersKnown: Bool?
 
     struct Follower: Decodable, Sendable, Cell {
         var node: String

@@ -23,6 +23,8 @@ struct Page<Item: Decodable & Sendable>: Decodable, Sendable {
     var items: [Answer<Item>]
     /// Where the next part begins. Nil: this is the last one.
     var next: String?
+    /// Only in lists of nodes and shards. False if the control database can't be read.
+    var ordersKnown: Bool?
 }
 
 /// An error as the admin API describes it (RFC 9457).

@@ -35,6 +35,12 @@ struct Cluster: ParsableCommand {
         }
     }
 
+    /// - Parameter ordersKnown: nil from older nodes, which answer only if they know the orders
+    static func warn(unless ordersKnown: Bool?) {
+        guard ordersKnown == false else { return }
+        Output.complain("The control database can't be read: drains, removals, pins and other orders aren't shown.")
+    }
+
     private static func text(of status: ClusterStatus) -> String {
         var head = "Cluster \(status.cluster): \(status.healthy ? "all is well" : "look at this")"
         for problem in status.problems { head += "\n  \(Output.printable(problem))" }

@@ -26,6 +26,7 @@ struct Nodes: ParsableCommand {
         func run() async throws {
             try await options.run {
                 let nodes: Answer<Page<Node>> = try await $0.send(.get, "nodes")
+                Cluster.warn(unless: nodes.content.ordersKnown)
                 try options.show(nodes.content.items, as: Nodes.columns)
             }
         }

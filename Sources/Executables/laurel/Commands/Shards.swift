@@ -24,6 +24,7 @@ struct Shards: ParsableCommand {
         func run() async throws {
             try await options.run { client in
                 let shards: Answer<Page<Shard>> = try await client.send(.get, "shards")
+                Cluster.warn(unless: shards.content.ordersKnown)
                 guard !options.json, names || Output.isTerminal else {
                     return try options.show(shards.content.items, as: Shards.columns)
                 }
@@ -43,6 +44,7 @@ struct Shards: ParsableCommand {
         func run() async throws {
             try await options.run {
                 let found: Answer<Shard> = try await $0.send(.get, "shards/\(escaped(shard))")
+                Cluster.warn(unless: found.content.ordersKnown)
                 if options.json { return try Output.json(found.document) }
                 Output.say(Table.lines(of: found.content, Shards.fields))
                 Output.say("")

@@ -15,6 +15,8 @@ struct ClusterState: Sendable {
     var orders: [ClusterOrder]
     /// Nil unless the shards are being divided.
     var division: ShardLayout?
+    /// False if the control database can't be read. Then `orders` is empty.
+    var knowsOrders = true
 
     /// The orders that placement follows.
     var placement: PlacementOrders { PlacementOrders(orders) }

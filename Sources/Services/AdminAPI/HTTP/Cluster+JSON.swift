@@ -16,6 +16,13 @@ extension JSONValue {
     static func number(_ number: UInt64?) -> JSONValue { .optional(number.map { Int64(clamping: $0) }) }
 }
 
+extension ClusterState {
+    /// A list of its nodes or shards.
+    func page(of items: [JSONValue]) -> JSONValue {
+        ["items": .array(items), "next": .null, "orders_known": .boolean(knowsOrders)]
+    }
+}
+
 extension NodeSight {
     func json(in state: ClusterState) -> JSONValue {
         var problem: String?
@@ -81,6 +88,7 @@ extension ShardState {
                 .init("leaderboards", owner.map { .integer($0.sight.leaderboardCount) } ?? .null),
                 .init("memory_bytes", owner.map { .integer($0.sight.memoryBytes) } ?? .null),
                 .init("orders", .array(state.orders.filter { $0.shard == id }.map(\.json))),
+                .init("orders_known", .boolean(state.knowsOrders)),
                 .init("views", .array(views)),
             ])
     }

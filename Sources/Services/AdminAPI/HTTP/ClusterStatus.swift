@@ -10,10 +10,8 @@ struct ClusterStatus {
     private let logGroups: [LogCondition]
     private let shards: [ShardState]
     private let consumers: [ConsumerState]
-    private let knowsOrders: Bool
 
-    init(_ state: ClusterState, logGroups: [LogCondition], knowsOrders: Bool = true) {
-        self.knowsOrders = knowsOrders
+    init(_ state: ClusterState, logGroups: [LogCondition]) {
         self.state = state
         self.logGroups = logGroups
         shards = state.shards
@@ -23,7 +21,7 @@ struct ClusterStatus {
     /// Everything that needs attention. Moves in progress don't.
     var problems: [String] {
         var problems: [String] = []
-        if !knowsOrders {
+        if !state.knowsOrders {
             problems.append("the control database can't be read: drains, removals, pins and other orders aren't shown")
         }
         // Nodes without a share of the shards come and go with the load.

@@ -31,12 +31,20 @@ extension Administration {
         return try await state(ofShards: shards, with: orders, call)
     }
 
-    /// Works without the control database too: an operator needs the status most during an outage.
-    func status(_ call: AdminCall) async throws -> ClusterStatus {
-        let (inspection, name) = try cluster(call)
+    /// Works without the control database too: an operator needs it most during an outage. Not for decisions, since it
+    /// may lack the orders.
+    func visibleState(ofShards shards: [Int] = [], _ call: AdminCall) async throws -> ClusterState {
+        let (_, name) = try cluster(call)
         let orders: [ClusterOrder]? = try? await store.orders(of: name)
-        let state = try await state(ofShards: [], with: orders ?? [], call)
-        return ClusterStatus(state, logGroups: await inspection.logGroups(), knowsOrders: orders != nil)
+        var visible = try await state(ofShards: shards, with: orders ?? [], call)
+        visible.knowsOrders = orders != nil
+        return visible
+    }
+
+    func status(_ call: AdminCall) async throws -> ClusterStatus {
+        let (inspection, _) = try cluster(call)
+        let state = try await visibleState(call)
+        return ClusterStatus(state, logGroups: await inspection.logGroups())
     }
 
     private func state(

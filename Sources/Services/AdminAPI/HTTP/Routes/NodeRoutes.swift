@@ -10,8 +10,8 @@ extension AdminRoute {
             return AdminAnswer(status.json)
         },
         AdminRoute(.get, "nodes") { exchange in
-            let state = try await exchange.administration.state(exchange.call)
-            return AdminAnswer(["items": .array(state.listed.map { $0.json(in: state) }), "next": .null])
+            let state = try await exchange.administration.visibleState(exchange.call)
+            return AdminAnswer(state.page(of: state.listed.map { $0.json(in: state) }))
         },
         AdminRoute(.post, "nodes/{node}/drain") { exchange in
             let (node, dryRun) = (try exchange.node, try exchange.read { $0.flag("dry_run") })

@@ -9,8 +9,8 @@ import Sharding
 extension AdminRoute {
     static let shards: [AdminRoute] = [
         AdminRoute(.get, "shards") { exchange in
-            let state = try await exchange.administration.state(exchange.call)
-            return AdminAnswer(["items": .array(state.shards.map(\.json)), "next": .null])
+            let state = try await exchange.administration.visibleState(exchange.call)
+            return AdminAnswer(state.page(of: state.shards.map(\.json)))
         },
         AdminRoute(.post, "shards/rebalance") { exchange in
             let dryRun = try exchange.read { $0.flag("dry_run") }
@@ -26,7 +26,7 @@ extension AdminRoute {
         },
         AdminRoute(.get, "shards/{shard}") { exchange in
             let shard = try exchange.shard
-            let state = try await exchange.administration.state(ofShards: [Int(shard.number)], exchange.call)
+            let state = try await exchange.administration.visibleState(ofShards: [Int(shard.number)], exchange.call)
             return AdminAnswer(state.shard(shard).fullJSON(state))
         },
         AdminRoute(.post, "shards/{shard}/move") { exchange in
@@ -67,7 +67,7 @@ extension AdminRoute {
             try exchange.readNothing()
             let shard = try exchange.shard
             // Throws outside of a cluster, where there are no followers to compare with.
-            _ = try await exchange.administration.state(ofShards: [Int(shard.number)], exchange.call)
+            _ = try await exchange.administration.visibleState(ofShards: [Int(shard.number)], exchange.call)
             let inspection = try exchange.administration.inspection(exchange.call)
             do throws(ServiceError) {
                 return AdminAnswer(try await inspection.compare(shard: Int(shard.number)).json)

@@ -109,6 +109,10 @@ extension RealClusters {
             let named = try site.laurel("shards", "list", "--names").output
             #expect(named.contains("node-2") && !named.contains(id), "\(named)")
             #expect(try site.laurel("shards", "list").output.contains(id))
+            let shown = try site.laurel("shards", "show", "0", "--names").output
+            #expect(shown.contains("node-2") && !shown.contains(id), "\(shown)")
+            let moves = try site.laurel("nodes", "drain", id, "--dry-run", "--names").output
+            #expect(moves.contains("node-2") && !moves.contains(id), "\(moves)")
             #expect(try site.node(1)["drained"] as? Bool == false)
             let ordered = try site.laurel("nodes", "drain", id, "--no-wait")
             #expect(ordered.code == 0, "\(ordered.complaint)")
@@ -130,6 +134,8 @@ extension RealClusters {
             try site.untilHealthy()
             #expect(try site.node(1)["owned"] as? Int == 0)
             #expect(try site.node(1)["drained"] as? Bool == true)
+            let orders = try site.laurel("cluster", "status").output.components(separatedBy: "Ordered\n").last ?? ""
+            #expect(orders.contains("node-2") && !orders.contains(id), "\(orders)")
             #expect(try site.laurel("nodes", "remove", id).code == 4)
 
             #expect(try site.laurel("nodes", "resume", id).code == 0)

@@ -15,9 +15,9 @@ struct WaitOptions: ParsableArguments {
 
 extension AdminOptions {
     /// Prints the shards that move, or would move.
-    func show(moves answer: Answer<OrderResult>) throws {
+    func show(moves answer: Answer<OrderResult>, names: NodeNames) throws {
         if json { return try Output.json(answer.document) }
-        let moves = answer.content.moves
+        let moves: [ShardMove] = answer.content.moves.map { names.named($0) }
         guard !moves.isEmpty else { return Output.say("Nothing moves.") }
         let columns: [Column<ShardMove>] = [Column("shard", \.shard), Column("from", \.from), Column("to", \.to)]
         Output.say(Table(columns: columns, items: moves).text)

@@ -55,11 +55,12 @@ struct Cluster: ParsableCommand {
             parts.append("Quarantined\n" + Table(columns: quarantineColumns, items: status.quarantines).text)
         }
         if let division = status.division { parts.append(division.text) }
-        if !status.moves.isEmpty {
-            parts.append("Under way\n" + Table(columns: moveColumns, items: status.moves).text)
-        }
+        // The table of nodes has their numbers.
+        let names = NodeNames(status.nodes)
+        let moves: [ShardMove] = status.moves.map { names.named($0) }
+        if !moves.isEmpty { parts.append("Under way\n" + Table(columns: moveColumns, items: moves).text) }
         // Accepted losses are kept forever and need no attention.
-        let orders = status.orders.filter { $0.kind != "loss" }
+        let orders: [Order] = status.orders.filter { $0.kind != "loss" }.map { names.named($0) }
         if !orders.isEmpty { parts.append("Ordered\n" + Table(columns: orderColumns, items: orders).text) }
         return parts.joined(separator: "\n\n")
     }

@@ -40,6 +40,7 @@ struct Nodes: ParsableCommand {
         @Argument(help: "The id or the name of the node.") var node: String
         @OptionGroup var order: OrderOptions
         @OptionGroup var waiting: WaitOptions
+        @OptionGroup var naming: NameOptions
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
@@ -49,7 +50,8 @@ struct Nodes: ParsableCommand {
                 // Another node may get the name in the meantime, so the id is used from here on.
                 let id = answer.content.orders.first?.content.node ?? node
                 if !order.dryRun, !waiting.noWait { try await wait(client, for: id) }
-                try options.show(moves: answer)
+                let names = await naming.nodeNames(from: client, options)
+                try options.show(moves: answer, names: names)
             }
         }
 
@@ -74,11 +76,15 @@ struct Nodes: ParsableCommand {
             abstract: "Let a drained or removed node take shards again.")
         @Argument(help: "The id or the name of the node.") var node: String
         @OptionGroup var order: OrderOptions
+        @OptionGroup var naming: NameOptions
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run {
-                try options.show(moves: await $0.send(.post, "nodes/\(escaped(node))/resume", body: order.body))
+            try await options.run { client in
+                let answer: Answer<OrderResult> = try await client.send(
+                    .post, "nodes/\(escaped(node))/resume", body: order.body)
+                let names = await naming.nodeNames(from: client, options)
+                try options.show(moves: answer, names: names)
             }
         }
     }
@@ -92,13 +98,17 @@ struct Nodes: ParsableCommand {
                 "Also if the node is alive, which moves its shards away, or if it is dead and still owns shards, which other nodes take over. Shards are unpinned from it."
         ) var force = false
         @OptionGroup var order: OrderOptions
+        @OptionGroup var naming: NameOptions
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run {
+            try await options.run { client in
                 let body = JSONValue.members(
                     ("force", force ? .boolean(true) : nil), ("dry_run", order.dryRun ? .boolean(true) : nil))
-                try options.show(moves: await $0.send(.post, "nodes/\(escaped(node))/remove", body: body))
+                let answer: Answer<OrderResult> = try await client.send(
+                    .post, "nodes/\(escaped(node))/remove", body: body)
+                let names = await naming.nodeNames(from: client, options)
+                try options.show(moves: answer, names: names)
             }
         }
     }

@@ -5,6 +5,7 @@ extension Shards {
         static let configuration = CommandConfiguration(
             abstract: "Compare the content of a shard, or of all, on its owner and its followers at the same record.")
         @Argument(help: "The number of a shard. Default: all.") var shard: Int?
+        @OptionGroup var naming: NameOptions
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
@@ -23,6 +24,11 @@ extension Shards {
                     }
                 }
                 progress.end()
+                let names = await naming.nodeNames(from: client, options)
+                for index in found.indices {
+                    let named: ShardComparison = names.named(found[index].content)
+                    found[index].content = named
+                }
                 try options.show(found, as: Self.columns)
                 try Self.check(found.map(\.content))
             }

@@ -18,19 +18,16 @@ struct Shards: ParsableCommand {
         static let configuration = CommandConfiguration(
             abstract:
                 "List all shards: their owners, and their followers with the number of records that each is behind.")
-        @Flag(help: "Show nodes by their names. The default on a terminal.") var names = false
+        @OptionGroup var naming: NameOptions
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
             try await options.run { client in
                 let shards: Answer<Page<Shard>> = try await client.send(.get, "shards")
                 Cluster.warn(unless: shards.content.ordersKnown)
-                guard !options.json, names || Output.isTerminal else {
-                    return try options.show(shards.content.items, as: Shards.columns)
-                }
-                let nodes: Answer<Page<Node>> = try await client.send(.get, "nodes")
-                let known: [Node] = nodes.content.items.map(\.content)
-                let named: [Shard] = shards.content.items.map { $0.content.naming(known) }
+                if options.json { return try options.show(shards.content.items, as: Shards.columns) }
+                let names = await naming.nodeNames(from: client, options)
+                let named: [Shard] = shards.content.items.map { names.named($0.content) }
                 Output.say(Table(columns: Shards.columns, items: named).text)
             }
         }
@@ -39,16 +36,20 @@ struct Shards: ParsableCommand {
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(abstract: "Show one shard, as each node sees it.")
         @Argument(help: "The number of the shard.") var shard: Int
+        @OptionGroup var naming: NameOptions
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run {
-                let found: Answer<Shard> = try await $0.send(.get, "shards/\(escaped(shard))")
+            try await options.run { client in
+                let found: Answer<Shard> = try await client.send(.get, "shards/\(escaped(shard))")
                 Cluster.warn(unless: found.content.ordersKnown)
                 if options.json { return try Output.json(found.document) }
-                Output.say(Table.lines(of: found.content, Shards.fields))
+                let names = await naming.nodeNames(from: client, options)
+                let named: Shard = names.named(found.content)
+                let views: [Shard.View] = (found.content.views ?? []).map { names.named($0) }
+                Output.say(Table.lines(of: named, Shards.fields))
                 Output.say("")
-                Output.say(Table(columns: Shards.views, items: found.content.views ?? []).text)
+                Output.say(Table(columns: Shards.views, items: views).text)
             }
         }
     }
@@ -71,12 +72,14 @@ struct Shards: ParsableCommand {
         @Option(help: "The id or the name of the node.") var to: String
         @OptionGroup var order: OrderOptions
         @OptionGroup var waiting: WaitOptions
+        @OptionGroup var naming: NameOptions
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
             try await options.run { client in
                 let answer = try await send(client)
-                if order.dryRun { return try options.show(moves: answer) }
+                let names = await naming.nodeNames(from: client, options)
+                if order.dryRun { return try options.show(moves: answer, names: names) }
                 let patience = Patience(seconds: waiting.timeout)
                 var progress = Progress()
                 defer { progress.end() }
@@ -84,16 +87,16 @@ struct Shards: ParsableCommand {
                 while !waiting.noWait {
                     let found: Answer<Shard> = try await client.send(.get, "shards/\(escaped(shard))")
                     let isMoved = found.content.owner == id
+                    let owner = names.title(found.content.owner.cell)
                     progress.show(
                         !isMoved && found.content.state == "preparing"
                             ? "shard \(shard): node \(to) follows it first"
-                            : "shard \(shard): owned by node \(found.content.owner.cell), record \(found.content.number.cell)"
-                    )
+                            : "shard \(shard): owned by node \(owner), record \(found.content.number.cell)")
                     if isMoved { break }
                     try await patience.wait(for: "Moving shard \(shard)")
                 }
                 progress.end()
-                try options.show(moves: answer)
+                try options.show(moves: answer, names: names)
             }
         }
 
@@ -108,11 +111,15 @@ struct Shards: ParsableCommand {
             abstract: "Unpin a shard. It stays where it is until balancing moves it.")
         @Argument(help: "The number of the shard.") var shard: Int
         @OptionGroup var order: OrderOptions
+        @OptionGroup var naming: NameOptions
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run {
-                try options.show(moves: await $0.send(.post, "shards/\(escaped(shard))/unpin", body: order.body))
+            try await options.run { client in
+                let answer: Answer<OrderResult> = try await client.send(
+                    .post, "shards/\(escaped(shard))/unpin", body: order.body)
+                let names = await naming.nodeNames(from: client, options)
+                try options.show(moves: answer, names: names)
             }
         }
     }
@@ -121,11 +128,15 @@ struct Shards: ParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Unpin all shards, and show which of them move as a result.")
         @OptionGroup var order: OrderOptions
+        @OptionGroup var naming: NameOptions
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run {
-                try options.show(moves: await $0.send(.post, "shards/rebalance", body: order.body))
+            try await options.run { client in
+                let answer: Answer<OrderResult> = try await client.send(
+                    .post, "shards/rebalance", body: order.body)
+                let names = await naming.nodeNames(from: client, options)
+                try options.show(moves: answer, names: names)
             }
         }
     }
@@ -151,19 +162,4 @@ struct Shards: ParsableCommand {
         Column("kind", \.kind), Column("shard", \.shard), Column("state", \.state), Column("reason", \.reason),
         Column("by", \.by), Column("at", \.at),
     ]
-}
-
-extension Shard {
-    /// With names in place of the numbers of nodes. A node keeps its number if it has no name, or shares it.
-    fileprivate func naming(_ nodes: [Node]) -> Shard {
-        func title(_ id: String) -> String {
-            guard let name = nodes.first(where: { $0.id == id })?.name, !name.isEmpty else { return id }
-            return nodes.contains(where: { $0.name == name && $0.id != id }) ? id : name
-        }
-        var named = self
-        named.owner = owner.map(title)
-        named.pinnedTo = pinnedTo.map(title)
-        named.followers = followers.map { Follower(node: title($0.node), lag: $0.lag) }
-        return named
-    }
 }

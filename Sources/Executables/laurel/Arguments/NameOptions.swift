@@ -1,0 +1,17 @@
+import ArgumentParser
+
+/// Options of commands whose tables have nodes. Scripts get numbers, which are unique and never change.
+struct NameOptions: ParsableArguments {
+    @Flag(help: "Show nodes by their names. The default on a terminal.") var names = false
+
+    /// Numbers stay if the nodes can't be listed: the command itself has succeeded by then.
+    func nodeNames(from client: AdminClient, _ options: AdminOptions) async -> NodeNames {
+        guard !options.json, names || Output.isTerminal else { return NodeNames([]) }
+        do {
+            let nodes: Answer<Page<Node>> = try await client.send(.get, "nodes")
+            return NodeNames(nodes.content.items.map(\.content))
+        } catch {
+            return NodeNames([])
+        }
+    }
+}

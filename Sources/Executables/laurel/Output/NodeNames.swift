@@ -1,0 +1,52 @@
+/// Puts the names of nodes in place of their numbers. A node keeps its number if it has no name, or shares it.
+struct NodeNames: Sendable {
+    private var names: [String: String] = [:]
+
+    init(_ nodes: [Node]) {
+        var counts: [String: Int] = [:]
+        for node in nodes { counts[node.name ?? "", default: 0] += 1 }
+        for node in nodes {
+            guard let name = node.name, !name.isEmpty, counts[name] == 1 else { continue }
+            names[node.id] = name
+        }
+    }
+
+    func title(_ id: String) -> String { names[id] ?? id }
+
+    func named(_ shard: Shard) -> Shard {
+        var copy = shard
+        copy.owner = shard.owner.map(title)
+        copy.pinnedTo = shard.pinnedTo.map(title)
+        copy.target = shard.target.map(title)
+        copy.followers = shard.followers.map { Shard.Follower(node: title($0.node), lag: $0.lag) }
+        return copy
+    }
+
+    func named(_ view: Shard.View) -> Shard.View {
+        var copy = view
+        copy.node = title(view.node)
+        return copy
+    }
+
+    func named(_ move: ShardMove) -> ShardMove {
+        var copy = move
+        copy.from = move.from.map(title)
+        copy.to = move.to.map(title)
+        return copy
+    }
+
+    func named(_ order: Order) -> Order {
+        var copy = order
+        copy.node = order.node.map(title)
+        return copy
+    }
+
+    func named(_ comparison: ShardComparison) -> ShardComparison {
+        var copy = comparison
+        copy.owner = comparison.owner.map(title)
+        copy.followers = comparison.followers?.map {
+            ShardComparison.Follower(node: title($0.node), finding: $0.finding, differences: $0.differences)
+        }
+        return copy
+    }
+}

@@ -29,6 +29,22 @@ struct OpeningDecisionTests {
         #expect(Self.gate(Self.server("a"), Self.server("c"), Self.server("d", "2.14.0", nil)) == nil)
     }
 
+    @Test("A server that the leader doesn't hear from isn't waited for, unless a majority needs it")
+    func silentServers() {
+        let peers: [JetStreamAPI.StreamInfo.Peer] = [
+            .init(name: "heard", offline: nil, active: 3_000_000_000, current: true),
+            .init(name: "late", offline: nil, active: 3_000_000_001, current: false),
+            .init(name: "never", offline: nil, active: 0, current: false),
+            .init(name: "offline", offline: true, active: 1, current: false),
+        ]
+        let cluster = JetStreamAPI.StreamInfo.Cluster(leader: "a", replicas: peers)
+        #expect(cluster.silentReplicas == ["late", "never", "offline"])
+        let opening = StartUpGate(wantedReplicaCount: 3, replicas: ["a", "b", "c"], answers: [:])
+        #expect(opening.awaited(without: []) == ["a", "b", "c"])
+        #expect(opening.awaited(without: ["b"]) == ["a", "c"])
+        #expect(opening.awaited(without: ["b", "c"]) == ["a", "b", "c"])
+    }
+
     @Test("A single wrong server is refused, in any place")
     func refuses() {
         let (a, b) = (Self.server("a"), Self.server("b"))

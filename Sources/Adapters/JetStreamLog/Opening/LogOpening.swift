@@ -21,6 +21,18 @@ extension StreamLog {
     }
 }
 
+extension JetStreamAPI.StreamInfo.Cluster {
+    /// The replicas from which the leader hasn't heard for three seconds, or never.
+    var silentReplicas: [String] {
+        var names: [String] = []
+        for peer in replicas ?? [] {
+            let age: Duration = .nanoseconds(peer.active ?? 0)
+            if peer.offline == true || age == .zero || age > .seconds(3) { names.append(peer.name) }
+        }
+        return names
+    }
+}
+
 /// The checks between a connection and a usable log.
 struct LogOpening {
     let log: StreamLog
@@ -45,7 +57,9 @@ struct LogOpening {
         }
         let info = try await findStream(until: deadline)
         gate.replicas = peers(info, of: server)
-        gate.answers = try await ask(expecting: gate.replicas, gate.answers, until: deadline)
+        // The leader of a new stream hasn't heard from every replica yet.
+        let silent: [String] = options.createsStream ? [] : info.cluster?.silentReplicas ?? []
+        gate.answers = try await ask(expecting: gate.awaited(without: silent), gate.answers, until: deadline)
         if let problem = gate.verdict { throw problem }
         for server in gate.unproven { log.notice(.unproven(server: server)) }
         _ = log.raiseFirst(to: info.state?.first_seq ?? 0)

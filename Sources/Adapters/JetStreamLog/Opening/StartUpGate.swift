@@ -86,6 +86,12 @@ struct StartUpGate {
 
     var unproven: [String] { replicas.filter { answers[$0] == nil }.sorted() }
 
+    /// The servers whose reports are worth waiting for. A silent one is, if there is no majority without it.
+    func awaited(without silent: [String]) -> [String] {
+        let others = replicas.filter { !silent.contains($0) }
+        return others.count * 2 > replicas.count ? others : replicas
+    }
+
     var verdict: StreamLogOpenError? {
         if replicas.count != wantedReplicaCount {
             return .replicas(found: replicas.count, wanted: wantedReplicaCount)

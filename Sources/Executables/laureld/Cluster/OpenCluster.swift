@@ -87,7 +87,11 @@ struct OpenCluster {
             let log: StreamLog
             do {
                 log = try await StreamLog.open(options, logger: logger) { notice in
-                    logger.error("log group \(number): \(notice)")
+                    if case .unproven = notice {
+                        logger.warning("log group \(number): \(notice)")
+                    } else {
+                        logger.error("log group \(number): \(notice)")
+                    }
                 }
             } catch {
                 throw StartError("the cluster's log can't be used: \(error)\(Self.advice(for: error))")

@@ -355,6 +355,8 @@ import Testing
             }
             let nodes = try await client.get("nodes").items
             #expect(nodes.count == 4)
+            let consumers = try await client.get("log/consumers")
+            #expect(consumers.json["unanswered"] != nil)
         }
     }
 

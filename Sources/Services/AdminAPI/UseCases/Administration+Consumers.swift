@@ -9,7 +9,7 @@ extension Administration {
     func consumers(_ call: AdminCall) async throws -> (found: [ConsumerState], problems: [(log: String, text: String)])
     {
         let inspection = try inspection(call)
-        let state = try await state(call)
+        let state = try await visibleState(call)
         let groups = await inspection.logGroups()
         let problems = groups.compactMap { group in
             group.consumersProblem.map { (log: group.name, text: $0) }

@@ -286,7 +286,7 @@ import Testing
             // Node 4 is dead.
             #expect(try await client.get("cluster").json["problems"] == ["node 4 is dead"])
             site.cluster.change { $0.sights[3].member.state = .left }
-            #expect(try await client.get("cluster").json["problems"] == ["node 4 is left"])
+            #expect(try await client.get("cluster").json["problems"] == ["node 4 has left"])
             site.cluster.change { $0.sights[3].member.weight = 0 }
             #expect(try await client.get("cluster").json["problems"] == [])
             site.cluster.change { $0.sights[3].member.state = .dead }

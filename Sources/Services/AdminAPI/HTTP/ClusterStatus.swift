@@ -27,7 +27,11 @@ struct ClusterStatus {
         // Nodes without a share of the shards come and go with the load.
         for node in state.listed where node.member.state != .left || node.member.weight > 0 {
             let name = "node \(node.member.title)"
-            if node.member.state != .alive { problems.append("\(name) is \(node.member.state.rawValue)") }
+            switch node.member.state {
+            case .alive: break
+            case .left: problems.append("\(name) has left")
+            case .suspect, .dead: problems.append("\(name) is \(node.member.state.rawValue)")
+            }
             if case .failure(let error)? = node.report { problems.append("\(name) does not answer: \(error.text)") }
         }
         for (condition, what) in [

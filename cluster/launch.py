@@ -2,14 +2,15 @@
 """Runs a Laurel cluster on one machine, to try it out: three NATS servers for the log, and some nodes.
 
     launch.py LAURELD NATS_SERVER [--nodes 3] [--directory ./laurel-cluster] [--http 8080] [--redis 6380] [--shards 64]
-              [--regions eu,us] [--latency-ms 40] [--jitter-ms 0] [--seed 1]
+              [--telemetry 9464] [--regions eu,us] [--latency-ms 40] [--jitter-ms 0] [--seed 1]
     launch.py [--directory ./laurel-cluster] --start node-2
 
 With --regions, it runs one such cluster per region, each of which mirrors the logs of the others. Connections between regions have a
 latency of --latency-ms each way. The ports of each region's nodes begin 100 above those of the previous region.
 
-Nodes use the ports from --http and --redis upwards, and everything else uses free ports. Logs are in DIRECTORY/logs, with the data beside
-them, so that the cluster continues where it was when it is started again. Interrupting it stops all processes.
+Nodes use the ports from --http, --redis and --telemetry upwards, only node-1 has an admin API, and everything else uses free ports. Logs are
+in DIRECTORY/logs, with the data beside them, so that the cluster continues where it was when it is started again. Interrupting it stops all
+processes.
 
 When a process ends, or is killed as an experiment, its name is printed with the command that starts it again: the second one above, which
 sends a request to the first.
@@ -114,7 +115,10 @@ class Cluster:
 
     def own_settings(self, index):
         """Those that an older release may not know."""
-        return {"node-name": f"node-{index + 1}"} | dict(pair.split("=", 1) for pair in getattr(self.options, "set", []))
+        settings = {"node-name": f"node-{index + 1}"}
+        if self.telemetry(index):
+            settings["telemetry"] = self.telemetry(index)
+        return settings | dict(pair.split("=", 1) for pair in getattr(self.options, "set", []))
 
     def log_ports(self, index):
         return self.state["nats"]
@@ -124,6 +128,11 @@ class Cluster:
 
     def redis_port(self, index):
         return self.options.redis + index
+
+    def telemetry(self, index):
+        """The address of a node's metrics, or None."""
+        port = getattr(self.options, "telemetry", None)
+        return f"127.0.0.1:{port + index}" if port else None
 
     def start_server(self, index):
         routes = ",".join(f'"nats://127.0.0.1:{port}"' for port in self.state["routes"])
@@ -204,11 +213,13 @@ class Cluster:
                 self.state["isMade"] = True
                 self.save(self.state)
         for index in range(self.options.nodes):
-            print(f"node-{index + 1}: http://127.0.0.1:{self.options.http + index}, "
+            metrics = f"metrics http://{self.telemetry(index)}/metrics, " if self.telemetry(index) else ""
+            print(f"node-{index + 1}: http://127.0.0.1:{self.options.http + index}, {metrics}"
                   f"Redis 127.0.0.1:{self.options.redis + index}, pid {self.processes[f'node-{index + 1}'].pid}")
-        servers = ", ".join(f"127.0.0.1:{port}" for port in self.state["nats"])
-        print(f"log: {servers}")
-        print(f"admin API: http://127.0.0.1:{self.options.admin}, token in {self.data(0)}/operator.key")
+        for index, port in enumerate(self.state["nats"]):
+            print(f"nats-{index + 1}: 127.0.0.1:{port}, log server log-{index + 1}, pid {self.processes[f'nats-{index + 1}'].pid}")
+        token = shlex.quote(f"@{self.data(0)}/operator.key")
+        print(f"admin API of node-1: export LAUREL_ADMIN=http://127.0.0.1:{self.options.admin} LAUREL_TOKEN={token}")
         print(f"key: {self.data(0)}/admin.key, logs: {self.directory}/logs")
 
     # While it runs: report processes that end, and start them again on request.
@@ -397,6 +408,7 @@ class Regions:
             own.directory = os.path.join(self.directory, region.name)
             own.http, own.redis, own.admin = (
                 port + 100 * number for port in (options.http, options.redis, options.admin))
+            own.telemetry = options.telemetry and options.telemetry + 100 * number
             self.clusters.append(Cluster(own, region))
         for region, cluster in zip(regions, self.clusters):
             region.password = cluster.state["password"]
@@ -453,6 +465,7 @@ def main():
     parser.add_argument("--http", type=int, default=8080)
     parser.add_argument("--redis", type=int, default=6380)
     parser.add_argument("--admin", type=int, default=8079)
+    parser.add_argument("--telemetry", type=int, metavar="PORT", help="serve metrics to Prometheus, from this port upwards")
     parser.add_argument("--shards", type=int, default=64)
     parser.add_argument(
         "--weights", type=lambda text: text.split(","), help="the cluster-weight of each node, such as 100,100,0")

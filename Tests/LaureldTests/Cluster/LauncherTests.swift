@@ -11,11 +11,12 @@ extension RealClusters {
             let directory = try TemporaryDirectory()
             defer { directory.remove() }
             let http = try freePort()
+            let metrics = try freePort()
             let launcher = try ChildProcess(
                 [
                     "/usr/bin/python3", "-B", "cluster/launch.py", try Laureld.binary(), NATSServer.program,
                     "--nodes", "1", "--shards", "2", "--directory", directory.path + "/it", "--http", "\(http)",
-                    "--redis", "\(try freePort())", "--admin", "\(try freePort())",
+                    "--redis", "\(try freePort())", "--admin", "\(try freePort())", "--telemetry", "\(metrics)",
                 ], directory: NATSServer.repository)
             defer {
                 launcher.signal(SIGINT)
@@ -24,6 +25,8 @@ extension RealClusters {
             let line = try #require(launcher.output.line(containing: "node-1: http://"), "\(launcher.output.text)")
             let id = try #require(line.firstMatch(of: /pid ([0-9]+)/).flatMap { pid_t($0.1) })
             _ = try #require(launcher.output.line(containing: "The cluster is ready"))
+            #expect(try Client(port: metrics, key: "").get("/metrics").status == 200)
+            #expect(launcher.output.text.contains("log server log-3, pid "))
             kill(id, SIGKILL)
             let gone = try #require(launcher.output.line(containing: "node-1 is gone"))
             #expect(gone.contains("signal 9"))

@@ -60,11 +60,14 @@ extension Shard {
         return leaderboard.description
     }
 
+    /// Numbers are never used twice. The last ones are left for what has begun already.
+    package func requireUnusedNumber() throws(Refusal) {
+        let limit = UInt32.max - (1 << 20)
+        if nextNumber >= limit { throw .limitReached(what: "keys that a shard ever had", limit: Int(limit)) }
+    }
+
     package func requireRoomForLeaderboard() throws(Refusal) {
-        // Numbers are never used twice. The last ones are left for what has begun already.
-        guard nextNumber < .max - 1 << 20 else {
-            throw .limitReached(what: "keys that a shard ever had", limit: Int(nextNumber))
-        }
+        try requireUnusedNumber()
         if leaderboards.count < settings.leaderboardCountMax { return }
         throw .limitReached(what: "leaderboards of a shard", limit: settings.leaderboardCountMax)
     }

@@ -110,6 +110,7 @@ private struct CrossingVisit {
             once(number, &record) { runner, record throws(CommandError) in
                 guard let item = KeyItem(hidden.visible, in: runner.shard, at: runner.now) else { throw .noSuchKey }
                 try item.requirePlain()
+                try runner.requireNumber(toRename: item)
                 let deadline = item.deadline
                 runner.shard.rename(hidden.visible, to: hidden, seed: seed, into: &record)
                 runner.setDeadline(runner.now.advanced(by: Self.asideTime), ifAny: hidden, &record)

@@ -56,6 +56,7 @@ extension CommandRunner {
             // Nothing changes.
         } else if item.isValue || isWorkedOut(membersOf: item.byteCount, count: 0) {
             try old?.requirePlain()
+            try requireNumber(toRename: item)
             shard.rename(key(name), to: key(new), seed: seed, into: &record)
         } else {
             try copy(name, item, to: new, isMoved: true, &record)
@@ -78,6 +79,12 @@ extension CommandRunner {
         if let deadline = item.deadline, let copy = self.item(target) {
             setDeadline(deadline, of: key(target), copy, &record)
         }
+    }
+
+    /// A sorted set gets a new number with its new name.
+    func requireNumber(toRename item: KeyItem) throws(CommandError) {
+        if item.isValue { return }
+        do throws(Refusal) { try shard.requireUnusedNumber() } catch { throw CommandError(error) }
     }
 
     private mutating func inspect(_ query: ObjectQuery, _ name: Argument) throws(CommandError) {

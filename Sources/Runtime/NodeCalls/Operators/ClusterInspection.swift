@@ -9,6 +9,8 @@ package protocol ClusterInspection: Sendable {
     /// Nil if the node stands alone.
     var clusterName: String? { get }
     var layout: ShardLayout { get }
+    /// Whether the cluster has nodes of version 0.1.
+    var hasOlderNodes: Bool { get }
     /// All nodes, and what each says of itself and of certain shards; no numbers mean all shards.
     func nodes(shards: [Int]) async -> [NodeSight]
     /// The moves that would follow from these orders.

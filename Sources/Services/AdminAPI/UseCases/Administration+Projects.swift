@@ -1,7 +1,9 @@
 package import Admission
 package import ControlPlane
+import HTTPConventions
 package import JSON
 import Leaderboards
+import NodeCalls
 
 extension Administration {
     package func createProject(
@@ -9,6 +11,11 @@ extension Administration {
     ) async throws -> Project {
         try call.administrator.check(.manage, in: tenant)
         let id = new.id ?? newID()
+        // An older node would look for its keys in other shards.
+        if id.text.hasSuffix(ProjectID.ending), hooks.cluster?.hasOlderNodes == true {
+            throw AdminProblem(
+                .notPossible, "An id can end with \(ProjectID.ending) after all nodes have been upgraded.")
+        }
         return try await carryOut(call) { now in
             let owner = try await existingTenant(tenant, call)
             let quota = try await existingPlan(owner.plan).quota

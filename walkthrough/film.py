@@ -7,6 +7,7 @@
 """
 
 import base64
+import contextlib
 import json
 import random
 import subprocess
@@ -14,6 +15,7 @@ import sys
 import tempfile
 import threading
 import time
+import urllib.error
 import urllib.request
 from pathlib import Path
 from typing import Any
@@ -74,6 +76,11 @@ class Server:
                 self.link = line.split()[-1]
         threading.Thread(target=self.process.stdout.read, daemon=True).start()
         self.key = Path(directory, "admin.key").read_text().strip()
+        # It listens before it has recovered.
+        while True:
+            with contextlib.suppress(urllib.error.HTTPError), urllib.request.urlopen(self.http + "/readyz"):
+                return
+            time.sleep(0.05)
 
     def send(self, method: str, path: str, body: bytes, kind: str = "application/json") -> Any:
         request = urllib.request.Request(self.http + path, body, {"X-Api-Key": self.key, "Content-Type": kind}, method=method)

@@ -121,6 +121,7 @@ def restore(cluster: Launched, count: int, expected: list[object]) -> None:
     with subprocess.Popen(command, env=environment, stdout=subprocess.PIPE, text=True) as node:
         try:
             assert node.stdout and any(f":{cluster.redis}" in line for line in node.stdout)
+            until("it has recovered", lambda: not redis(cluster, 0, "")[0].startswith("-LOADING"))
             games = redis(cluster, 0, "".join(f"HGET hash-{number} games\r\n" for number in range(16)))
             assert games == games[:1] * 16 + [f":{32 + len(BOARDS)}"], games
             for board in BOARDS:

@@ -12,19 +12,17 @@ extension Visit {
         let description = try await service.describe(key(id)).value
         let definition = description.definition
         let board = board(of: definition)
-        guard let first = try await page(id, board, .from(offset: 0, limit: 10)) else {
-            throw DashboardProblem.notFound
-        }
-        let glance = BoardGlance(description: description, page: first)
+        guard let glance = try await glance(description, at: board) else { throw DashboardProblem.notFound }
         var wanted: String?
         var request = PageRequest.from(
             offset: (query.integer("from", in: 1...Int(UInt32.max)) ?? 1) - 1, limit: Self.rowCount)
         if let (text, name) = try? player(query) {
             (wanted, request) = (text, .around(user: name, radius: Self.rowCount / 2))
         }
-        let found = try await page(id, board, request)
+        let found = try await page(of: description, board, request)
         let isMissing = found == nil
-        guard let page = try await isMissing ? page(id, board, .from(offset: 0, limit: Self.rowCount)) : found else {
+        let top = PageRequest.from(offset: 0, limit: Self.rowCount)
+        guard let page = try await isMissing ? page(of: description, board, top) : found else {
             throw DashboardProblem.notFound
         }
         let address = "\(home)/leaderboards/\(Form.encoded(id))"
@@ -50,7 +48,7 @@ extension Visit {
                   <form class="input joined" action="\(address)"><label class="unseen" for="who">Name</label>
                   <input id="who" name="user" value="\(wanted ?? "")" placeholder="Name" autocomplete="off"><button class="button">Find</button></form></section>
                 \(try await marks(id, board, glance))
-                <section><h2>How it counts</h2><p>\(definition.inSentences)</p>\(expiry(definition))\(mayChange ? "<p><a href=\"\(address)/rules\">Change the rules</a>, or see what <a href=\"\(address)/replay\">other rules</a> would have made of it</p>" : nil)</section>
+                <section><h2>How it counts</h2><p>\(definition.shownInSentences)</p>\(expiry(definition))\(mayChange ? "<p><a href=\"\(address)/rules\">Change the rules</a>, or see what <a href=\"\(address)/replay\">other rules</a> would have made of it</p>" : nil)</section>
                 <section><h2>The end</h2><p class="links"><a href="\(address)/end">Who would win if it ended now?</a></p><p class="links"><a href="\(address)/contest">Rewards, groups and the next seasons</a></p></section>
                 \(publication(id, address))
                 <section><h2>Take it with you</h2><p><a href="\(address)/table.csv?\(place)">This ranking as a table</a>, for spreadsheets</p></section>
@@ -227,7 +225,9 @@ extension Visit {
     /// The scores that it takes.
     private func marks(_ id: String, _ board: BoardSelector, _ glance: BoardGlance) async throws -> HTML? {
         guard glance.page.total >= 20 else { return nil }
-        let found = try await service.distribution(key(id), board, ReadOptions()).value
+        let found = try await service.distribution(
+            key(id), board, ReadOptions(), isFromOtherEnd: glance.definition.isPlainSet
+        ).value
         let names = [1: "Top 1%", 10: "Top 10%", 25: "Top quarter", 50: "Top half"]
         let format = ScoreFormat(found.marks.filter { names[$0.percent] != nil }.map(\.score))
         let items: [HTML] = found.marks.compactMap { mark in

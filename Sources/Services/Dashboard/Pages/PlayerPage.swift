@@ -81,7 +81,7 @@ extension Visit {
             ]
         }
         return try await rankings.concurrently { board, window in
-            let page = try await page(board.key.id, BoardSelector(window: window), .around(user: user, radius: 0))
+            let page = try await page(of: board, BoardSelector(window: window), .around(user: user, radius: 0))
             guard let page, let entry = page.entries.first else { return nil }
             return Standing(board: board, season: page.season, page: page, entry: entry)
         }.compactMap(\.self)
@@ -125,11 +125,13 @@ extension Visit {
         }
         let rows: [HTML] = telling.map { standing in
             let format = ScoreFormat(telling.filter { $0.board.key == standing.board.key }.map(\.entry.score))
+            let definition = standing.board.definition
+            let season = standing.season ?? (definition.isPlainSet ? definition.shownInShort : "all time")
             let total = standing.page.total
             let better = total > 1 ? 100 * (total - standing.page.offset - 1) / (total - 1) : 100
             let changed = standing.entry.updatedAt.map { Words.ago($0, now) } ?? ""
             return """
-                <tr><th scope="row">\(link(toBoard: standing.board.key.id)) <small>\(standing.season ?? "all time")</small></th>\
+                <tr><th scope="row">\(link(toBoard: standing.board.key.id)) <small>\(season)</small></th>\
                 <td class="num">\(Words.number(standing.entry.rank.number)) <small>of \(Words.number(total))</small></td><td class="num extra">\(better)%</td>\
                 <td class="num">\(format.text(standing.entry.score))</td><td class="num extra soft">\(changed)</td></tr>
                 """

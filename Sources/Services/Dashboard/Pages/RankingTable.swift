@@ -14,9 +14,10 @@ extension Visit {
 
     /// `GET /p/{project}/leaderboards/{id}/table.csv`
     func rankingTable(_ id: String) async throws -> Response {
-        let definition = try await service.describe(key(id)).value.definition
+        let description = try await service.describe(key(id)).value
+        let definition = description.definition
         let board = board(of: definition)
-        guard let first = try await page(id, board, .from(offset: 0, limit: Self.rowsAtOnce)) else {
+        guard let first = try await page(of: description, board, .from(offset: 0, limit: Self.rowsAtOnce)) else {
             throw DashboardProblem.notFound
         }
         let header = "place,player," + first.columns.map(TableCell.text).joined(separator: ",") + ",last score\r\n"
@@ -34,7 +35,7 @@ extension Visit {
                     try await writer.write(ByteBuffer(string: part.entries.map(Self.row).joined()))
                     let next = part.offset + part.entries.count
                     guard next < part.total,
-                        let more = try await page(id, board, .from(offset: next, limit: Self.rowsAtOnce))
+                        let more = try await page(of: description, board, .from(offset: next, limit: Self.rowsAtOnce))
                     else { break }
                     part = more
                 }

@@ -10,9 +10,10 @@ extension Visit {
     private static let winnerCount = 10
 
     func seasonEndPage(_ id: String) async throws -> HTML {
-        let definition = try await service.describe(key(id)).value.definition
+        let description = try await service.describe(key(id)).value
+        let definition = description.definition
         let board = definition.usualBoard
-        guard let page = try await page(id, board, .from(offset: 0, limit: Self.winnerCount)) else {
+        guard let page = try await page(of: description, board, .from(offset: 0, limit: Self.winnerCount)) else {
             throw DashboardProblem.notFound
         }
         let address = "\(home)/leaderboards/\(Form.encoded(id))"

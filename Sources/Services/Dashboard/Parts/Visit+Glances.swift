@@ -6,8 +6,15 @@ import Sharding
 
 extension Visit {
     private func glance(_ description: LeaderboardDescription) async throws -> BoardGlance? {
-        let page = try await page(description.key.id, description.definition.usualBoard, .from(offset: 0, limit: 10))
-        return page.map { BoardGlance(description: description, page: $0) }
+        try await glance(description, at: description.definition.usualBoard)
+    }
+
+    func glance(_ description: LeaderboardDescription, at board: BoardSelector) async throws -> BoardGlance? {
+        let page = try await page(of: description, board, .from(offset: 0, limit: 10))
+        // Charts take their direction from the definition.
+        var shown = description
+        if shown.definition.isPlainSet { shown.definition.columns[0].order = .descending }
+        return page.map { BoardGlance(description: shown, page: $0) }
     }
 
     /// Leaderboards of the project, in the order of their names.
@@ -44,7 +51,7 @@ extension Visit {
                 } ?? otherwise
             return """
                 <tr>
-                  <th scope="row"><a href="\(home)/leaderboards/\(Form.encoded(board.id))">\(board.id)</a> <small>\(board.definition.inShort)</small></th>
+                  <th scope="row"><a href="\(home)/leaderboards/\(Form.encoded(board.id))">\(board.id)</a> <small>\(board.definition.shownInShort)</small></th>
                   <td class="extra strip">\(strip)\(leader)</td>
                   <td class="num">\(Words.number(board.page.total))</td>
                   <td class="num">\(rest)</td>
@@ -60,5 +67,16 @@ extension Visit {
           <tbody>\(rows(boards))</tbody>
         </table>
         """
+    }
+}
+
+extension LeaderboardDefinition {
+    /// `inShort`, or the order in which the dashboard shows a plain sorted set.
+    var shownInShort: String { isPlainSet ? "sorted set, highest first" : inShort }
+
+    /// `inSentences`, or the order in which the dashboard shows a plain sorted set.
+    var shownInSentences: String {
+        guard isPlainSet else { return inSentences }
+        return "A sorted set doesn’t say which score is better. The dashboard shows the highest first, like ZREVRANGE."
     }
 }

@@ -1,0 +1,32 @@
+import Foundation
+import TestSupport
+import Testing
+
+/// What somebody sees who comes from Redis.
+extension RealProcess.DashboardTests {
+    @Test("A plain sorted set begins with its highest score on every page")
+    func plainSet() async throws {
+        try await TemporaryDirectory.with { directory in
+            let node = try AdminNode(directory, settings: ["redis=127.0.0.1:0"])
+            let visitor = try Visitor(node)
+            _ = try visitor.ask("GET", try signInPath(node))
+            // More than the table reads at once.
+            let others = (1...1100).flatMap { ["-\($0)", "p\($0)"] }
+            _ = try node.laureld.cli(["zadd", "set", "120", "ann", "90", "bob"] + others, key: node.laureld.key)
+            func words(_ path: String) throws -> String {
+                try visitor.ask("GET", "/p/default" + path).text.replacing(/<[^>]*>/, with: "")
+            }
+            #expect(try words("").contains("ann leads set."))
+            let list = try words("/leaderboards")
+            #expect(list.contains("ann leads by 30") && list.contains("sorted set, highest first"))
+            let board = try words("/leaderboards/set")
+            #expect(board.contains("ann leads set by 30.") && board.contains("ZREVRANGE"))
+            #expect(try words("/leaderboards/set?from=1100").contains("Places 1,100 to 1,102 of 1,102"))
+            #expect(try words("/leaderboards/set?user=bob").contains("Places 1 to 9 of 1,102"))
+            #expect(try words("/leaderboards/set/end").contains("ann would win set."))
+            #expect(try words("/player?user=bob").contains("bob is 2nd of 1,102"))
+            let rows = try words("/leaderboards/set/table.csv").split(separator: "\r\n").dropFirst().map(String.init)
+            #expect(rows == ["1,ann,120,", "2,bob,90,"] + (1...1100).map { "\($0 + 2),p\($0),-\($0)," })
+        }
+    }
+}

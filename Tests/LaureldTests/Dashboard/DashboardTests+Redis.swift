@@ -29,4 +29,20 @@ extension RealProcess.DashboardTests {
             #expect(rows == ["1,ann,120,", "2,bob,90,"] + (1...1100).map { "\($0 + 2),p\($0),-\($0)," })
         }
     }
+
+    @Test("An empty project points to the others")
+    func otherProjects() async throws {
+        try await TemporaryDirectory.with { directory in
+            let node = try AdminNode(directory)
+            let visitor = try Visitor(node)
+            _ = try visitor.ask("GET", try signInPath(node))
+            #expect(try !visitor.ask("GET", "/p/default").text.contains("may be in another"))
+            let made = try node.run("projects", "create", "--tenant", "default", "--name", "Shop", "--id", "shop~redis")
+            #expect(made.code == 0, "\(made.complaint)")
+            for path in ["/p/default", "/p/default/leaderboards"] {
+                let page = try visitor.ask("GET", path).text
+                #expect(page.contains(#"may be in another: <a href="/p/shop~redis"><bdi>Shop</bdi></a>."#), "\(path)")
+            }
+        }
+    }
 }

@@ -65,11 +65,24 @@ extension Visit {
                 "Today", in: "Today",
                 """
                 <header class="field"><div class="wide"><h1 class="say">Nothing here yet.</h1>
-                <p class="also">Somebody with the role of a developer can make the first leaderboard.</p></div></header>
+                <p class="also">Somebody with the role of a developer can make the first leaderboard.</p>\(otherProjects)</div></header>
                 """)
         }
         return newLeaderboardPage(
-            "<h1 class=\"say\">Nothing here yet. <strong>Make your first leaderboard</strong>: four questions.</h1>")
+            "<h1 class=\"say\">Nothing here yet. <strong>Make your first leaderboard</strong>: four questions.</h1>\(otherProjects)"
+        )
+    }
+
+    /// The dashboard opens on the first project, and the visitor's data may be in another.
+    private var otherProjects: HTML? {
+        let others = menu.items.filter { $0.id != project?.id }
+        if others.isEmpty { return nil }
+        var links: [HTML] = others.prefix(5).enumerated().map { index, other in
+            "\(index == 0 ? "" : ", ")<a href=\"/p/\(other.id.text)\"><bdi>\(other.name)</bdi></a>"
+        }
+        if others.count > links.count { links.append(", or <a href=\"/p\">all projects</a>") }
+        return
+            "<p class=\"also\">This is the project <bdi>\(project?.name ?? "")</bdi>. Your scores may be in another: \(links).</p>"
     }
 
     func newLeaderboardPage(

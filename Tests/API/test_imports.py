@@ -168,6 +168,24 @@ class Imports(Stage):
         self.laurel("import race.txt", json.dumps({"pagination": {"total": 1}, "items": [item]}))
         self.assertEqual([(row["user"], row["score"], row["metadata"]) for row in self.top()], [("42", 7, {"text": "fast", "name": "bob"})])
 
+    def in_plain_set(self, members: str, *words: str) -> subprocess.CompletedProcess[str]:
+        """Adds members to the sorted set `small`, and runs laurel."""
+        run("redis-cli", "-p", str(self.redis), input=f"AUTH {self.key}\nZADD small {members}\n")
+        return subprocess.run(
+            [PROGRAMS / "laurel", *words], capture_output=True, text=True, cwd=self.folder, env=self.environment, check=True,
+            timeout=PATIENCE, stdin=subprocess.DEVNULL)
+
+    def test_a_plain_set_is_exported_in_either_order(self) -> None:
+        members = " ".join(f"{number} m{number}" for number in range(1100))
+        usual = self.in_plain_set(members, "export", "small")
+        self.assertEqual(usual.stdout.splitlines()[1], "1,m0,0,,")
+        self.assertIn("--order desc", usual.stderr)
+        highest = self.in_plain_set(members, "export", "small", "--order", "desc")
+        self.assertEqual(highest.stdout.splitlines()[1:], [f"{1100 - number},m{number},{number},," for number in reversed(range(1100))])
+        self.assertEqual(highest.stderr, "")
+        self.create("race")
+        self.assertIn("order", self.laurel("export race --order asc", code=1))
+
     def test_a_running_redis(self) -> None:
         with socket.create_server(("127.0.0.1", 0)) as free:
             port = free.getsockname()[1]

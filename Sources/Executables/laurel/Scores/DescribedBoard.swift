@@ -8,6 +8,10 @@ struct DescribedBoard: Decodable {
     let columns: [Column]
     let entryCount: Int
     let createdAt: String
+    let version: Int
+
+    /// A sorted set of the Redis protocol, which has no definition.
+    var isPlainSet: Bool { version == 0 }
 }
 
 extension AdminClient {

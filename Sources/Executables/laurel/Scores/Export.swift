@@ -4,21 +4,30 @@ import ScoreFiles
 struct Export: AsyncParsableCommand {
     static let configuration = CommandConfiguration(abstract: "Print a whole ranking as CSV or as lines of JSON.")
 
+    enum Order: String, CaseIterable, ExpressibleByArgument {
+        case asc, desc
+    }
+
     @Argument(help: "The leaderboard's id.") var leaderboard: String
     @Option(help: "Default: the all-time ranking.") var window: String?
     @Option(help: "Of the window, such as 2026-W47 or previous. Default: the current one.") var season: String?
     @Option(help: "Only entries with this value, such as country:NO.") var dimension: String?
+    @Option(help: "Of a plain sorted set: desc begins with the highest score. Default: asc.") var order: Order?
     @Option(help: "How to write it.") var format = RankingExport.Format.csv
     @OptionGroup var project: ProjectOptions
 
     func run() async throws {
         try await project.run { client in
-            var export = RankingExport(format, columnCount: try await client.describe(leaderboard).columns.count)
+            let board = try await client.describe(leaderboard)
+            if board.isPlainSet, order == nil {
+                Output.complain("This sorted set is ranked from its least score. --order desc begins with the highest.")
+            }
+            var export = RankingExport(format, columnCount: board.columns.count)
             var cursor: String?
             repeat {
                 let query = [
                     ("window", window), ("season", season), ("dimension", dimension), ("limit", "1000"),
-                    ("metadata", "true"), ("cursor", cursor),
+                    ("metadata", "true"), ("order", order?.rawValue), ("cursor", cursor),
                 ]
                 let page = try export.take(
                     await patiently(throughOutages: true) {

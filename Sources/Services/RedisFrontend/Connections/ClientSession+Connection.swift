@@ -50,9 +50,9 @@ extension ClientSession {
     }
 
     /// INFO and DBSIZE. False for any other command.
-    mutating func runSlowServerCommand(_ name: CommandName?) async -> Bool {
+    mutating func runSlowServerCommand(_ name: CommandName?, _ arguments: Arguments) async -> Bool {
         switch name {
-        case .info: await inform()
+        case .info: await inform(on: ServerInfo.sections(arguments[1...]))
         case .dbsize: await countKeys()
         default: return false
         }
@@ -168,10 +168,12 @@ extension ClientSession {
         }
     }
 
-    private mutating func inform() async {
+    private mutating func inform(on sections: [ServerInfo.Section]) async {
         let readiness = await context.service.readiness()
-        let keyCount = (try? await context.service.keyCount(of: project ?? "")) ?? 0
+        // Counting asks every shard.
+        let keyCount = sections.contains(.keyspace) ? try? await context.service.keyCount(of: project ?? "") : nil
         let text = ServerInfo.text(
+            sections,
             ServerInfo.State(
                 clients: context.clients,
                 waiting: await context.service.waitingCount() + context.clients.polling.load(ordering: .relaxed),

@@ -127,7 +127,7 @@ struct ClientSession: Sendable {
         do throws(CommandError) {
             if try runClientCommand(name, arguments) {
             } else if let project, await runSlowTransactionCommand(name, arguments, project) {
-            } else if await runSlowServerCommand(name) {
+            } else if await runSlowServerCommand(name, arguments) {
             } else {
                 await runWithoutPlace(try PreparedCommand(arguments, project: project ?? ""), project ?? "")
             }

@@ -21,40 +21,54 @@ enum ServerInfo {
         var isReady: Bool
         var isRelaxed: Bool
         var isInCluster: Bool
-        /// In the client's project.
-        var keyCount: Int
+        /// In the client's project. Nil if unknown.
+        var keyCount: Int?
     }
 
-    static func text(_ state: State) -> String {
-        let uptime = (NIODeadline.now() - state.clients.start).nanoseconds / 1_000_000_000
-        let memory = ProcessMemory.residentBytes
-        return """
-            # Server\r
-            redis_version:\(redisVersion)\r
-            redis_mode:standalone\r
-            server_name:laurel\r
-            process_id:\(getpid())\r
-            uptime_in_seconds:\(uptime)\r
-            # Clients\r
-            connected_clients:\(state.clients.value)\r
-            blocked_clients:\(state.waiting)\r
-            # Memory\r
-            used_memory:\(memory)\r
-            used_memory_rss:\(memory)\r
-            # Persistence\r
-            loading:\(state.isReady ? 0 : 1)\r
-            aof_enabled:1\r
-            durability:\(state.isRelaxed ? "relaxed" : "durable")\r
-            # Stats\r
-            total_connections_received:\(state.clients.enteredCount)\r
-            total_commands_processed:\(state.clients.commandCount)\r
-            # Replication\r
-            role:master\r
-            # Cluster\r
-            cluster_enabled:\(state.isInCluster ? 1 : 0)\r
-            # Keyspace\r
-            db0:keys=\(state.keyCount),expires=0,avg_ttl=0\r
+    enum Section: String, CaseIterable {
+        case server, clients, memory, persistence, stats, replication, cluster, keyspace
+    }
 
-            """
+    /// The sections that INFO's arguments ask for. As in Redis, their order is fixed and unknown names are ignored.
+    static func sections(_ names: ArgumentList) -> [Section] {
+        let isAll = names.isEmpty || names.contains { $0.says("all") || $0.says("default") || $0.says("everything") }
+        return Section.allCases.filter { section in isAll || names.contains { $0.says(section.rawValue) } }
+    }
+
+    static func text(_ sections: [Section], _ state: State) -> String {
+        sections.flatMap { lines(of: $0, state) }.map { $0 + "\r\n" }.joined()
+    }
+
+    private static func lines(of section: Section, _ state: State) -> [String] {
+        switch section {
+        case .server:
+            let uptime = (NIODeadline.now() - state.clients.start).nanoseconds / 1_000_000_000
+            return [
+                "# Server", "redis_version:\(redisVersion)", "redis_mode:standalone", "server_name:laurel",
+                "process_id:\(getpid())", "uptime_in_seconds:\(uptime)",
+            ]
+        case .clients:
+            return ["# Clients", "connected_clients:\(state.clients.value)", "blocked_clients:\(state.waiting)"]
+        case .memory:
+            let memory = ProcessMemory.residentBytes
+            return ["# Memory", "used_memory:\(memory)", "used_memory_rss:\(memory)"]
+        case .persistence:
+            return [
+                "# Persistence", "loading:\(state.isReady ? 0 : 1)", "aof_enabled:1",
+                "durability:\(state.isRelaxed ? "relaxed" : "durable")",
+            ]
+        case .stats:
+            return [
+                "# Stats", "total_connections_received:\(state.clients.enteredCount)",
+                "total_commands_processed:\(state.clients.commandCount)",
+            ]
+        case .replication: return ["# Replication", "role:master"]
+        case .cluster: return ["# Cluster", "cluster_enabled:\(state.isInCluster ? 1 : 0)"]
+        case .keyspace:
+            guard let keyCount = state.keyCount else { return ["# Keyspace"] }
+            // Keys that expire aren't counted, so `expires` is left out. `avg_ttl=0` is how Redis says that it has no
+            // estimate, and redis-py 4 parses the line as a dictionary only if it has a comma.
+            return ["# Keyspace", "db0:keys=\(keyCount),avg_ttl=0"]
+        }
     }
 }

@@ -192,7 +192,7 @@ extension ClientSession {
         do throws(CommandError) {
             let name = CommandName(arguments[0])
             if try runServerCommand(name, arguments) { return }
-            if await runSlowServerCommand(name) { return }
+            if await runSlowServerCommand(name, arguments) { return }
             if case .keyspace(let command) = try DataCommand.parse(arguments) {
                 await runOnAllKeys(command, project ?? "")
             }

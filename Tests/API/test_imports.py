@@ -186,6 +186,12 @@ class Imports(Stage):
         self.create("race")
         self.assertIn("order", self.laurel("export race --order asc", code=1))
 
+    def test_an_import_into_a_plain_set_says_that_it_creates_no_leaderboard(self) -> None:
+        (self.folder / "small.csv").write_text("user,score\nbob,90\n")
+        self.assertIn("No leaderboard is created for small", self.in_plain_set("120 ann", "import", "small.csv").stderr)
+        self.assertEqual(self.scores("small"), {"ann": 120, "bob": 90})
+        self.assertEqual(self.in_plain_set("120 ann", "import", "small.csv", "--leaderboard", "race").stderr, "")
+
     def test_a_running_redis(self) -> None:
         with socket.create_server(("127.0.0.1", 0)) as free:
             port = free.getsockname()[1]

@@ -37,6 +37,7 @@ struct ImportUpload {
     /// Checks the leaderboards that exist, and then creates the others. Returns when each was created.
     private func prepareBoards() async throws -> [String] {
         var births: [String: String] = [:]
+        var plainSets: [String] = []
         let ids = prepared.boards.keys.sorted()
         for id in ids {
             do {
@@ -45,10 +46,20 @@ struct ImportUpload {
                     throw Failure(.conflict, "Nothing is imported: \(id) \(reason)")
                 }
                 births[id] = board.createdAt
+                if board.isPlainSet { plainSets.append(id) }
             } catch let failure as Failure where failure.code == .notFound {}
         }
+        if !plainSets.isEmpty { warn(ofPlainSets: plainSets) }
         for id in ids where births[id] == nil { births[id] = try await create(id).createdAt }
         return ids.compactMap { births[$0] }
+    }
+
+    private func warn(ofPlainSets ids: [String]) {
+        let names = ids.prefix(10).joined(separator: ", ") + (ids.count > 10 ? " and \(ids.count - 10) more" : "")
+        Output.complain(
+            Output.printable("No leaderboard is created for \(names): a plain sorted set has the name, ")
+                + "and gets the scores. For a leaderboard, use --leaderboard with another name, or rename the set first."
+        )
     }
 
     private func misfit(_ board: DescribedBoard, _ found: PreparedImport.Board) -> String? {

@@ -84,6 +84,18 @@ extension RealProcess {
             }
         }
 
+        @Test("A URL in LAUREL_HTTP doesn't disturb the commands that run laureld")
+        func addressOfClient() async throws {
+            try await withBoard { node, _, _ in
+                let environment = ["LAUREL_HTTP": "http://127.0.0.1:\(node.laureld.port)"]
+                #expect(try node.laureld.stop() == .exited(0))
+                let taken = try node.run("backup", "backup", "--data-dir", "laurel-data", environment: environment)
+                #expect(taken.code == 0, "\(taken.complaint)")
+                let made = try node.run("restore", "backup", "--to-directory", "restored", environment: environment)
+                #expect(made.code == 0, "\(made.complaint)")
+            }
+        }
+
         @Test("A directory without a log, like that of a cluster's node, is neither backed up nor changed")
         func withoutLog() async throws {
             try await withBoard { node, _, directory in

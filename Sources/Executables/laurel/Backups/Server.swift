@@ -1,4 +1,5 @@
 import Foundation
+import HostProcess
 
 /// `laureld`, which does the work that needs the engine. It is beside this command or in the PATH.
 enum Server {
@@ -7,6 +8,7 @@ enum Server {
         let path = try path()
         var argv: [UnsafeMutablePointer<CChar>?] = ([path] + arguments).map { strdup($0) }
         argv.append(nil)
+        if hasClientAddress { unsetenv(httpVariable) }
         execv(path, argv)
         throw Failure(.unavailable, "\(path) can't be run: \(String(cString: strerror(errno)))")
     }
@@ -16,11 +18,23 @@ enum Server {
         let process = Process()
         process.executableURL = URL(filePath: try path())
         process.arguments = arguments
+        if hasClientAddress {
+            process.environment = ProcessInfo.processInfo.environment.filter { $0.key != httpVariable }
+        }
         do { try process.run() } catch { throw Failure(.unavailable, "laureld can't be run: \(error)") }
         process.waitUntilExit()
         guard process.terminationReason == .exit, process.terminationStatus == 0 else {
             throw Failure(.refused, "laureld \(arguments[0]) has failed: see above.")
         }
+    }
+
+    private static let httpVariable = "LAUREL_HTTP"
+
+    /// Whether the variable has a form that only this command accepts. For laureld it is the `host:port` to listen on.
+    private static var hasClientAddress: Bool {
+        let text = ProcessInfo.processInfo.environment[httpVariable] ?? ""
+        guard let address = AdminAddress(text.trimmingCharacters(in: .whitespaces)) else { return false }
+        return address.isSecure != nil || address.port == nil
     }
 
     private static func path() throws -> String {

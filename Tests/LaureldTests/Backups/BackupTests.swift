@@ -96,6 +96,17 @@ extension RealProcess {
             }
         }
 
+        @Test("Missing directories above a backup are created")
+        func missingParents() async throws {
+            try await withBoard { node, _, directory in
+                let running = try node.run("backup", "backups/daily/shop")
+                #expect(running.code == 0, "\(running.complaint)")
+                #expect(try node.laureld.stop() == .exited(0))
+                let stopped = try node.run("backup", directory.path + "/others/shop/", "--data-dir", "laurel-data")
+                #expect(stopped.code == 0, "\(stopped.complaint)")
+            }
+        }
+
         @Test("A directory without a log, like that of a cluster's node, is neither backed up nor changed")
         func withoutLog() async throws {
             try await withBoard { node, _, directory in

@@ -55,6 +55,7 @@ struct TakingOptions: ParsableArguments {
     }
 
     func take(to path: String, _ options: AdminOptions) async throws {
+        try createParents(of: path)
         let directory = BackupDirectory(path)
         try await explained {
             var manifest: BackupManifest
@@ -72,6 +73,21 @@ struct TakingOptions: ParsableArguments {
             Output.say(
                 "\(path) has all of \(manifest.source.name) that was acknowledged until \(manifest.begun)"
                     + (noVerify ? "." : ", and was read again."))
+        }
+    }
+
+    /// Syncs each new directory's entry, since a power cut must not take a finished backup away.
+    private func createParents(of path: String) throws {
+        var above = path.hasPrefix("/") ? "/" : "./"
+        for name in path.split(separator: "/").dropLast() {
+            let parent = "\(above)\(name)/"
+            defer { above = parent }
+            if access(parent, F_OK) == 0 { continue }
+            let file = open(above, O_RDONLY | O_DIRECTORY)
+            defer { if file >= 0 { close(file) } }
+            guard file >= 0, mkdir(parent, 0o700) == 0 || errno == EEXIST, fsync(file) == 0 else {
+                throw Failure(.refused, "\(parent) can't be created: \(String(cString: strerror(errno)))")
+            }
         }
     }
 

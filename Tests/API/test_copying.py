@@ -143,6 +143,17 @@ class Copying(Stage):
         self.assertIn("--to", done.stderr)
         self.assertEqual(self.source.dbsize(), 4)
 
+    def test_a_project_is_copied_to_another_of_the_same_node_but_not_onto_itself(self) -> None:
+        self.fill(b"")
+        self.copy()
+        expected, ports = contents(self.source), (self.redis, self.redis)
+        for key in (self.key, self.make_key("read")):
+            self.assertIn("same project", self.copy("--prune", code=1, ports=ports, REDISCLI_AUTH=key).stderr)
+        self.project = self.administer("POST", "/tenants/default/projects", {"id": "other", "name": "Other"})["id"]
+        other = self.make_key("read", "write", "admin")
+        self.copy(ports=ports, REDISCLI_AUTH=self.key, LAUREL_KEY=other)
+        self.assertEqual([contents(self.target), contents(self.connect(self.redis, other))], [expected] * 2)
+
     def test_a_forgotten_database_is_named_and_nothing_is_pruned(self) -> None:
         self.fill(b"")
         self.copy()

@@ -1,3 +1,4 @@
+import Foundation
 import RESP
 
 /// Copies sorted sets, strings, hashes and sets with their expiry from a running Redis to Laurel's Redis port.
@@ -34,9 +35,13 @@ package final class KeyCopy {
         self.target = try RedisSocket(target, password: key, passwordOrigin: "--key or LAUREL_KEY")
         self.pattern = pattern
         // With the two mixed up, the copy would delete what it is to save.
-        let facts = String(decoding: try self.target.ask(words("INFO")).bytes ?? [], as: UTF8.self)
-        guard facts.contains("durability:"), self.source.name != self.target.name else {
-            throw ImportProblem("--to must be the Redis port of a Laurel node, and not the source.")
+        guard Self.isLaurel(try self.target.ask(words("INFO", "persistence"))) else {
+            throw ImportProblem("--to must be the Redis port of a Laurel node.")
+        }
+        if try isOneProject() {
+            throw ImportProblem(
+                "The source and --to are the same project. REDISCLI_AUTH takes a key of the project to read, "
+                    + "and --key one of the project to write.")
         }
     }
 
@@ -62,6 +67,21 @@ package final class KeyCopy {
                 if case .integer(1) = reply { prunedCount += 1 } else { _ = try refusal(in: reply) }
             }
         }
+    }
+
+    private static func isLaurel(_ info: Reply) -> Bool {
+        String(decoding: info.bytes ?? [], as: UTF8.self).contains("durability:")
+    }
+
+    /// Whether the source sees a key that is written to the target. A copy onto itself would delete each key before it
+    /// reads it. Comparing addresses or API keys isn't enough, since a project has several of both.
+    private func isOneProject() throws -> Bool {
+        guard Self.isLaurel(try source.ask(each: [words("INFO", "persistence")])[0]) else { return false }
+        let marker = "laurel-copy-\(UUID().uuidString)"
+        _ = try target.ask(words("SET", marker, "1", "EX", "3600"))
+        defer { _ = try? target.ask(words("DEL", marker)) }
+        if case .integer(0) = try source.ask(words("EXISTS", marker)) { return false }
+        return true
     }
 
     private func copy(_ keys: Words) throws {

@@ -15,6 +15,7 @@ from stage import PATIENCE, REPOSITORY, Child, Document, run
 
 Command = list[str | Path]
 DRIVERS = Path(__file__).resolve().parent / "drivers"
+SHUTDOWN = DRIVERS / "Shutdown.cs"
 SDKS = ["javascript", "python", "csharp", "swift"]
 NPM = ["npm", "install", "--offline", "--no-audit", "--no-fund", "--no-update-notifier", "--prefix", "."]
 PIP = [sys.executable, "-m", "pip", "install", "--no-index", "--no-build-isolation", "--target", "."]
@@ -69,7 +70,7 @@ def program(language: str, source: str, folder: Path | None = None) -> Command:
         run(REPOSITORY / ".ci/retry", "swift", "build", cwd=folder)
         return ["stdbuf", "-oL", shutil.copy(folder / ".build/debug/game", file)]
     if language in ("csharp", "unity"):
-        run(*MCS, "-r:Laurel.dll", *(UNITY if language == "unity" else []), f"-out:{file}.exe", file, cwd=folder)
+        run(*MCS, "-r:Laurel.dll", *(UNITY if language == "unity" else []), f"-out:{file}.exe", file, SHUTDOWN, cwd=folder)
         return ["mono", f"{file}.exe"]
     return [*{"bash": ["bash", "-e"], "javascript": ["node"], "python": [sys.executable, "-u"]}[language], file]
 
@@ -85,7 +86,7 @@ def examples(language: str, start: str, cases: list[str], folder: Path | None = 
         # mcs has no statements at the top level. Examples leave their answers unused.
         *usings, body = re.split(r"(using [\w.]+;)", source)
         source = "#pragma warning disable 219\n" + "".join(usings) + (
-            "static class Program { static void Main(string[] args) => Run(args).Wait();"
+            "static class Program { static void Main(string[] args) { Run(args).Wait(); Shutdown.WaitForIdlePool(); }"
             f"static async System.Threading.Tasks.Task Run(string[] args) {{ {body} }} }}")
     return program(language, source, folder)
 

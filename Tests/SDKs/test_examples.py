@@ -12,7 +12,7 @@ from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any
 
 import yaml
-from languages import DRIVERS, MCS, NPM, PIP, SDKS, UNITY, compile_runtime, examples, package, program, project, write_manifest
+from languages import DRIVERS, MCS, NPM, PIP, SDKS, SHUTDOWN, UNITY, compile_runtime, examples, package, program, project, write_manifest
 from pages import barriers
 from playwright.sync_api import sync_playwright
 from stage import PATIENCE, PROGRAMS, REPOSITORY, SUM, Child, Stage, eventually, run
@@ -205,7 +205,7 @@ class Samples(Stage):
         sample = folder / "package/Samples~/Clicker"
         fields = yaml.safe_load(re.sub(r"(?m)^(%|---).*", "", (sample / "Clicker.unity").read_text()))["MonoBehaviour"]
         (script,) = (meta.with_suffix("") for meta in sample.glob("*.meta") if fields["m_Script"]["guid"] in meta.read_text())
-        run(*MCS, *UNITY, "-r:Laurel.dll", "-out:Scene.exe", DRIVERS / "Scene.cs", script, cwd=folder)
+        run(*MCS, *UNITY, "-r:Laurel.dll", "-out:Scene.exe", DRIVERS / "Scene.cs", SHUTDOWN, script, cwd=folder)
         values = [f"{name}={value}" for name, value in (fields | {"url": self.proxy.url, "key": self.key}).items() if name[:2] != "m_"]
         for platform in ("LinuxPlayer", "WebGLPlayer"):
             self.create("clicks", SUM)

@@ -23,6 +23,7 @@ static class Driver
 #else
         Run((Document)Json.Parse(arguments[0])).Wait();
 #endif
+        Shutdown.WaitForIdlePool();
     }
 
     static T At<T>(this Document step, string name) => step != null && step.ContainsKey(name) ? (T)step[name] : default(T);
@@ -54,6 +55,8 @@ static class Driver
             Delay = given.Span("delay"), Timeout = given.Span("timeout"), Deadline = given.Span("deadline"),
         };
         options.Tries = (int)(given.At<long?>("tries") ?? options.Tries);
+        var transport = new WatchedTransport(options.Transport);
+        options.Transport = transport;
         var used = 0;
         if (options.Key == null) options.Token = () => Task.FromResult(given.At<List<object>>("tokens")[used++].ToString());
         using (laurel = new LaurelClient(given.At<string>("url"), options))
@@ -64,6 +67,8 @@ static class Driver
                 catch (LaurelException error) { Console.WriteLine(Json.Write(Problem(error))); }
             }
         }
+        // If Dispose leaves a request or a pause running, the driver doesn't end.
+        await transport.Ended();
     }
 
     static async Task<Document> Call(Document step)
@@ -129,5 +134,33 @@ static class Driver
     {
         try { await board.LiveAsync(live => Tell("page", Rows(live)), limit, user: user, cancel: stop.Token); }
         catch (LaurelException error) { Tell("ended", Problem(error)); }
+    }
+}
+
+/// <summary>Knows which requests and pauses of a transport are under way.</summary>
+sealed class WatchedTransport : ITransport
+{
+    readonly ITransport inner;
+    readonly List<Task> tasks = new List<Task>();
+
+    public WatchedTransport(ITransport inner) { this.inner = inner; }
+
+    public bool CanStream => inner.CanStream;
+    public Task DelayAsync(TimeSpan time, CancellationToken cancel) => Watch(inner.DelayAsync(time, cancel));
+
+    public Task<ResponseHead> SendAsync(
+        string method, string url, IReadOnlyDictionary<string, string> headers, byte[] body, Action<byte[], int> receive, CancellationToken cancel) =>
+        Watch(inner.SendAsync(method, url, headers, body, receive, cancel));
+
+    /// <summary>Completes when all have ended, in whatever way.</summary>
+    public Task Ended()
+    {
+        lock (tasks) return Task.WhenAny(Task.WhenAll(tasks));
+    }
+
+    T Watch<T>(T task) where T : Task
+    {
+        lock (tasks) tasks.Add(task);
+        return task;
     }
 }

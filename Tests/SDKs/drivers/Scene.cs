@@ -7,7 +7,13 @@ using UnityEngine;
 
 static class Scene
 {
-    static void Main(string[] arguments) => Player.Run(async () =>
+    static void Main(string[] arguments)
+    {
+        Player.Run(() => Play(arguments));
+        Shutdown.WaitForIdlePool();
+    }
+
+    static async Task Play(string[] arguments)
     {
         var type = Type.GetType(arguments[0]);
         var script = Activator.CreateInstance(type);
@@ -18,5 +24,5 @@ static class Scene
         send("OnEnable");
         for (var input = Task.Run(() => Console.ReadLine()); !input.IsCompleted || GUILayout.Clicks > 0; await Task.Yield()) send("OnGUI");
         send("OnDisable");
-    });
+    }
 }

@@ -10,10 +10,11 @@ using System.Threading.Tasks;
 
 namespace UnityEngine
 {
-    /// <summary>The player loop: each frame runs what was posted before it.</summary>
+    /// <summary>The player loop: each frame runs what was posted before it. It ends after the game and its last request.</summary>
     public sealed class Player : SynchronizationContext
     {
         readonly ConcurrentQueue<Action> posted = new ConcurrentQueue<Action>();
+        internal static int Requests;
 
         public override void Post(SendOrPostCallback work, object state) => posted.Enqueue(() => work(state));
         public override SynchronizationContext CreateCopy() => this;
@@ -23,8 +24,14 @@ namespace UnityEngine
             var player = new Player();
             SetSynchronizationContext(player);
             var running = game();
-            while (!running.Wait(2))
-                for (var count = player.posted.Count; count > 0 && player.posted.TryDequeue(out var work); count--) work();
+            while (!running.Wait(2)) player.RunFrame();
+            // An aborted request goes on for a moment in Mono's thread pool: see Shutdown.cs.
+            for (; Requests > 0; Thread.Sleep(2)) player.RunFrame();
+        }
+
+        void RunFrame()
+        {
+            for (var count = posted.Count; count > 0 && posted.TryDequeue(out var work); count--) work();
         }
 
         internal static T OnMainThread<T>(T value)
@@ -129,6 +136,7 @@ namespace UnityEngine.Networking
 
         async void Send(AsyncOperation operation)
         {
+            Player.Requests++;
             try
             {
                 request.AllowAutoRedirect = redirectLimit > 0;
@@ -148,6 +156,7 @@ namespace UnityEngine.Networking
                 error = failure.Message;
             }
             operation.isDone = true;
+            Player.Requests--;
         }
     }
 }

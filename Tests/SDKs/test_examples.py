@@ -1,10 +1,10 @@
 """The examples of the documents, the samples, and the ways to install."""
 
-import base64
 import contextlib
 import functools
 import gzip
 import json
+import os
 import re
 import sys
 import threading
@@ -26,7 +26,7 @@ FETCH_TOKEN = {
 }
 
 
-class Documents(Stage):
+class Reader(Stage):
     def blocks(self, page: str, language: str) -> list[str]:
         text = (REPOSITORY / page).read_text().replace("http://127.0.0.1:8080", self.proxy.url)
         return re.findall(f"```{language}\n(.*?)```", text, re.DOTALL)
@@ -35,6 +35,17 @@ class Documents(Stage):
         (block,) = (block for block in self.blocks("docs/sdks.md", language) if containing in block)
         return block
 
+    def shell(self, commands: str) -> str:
+        environment = {**os.environ, "PATH": f"{PROGRAMS}:{os.environ['PATH']}", "LAUREL_ADMIN": self.admin}
+        return run("bash", "-ec", commands, env=environment, cwd=self.folder)
+
+    def set_secret(self) -> None:
+        self.environment["PLAYERS_SECRET"] = self.shell(self.example("sh", "PLAYERS_SECRET") + "echo $PLAYERS_SECRET").split()[-1]
+        former = {"Authorization": f"Bearer {self.environment['LAUREL_TOKEN']}"}
+        eventually(lambda: self.ask("GET", "/v1/leaderboards", None, former).get("status") == 401)
+
+
+class Documents(Reader):
     def test_the_first_score_takes_five_lines(self) -> None:
         for page in ["README.md", "docs/quickstart.md"]:
             self.assertIn("""/v1/leaderboards --json '{"id":"race"}'""", (REPOSITORY / page).read_text())
@@ -73,13 +84,13 @@ class Documents(Stage):
             run(*examples(language, block, []), env=self.environment, cwd=self.folder)
         self.assertEqual(self.scores("race"), {"ann": 480})
 
-    def test_a_server_makes_a_token_with_node_alone(self) -> None:
+    def test_a_server_makes_a_token_with_its_language_alone(self) -> None:
         self.create("race", SUM)
-        material = base64.b64encode(bytes(range(200, 232))).decode()
-        self.configure(player_tokens={"keys": [{"id": "k1", "algorithm": "HS256", "material": material}]})
-        source = self.example("javascript", "tokenFor") + "console.log(tokenFor('ann'))"
-        token = run(*program("javascript", source), env={**self.environment, "PLAYERS_SECRET": material}).strip()
-        eventually(lambda: "entries" in self.ask("GET", "/v1/leaderboards/race/top", None, {"Authorization": f"Bearer {token}"}))
+        self.set_secret()
+        signers = [("javascript", "createHmac", "console.log(tokenFor('ann'))"), ("python", "hmac", "print(token_for('ann'))")]
+        for language, name, call in signers:
+            token = run(*program(language, self.example(language, name) + call), env=self.environment).strip()
+            self.assertIn("entries", self.ask("GET", "/v1/leaderboards/race/top", None, {"Authorization": f"Bearer {token}"}))
 
     def test_a_player_joins_a_tournament_and_reads_their_cohort(self) -> None:
         self.create("cup", json.loads(self.blocks("docs/api.md", "json")[0]))
@@ -218,7 +229,7 @@ class Samples(Stage):
             self.assertEqual(any("/live" in seen.path for seen in self.proxy.seen), platform == "LinuxPlayer")
 
 
-class Browser(Stage):
+class Browser(Reader):
     def setUp(self) -> None:
         super().setUp()
         browser = self.enterContext(sync_playwright()).chromium.launch(executable_path="/usr/bin/chromium", args=["--no-sandbox"])
@@ -253,6 +264,28 @@ class Browser(Stage):
         page.get_by_text("<b>ann: 9").wait_for()
         page.wait_for_function("localStorage.length === 0")
         self.assertEqual((self.scores("clicks"), barriers(page)), ({"<b>ann": 9}, []))
+
+    def test_the_game_of_the_guide_keeps_a_score_through_an_outage_and_a_reload(self) -> None:
+        self.create("race")
+        self.set_secret()
+        folder = project("javascript")
+        (folder / "index.html").write_text(self.example("html", "Roll"))
+        server = self.example("javascript", "createHmac") + self.example("javascript", "createServer")
+        server = server.replace("listen(3000", "listen(0")
+        server += ".on('listening', function () { console.log(this.address().port) })"
+        child = self.enterContext(Child(*program("javascript", server), env=self.environment, cwd=folder))
+        child.line("Play at")
+        site = f"http://127.0.0.1:{child.line().strip()}"
+        self.shell(self.example("sh", "cors_origins").replace("http://127.0.0.1:3000", site))
+        page = self.context.new_page()
+        self.proxy.otherwise = lambda _: "drop"
+        page.goto(site)
+        page.get_by_role("button", name="Roll").click()
+        page.get_by_text("Kept for later").wait_for()
+        page.reload()
+        self.proxy.otherwise = lambda _: "pass"
+        page.get_by_text("Your rank is 1.").wait_for()
+        page.get_by_text(f"1. ann {self.scores('race')['ann']}").wait_for()
 
     def test_the_reference_shows_one_language_and_sends_requests(self) -> None:
         self.create("race", SUM)

@@ -124,10 +124,15 @@ class Mirror:
                 raise Unreachable() from None
             raise
 
-    def shards(self, subjects):
+    def shards(self, prefix):
         """The last record of each shard: its position, number and chain hash."""
+        # A server tells at most 1024 subjects at once, and a cluster has at most 4096 shards.
+        parts = [[f"{prefix}{shard}" for shard in range(first, first + 1024)] for first in range(0, 4096, 1024)]
+        return {shard: last for subjects in parts for shard, last in self.last_records(subjects).items()}
+
+    def last_records(self, subjects):
         found = {}
-        for head, data in self.connection.parts(f"$JS.API.DIRECT.GET.{self.name}", {"multi_last": [subjects]}, 30):
+        for head, data in self.connection.parts(f"$JS.API.DIRECT.GET.{self.name}", {"multi_last": subjects}, 30):
             if head.startswith("NATS/1.0 204") or head.startswith("NATS/1.0 404"):
                 return found
             if not head.startswith("NATS/1.0\r\n"):
@@ -238,7 +243,7 @@ def promote(options):
                 "lost_records": origin["state"]["last_seq"] - mirror.last if origin else None,
                 # Time since the last contact with the origin, when the mirror was complete. Later records are unknown here.
                 "loss_window_seconds": 0 if origin else (None if heard < 0 or lag > 0 else round(heard / 1e9, 3)),
-                "shards": mirror.shards(f"lrl.{options.cluster}.{mirror.name.rsplit('-', 1)[1]}.*")}
+                "shards": mirror.shards(f"lrl.{options.cluster}.{mirror.name.rsplit('-', 1)[1]}.")}
         save(options.report, report)
     for name, stream in report["streams"].items():
         window = stream["loss_window_seconds"]

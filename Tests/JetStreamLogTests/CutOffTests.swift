@@ -66,6 +66,21 @@ extension RealServers {
             await log.close()
         }
 
+        @Test("The ends of more shards than a server tells at once are found")
+        func manyShards() async throws {
+            let cluster = try await sharedCluster.value
+            let log = try await cluster.open()
+            var expected: [ShardID: LogPosition] = [:]
+            for shard in Array(0..<1030) + [4095] {
+                var writer = Writer(shard: shard)
+                try await writer.append([7], to: log)
+                expected[ShardID(UInt16(shard))] = writer.last
+            }
+            try await cluster.waitUntilCurrent(log)
+            #expect(try await eventually("the ends are told") { try? await log.reader.ends(choice: 0) } == expected)
+            await log.close()
+        }
+
         @Test("The ends of shards are requested in parts that fit into a reply")
         func parts() async throws {
             let cluster = try await sharedCluster.value

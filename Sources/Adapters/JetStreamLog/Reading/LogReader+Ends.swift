@@ -42,19 +42,43 @@ extension LogReader {
         await insist { () throws(Trouble) in try await lastPositionsOfReplicas() }
     }
 
-    /// The last position of each shard, collected over several replies of limited size.
+    /// The last position of each shard, according to one connection.
+    func ends(
+        choice: Int, answerByteCount: Int = LogReader.batchByteCount
+    ) async throws(Trouble) -> [ShardID: LogPosition] {
+        if let all = try await ends(of: [group.subjects], choice, answerByteCount) { return all }
+        let subjects = (0..<Self.shardCountMax).map { ShardID($0) }.filter(group.contains)
+            .map(group.subject)
+        var positions: [ShardID: LogPosition] = [:]
+        for start in stride(from: 0, to: subjects.count, by: Self.subjectCountMax) {
+            let some = Array(subjects[start...].prefix(Self.subjectCountMax))
+            guard let found = try await ends(of: some, choice, answerByteCount) else {
+                throw Trouble(reason: "the server doesn't tell the ends of \(some.count) shards at once")
+            }
+            positions.merge(found) { $1 }
+        }
+        return positions
+    }
+
+    /// A server refuses a request that matches more subjects, with the status 413.
+    private static let subjectCountMax = 1024
+    /// The most that a cluster can have.
+    private static let shardCountMax: UInt16 = 4096
+
+    /// Collects the last positions over several replies of limited size. Nil if too many subjects match.
     ///
     /// The replies may come from different replicas, and one that is behind would omit shards. So the counts of
     /// remaining records must match.
-    func ends(choice: Int, answerByteCount: Int = LogReader.batchByteCount) async throws(Trouble) -> [ShardID:
-        LogPosition]
-    {
-        var request = JetStreamAPI.GetRequest(max_bytes: answerByteCount, multi_last: [group.subjects])
+    private func ends(
+        of subjects: [String], _ choice: Int, _ answerByteCount: Int
+    ) async throws(Trouble) -> [ShardID: LogPosition]? {
+        var request = JetStreamAPI.GetRequest(max_bytes: answerByteCount, multi_last: subjects)
         var positions: [ShardID: LogPosition] = [:]
         var due: UInt64?
         while true {
             let (messages, outcome) = await askMany(request, choice)
             guard case .reply(let end) = outcome else { throw Trouble(outcome) }
+            if end.status == 413 { return nil }
             if end.status == 404, due == nil { return [:] }
             guard end.status == 204, let left = end.headers.number("Nats-Num-Pending") else { throw Trouble(outcome) }
             if let due, due != UInt64(messages.count) + left {

@@ -110,9 +110,12 @@ extension LeaderboardService {
         var last = id
         var count = 0
         while true {
-            let keys = try await keys(ofProject: project, after: last, countMax: 64)
+            // Each page asks all shards, so it has several keys of each.
+            let keys = try await keys(ofProject: project, after: last, countMax: 1000)
             guard let key = keys.last else { return erasure }
-            erasure.leaderboardCount += try await erase(user, from: keys)
+            for start in stride(from: 0, to: keys.count, by: 64) {
+                erasure.leaderboardCount += try await erase(user, from: keys[start...].prefix(64))
+            }
             last = key.id
             count += keys.count
             if count >= Erasure.countAtOnce {
@@ -123,7 +126,7 @@ extension LeaderboardService {
     }
 
     /// Returns how many of the leaderboards had the person.
-    private func erase(_ user: [UInt8], from keys: [LeaderboardKey]) async throws(ServiceError) -> Int {
+    private func erase(_ user: [UInt8], from keys: ArraySlice<LeaderboardKey>) async throws(ServiceError) -> Int {
         let answers = await withTaskGroup(of: Result<Bool, ServiceError>.self) { group in
             for key in keys {
                 group.addTask {

@@ -118,7 +118,7 @@ struct Restoration: Sendable {
         for store in stores { store.close() }
         for (directory, target) in zip(directories, targets) { try name(directory.path, target) }
         console.say(
-            "Restored \(settlings.count) shards to \(targets.joined(separator: ", ")). "
+            "Restored to \(targets.joined(separator: ", ")), with \(settings.shardCount) shards. "
                 + "Backups don't contain the pepper: keys are valid only with the pepper that they were created with.")
     }
 

@@ -23,6 +23,7 @@ final class FakeService: LeaderboardService {
         var uploads: [String: UInt64] = [:]
         var position: UInt64 = 0
         var callCount = 0
+        var listCount = 0
         var submissions: [Submission] = []
         /// What the next calls of `submit` throw; nil lets one pass.
         var failures: [ServiceError?] = []
@@ -162,7 +163,8 @@ final class FakeService: LeaderboardService {
     func list(
         project: String, after id: String?, limit: Int
     ) async throws(ServiceError) -> [LeaderboardDescription] {
-        try read { state throws(ServiceError) in
+        state.withLock { $0.listCount += 1 }
+        return try read { state throws(ServiceError) in
             Array(
                 state.boards.values.filter { $0.key.project == project && $0.key.id > (id ?? "") }
                     .sorted { $0.key < $1.key }.prefix(limit))

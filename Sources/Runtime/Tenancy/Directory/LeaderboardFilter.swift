@@ -10,6 +10,12 @@ struct LeaderboardFilter: Hashable, Sendable {
 
     var isEmpty: Bool { exact.isEmpty && prefixes.isEmpty }
 
+    /// Without their stars, in the order of ids.
+    var patterns: [(stem: String, isPrefix: Bool)] {
+        let all = prefixes.map { ($0, true) } + exact.map { ($0, false) }
+        return all.map { (String(decoding: $0.0, as: UTF8.self), $0.1) }.sorted { $0.0 < $1.0 }
+    }
+
     func includes(_ id: some Collection<UInt8>) -> Bool {
         if prefixes.contains(where: { id.starts(with: $0) }) { return true }
         return !exact.isEmpty && exact.contains(Array(id))

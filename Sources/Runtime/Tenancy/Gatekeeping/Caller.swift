@@ -59,6 +59,9 @@ package final class Caller: Sendable {
     /// Whether the caller can read every leaderboard of the project.
     package var seesAllLeaderboards: Bool { leaderboards == nil }
 
+    /// The ids and prefixes of the caller's leaderboards, sorted. Nil if they see all.
+    package var leaderboardPatterns: [(stem: String, isPrefix: Bool)]? { leaderboards?.patterns }
+
     package func mayUse(leaderboard id: some Collection<UInt8>) -> Bool { leaderboards?.includes(id) ?? true }
 
     /// Why the caller can't submit a score; nil if they can. Precondition: they have the scope to write.

@@ -68,7 +68,7 @@ extension GatewayResponder {
             id = last
         }
         // One more than requested shows whether there is a next page.
-        let found = try await visible(to: inquiry.access.caller, after: id, countMax: limit + 1)
+        let found = try await service.list(for: inquiry.access.caller, after: id, limit: limit + 1)
         let page = found.prefix(limit)
         let next = found.count > limit ? page.last.map { Cursor(.after($0.key.id)).encoded(for: name) } : nil
         var writer = JSONWriter(capacity: 512 * page.count + 64)
@@ -78,23 +78,6 @@ extension GatewayResponder {
             $0.member("next", next)
         }
         return answer(writer)
-    }
-
-    /// The project's leaderboards that the key may use.
-    private func visible(
-        to caller: Caller, after id: String?, countMax: Int
-    ) async throws -> [LeaderboardDescription] {
-        let project = caller.project.text
-        if caller.seesAllLeaderboards { return try await service.list(project: project, after: id, limit: countMax) }
-        var found: [LeaderboardDescription] = []
-        var last = id
-        while found.count < countMax {
-            let page = try await service.list(project: project, after: last, limit: Self.listLimitMax)
-            found += page.filter { caller.mayUse(leaderboard: $0.key.id.utf8) }
-            guard page.count == Self.listLimitMax else { break }
-            last = page.last?.key.id
-        }
-        return Array(found.prefix(countMax))
     }
 
     /// `GET /v1/leaderboards/{id}`

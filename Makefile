@@ -40,7 +40,7 @@ ARGS ?=
 dashboard = $(if $(LAUREL_ADMIN)$(LAUREL_CONFIG)$(findstring --admin,$(ARGS))$(findstring --config,$(ARGS)),,LAUREL_ADMIN=http://127.0.0.1:8081)
 
 .PHONY: help run demo cli settings cluster test lint check format bench bench-http bench-tenants bench-leaderboards bench-redis
-.PHONY: bench-cluster gossip-curves load torture tree package install image chart test-deploy sdks reference
+.PHONY: bench-tenfold bench-cluster gossip-curves load torture tree package install image chart test-deploy sdks reference
 .PHONY: torture-analytics torture-webhooks torture-cluster drill fuzz walkthrough clean
 
 help: ## List these targets
@@ -157,6 +157,11 @@ bench-leaderboards: ## Measure a node with many small leaderboards (ARGS="--coun
 	.ci/install $(packages) python3
 	$(build) $(release) --product laureld
 	python3 loadtest/leaderboards/measure.py .build-release/release/laureld $(ARGS)
+
+bench-tenfold: ## Compare ten times the usual sizes with the usual ones, and check that nothing is lost (ARGS="--only year")
+	.ci/install $(packages) python3 gcc
+	$(build) $(release) --product laureld
+	PYTHONPATH=loadtest/leaderboards python3 loadtest/tenfold/compare.py .build-release/release/laureld $(ARGS)
 
 bench-cluster: ## Measure three nodes with three log servers, and forwarding (ARGS="--runs 1 --only updates")
 	.ci/install $(packages) python3 python3-pip

@@ -2,7 +2,8 @@
 package struct CheckpointBatch: Sendable {
     /// Commit a batch of this size. Smaller batches waste flushes.
     package static let byteCountTarget = 16 << 20
-    /// Stores refuse larger batches, to bound the memory of a commit.
+    /// Stores refuse larger batches, to bound the memory of a commit. The largest piece doesn't count, since it can't be
+    /// divided: 1024 names of 64 KiB are one piece, and so is the list of a shard's leaderboards.
     package static let byteCountMax = 64 << 20
     /// Limit for writes and removals together. Stores refuse more.
     package static let pieceCountMax = 1 << 16
@@ -29,7 +30,7 @@ package struct CheckpointBatch: Sendable {
 
     /// Checks the limits. Every store calls this before it changes anything.
     package func validate() throws(CheckpointStoreError) {
-        guard byteCount <= Self.byteCountMax else {
+        guard byteCount - (writes.lazy.map(\.bytes.count).max() ?? 0) <= Self.byteCountMax else {
             throw .failed("a batch has \(byteCount) bytes; the limit is \(Self.byteCountMax)")
         }
         guard pieceCount <= Self.pieceCountMax else {

@@ -149,14 +149,20 @@ extension ShardActor {
     }
 
     private func storeChunks() async throws(CheckpointStoreError) {
+        // What commands have set aside comes at once, and can fill many batches.
+        var pieces: [(piece: StoredPiece, bytes: [UInt8])] = []
         while true {
             let begin = NIODeadline.now()
             let stepsBefore = stepCount
             var batch = CheckpointBatch()
             while !batch.isFull {
-                let pieces = shard.takePieces(byteCount: environment.configuration.checkpointSliceBytes)
+                if pieces.isEmpty {
+                    pieces = shard.takePieces(byteCount: environment.configuration.checkpointSliceBytes).reversed()
+                }
                 if pieces.isEmpty { break }
-                for (piece, bytes) in pieces { batch.write(bytes, to: CheckpointKey(piece, of: id)) }
+                while !batch.isFull, let (piece, bytes) = pieces.popLast() {
+                    batch.write(bytes, to: CheckpointKey(piece, of: id))
+                }
                 // Commands that came in the meantime go first.
                 await Task.yield()
                 try checkUse()

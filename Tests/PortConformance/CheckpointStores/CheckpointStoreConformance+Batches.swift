@@ -42,12 +42,24 @@ extension CheckpointStoreConformance {
             try store.commit(CheckpointBatch())
             try expect(store, has: chunk(1), [1], "after an empty batch")
         },
+        Check(title: "a piece that is larger than a batch is stored") { place in
+            let store = try place.open()
+            defer { store.close() }
+            let bytes = [UInt8](repeating: 7, count: CheckpointBatch.byteCountMax + 1)
+            var batch = CheckpointBatch()
+            batch.write([1], to: chunk(1))
+            batch.write(bytes, to: chunk(2))
+            try store.commit(batch)
+            try expect(try store.piece(chunk(2))?.count == bytes.count, "the large piece is there")
+        },
         Check(title: "a batch above the limit is refused whole") { place in
             let store = try place.open()
             defer { store.close() }
             var large = CheckpointBatch()
             large.write([1], to: chunk(1))
-            large.write([UInt8](repeating: 0, count: CheckpointBatch.byteCountMax), to: chunk(2))
+            let bytes = [UInt8](repeating: 0, count: CheckpointBatch.byteCountMax)
+            large.write(bytes, to: chunk(2))
+            large.write(bytes, to: chunk(3))
             try expectRefusal("a batch of too many bytes") { try store.commit(large) }
             var long = CheckpointBatch()
             for serial in 0...UInt64(CheckpointBatch.pieceCountMax) { long.remove(chunk(serial)) }

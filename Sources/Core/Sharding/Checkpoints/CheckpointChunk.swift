@@ -17,8 +17,8 @@ package struct CheckpointChunk: Hashable, Sendable {
     private static let shardManifestKind: UInt8 = 1
     /// Maximum size of a chunk in total.
     package static let byteCountMax = 256 << 10
-    /// Maximum size of a piece.
-    package static let pieceByteCountMax = 64 << 20
+    /// Maximum size of a piece, as in a backup.
+    package static let pieceByteCountMax = 1 << 30
 
     package struct Fragment: Hashable, Sendable {
         /// Nil for the shard's manifest.

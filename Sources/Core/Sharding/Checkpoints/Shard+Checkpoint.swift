@@ -87,7 +87,8 @@ extension Shard {
     /// Sets the position of the last record in the checkpoint.
     package func setCheckpointPosition(_ position: LogPosition) { snapshot?.manifest.position = position }
 
-    /// Returns more chunks to be stored, about `byteCount` bytes; none when all were taken.
+    /// Returns more chunks to be stored, about `byteCount` bytes and those that commands have set aside; none when all
+    /// were taken.
     package func takePieces(byteCount: Int) -> [(piece: StoredPiece, bytes: [UInt8])] {
         var pieces: [(piece: StoredPiece, bytes: [UInt8])] = []
         var bytes = 0

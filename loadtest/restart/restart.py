@@ -86,6 +86,9 @@ def main():
     shutil.rmtree(options.directory, ignore_errors=True)
     process, port = start(options.laureld, options.directory)
     key = open(os.path.join(options.directory, "admin.key")).read().strip()
+    # It listens before it has recovered.
+    while request(port, key, "GET", "/readyz")[0] != 200:
+        time.sleep(0.05)
     column = {"name": "score", "type": "integer", "order": "desc", "operator": "best"}
     status, answer = request(port, key, "POST", "/v1/leaderboards", json.dumps({"id": BOARD, "columns": [column]}))
     assert status == 201, answer

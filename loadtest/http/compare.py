@@ -37,7 +37,7 @@ def wait_until_up(port: int, path: str) -> None:
         with contextlib.suppress(OSError):
             connection = http.client.HTTPConnection("127.0.0.1", port, timeout=5)
             connection.request("GET", path)
-            if connection.getresponse().status in (200, 404, 405):
+            if connection.getresponse().status < 500:
                 return
         time.sleep(0.05)
     raise SystemExit(f"nothing answers on port {port}")

@@ -40,7 +40,7 @@ ARGS ?=
 dashboard = $(if $(LAUREL_ADMIN)$(LAUREL_CONFIG)$(findstring --admin,$(ARGS))$(findstring --config,$(ARGS)),,LAUREL_ADMIN=http://127.0.0.1:8081)
 
 .PHONY: help run demo cli settings cluster test lint check format bench bench-http bench-tenants bench-leaderboards bench-redis
-.PHONY: bench-tenfold bench-cluster gossip-curves load torture tree package install image chart test-deploy sdks reference
+.PHONY: bench-all bench-tenfold bench-cluster gossip-curves load torture tree package install image chart test-deploy sdks reference
 .PHONY: torture-analytics torture-webhooks torture-cluster drill fuzz walkthrough clean
 
 help: ## List these targets
@@ -162,6 +162,12 @@ bench-tenfold: ## Compare ten times the usual sizes with the usual ones, and che
 	.ci/install $(packages) python3 gcc
 	$(build) $(release) --product laureld
 	PYTHONPATH=loadtest/leaderboards python3 loadtest/tenfold/compare.py .build-release/release/laureld $(ARGS)
+
+bench-all: ## Take the measurements of docs/benchmarks.md in one sitting, into .build-release/figures (ARGS="http restart")
+	.ci/install $(packages) nginx-light nodejs python3 python3-pip redis-server redis-tools wrk
+	.ci/install-nats
+	for product in laureld laurel laurel-load laurel-bench laurel-bare-handler; do $(build) $(release) --product $$product; done
+	loadtest/all .build-release/figures $(ARGS)
 
 bench-cluster: ## Measure three nodes with three log servers, and forwarding (ARGS="--runs 1 --only updates")
 	.ci/install $(packages) python3 python3-pip

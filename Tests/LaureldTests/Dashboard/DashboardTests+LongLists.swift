@@ -21,8 +21,7 @@ extension RealProcess.DashboardTests {
     func manyProjects() async throws {
         try await TemporaryDirectory.with { directory in
             let node = try AdminNode(directory)
-            let visitor = try Visitor(node)
-            _ = try visitor.ask("GET", try signInPath(node))
+            let visitor = try signedIn(node)
             for number in 100...201 {
                 try administer(
                     node, "POST", "tenants/default/projects", #"{"id":"game-\#(number)","name":"G\#(number)"}"#)
@@ -50,8 +49,7 @@ extension RealProcess.DashboardTests {
     func manyLeaderboards() async throws {
         try await TemporaryDirectory.with { directory in
             let node = try AdminNode(directory)
-            let visitor = try Visitor(node)
-            _ = try visitor.ask("GET", try signInPath(node))
+            let visitor = try signedIn(node)
             let client = node.laureld.client()
             for number in 100...300 { try client.createLeaderboard(#"{"id":"b\#(number)"}"#) }
             try client.submit("b300", "ann", 120)
@@ -75,8 +73,7 @@ extension RealProcess.DashboardTests {
     func manyChanges() async throws {
         try await TemporaryDirectory.with { directory in
             let node = try AdminNode(directory)
-            let visitor = try Visitor(node)
-            _ = try visitor.ask("GET", try signInPath(node))
+            let visitor = try signedIn(node)
             for number in 1...20 { try administer(node, "PATCH", "projects/default", #"{"name":"Game \#(number)"}"#) }
             let latest = try visitor.ask("GET", "/service").text
             let earlier = try #require(latest.firstMatch(of: /href="(\/service\?before=\d+)"/)).1
@@ -90,8 +87,7 @@ extension RealProcess.DashboardTests {
     func manyReviews() async throws {
         try await TemporaryDirectory.with { directory in
             let node = try AdminNode(directory)
-            let visitor = try Visitor(node)
-            _ = try visitor.ask("GET", try signInPath(node))
+            let visitor = try signedIn(node)
             let client = node.laureld.client()
             try client.createLeaderboard(#"{"id":"race"}"#)
             let rules = #"{"rules":[{"rule":"beyond","score":1000,"then":"note"}]}"#

@@ -8,8 +8,7 @@ extension RealProcess.DashboardTests {
     func mistakes() async throws {
         try await TemporaryDirectory.with { directory in
             let node = try AdminNode(directory)
-            let visitor = try Visitor(node)
-            _ = try visitor.ask("GET", try signInPath(node))
+            let visitor = try signedIn(node)
             let (boards, form) = ("/p/default/leaderboards", "id=race&operator=sum")
             #expect(try visitor.ask("POST", boards, form).status == 303)
             let twice = try visitor.ask("POST", boards, form)
@@ -29,8 +28,7 @@ extension RealProcess.DashboardTests {
             let node = try AdminNode(directory)
             try fill(node)
             _ = try charge(node)
-            let visitor = try Visitor(node)
-            _ = try visitor.ask("GET", try signInPath(node))
+            let visitor = try signedIn(node)
             func refused(_ path: String, _ form: String, _ status: Int, _ parts: String...) throws {
                 let page = try visitor.ask("POST", "/p/default/" + path, form)
                 #expect(page.status == status, "\(form)")

@@ -8,8 +8,7 @@ extension RealProcess.DashboardTests {
     func renaming() async throws {
         try await TemporaryDirectory.with { directory in
             let node = try AdminNode(directory)
-            let visitor = try Visitor(node)
-            _ = try visitor.ask("GET", try signInPath(node))
+            let visitor = try signedIn(node)
             let (client, race, name) = (node.laureld.client(), "/p/default/leaderboards/race", "/p/default/name")
             try client.createLeaderboard(#"{"id":"race"}"#)
             #expect(try visitor.ask("POST", race, "do=publish").status == 303)

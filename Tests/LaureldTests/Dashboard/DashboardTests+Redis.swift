@@ -8,8 +8,7 @@ extension RealProcess.DashboardTests {
     func plainSet() async throws {
         try await TemporaryDirectory.with { directory in
             let node = try AdminNode(directory, settings: ["redis=127.0.0.1:0"])
-            let visitor = try Visitor(node)
-            _ = try visitor.ask("GET", try signInPath(node))
+            let visitor = try signedIn(node)
             // More than the table reads at once.
             let others = (1...1100).flatMap { ["-\($0)", "p\($0)"] }
             _ = try node.laureld.cli(["zadd", "set", "120", "ann", "90", "bob"] + others, key: node.laureld.key)
@@ -34,8 +33,7 @@ extension RealProcess.DashboardTests {
     func otherProjects() async throws {
         try await TemporaryDirectory.with { directory in
             let node = try AdminNode(directory)
-            let visitor = try Visitor(node)
-            _ = try visitor.ask("GET", try signInPath(node))
+            let visitor = try signedIn(node)
             #expect(try !visitor.ask("GET", "/p/default").text.contains("may be in another"))
             let made = try node.run("projects", "create", "--tenant", "default", "--name", "Shop", "--id", "shop~redis")
             #expect(made.code == 0, "\(made.complaint)")

@@ -33,6 +33,13 @@ extension RealProcess {
             return try "/" + #require(line.split(separator: "/", maxSplits: 3).last)
         }
 
+        /// The operator.
+        func signedIn(_ node: AdminNode) throws -> Visitor {
+            let visitor = try Visitor(node)
+            _ = try visitor.ask("GET", try signInPath(node))
+            return visitor
+        }
+
         /// Stands in for Grafana.
         private struct PanelServer {
             let process: ChildProcess
@@ -273,8 +280,7 @@ extension RealProcess {
         func help() async throws {
             try await TemporaryDirectory.with { directory in
                 let node = try AdminNode(directory)
-                let visitor = try Visitor(node)
-                _ = try visitor.ask("GET", try signInPath(node))
+                let visitor = try signedIn(node)
                 #expect(try visitor.ask("GET", "/p/default").text.contains("<a href=\"/docs/\">Help</a>"))
                 let list = try visitor.ask("GET", "/docs/", headers: [("Accept", "text/html")])
                 #expect(list.status == 200 && list.text.contains("Quickstart"))
@@ -287,8 +293,7 @@ extension RealProcess {
             try await TemporaryDirectory.with { directory in
                 let node = try AdminNode(directory)
                 try fill(node)
-                let visitor = try Visitor(node)
-                _ = try visitor.ask("GET", try signInPath(node))
+                let visitor = try signedIn(node)
                 let (race, player) = ("/p/default/leaderboards/race", "/p/default/player?user=")
                 #expect(try visitor.ask("POST", race, "do=hide&user=cheat").status == 303)
                 let hidden = try visitor.ask("GET", player + "cheat").text
@@ -303,8 +308,7 @@ extension RealProcess {
         func unchecked() async throws {
             try await TemporaryDirectory.with { directory in
                 let node = try AdminNode(directory)
-                let visitor = try Visitor(node)
-                _ = try visitor.ask("GET", try signInPath(node))
+                let visitor = try signedIn(node)
                 let client = node.laureld.client()
                 try client.createLeaderboard(#"{"id":"race"}"#)
                 try client.submit("race", "ann", 120)
@@ -322,8 +326,7 @@ extension RealProcess {
         func hiddenPlayers() async throws {
             try await TemporaryDirectory.with { directory in
                 let node = try AdminNode(directory)
-                let visitor = try Visitor(node)
-                _ = try visitor.ask("GET", try signInPath(node))
+                let visitor = try signedIn(node)
                 try fill(node)
                 let (race, hidden) = ("/p/default/leaderboards/race", "/p/default/hidden")
                 #expect(try visitor.ask("GET", "/p/default/players").text.contains(hidden))
@@ -348,8 +351,7 @@ extension RealProcess {
         func sizes() async throws {
             try await TemporaryDirectory.with { directory in
                 let node = try AdminNode(directory)
-                let visitor = try Visitor(node)
-                _ = try visitor.ask("GET", try signInPath(node))
+                let visitor = try signedIn(node)
                 try fill(node)
                 let page = try visitor.ask("GET", "/service")
                 #expect(page.status == 200 && page.text.firstMatch(of: /\d bytes/) == nil)
@@ -413,8 +415,7 @@ extension RealProcess {
         func lateFigures() async throws {
             try await TemporaryDirectory.with { directory in
                 let node = try AdminNode(directory)
-                let visitor = try Visitor(node)
-                _ = try visitor.ask("GET", try signInPath(node))
+                let visitor = try signedIn(node)
                 #expect(try visitor.ask("GET", "/p/default/connections").text.contains("half a minute to show"))
                 let plan = try visitor.ask("GET", "/p/default/plan").text
                 #expect(plan.contains("every 15 seconds") && plan.contains("an entry in each ranking"))

@@ -106,6 +106,14 @@ package struct LeaderboardDescription: Sendable, Hashable {
         self.updatedAt = updatedAt
         self.entryCount = entryCount
     }
+
+    /// A snapshot takes tens of milliseconds at this size, and other commands of the shard wait.
+    package static let snapshotEntryCountMax = 200_000
+
+    /// Whether it should keep snapshots, and is too large to get further ones.
+    package var hasOutgrownSnapshots: Bool {
+        entryCount > Self.snapshotEntryCountMax && definition.windows.contains { $0.snapshotsKept != nil }
+    }
 }
 
 // A row: varint rank, run user, the score, u8 1 and i64 milliseconds or 0, u8 1 and the metadata as a run or 0.

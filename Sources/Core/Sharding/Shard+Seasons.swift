@@ -70,7 +70,7 @@ extension Shard {
         if window.snapshotsKept != nil {
             // Of the past, nothing is known any more, and a very large ranking would take too long to copy.
             guard leaderboard.index(ofSeasonAt: now, window: window.name) == nil,
-                leaderboard.allTime.count <= Leaderboard.snapshotEntryCountMax
+                leaderboard.allTime.count <= LeaderboardDescription.snapshotEntryCountMax
             else { return nil }
             return window.season(at: now)
         }

@@ -7,9 +7,6 @@ import RankTrees
 // the end in any case, the season gets a copy of the all-time board and is sealed like any other. A season without
 // scores has no snapshot, because the one before shows the same ranking.
 extension Leaderboard {
-    /// A copy takes tens of milliseconds at this size, and other commands of the shard wait.
-    static let snapshotEntryCountMax = 200_000
-
     /// Whether the window has snapshots instead of rankings of its own.
     func showsAllTime(_ window: String) -> Bool {
         form.hasSnapshots && definition.windows.contains { $0.name == window && $0.snapshotsKept != nil }

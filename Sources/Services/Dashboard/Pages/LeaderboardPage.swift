@@ -48,7 +48,7 @@ extension Visit {
                   <form class="input joined" action="\(address)"><label class="unseen" for="who">Name</label>
                   <input id="who" name="user" value="\(wanted ?? "")" placeholder="Name" autocomplete="off"><button class="button">Find</button></form></section>
                 \(try await marks(id, board, glance))
-                <section><h2>How it counts</h2><p>\(definition.shownInSentences)</p>\(expiry(definition))\(mayChange ? "<p><a href=\"\(address)/rules\">Change the rules</a>, or see what <a href=\"\(address)/replay\">other rules</a> would have made of it</p>" : nil)</section>
+                <section><h2>How it counts</h2><p>\(definition.shownInSentences)</p>\(expiry(definition))\(missingSnapshots(description))\(mayChange ? "<p><a href=\"\(address)/rules\">Change the rules</a>, or see what <a href=\"\(address)/replay\">other rules</a> would have made of it</p>" : nil)</section>
                 <section><h2>The end</h2><p class="links"><a href="\(address)/end">Who would win if it ended now?</a></p><p class="links"><a href="\(address)/contest">Rewards, groups and the next seasons</a></p></section>
                 \(publication(id, address))
                 <section><h2>Take it with you</h2><p><a href="\(address)/table.csv?\(place)">This ranking as a table</a>, for spreadsheets</p></section>
@@ -238,6 +238,12 @@ extension Visit {
 
     private func expiry(_ definition: LeaderboardDefinition) -> HTML? {
         definition.expiry.idleDays.map { "<p>Who sends no score for \(Words.count($0, "day")) leaves the board.</p>" }
+    }
+
+    private func missingSnapshots(_ description: LeaderboardDescription) -> HTML? {
+        guard description.hasOutgrownSnapshots else { return nil }
+        let limit = Words.count(LeaderboardDescription.snapshotEntryCountMax, "player")
+        return "<p class=\"error\">It gets no new snapshots while it has more than \(limit).</p>"
     }
 
     // MARK: Hiding

@@ -34,7 +34,8 @@ extension GatewayResponder {
 
     /// The latest snapshot that isn't later than a time.
     private func ranking(of key: LeaderboardKey, at time: Timestamp) async throws -> PastRanking {
-        let definition = try await service.describe(key).value.definition
+        let description = try await service.describe(key).value
+        let definition = description.definition
         var latest: PastRanking?
         for window in definition.windows where window.snapshotsKept != nil {
             let seasons = try await service.seasons(key, window: window.name).value
@@ -44,6 +45,12 @@ extension GatewayResponder {
             }
         }
         if let latest { return latest }
+        if description.hasOutgrownSnapshots {
+            throw Problem(
+                .unknownSeason,
+                "The leaderboard has no snapshot that is so old, and gets no new ones while it has more than "
+                    + "\(LeaderboardDescription.snapshotEntryCountMax) entries.")
+        }
         throw Problem(
             .unknownSeason,
             definition.windows.contains { $0.snapshotsKept != nil }

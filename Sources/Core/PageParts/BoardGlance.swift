@@ -19,9 +19,9 @@ package struct BoardGlance: Sendable {
     package func isOver(at now: Timestamp) -> Bool { end.map { $0 <= now } ?? false }
     package var leader: Entry? { page.entries.first }
 
-    /// The first column as numbers, which are better the larger they are.
+    /// The first column as numbers, which are better the larger they are. Pages show a plain sorted set from its highest.
     package var scores: [Double] {
-        let sign: Double = definition.columns.first?.order == .ascending ? -1 : 1
+        let sign: Double = definition.columns.first?.order == .ascending && !definition.isPlainSet ? -1 : 1
         return page.entries.map { sign * $0.score.value(0).double }
     }
 

@@ -19,7 +19,9 @@ extension BoardPages {
         }
         let selector = board.selector(description.definition)
         let rows = rowCount(query, board)
-        guard let found = try await page(key, selector, .from(offset: 0, limit: max(rows, 10))) else { return nil }
+        guard let found = try await page(of: description, selector, .from(offset: 0, limit: max(rows, 10))) else {
+            return nil
+        }
         var shown = found
         shown.entries = Array(found.entries.prefix(rows))
         if query.has("overlay") { return overlay(board, shown, rows) }
@@ -29,7 +31,7 @@ extension BoardPages {
         let wanted = query["user"]
         var own: Entry?
         if let wanted, let name = UserName.decoded(Array(wanted.utf8)) {
-            own = try await page(key, selector, .around(user: name, radius: 0))?.entries.first
+            own = try await page(of: description, selector, .around(user: name, radius: 0))?.entries.first
         }
         let title = board.title ?? board.leaderboard
         let end: HTML? = glance.end.map { end -> HTML in

@@ -84,10 +84,11 @@ package final class BoardPages: Sendable {
     /// The ranking that a slug shows. Nil if there is none.
     package func ranking(
         of slug: String
-    ) async throws(ServiceError) -> (project: ProjectID, key: LeaderboardKey, window: String?)? {
+    ) async throws(ServiceError) -> (project: ProjectID, key: LeaderboardKey, window: String?, isPlainSet: Bool)? {
         guard let (project, board) = lookup(slug) else { return nil }
         let key = LeaderboardKey(project: project.id.text, id: board.leaderboard)
-        return (project.id, key, board.selector(try await service.describe(key).value.definition).window)
+        let definition = try await service.describe(key).value.definition
+        return (project.id, key, board.selector(definition).window, definition.isPlainSet)
     }
 
     private func demonstrate(_ parts: [String]) async throws -> Answer? {
@@ -131,14 +132,9 @@ package final class BoardPages: Sendable {
 
     /// The rows of a ranking. Nil if the leaderboard or its window is gone, or the player isn't on it.
     func page(
-        _ key: LeaderboardKey, _ board: BoardSelector, _ request: PageRequest
+        of description: LeaderboardDescription, _ board: BoardSelector, _ request: PageRequest
     ) async throws(ServiceError) -> Page? {
-        do throws(ServiceError) {
-            return try await service.page(key, board, request, ReadOptions(ageMax: .seconds(1))).value
-        } catch {
-            guard case .refused = error else { throw error }
-            return nil
-        }
+        try await service.shownPage(of: description, board, request, ReadOptions(ageMax: .seconds(1)))
     }
 
     func rowCount(_ form: Form, _ board: PublicBoard) -> Int {

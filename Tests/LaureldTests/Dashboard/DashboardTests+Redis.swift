@@ -26,6 +26,16 @@ extension RealProcess.DashboardTests {
             #expect(try words("/player?user=bob").contains("bob is 2nd of 1,102"))
             let rows = try words("/leaderboards/set/table.csv").split(separator: "\r\n").dropFirst().map(String.init)
             #expect(rows == ["1,ann,120,", "2,bob,90,"] + (1...1100).map { "\($0 + 2),p\($0),-\($0)," })
+
+            #expect(try visitor.ask("POST", "/p/default/leaderboards/set", "do=publish").status == 303)
+            let page = try eventually("the public page is there") {
+                let answer = try node.laureld.client().get("/b/set?rows=2&user=p5")
+                return answer.status == 200 ? answer.text : nil
+            }
+            let places = page.matches(of: /<tr data-user="(\w+)".*?>(\d+)</).map { "\($0.2) \($0.1)" }
+            #expect(places == ["1 ann", "2 bob", "7 p5"])
+            let stream = try EventStream(port: node.laureld.port, "/b/set/live?limit=1")
+            #expect(try stream.event(containing: "entries").contains(#""rank":1,"user":"ann""#))
         }
     }
 

@@ -84,22 +84,3 @@ package struct SortedRows {
         return typed
     }
 }
-
-extension Page {
-    /// The same rows in reverse order.
-    package func reversed() -> Page {
-        var page = self
-        page.offset = total - offset - entries.count
-        page.entries = entries.reversed().map { $0.reversed(in: total) }
-        return page
-    }
-}
-
-extension Entry {
-    /// The same entry with its rank in the reverse order.
-    package func reversed(in total: Int) -> Entry {
-        var entry = self
-        entry.rank = Rank(total + 1 - rank.number)
-        return entry
-    }
-}

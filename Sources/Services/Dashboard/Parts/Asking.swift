@@ -18,28 +18,8 @@ extension Visit {
     func page(
         of description: LeaderboardDescription, _ board: BoardSelector, _ request: PageRequest
     ) async throws -> Page? {
-        let id = description.key.id
-        guard description.definition.isPlainSet else { return try await page(id, board, request) }
-        guard case .from(let offset, let limit) = request else { return try await page(id, board, request)?.reversed() }
-        var (total, attemptCount) = (description.entryCount, 0)
-        while true {
-            // The service counts from the other end, and the set may have changed its size since `total` was read.
-            let start = max(0, total - offset - limit - Self.slack)
-            guard var found = try await page(id, board, .from(offset: start, limit: limit + 2 * Self.slack))?.reversed()
-            else { return nil }
-            attemptCount += 1
-            guard abs(found.total - total) <= Self.slack || attemptCount == Self.attemptCountMax else {
-                total = found.total
-                continue
-            }
-            found.entries = found.entries.filter { (offset..<offset + limit).contains($0.rank.number - 1) }
-            found.offset = found.entries.first.map { $0.rank.number - 1 } ?? min(offset, found.total)
-            return found
-        }
+        try await service.shownPage(of: description, board, request, ReadOptions())
     }
-
-    private static let slack = 64
-    private static let attemptCountMax = 8
 }
 
 extension Array where Element: Sendable {

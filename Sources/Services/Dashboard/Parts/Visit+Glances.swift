@@ -11,10 +11,7 @@ extension Visit {
 
     func glance(_ description: LeaderboardDescription, at board: BoardSelector) async throws -> BoardGlance? {
         let page = try await page(of: description, board, .from(offset: 0, limit: 10))
-        // Charts take their direction from the definition.
-        var shown = description
-        if shown.definition.isPlainSet { shown.definition.columns[0].order = .descending }
-        return page.map { BoardGlance(description: shown, page: $0) }
+        return page.map { BoardGlance(description: description, page: $0) }
     }
 
     /// Leaderboards of the project, in the order of their names.

@@ -77,7 +77,7 @@ extension GatewayResponder {
             name: "\(list)\n\(rows)\n\(options.metadata)\(options.relaxed)\(String(describing: options.ageMax))",
             page: {
                 try await self.isReversed(key, query)
-                    ? try await self.reversedPage(key, board, rows, reader)
+                    ? try await service.reversedPage(key, board, rows, reader)
                     : try await service.page(key, board, .from(offset: rows.lowerBound, limit: rows.count), reader)
             },
             write: { page in

@@ -10,7 +10,7 @@ import Watching
 
 /// Pages that everybody may open, made by another service.
 package struct Site: Sendable {
-    package typealias Ranking = (project: ProjectID, key: LeaderboardKey, window: String?)
+    package typealias Ranking = (project: ProjectID, key: LeaderboardKey, window: String?, isPlainSet: Bool)
 
     /// Nil if there is no such page.
     package var page: @Sendable (_ path: Substring, _ query: Substring) async throws -> Page?
@@ -67,6 +67,7 @@ extension GatewayResponder {
                 do { return try await site.ranking(slug) != nil } catch { return true }
             })
         let wanted = query.replacing(.window, by: ranking.window.map { [(.window, $0)] } ?? [])
+            .replacing(.order, by: ranking.isPlainSet ? [(.order, "desc")] : [])
         return try await watch([try source(ranking.key, wanted)], visitor)
     }
 }

@@ -39,7 +39,7 @@ extension GatewayResponder {
                     let isReversed = try await self.isReversed(key, query)
                     var page =
                         isReversed
-                        ? try await self.reversedPage(key, board, rows, options)
+                        ? try await self.service.reversedPage(key, board, rows, options)
                         : try await self.service.answer(question)
                     let me = try await self.ownEntry(user, on: &page, isReversed, key, board, options)
                     let moves = try await self.moves(of: page.value.entries.map(\.user), on: board, query, key)

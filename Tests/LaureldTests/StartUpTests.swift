@@ -109,6 +109,31 @@ extension RealProcess {
             }
         }
 
+        @Test("A changed pepper is reported at every start, until it is back or the earlier admin key is revoked")
+        func changedPepper() async throws {
+            try await TemporaryDirectory.with { directory in
+                let data = directory.path + "/laurel-data"
+                let given = ["LAUREL_PEPPER": String(repeating: "ab", count: 32)]
+                func output(_ environment: [String: String]) throws -> String {
+                    let laureld = try Laureld(data: data, settings: Laureld.logOnly, environment: environment)
+                    try laureld.kill()
+                    return laureld.process.output.text
+                }
+                let warning = "The pepper has changed"
+                #expect(try !output(given).contains(warning))
+                let removed = try output([:])
+                #expect(removed.contains(warning) && removed.contains("the file \(data)/pepper"), "\(removed)")
+                #expect(try !output(given).contains(warning))
+
+                let node = try AdminNode(directory)
+                let advice = try #require(node.laureld.process.output.line(containing: "laurel keys revoke "))
+                let id = String(try #require(advice.split(separator: " ").last))
+                #expect(try node.run("keys", "revoke", id).code == 0)
+                try node.laureld.kill()
+                #expect(try !output([:]).contains(warning))
+            }
+        }
+
         @Test("The pepper is for its owner's eyes only, and neither it nor the key is ever printed again")
         func pepper() async throws {
             try await TemporaryDirectory.with { directory in

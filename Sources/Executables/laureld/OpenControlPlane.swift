@@ -31,7 +31,12 @@ struct OpenControlPlane {
         gatekeeper = Gatekeeper(
             directory: directory, pepper: pepper, configuration: access, keySets: keySets, logger: context.logger)
         do {
-            try await Self.makeDefaults(in: store, key, pepper.digest(of: key.text))
+            try await Self.makeDefaults(in: store)
+            let digest = pepper.digest(of: key.text)
+            let records = try await Self.records(like: key, digest, in: store)
+            Self.warnOfChangedPepper(context, records, digest)
+            // A revoked key is known too, and stays revoked.
+            if !records.contains(where: { $0.digest == digest }) { try await Self.add(key, digest, to: store) }
             try await directory.refresh()
         } catch let error as ControlError {
             throw StartError("the control database: \(error.words)")
@@ -46,6 +51,26 @@ struct OpenControlPlane {
         context.console.say(
             "This node creates a pepper of its own, so keys of other nodes aren't valid here: give all nodes the same LAUREL_PEPPER."
         )
+    }
+
+    /// The same admin key with another digest proves another pepper, so nothing about the pepper needs to be stored.
+    ///
+    /// Each pepper leaves a record of the key. The oldest valid one counts, so the warning is repeated at every start until
+    /// the pepper is back or that record is revoked.
+    private static func warnOfChangedPepper(_ context: StartContext, _ records: [KeyRecord], _ digest: KeyDigest) {
+        let now = AccessClock.system.now()
+        let own = records.first { $0.digest == digest }
+        let earlier = records.filter { $0.digest != digest && $0.createdAt < own?.createdAt ?? .distantFuture }
+        let valid = earlier.filter { $0.isValid(at: now) }
+        guard !valid.isEmpty || (own == nil && !earlier.isEmpty) else { return }
+        let source = context.settings.sources["pepper"] ?? "the file \(context.directory.path)/pepper"
+        let commands = valid.map { "laurel keys revoke \($0.id.text)" }.joined(separator: "; ")
+        context.console.say(
+            "The pepper has changed, so API keys and member tokens that were created before are refused. It now comes from "
+                + "\(source). Put the earlier setting pepper (LAUREL_PEPPER) or file back, and start again.")
+        if !valid.isEmpty {
+            context.console.say("To keep the new pepper, create new keys and end this warning with: \(commands)")
+        }
     }
 
     /// By the meters, which add up regions and survive restores. In the month of an upgrade they lack its first days.
@@ -83,7 +108,7 @@ struct OpenControlPlane {
     }
 
     /// Adds the records that make a new node usable. Several nodes may do so at the same time.
-    private static func makeDefaults(in store: any ControlStore, _ key: APIKey, _ digest: KeyDigest) async throws {
+    private static func makeDefaults(in store: any ControlStore) async throws {
         let now = AccessClock.system.now()
         let tenant = Tenant(id: Self.tenant, name: "Default", plan: Plan.unlimited.id, createdAt: now)
         let project = Project(id: Self.project, tenant: tenant.id, name: "Default", createdAt: now)
@@ -97,11 +122,13 @@ struct OpenControlPlane {
         if try await store.project(project.id) == nil {
             try await insert(.project(project), project.id.text, in: store, now)
         }
-        // A revoked key is known too, and stays revoked.
-        if try await isKnown(digest, in: store) { return }
+    }
+
+    private static func add(_ key: APIKey, _ digest: KeyDigest, to store: any ControlStore) async throws {
+        let now = AccessClock.system.now()
         let record = KeyRecord(
-            id: KeyID(random: (0..<10).map { _ in UInt8.random(in: 0...255) }), project: project.id,
-            name: "admin.key", digest: digest, hint: key.hint, grant: KeyGrant(scopes: .all), createdAt: now)
+            id: KeyID(random: (0..<10).map { _ in UInt8.random(in: 0...255) }), project: project,
+            name: keyName, digest: digest, hint: key.hint, grant: KeyGrant(scopes: .all), createdAt: now)
         try await insert(.key(record), record.id.text, in: store, now)
     }
 
@@ -119,16 +146,21 @@ struct OpenControlPlane {
         }
     }
 
-    private static func isKnown(_ digest: KeyDigest, in store: any ControlStore) async throws -> Bool {
+    /// The records of the admin key, under any pepper.
+    private static func records(like key: APIKey, _ digest: KeyDigest, in store: any ControlStore) async throws
+        -> [KeyRecord]
+    {
+        var found: [KeyRecord] = []
         var last: KeyID?
         while true {
             let page = try await store.keys(of: project, after: last, limit: 1000)
-            if page.contains(where: { $0.digest == digest }) { return true }
-            guard page.count == 1000 else { return false }
+            found += page.filter { $0.digest == digest || ($0.name == keyName && $0.hint == key.hint) }
+            guard page.count == 1000 else { return found }
             last = page.last?.id
         }
     }
 
+    private static let keyName = "admin.key"
     private static let tenant = TenantID(unchecked: "default")
     private static let project = ProjectID(unchecked: "default")
 }

@@ -209,6 +209,14 @@ extension RealClusters {
             }
             let checked = try site.laurel("checkpoint", "verify")
             #expect(checked.code == 0, "\(checked.output) \(checked.complaint)")
+            #expect(!checked.output.contains("node-") && !tail.output.contains("node-"))
+            for named in [
+                try site.laurel("checkpoint", "list", "--names"), try site.laurel("checkpoint", "verify", "--names"),
+                try site.laurel("log", "inspect", "3", "--names"),
+            ] {
+                #expect(named.output.contains("node-"), "\(named.output) \(named.complaint)")
+            }
+            #expect(try !site.laurel("checkpoint", "list", "--names", "--json").output.contains("node-"))
             #expect(try site.laurel("shards", "move", "3", "--to", "1").code == 3)
             #expect(try site.laurel("shards", "show", "99").code == 3)
             try forgetConsumer(site)

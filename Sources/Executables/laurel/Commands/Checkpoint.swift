@@ -13,14 +13,16 @@ struct Checkpoint: ParsableCommand {
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(abstract: "List checkpoints and what they contain.")
         @Argument(help: "The number of a shard. Default: all.") var shard: Int?
+        @OptionGroup var naming: NameOptions
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run {
-                let found: Answer<Checkpoints> = try await $0.send(
+            try await options.run { client in
+                let found: Answer<Checkpoints> = try await client.send(
                     .get, "checkpoints", query: [("shard", shard.map(String.init))])
-                try options.show(found.content.items, as: Checkpoint.columns)
-                try Checkpoint.check(found.content.unanswered)
+                let names = await naming.nodeNames(from: client, options)
+                try options.show(found.content.items.map { names.named($0) }, as: Checkpoint.columns)
+                try Checkpoint.check(found.content.unanswered, names)
             }
         }
     }
@@ -29,6 +31,7 @@ struct Checkpoint: ParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Read checkpoints completely and compute the hash of their content.")
         @Argument(help: "The number of a shard. Default: all.") var shard: Int?
+        @OptionGroup var naming: NameOptions
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
@@ -45,6 +48,8 @@ struct Checkpoint: ParsableCommand {
                     unanswered += answer.content.unanswered
                 }
                 progress.end()
+                let names = await naming.nodeNames(from: client, options)
+                found = found.map { names.named($0) }
                 try options.show(
                     found, as: Checkpoint.columns + [Column("content", \.content), Column("problem", \.problem)])
                 let problems = found.map(\.content).compactMap { checkpoint in
@@ -55,7 +60,7 @@ struct Checkpoint: ParsableCommand {
                 guard problems.isEmpty else {
                     throw Failure(.unsound, problems.map(Output.printable).joined(separator: "\n"))
                 }
-                try Checkpoint.check(unanswered)
+                try Checkpoint.check(unanswered, names)
             }
         }
     }
@@ -66,8 +71,9 @@ struct Checkpoint: ParsableCommand {
         return Set(found.content.items.map(\.content.shard)).sorted()
     }
 
-    private static func check(_ unanswered: [Checkpoints.UnansweredNode]) throws {
+    private static func check(_ unanswered: [Checkpoints.UnansweredNode], _ names: NodeNames) throws {
         guard let first = unanswered.first else { return }
-        throw Failure(.unavailable, "Node \(first.node) doesn't answer: \(Output.printable(first.problem))")
+        throw Failure(
+            .unavailable, Output.printable("Node \(names.title(first.node)) doesn't answer: \(first.problem)"))
     }
 }

@@ -11,6 +11,7 @@ struct Log: ParsableCommand {
         @Argument(help: "The number of the shard.") var shard: Int
         @Option(help: "The position of the first record. Default: the oldest.") var from: Int64?
         @Option(help: "The largest number of records.") var limit = 100
+        @OptionGroup var naming: NameOptions
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
@@ -24,7 +25,8 @@ struct Log: ParsableCommand {
                             "problems": .array(problems.map(JSONValue.string)),
                         ]))
                 } else {
-                    Output.say(Table(columns: Log.columns, items: records.map(\.content)).text)
+                    let names = await naming.nodeNames(from: client, options)
+                    Output.say(Table(columns: Log.columns, items: records.map { names.named($0.content) }).text)
                 }
                 guard problems.isEmpty else {
                     throw Failure(.unsound, problems.map(Output.printable).joined(separator: "\n"))

@@ -16,6 +16,7 @@ extension Shards {
         @Flag(help: "With --accept-loss: continue from the newest checkpoint of any node, which has more than the log.")
         var fromCheckpoint = false
         @OptionGroup var confirmation: Confirmation
+        @OptionGroup var naming: NameOptions
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
@@ -29,9 +30,10 @@ extension Shards {
                     "This gives up the records that the log of shard \(shard) has lost: --dry-run shows which.")
             }
             try await options.run { client in
+                let names = await naming.nodeNames(from: client, options)
                 let found = try await send(("dry_run", .boolean(true)), to: client)
                 guard !dryRun, found.content.problems.isEmpty else {
-                    try show(found)
+                    try show(found, names)
                     guard found.content.problems.isEmpty else {
                         throw Failure(.conflict, "Shard \(shard) can't continue from what its log has.")
                     }
@@ -39,7 +41,7 @@ extension Shards {
                 }
                 // The node refuses if the log has changed since, so exactly what was found is given up.
                 let last = found.content.lastRecord.map(JSONValue.integer) ?? .null
-                try show(try await send(("last_record", last), to: client))
+                try show(try await send(("last_record", last), to: client), names)
             }
         }
 
@@ -63,12 +65,12 @@ extension Shards {
                 within: 300)
         }
 
-        private func show(_ answer: Answer<ShardLoss>) throws {
+        private func show(_ answer: Answer<ShardLoss>, _ names: NodeNames) throws {
             if options.json { return try Output.json(answer.document) }
             Output.say(Table.lines(of: answer.content, Self.fields))
             if !answer.content.ahead.isEmpty {
                 Output.say("\nMore than the log has was seen by\n")
-                Output.say(Table(columns: Self.witnesses, items: answer.content.ahead).text)
+                Output.say(Table(columns: Self.witnesses, items: answer.content.ahead.map { names.named($0) }).text)
             }
             for problem in answer.content.problems { Output.say("\n" + Output.printable(problem)) }
         }

@@ -41,6 +41,24 @@ struct NodeNames: Sendable {
         return copy
     }
 
+    func named(_ checkpoint: Answer<StoredCheckpoint>) -> Answer<StoredCheckpoint> {
+        var copy = checkpoint
+        copy.content.node = title(checkpoint.content.node)
+        return copy
+    }
+
+    func named(_ record: LogInspection.Record) -> LogInspection.Record {
+        var copy = record
+        copy.node = title(record.node)
+        return copy
+    }
+
+    func named(_ witness: ShardLoss.Witness) -> ShardLoss.Witness {
+        var copy = witness
+        copy.node = witness.node.map(title)
+        return copy
+    }
+
     func named(_ comparison: ShardComparison) -> ShardComparison {
         var copy = comparison
         copy.owner = comparison.owner.map(title)

@@ -109,6 +109,8 @@ extension RealClusters {
             #expect(dry["lost_from"] as? Int == last + 1)
             #expect(dry["lost_to"] as? Int ?? 0 >= last + 5)
             #expect((dry["ahead"] as? [Any])?.isEmpty == false)
+            let named = try site.laurel("shards", "release", "0", "--accept-loss", "--dry-run", "--names")
+            #expect(named.output.contains("node-"), "\(named.output) \(named.complaint)")
             #expect(try site.laurel("shards", "release", "0", "--accept-loss").code == 2)
             #expect(try site.laurel("shards", "list").output.contains("quarantined"))
             let done = try site.laurel("shards", "release", "0", "--accept-loss", "--yes")

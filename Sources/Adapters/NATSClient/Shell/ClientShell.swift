@@ -22,6 +22,7 @@ final class ClientShell {
     private var isHandling = false
     /// Whether a failed attempt was logged as a warning since the last connection. Attempts repeat many times a second.
     private var hasWarned = false
+    private var hasConnected = false
     private var unflushed: Set<ConnectionID> = []
     private var isClosed = false
 
@@ -82,8 +83,10 @@ final class ClientShell {
     private func note(_ note: ClientNotice) {
         switch note {
         case .connected:
+            // A node opens many connections at its start. Only one that ends trouble is news.
+            logger.log(level: hasConnected || hasWarned ? .info : .debug, "NATS: \(note)")
+            hasConnected = true
             hasWarned = false
-            logger.info("NATS: \(note)")
         case .disconnected, .slowConsumer, .complaint, .leaving: logger.warning("NATS: \(note)")
         case .connectFailed:
             logger.log(level: hasWarned ? .debug : .warning, "NATS: \(note)")

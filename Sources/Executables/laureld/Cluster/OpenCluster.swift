@@ -99,6 +99,7 @@ struct OpenCluster {
             closer.add(closedByNode: true) { await log.close() }
             logs.append(log)
         }
+        logger.info("NATS: the log of \(name) is open")
         return logs
     }
 

@@ -82,6 +82,22 @@ extension RealProcess {
             #expect(text.contains("LAUREL_REDIS: is set, but empty"), "\(text)")
         }
 
+        @Test("LAUREL_HTTP may be http://host:port, as for the command laurel, and other URLs are refused with advice")
+        func urlOfHTTP() async throws {
+            try await TemporaryDirectory.with { directory in
+                let process = try ChildProcess(
+                    [try Laureld.binary(), "--set", Laureld.logOnly[0]],
+                    environment: ["LAUREL_HTTP": "http://127.0.0.1:0/"], directory: directory.path)
+                #expect(process.output.line(containing: "Laurel listens on http://127.0.0.1:") != nil)
+                process.signal(SIGKILL)
+                try process.wait()
+            }
+            for url in ["https://127.0.0.1:8080", "http://127.0.0.1"] {
+                let text = try await complaint(nil, environment: ["LAUREL_HTTP": url])
+                #expect(text.contains("LAUREL_HTTP: '\(url)' is a URL") && text.contains("unset it"), "\(text)")
+            }
+        }
+
         @Test("What is said of names and addresses is checked")
         func names() async throws {
             let wrong = [

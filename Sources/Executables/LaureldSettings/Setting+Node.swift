@@ -16,6 +16,16 @@ extension Setting {
             key: "http", kind: .address, values: "port 0 to 65535", defaultText: "127.0.0.1:8080", scope: .node,
             meaning: "Address of the HTTP API. Port 0 takes a free port and prints it; 0.0.0.0 serves other machines."
         ) { text, settings in
+            // The command laurel reads the same variable, where the value may be a URL.
+            if let url = AdminAddress(text), let isSecure = url.isSecure {
+                guard !isSecure, let port = url.port else {
+                    return
+                        "is a URL, but not http://host:port. Write the host:port to listen on, and set tls-certificate for HTTPS. "
+                        + "If LAUREL_HTTP is meant for the command laurel, unset it for laureld"
+                }
+                (settings.httpHost, settings.httpPort) = (url.host, port)
+                return nil
+            }
             guard let address = address(text) else { return "is not host:port, such as 0.0.0.0:8080" }
             (settings.httpHost, settings.httpPort) = address
             return nil

@@ -30,7 +30,7 @@ enum Server {
 
     private static let httpVariable = "LAUREL_HTTP"
 
-    /// Whether the variable has a form that only this command accepts. For laureld it is the `host:port` to listen on.
+    /// Whether the variable has a form that laureld may refuse, for which it is the address to listen on.
     private static var hasClientAddress: Bool {
         let text = ProcessInfo.processInfo.environment[httpVariable] ?? ""
         guard let address = AdminAddress(text.trimmingCharacters(in: .whitespaces)) else { return false }

@@ -20,6 +20,26 @@ extension RealProcess {
             }
         }
 
+        @Test("After the line that says that it is ready, all servers listen and the first request is served")
+        func ready() async throws {
+            try await TemporaryDirectory.with { directory in
+                let data = directory.path + "/data"
+                let process = try Laureld.launch(
+                    data: data, settings: Laureld.logOnly + ["redis=127.0.0.1:0", "admin=127.0.0.1:0"])
+                defer { process.signal(SIGKILL) }
+                try #require(process.output.line(containing: "Laurel is ready.") != nil, "\(process.output.text)")
+                let before = process.output.text.components(separatedBy: "Laurel is ready.")[0]
+                for words in ["Recovered: ", "Laurel listens on", "Laurel speaks Redis", "Laurel is administered"] {
+                    #expect(before.contains(words), "\(before)")
+                }
+                let key = try String(contentsOfFile: data + "/admin.key", encoding: .utf8)
+                let client = Client(port: try Laureld.port(of: process), key: key.trimmingCharacters(in: .newlines))
+                #expect(try client.get("/v1/leaderboards").status == 200)
+                process.signal(SIGTERM)
+                #expect(try process.wait() == .exited(0))
+            }
+        }
+
         @Test("Data directories are created wherever their paths lead", arguments: ["d", "d/", "./a/b", "a//b/"])
         func paths(path: String) async throws {
             try await TemporaryDirectory.with { directory in

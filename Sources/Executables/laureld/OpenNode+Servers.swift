@@ -39,7 +39,8 @@ extension OpenNode {
         let scheme = transport.certificates == nil ? "http" : "https"
         return makeHTTPServer(
             configuration: http, service: service, gatekeeper: control.gatekeeper,
-            onRunning: { channel in
+            onRunning: { [listeners] channel in
+                defer { listeners.add() }
                 let address = channel.localAddress.map(\.text) ?? "?"
                 console.say("Laurel listens on \(scheme)://\(address), data in \(settings.dataDirectory)")
                 console.say("The key for requests is in \(keyPath)")
@@ -57,7 +58,8 @@ extension OpenNode {
         return RedisServer(
             configuration: redis, service: service, gatekeeper: control.gatekeeper,
             eventLoops: MultiThreadedEventLoopGroup.singleton,
-            onRunning: { channel in
+            onRunning: { [listeners] channel in
+                defer { listeners.add() }
                 console.say("Laurel speaks Redis on \(channel.localAddress.map(\.text) ?? "?")")
             }, logger: context.logger)
     }
@@ -85,7 +87,8 @@ extension OpenNode {
         let dashboard = try dashboard(administration, token, isSecure: configuration.certificate != nil)
         return makeAdminServer(
             configuration: configuration, administration: administration, token: token, pages: dashboard.answer,
-            onRunning: { channel in
+            onRunning: { [listeners] channel in
+                defer { listeners.add() }
                 let address = "\(scheme)://\(channel.localAddress.map(\.text) ?? "?")"
                 console.say("Laurel is administered on \(address)")
                 // Nobody should find the operator's rights in a log.

@@ -29,6 +29,7 @@ struct OpenNode {
     /// Nil if the node stands alone.
     let talk: NodeTalk?
     let servedAddress = ServedAddress()
+    let listeners = ReadyAnnouncement.Listeners()
     let liveBoards: LiveBoards
     /// What clients' connections begin with.
     let prepareConnections: @Sendable (any Channel) throws -> Void
@@ -109,9 +110,12 @@ struct OpenNode {
             services.append(.init(service: demonstration))
         }
         let addresses = context.settings.listeningAddresses
-        for (key, server) in [
-            ("http", httpServer()), ("redis", redisServer()), ("admin", try await adminServer(anomalies)),
-        ] {
+        let servers = [("http", httpServer()), ("redis", redisServer()), ("admin", try await adminServer(anomalies))]
+        let announcement = ReadyAnnouncement(
+            service: service, listeners: listeners, serverCount: servers.count { $0.1 != nil }, console: context.console
+        )
+        services.append(.init(service: announcement))
+        for (key, server) in servers {
             guard let server else { continue }
             let address = addresses.first { $0.setting == key }
             services.append(.init(service: deadline.cutting(Listening(server: server, address: address))))

@@ -1,0 +1,36 @@
+import NodeCalls
+import ServiceLifecycle
+import Synchronization
+
+/// Prints `Laurel is ready.` once the node serves and all its servers listen.
+///
+/// The servers listen before the node has recovered, so that probes get an answer during a long recovery.
+struct ReadyAnnouncement: Service, CustomStringConvertible {
+    /// Counts the servers that have begun to listen.
+    final class Listeners: Sendable {
+        private let value = Mutex(0)
+
+        var count: Int { value.withLock { $0 } }
+
+        func add() { value.withLock { $0 += 1 } }
+    }
+
+    let service: AnyNodeService
+    let listeners: Listeners
+    let serverCount: Int
+    let console: Console
+
+    /// Appears in the log instead of the properties.
+    var description: String { "the announcement of readiness" }
+
+    func run() async {
+        await cancelWhenGracefulShutdown {
+            while (try? await Task.sleep(for: .milliseconds(10))) != nil {
+                guard listeners.count == serverCount, await service.readiness() == .ready else { continue }
+                return console.say("Laurel is ready.")
+            }
+        }
+        // A service that ends stops the node.
+        try? await gracefulShutdown()
+    }
+}

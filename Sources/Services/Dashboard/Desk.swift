@@ -35,8 +35,6 @@ package protocol Desk: Sendable {
     func setStopsAtLimits(_ stops: Bool, of project: ProjectID) async throws
     /// Who changed what, the latest first.
     func changes(before revision: Int64?, limit: Int) async throws -> Listing<AuditEntry>
-    /// Also of a member who was removed.
-    func email(of member: MemberID) async throws -> String
     /// Also of a key that has ended.
     func name(of key: KeyID) async throws -> String
     /// With the address of its member: `laptop of mira@example.com`.
@@ -48,6 +46,18 @@ package protocol Desk: Sendable {
 
     /// Replaces the leaderboards of a project that everybody may see.
     func setPublicBoards(_ boards: [PublicBoard], of project: Project) async throws
+
+    /// In the order of their ids, without those who were removed.
+    func members(of tenant: TenantID, after id: MemberID?, limit: Int) async throws -> Listing<Member>
+    /// Also one who was removed.
+    func member(_ id: MemberID) async throws -> Member
+    /// - Parameter email: in lower case
+    func addMember(_ email: String, as role: Member.Role, to tenant: TenantID) async throws -> Member
+    func setRole(of id: MemberID, to role: Member.Role) async throws
+    /// Ends their tokens too.
+    func removeMember(_ id: MemberID) async throws
+    /// Returns the token itself, which nobody can see again.
+    func makeToken(named name: String, for id: MemberID) async throws -> String
 
     /// Where a project's events are sent. Nil if none are kept.
     func endpoints(of project: ProjectID) async throws -> [EndpointGlance]?
@@ -71,6 +81,9 @@ package enum VisitorRight: Hashable, Sendable {
     /// Change leaderboards, hide players, decide on scores.
     case change
     case manageKeys
+    /// Add, change and remove members other than owners, and make their tokens.
+    case manageMembers
+    case manageOwners
     case setBudgets
     case rename
 }

@@ -44,6 +44,7 @@ extension Visit {
             return "<li><a href=\"/p/\(project.id.text)\"\(mark)>\(project.name)\(badge)</a></li>"
         }
         if menu.next != nil { links.append("<li><a href=\"/p\">All projects…</a></li>") }
+        if own != nil { links.append("<li><a href=\"\(home)/members\">Members…</a></li>") }
         if let own, desk.may(.rename, in: own) {
             links.append("<li><a href=\"\(home)/name\">Rename this project…</a></li>")
         }

@@ -213,13 +213,14 @@ extension RealProcess {
                 try fill(node)
                 let endpoint = try failingEndpoint(node, panels.address)
                 let month = try charge(node)
+                try node.run("members", "add", "--tenant", "default", "--email", "mira@example.com", "--role", "owner")
                 let paths = [
                     "", "/leaderboards", "/leaderboards/race", "/leaderboards/race/end",
                     "/leaderboards/race/rules?see=1&highest=9000",
                     "/leaderboards/race/replay", "/leaderboards/race/contest",
-                    "/player?user=cheat", "/player", "/review", "/hidden",
+                    "/player?user=cheat", "/player", "/review", "/review/rules", "/review/rules/race", "/hidden",
                     "/connections", "/connections/\(endpoint.id)?event=\(endpoint.event)",
-                    "/players", "/plan", "/plan/\(month)", "/new", "/name",
+                    "/players", "/plan", "/plan/\(month)", "/new", "/name", "/members",
                 ].map { "/p/default" + $0 }
                 let names = Self.names.map {
                     "/p/default/player?user=" + $0.addingPercentEncoding(withAllowedCharacters: .alphanumerics)!
@@ -454,6 +455,9 @@ extension RealProcess {
                 #expect(try visitor.ask("GET", "/service").status == 403)
                 #expect(!race.text.contains("Rename"))
                 #expect(try visitor.ask("POST", "/p/default/name", "name=Mine").status == 403)
+                let rules = try visitor.ask("GET", "/p/default/review/rules/race").text
+                #expect(rules.contains("A score above 1000.") && !rules.contains("Set the rules"))
+                #expect(try visitor.ask("POST", "/p/default/review/rules/race", "beyond=").status == 403)
             }
         }
     }

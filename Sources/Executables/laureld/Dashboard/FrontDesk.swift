@@ -71,7 +71,7 @@ struct OpenDesk: Desk {
     }
 
     /// Reads pages until it has `count` items or all. A page can be short, since deleted records use up its places.
-    private func collect<ID: RecordID, Item>(
+    func collect<ID: RecordID, Item>(
         _ count: Int, after id: ID?, page: (ID?) async throws -> AdminPage<Item>
     ) async throws -> [Item] {
         var (items, place): ([Item], ID?) = ([], id)
@@ -121,21 +121,23 @@ struct OpenDesk: Desk {
         return Listing(found, limit: limit) { String($0.revision) }
     }
 
-    func email(of member: MemberID) async throws -> String {
-        try await ask { try await $0.member(member, call).email }
-    }
-
     func name(of key: KeyID) async throws -> String {
         try await ask { try await $0.key(key, call).record.name }
     }
 
     func name(of token: TokenID) async throws -> String {
         let record = try await ask { try await $0.token(token, call) }
-        return "\(record.name) of \(try await email(of: record.member))"
+        return "\(record.name) of \(try await member(record.member).email)"
     }
 
     func may(_ right: VisitorRight, in project: Project) -> Bool {
-        (try? call.administrator.check(right == .change ? .configure : .manage, in: project.tenant)) != nil
+        let needed: Right =
+            switch right {
+            case .change: .configure
+            case .manageKeys, .manageMembers, .setBudgets, .rename: .manage
+            case .manageOwners: .own
+            }
+        return (try? call.administrator.check(needed, in: project.tenant)) != nil
     }
 
     func setPublicBoards(_ boards: [PublicBoard], of project: Project) async throws {

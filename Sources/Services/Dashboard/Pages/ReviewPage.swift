@@ -10,6 +10,7 @@ import Sharding
 /// Is this score real?
 extension Visit {
     private static let caseCountMax = 20
+    static let withoutHistory = "Checking scores takes a history, and this service keeps none."
 
     /// As the start of a sentence.
     var openReviewCount: String { hasMoreReviews ? "More than \(openReviews.count)" : Words.first(openReviews.count) }
@@ -28,13 +29,15 @@ extension Visit {
             }
         let clear: HTML =
             checksScores
-            ? "<h2>All clear</h2><p>When a score looks too good to be true, it waits here until you decide. You’ll see it on Today.</p><p><a href=\"/docs/guides/reviews\">Rules</a> say what is too good. A leaderboard without a rule isn’t checked.</p>"
+            ? "<h2>All clear</h2><p>When a score looks too good to be true, it waits here until you decide. You’ll see it on Today.</p><p><a href=\"\(reviewRulesAddress)\">Rules</a> say what is too good. A leaderboard without a rule isn’t checked.</p>"
             : "<h2>No score is checked</h2><p>\(whyUnchecked)</p>"
         let empty: HTML? = openReviews.isEmpty ? "<section class=\"empty\">\(clear)</section>" : nil
+        let rules: HTML? =
+            dashboard.history == nil ? nil : " · <a href=\"\(reviewRulesAddress)\">Which scores come here?</a>"
         return frame(
             "Review", in: "Review", scripts: ["review.js"],
             """
-            <header class="field"><div class="wide"><h1 class="say">\(title)</h1><p class="also">You can undo whatever you decide. \(hiddenLink)</p></div></header>
+            <header class="field"><div class="wide"><h1 class="say">\(title)</h1><p class="also">You can undo whatever you decide. \(hiddenLink)\(rules)</p></div></header>
             <div class="wide page">\(cases)\(more)\(empty)\(decided)</div>
             \(decision())
             """)
@@ -66,9 +69,9 @@ extension Visit {
 
     /// Why no score is checked, and how to change that.
     var whyUnchecked: HTML {
-        if dashboard.history == nil { return "Checking scores takes a history, and this service keeps none." }
+        if dashboard.history == nil { return "\(Self.withoutHistory)" }
         return
-            "No leaderboard has a rule that says which scores are too good to be true. A developer can <a href=\"/docs/guides/reviews#rules\">set a rule</a> with one request."
+            "No leaderboard has a rule that says which scores are too good to be true. \(mayChange ? "You" : "A developer") can <a href=\"\(reviewRulesAddress)\">set a rule</a>."
     }
 
     private func article(_ review: Review) async throws -> HTML {

@@ -28,7 +28,7 @@ extension DashboardResponder {
                 </form>
                 <details class="small">
                   <summary>I have no token</summary>
-                  <p>Whoever runs Laurel at your studio makes one for you. On the machine itself, <code>laurel dashboard</code> prints a link that signs you in once.</p>
+                  <p>An owner or an admin at your studio makes one for you, on the page Members. On the machine itself, <code>laurel dashboard</code> prints a link that signs you in once.</p>
                   <p>If you started Laurel yourself, your token is in the file <code>operator.key</code> in its data directory: <code>laurel-data</code>, or <code>/var/lib/laurel</code> with the package.</p>
                 </details>
               </div>

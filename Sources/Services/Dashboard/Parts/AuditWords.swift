@@ -48,6 +48,7 @@ enum AuditWords {
         "review.hide": "hid the score of",
         "review.keep": "kept the score of",
         "review.reopen": "reopened the review of",
+        "review.rules": "set the rules of reviews on",
         "season.end": "ended the season",
         "shard.accept-loss": "accepted a loss of records in the shard",
         "shard.divide": "began to divide",

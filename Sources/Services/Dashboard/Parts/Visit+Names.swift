@@ -11,7 +11,7 @@ extension Visit {
             let word = text.trimmingPrefix("member ").trimmingPrefix("key ")
             // Without its name, a row is still worth showing.
             if word.hasPrefix(MemberID.prefix), let id = MemberID(word) {
-                names[text] = try? await desk.email(of: id)
+                names[text] = try? await desk.member(id).email
             } else if word.hasPrefix(TokenID.prefix), let id = TokenID(word) {
                 names[text] = try? await desk.name(of: id)
             } else if word.hasPrefix(KeyID.prefix), let id = KeyID(word), let name = try? await desk.name(of: id) {

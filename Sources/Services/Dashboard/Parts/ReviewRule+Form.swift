@@ -1,0 +1,81 @@
+import EventDocuments
+import Leaderboards
+import PageParts
+
+/// A field of the form of review rules whose text can't be used.
+struct WrongField: Error {
+    var name: String
+    var words: String
+}
+
+/// In a form, a rule's number has the name of its kind. An empty field lifts the rule.
+extension ReviewRule {
+    static let secondsField = "seconds"
+
+    /// The HTTP API has the same limits where it reads a request.
+    static func all(in form: Form) throws(WrongField) -> [ReviewRule] {
+        var rules: [ReviewRule] = []
+        for kind in Kind.allCases {
+            guard let text = form.trimmed(kind.rawValue) else { continue }
+            guard let number = Double(text), kind.allows(number) else {
+                throw WrongField(name: kind.rawValue, words: "“\(text)” isn’t \(kind.allowedNumbers).")
+            }
+            var rule = ReviewRule(kind, number, form[kind.hidingField] == nil ? .note : .hide)
+            if kind == .pace, let text = form.trimmed(secondsField) {
+                guard let seconds = Int(text), (1...secondsMax).contains(seconds) else {
+                    throw WrongField(
+                        name: secondsField, words: "“\(text)” isn’t a number from 1 to \(Words.number(secondsMax)).")
+                }
+                rule.seconds = seconds
+            }
+            rules.append(rule)
+        }
+        return rules
+    }
+
+    /// As a form sends them.
+    var fields: [(String, String)] {
+        var fields = [(kind.rawValue, Words.plain(.decimal(number)))]
+        if kind == .pace { fields.append((Self.secondsField, String(seconds))) }
+        if reaction == .hide { fields.append((kind.hidingField, "on")) }
+        return fields
+    }
+
+    /// What it finds, and whether it hides the player.
+    func sentence(on definition: LeaderboardDefinition) -> String {
+        let number = Words.plain(.decimal(number))
+        let finding =
+            switch kind {
+            case .beyond: "A score \(definition.prefersLowerScores ? "below" : "above") \(number)"
+            case .jump: "A score \(number) times better than the player’s one before"
+            case .pace: "More than \(Words.count(Int(self.number), "score")) within \(Words.count(seconds, "second"))"
+            case .outlier: "A score \(number) times better than it takes to be in the best tenth"
+            }
+        return finding + (reaction == .hide ? ": the player is hidden until somebody has decided." : ".")
+    }
+}
+
+extension ReviewRule.Kind {
+    var hidingField: String { rawValue + "-hides" }
+
+    fileprivate func allows(_ number: Double) -> Bool {
+        switch self {
+        case .beyond: number.isFinite
+        case .jump, .outlier: number.isFinite && number > 1
+        case .pace: Int(exactly: number).map { (1...ReviewRule.scoresMax).contains($0) } ?? false
+        }
+    }
+
+    fileprivate var allowedNumbers: String {
+        switch self {
+        case .beyond: "a number such as 1000 or 38.5"
+        case .jump, .outlier: "a number above 1, such as 10 or 2.5"
+        case .pace: "a whole number from 1 to \(Words.number(ReviewRule.scoresMax))"
+        }
+    }
+}
+
+extension LeaderboardDefinition {
+    /// As review rules see it, also for a plain sorted set, which the dashboard shows the other way round.
+    var prefersLowerScores: Bool { columns.first?.order == .ascending }
+}

@@ -65,7 +65,7 @@ package struct PlayTally: Sendable {
     package var players: [PlayerDigest] { projects.values.flatMap { $0.visits.map(\.player) } }
     package var minutes: Set<Int> { Set(projects.values.flatMap { $0.minutes.keys.map(\.number) }) }
 
-    /// What a store has to write.
+    /// The rows that a store must write.
     package struct Changes: Sendable {
         /// These replace what is stored…
         package var players: [PlayerDigest: PlayerDays] = [:]

@@ -10,7 +10,7 @@ package struct PlayerDays: Hashable, Sendable {
     /// Bit k: played k days before the last.
     package private(set) var bits: UInt64
 
-    /// A day is counted up to so many days before the last one: the 27 days before it must still have their bits.
+    /// How many days before the last one a day can still be counted: the 27 days before it must still have their bits.
     static let reach = UInt64.bitWidth - 28
 
     package init(first: Int, last: Int, bits: UInt64) {

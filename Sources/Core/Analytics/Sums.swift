@@ -1,4 +1,4 @@
-/// What is kept of the players of a project's day, or what is to be added to that.
+/// The sums of a project's players on one day, or an addition to them.
 package struct DaySums: Hashable, Sendable {
     package var players = 0
     /// Those for whom it was the first day.
@@ -13,7 +13,7 @@ package struct DaySums: Hashable, Sendable {
 
     package init() {}
 
-    /// How many of the new players played exactly so many days later. Precondition: it is one of `returnDays`.
+    /// How many of the new players played exactly `days` days later. Precondition: it is one of `returnDays`.
     package subscript(backAfter days: Int) -> Int {
         get { back[Self.returnDays.firstIndex(of: days)!] }
         set { back[Self.returnDays.firstIndex(of: days)!] = newValue }

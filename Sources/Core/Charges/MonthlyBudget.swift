@@ -1,4 +1,4 @@
-/// What a tenant means to spend or use in a month. It warns, and refuses nothing. Stored as JSON.
+/// The amounts that a tenant plans to spend or use in a month. It warns, and refuses nothing. Stored as JSON.
 package struct MonthlyBudget: Hashable, Sendable, Codable {
     package enum Limit: Hashable, Sendable, Codable {
         /// In the currency of the statement.
@@ -67,7 +67,7 @@ package struct Account: Hashable, Sendable {
         }
     }
 
-    /// What was owed at the end of each day of the month, in minor units.
+    /// The amount owed at the end of each day of the month, in minor units.
     package var course: [Int64] {
         var running = Quantities()
         return usage.parts.map { part in

@@ -1,6 +1,6 @@
 package import Leaderboards
 
-/// What a tenant owes for a month: a function of its days and its plan's prices. Stored as JSON when the month is
+/// A tenant's charges for a month: a function of its days and its plan's prices. Stored as JSON when the month is
 /// closed, so the names of properties stay.
 package struct Statement: Hashable, Sendable, Codable {
     package let tenant: String

@@ -4,7 +4,7 @@ internal import CLibcrypto
 package struct P256PublicKey: Sendable {
     /// In bytes, of each coordinate and of each half of a signature.
     private static let numberByteCount = 32
-    /// What stands before both coordinates in every key of this kind (RFC 5480): the algorithm, the curve, and that no
+    /// The bytes before the coordinates in every key of this kind (RFC 5480): the algorithm, the curve, and that no
     /// coordinate is left out.
     private static let prefix: [UInt8] = [
         0x30, 0x59, 0x30, 0x13, 0x06, 0x07, 0x2A, 0x86, 0x48, 0xCE, 0x3D, 0x02, 0x01, 0x06, 0x08, 0x2A, 0x86, 0x48,

@@ -16,7 +16,7 @@ extension Manual {
                 + (hasLanguages ? "<script type=\"module\">\(Self.script)</script>" : ""))
     }
 
-    /// What stands at the address of the node itself.
+    /// The page at the node's root address.
     package func welcome() -> String {
         let text = """
             <h1>Laurel</h1>
@@ -31,13 +31,14 @@ extension Manual {
         return frame(title: "Laurel", at: "", list: list(current: nil, []), contents: "", text: text)
     }
 
-    /// What a page may load and do: its own style sheet and script, by their hashes, and pictures and requests here.
+    /// The content security policy of a page: its own style sheet and script, by their hashes, and pictures and
+    /// requests here.
     package static let policy =
         "default-src 'none'; style-src 'sha256-\(base64(SHA256.digest(of: style.utf8).bytes))'; img-src 'self'; "
         + "script-src 'sha256-\(base64(SHA256.digest(of: script.utf8).bytes))'; connect-src 'self'; "
         + "base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
 
-    /// What a document of a type may load and do when it is opened by itself.
+    /// The content security policy of a document of this type that is opened by itself.
     package static func policy(of type: String) -> String {
         switch type {
         case "image/svg+xml": "default-src 'none'; style-src 'unsafe-inline'; img-src data:; frame-ancestors 'none'"

@@ -3,7 +3,7 @@
 /// Everything lies below `docs/`, and all links between pages are relative. So they hold behind a proxy that serves the node
 /// below a path of its own, and nothing that a request says ends up in a page.
 package struct Manual: Sendable {
-    /// What is in the program.
+    /// The pages that are embedded in the program.
     package static let embedded = Manual(ManualFile.embedded)
 
     package let files: [ManualFile]
@@ -70,8 +70,8 @@ package struct Manual: Sendable {
         return .moved(to: "\(address.split(separator: "/").last ?? "")/")
     }
 
-    /// What the file of an address is to those who don't take HTML. The source of pages is text to browsers as well: of
-    /// `text/markdown` they make a download.
+    /// The content type for clients that don't accept HTML. The source of a page is plain text, because browsers
+    /// download `text/markdown` instead of showing it.
     package static func contentType(of address: String) -> String {
         guard !address.isEmpty else { return "application/json" }
         switch address.split(separator: "/").last?.split(separator: ".").dropFirst().last {

@@ -51,7 +51,7 @@ package struct EventDocument: Hashable, Sendable {
 }
 
 extension EventDocument {
-    /// What an event of the type `groupChanged` says.
+    /// The content of an event of the type `groupChanged`.
     package var membership: GroupMembership? {
         let fields = Array("{\(details)}".utf8).withUnsafeBytes { try? JSONValue($0) }
         guard let user = user.flatMap(Self.name(of:)), case .string(let dimension)? = fields?["dimension"] else {
@@ -68,7 +68,7 @@ extension EventDocument {
 
 // People who are mentioned in events about something else.
 extension EventDocument {
-    /// What `details` contains if they mention a user, as `text(of:)` writes the name.
+    /// The text that `details` contains if they mention a user, as `text(of:)` writes the name.
     package static func mention(of user: String) -> String {
         var writer = JSONWriter()
         writer.object { $0.member("user", user) }
@@ -99,7 +99,7 @@ extension JSONWriter {
         }
     }
 
-    /// What happened: the same in every form of an event.
+    /// Writes the event's data, which is the same in every form of an event.
     package mutating func data(of event: EventDocument) {
         object {
             if !event.leaderboard.isEmpty { $0.member("leaderboard", event.leaderboard) }

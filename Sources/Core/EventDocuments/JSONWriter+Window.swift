@@ -3,7 +3,7 @@ package import JSON
 package import Sharding
 
 extension JSONWriter {
-    /// What a score changed in a window's season.
+    /// Writes a score's outcome in a window's season.
     package mutating func window(_ outcome: WindowOutcome) {
         object {
             $0.member("window", outcome.window)

@@ -69,7 +69,7 @@ extension SubmissionBatch {
         if let entered { submission.score = entered }
     }
 
-    /// Nil if the member is no score. Then nothing was read.
+    /// Nil if the member isn't a score. Then nothing was read.
     private func score(_ name: JSONString, _ scanner: inout JSONScanner) throws(JSONError) -> Score? {
         var score = Score()
         if name.equals("score") {

@@ -1,4 +1,4 @@
-/// What a membership has sent, received and detected.
+/// Counts of what a membership has sent, received and detected.
 package struct GossipCounters: Hashable, Sendable {
     package var packetsReceived = 0
     /// Received packets that were dropped because they can't be decoded.

@@ -13,7 +13,7 @@ extension Membership {
     /// For each watched node, whether it has missed `GossipSettings.silentPings` in a row.
     package var silences: [NodeID: Bool] { watches.mapValues { $0.unanswered.count > settings.silentPings } }
 
-    /// What the watch, or else the probes, say of a member.
+    /// A member's standing: by the pings of its watch if it has one, else by the probes.
     package func standing(of member: Member) -> Standing {
         guard member.isPresent else { return .gone }
         let isDoubted =

@@ -1,6 +1,6 @@
 package import Placement
 
-/// What a node tells the others about itself.
+/// A node's description of itself, which gossip spreads.
 package struct NodeDescription: Hashable, Sendable {
     /// Its address for gossip.
     package var endpoint: Endpoint

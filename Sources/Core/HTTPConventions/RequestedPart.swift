@@ -1,4 +1,4 @@
-/// What `Range` asks for of a document (RFC 9110, 14.2). Safari plays a film only if it gets it in parts.
+/// The part of a document that `Range` asks for (RFC 9110, 14.2). Safari plays a film only if it gets it in parts.
 package enum RequestedPart: Hashable, Sendable {
     /// Also for several parts at once and other units than bytes, which a server may leave aside.
     case all

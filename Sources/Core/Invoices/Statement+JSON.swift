@@ -5,7 +5,7 @@ import Leaderboards
 package import Sheets
 
 extension Statement {
-    /// What `digest` covers. The bytes of a closed statement never change, so neither may this.
+    /// The members that `digest` covers. The bytes of a closed statement never change, so neither may this.
     private var content: [JSONValue.Member] {
         [
             .init("tenant", .string(tenant)), .init("name", .string(name)), .init("month", .string(month.description)),

@@ -1,8 +1,8 @@
-/// What a leaderboard forgets by itself.
+/// Rules by which a leaderboard removes old entries and seasons.
 package struct Expiry: Hashable, Sendable {
-    /// A member's entries leave the open rankings after so many days without a score. Nil: they stay.
+    /// A member's entries leave the open rankings after this many days without a score. Nil: they stay.
     package var idleDays: Int?
-    /// So many ended seasons of each window are kept. Nil: all of them.
+    /// How many ended seasons of each window are kept. Nil: all of them.
     package var seasonsKept: Int?
     /// The day on which `idleDays` was set, counted from 1970: members who were there before count from then on. Not
     /// for clients.

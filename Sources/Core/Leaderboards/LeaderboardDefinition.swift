@@ -89,7 +89,7 @@ package struct LeaderboardDefinition: Hashable, Sendable {
     package static let dimensionValueByteCountMax = 64
     package static let metadataByteCountMax = 1024
 
-    /// What the leaderboard's clock shows at a real time. Scores and seasons go by it.
+    /// The time of the leaderboard's clock at a real time. Scores and seasons go by it.
     package func time(at now: Timestamp) -> Timestamp {
         Timestamp(milliseconds: now.milliseconds &+ clockOffsetMilliseconds)
     }

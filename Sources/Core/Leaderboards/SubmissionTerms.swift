@@ -1,4 +1,4 @@
-/// What a submission says beyond its score. Most say nothing.
+/// The options of a submission beside its score. Most have none.
 package struct SubmissionTerms: Hashable, Sendable {
     /// The version of the game that made the score.
     package var build: String?
@@ -22,9 +22,9 @@ package struct SubmissionTerms: Hashable, Sendable {
         }
     }
 
-    /// What the entry must be like before. Everything that is set must hold.
+    /// A condition on the existing entry. Everything that is set must hold.
     package struct Condition: Hashable, Sendable {
-        /// Whose entry is meant; nil for all-time.
+        /// The window of the entry; nil for all-time.
         package var window: String?
         package var exists: Bool?
         /// Values of the first columns. If there are any, the entry must exist.

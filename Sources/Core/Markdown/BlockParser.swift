@@ -7,13 +7,13 @@ struct SourceLine {
     var indentation: Int { text.prefix { $0 == " " }.count }
     var content: Substring { text.drop { $0 == " " } }
 
-    /// Without so many spaces in front, or as many as there are.
+    /// The line without up to `count` leading spaces.
     func outdented(by count: Int) -> SourceLine {
         SourceLine(number: number, text: text.dropFirst(min(count, indentation)))
     }
 }
 
-/// Cuts lines into blocks. What stands within a quote or a list item goes through a parser of its own.
+/// Cuts lines into blocks. The content of a quote or a list item goes through a parser of its own.
 struct BlockParser {
     private var lines: ArraySlice<SourceLine>
     private(set) var problems: [MarkdownPage.Problem] = []
@@ -48,7 +48,7 @@ struct BlockParser {
         return parser.parse()
     }
 
-    /// What a parser of its own makes of these lines.
+    /// Parses these lines with a separate parser.
     private mutating func blocks(in lines: [SourceLine]) -> [MarkdownBlock] {
         var parser = BlockParser(lines)
         defer { problems += parser.problems }
@@ -105,7 +105,7 @@ struct BlockParser {
         return .paragraph(inlines(text, first))
     }
 
-    /// A number in a text that is wrapped is no list, unless it is a 1.
+    /// A number at the start of a wrapped line doesn't begin a list, unless it is 1.
     private func endsParagraph(_ line: SourceLine) -> Bool {
         if line.isBlank || line.content.hasPrefix("```") || line.content.hasPrefix(">") || line.content.hasPrefix("|") {
             return true
@@ -121,7 +121,7 @@ struct BlockParser {
 
 // MARK: - Lists
 
-/// What an item begins with.
+/// The bullet or number of a list item.
 private struct ListMarker {
     /// Nil for a bullet.
     var number: Int?

@@ -10,7 +10,7 @@ extension MarkdownPage {
     }
 }
 
-/// Writes blocks one after the other. Whatever stands in the source is text, and escaped.
+/// Writes blocks one after the other. Everything in the source is text, and escaped.
 private struct HTMLWriter {
     private(set) var html = ""
     private var anchors = Anchors()

@@ -32,7 +32,7 @@ struct InlineParser {
         return inlines
     }
 
-    /// What begins here, and where it ends; nil if that is a character like others.
+    /// The markup that begins here, and its end; nil for an ordinary character.
     private mutating func special(
         _ scalar: Unicode.Scalar, in rest: ArraySlice<Unicode.Scalar>
     ) -> (MarkdownInline, end: Int)? {
@@ -123,7 +123,7 @@ struct InlineParser {
         return nil
     }
 
-    /// What GitHub gives a meaning that this parser does not.
+    /// Markup that GitHub interprets and this parser doesn't.
     private func unknown(
         _ scalar: Unicode.Scalar, in rest: ArraySlice<Unicode.Scalar>, after last: Unicode.Scalar?
     ) -> String? {

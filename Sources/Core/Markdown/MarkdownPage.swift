@@ -1,14 +1,14 @@
 /// A page of Markdown, taken apart.
 ///
-/// Only what Laurel's own documents use is known: headings, paragraphs, lists, tables, fenced code, quotes, and within a line code,
-/// emphasis, links and pictures, each read as GitHub reads it. Everything else stands in `problems`, and is shown as it was
-/// written; a test holds the documents to having none. So it is no parser for texts of strangers, though none can harm: what
-/// isn't known comes out as text.
+/// Only what Laurel's own documents use is known: headings, paragraphs, lists, tables, fenced code, quotes, and within
+/// a line code, emphasis, links and pictures, each read as GitHub reads it. Everything else is listed in `problems` and
+/// shown as it was written; a test checks that the documents have none. So it isn't a general parser, but it is safe:
+/// unknown markup comes out as text.
 package struct MarkdownPage: Hashable, Sendable {
     package let blocks: [MarkdownBlock]
     package let problems: [Problem]
 
-    /// What GitHub would show in another way.
+    /// Markup that GitHub would show differently.
     package struct Problem: Hashable, Sendable {
         /// From 1: where the block begins.
         package var line: Int
@@ -47,7 +47,7 @@ package enum MarkdownBlock: Hashable, Sendable {
     case paragraph([MarkdownInline])
     case code(language: String, String)
     case quote([MarkdownBlock])
-    /// `start` is nil for a list with bullets. In a tight one, items stand without space between them.
+    /// `start` is nil for a list with bullets. In a tight one, items have no space between them.
     case list(start: Int?, isTight: Bool, items: [[MarkdownBlock]])
     case table(header: [[MarkdownInline]], alignments: [Alignment], rows: [[[MarkdownInline]]])
 

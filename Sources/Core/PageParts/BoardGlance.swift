@@ -66,7 +66,7 @@ extension LeaderboardDefinition {
         return "\(when), \(columns.first?.inShort ?? "")"
     }
 
-    /// What counts, when it begins anew, and who is ahead in a tie.
+    /// The rules in words: which score counts, when the ranking resets, and who is ahead in a tie.
     package var inSentences: String {
         let column = columns.first?.inSentence ?? ""
         let seasons = windows.filter { $0.snapshotsKept == nil }.map { window in

@@ -14,7 +14,7 @@ extension Charts {
     ///
     /// - Parameters:
     ///   - columns: what a bar is, and each of its parts
-    ///   - every: so many bars share a name below them
+    ///   - every: how many bars share a name below them
     package static func bars(
         _ id: String, _ bars: [(name: String, parts: [Int])], columns: [String], every: Int, _ label: String
     ) -> HTML {

@@ -3,7 +3,7 @@ package struct Figures {
     /// The element of the chart.
     var chart: String
     var caption: String
-    /// What the first cell of a row is, and each of the others.
+    /// The headings: of a row's first cell, then of the others.
     var columns: [String]
     var rows: [Row]
 

@@ -1,4 +1,4 @@
-/// The number of a node, which also stands in the records that it writes. Drawn once, when the node's data directory is
+/// The number of a node, which is also in the records that it writes. Drawn once, when the node's data directory is
 /// created.
 package struct NodeID: Hashable, Comparable, Sendable, CustomStringConvertible {
     package let number: UInt64

@@ -1,6 +1,6 @@
 package import Leaderboards
 
-/// What placement needs to know about a node.
+/// The facts about a node that placement needs.
 package struct NodeProfile: Hashable, Sendable {
     package var id: NodeID
     /// The node's share in proportion to others. 0 if it is being drained: then it takes no shards as long as any other

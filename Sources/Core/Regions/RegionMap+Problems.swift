@@ -1,7 +1,7 @@
 internal import Leaderboards
 
 extension RegionMap {
-    /// What is wrong with the map, with the place of each problem; empty if nothing is.
+    /// The problems of the map, each with its place.
     package var problems: [String] {
         var problems: [String] = []
         if epoch == 0 { problems.append("epoch: must be at least 1") }

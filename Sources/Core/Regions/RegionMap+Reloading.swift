@@ -28,7 +28,7 @@ extension RegionMap {
         return obstacles
     }
 
-    /// What another map changes, for people; empty if nothing. Precondition: there are no obstacles.
+    /// The differences to another map, in words. Precondition: there are no obstacles.
     package func changes(to next: RegionMap) -> [String] {
         var changes: [String] = []
         for region in next.regions {

@@ -49,7 +49,7 @@ extension Shard {
         var definition = definition
         definition.version = current.version + 1
         definition.clockOffsetMilliseconds = current.clockOffsetMilliseconds
-        // Whoever was there before isn't known to have been idle.
+        // Idle time counts from now: it isn't known for existing members.
         definition.expiry.idleSince =
             current.expiry.idleDays == nil && definition.expiry.idleDays != nil
             ? current.time(at: record.time).day : current.expiry.idleSince

@@ -3,7 +3,7 @@ package import Leaderboards
 // Seasons that have ended and entries that have expired. At midnight much is due at once, and scores come first: the
 // leaderboards are found once and worked on a few at a time.
 extension Shard {
-    /// So many leaderboards are worked on at once. A command that comes meanwhile waits for them.
+    /// How many leaderboards are worked on at once. A command that comes meanwhile waits for them.
     private static let dueCountMax = 16
 
     /// The next time at which `doDueWork` has something to do.
@@ -24,7 +24,7 @@ extension Shard {
     /// Whether the last call of `doDueWork` has left something.
     package var isDueWorkLeft: Bool { !dueNumbers.isEmpty }
 
-    /// What must be loaded for the next call of `doDueWork`.
+    /// The pieces to load for the next call of `doDueWork`.
     package func missingForDueWork(at now: Timestamp) -> [MissingPiece] {
         findDueWork(at: now)
         return dueNumbers.suffix(Self.dueCountMax).reversed().compactMap { number in

@@ -21,7 +21,7 @@ extension Shard {
         else { throw .unknownSeason }
         leaderboard.tail = nil
         let slot = leaderboard.seasons[index]
-        // What has come in this millisecond is in the season, and belongs there.
+        // Scores of this millisecond are in the season already, so it ends after them.
         let end = leaderboard.time(at: record.time).advanced(by: .milliseconds(1))
         for number in [leaderboard.number] + partNumbers(of: leaderboard) {
             let board = residentLeaderboard(number)

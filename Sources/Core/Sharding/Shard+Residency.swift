@@ -11,7 +11,7 @@ package enum MissingPiece: Hashable, Sendable {
 }
 
 extension Shard {
-    /// What must be loaded for a batch of submissions.
+    /// The pieces to load for a batch of submissions.
     package func missing(for batch: SubmissionBatch, at indices: some Collection<Int>, project: String)
         -> [MissingPiece]
     {
@@ -62,7 +62,7 @@ extension Shard {
         return .leaderboard(stored)
     }
 
-    /// What must be loaded for a command.
+    /// The pieces to load for a command.
     ///
     /// - Parameter withParts: whether the command may remove something, and so needs the leaderboard's parts: there may
     ///   be thousands
@@ -82,7 +82,7 @@ extension Shard {
         return attributes.withUnsafeBytes { missingParts(of: leaderboard, for: $0) }
     }
 
-    /// What must be loaded for a query.
+    /// The pieces to load for a query.
     package func missing(for key: LeaderboardKey, _ selector: BoardSelector, now: Timestamp) -> [MissingPiece] {
         guard let number = numbers[key] else { return [] }
         switch leaderboards[number] {

@@ -50,7 +50,7 @@ extension Leaderboard {
             if !members.withdrawn.isEmpty { writer.writeVarint(UInt64(members.withdrawn.count)) }
             if members.daysFingerprint != 0 { writer.write(members.daysFingerprint) }
             if hasNotes { members.notes.content.write(to: &writer) }
-            // Whom the project hides isn't part of a leaderboard: one on disk doesn't know it.
+            // The project's bans aren't part of a leaderboard: one on disk doesn't know them.
             for name in members.hiddenNames {
                 writer.writeRun(name)
                 writer.write(UInt8(1))

@@ -18,7 +18,7 @@ package struct TargetRules: Sendable {
         return isSecure ? nil : "The address must begin with https://, since everybody on the way could read it."
     }
 
-    /// What is wrong with the address of an endpoint, as far as its text shows it.
+    /// The problem with the address of an endpoint, as far as its text shows it.
     package func problem(withURL text: String) -> String? {
         guard let address = WebAddress(text) else {
             return "It must be an address such as https://hooks.example.com/laurel, without user, password or #."

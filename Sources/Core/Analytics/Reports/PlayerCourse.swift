@@ -2,7 +2,7 @@ import JSON
 import Leaderboards
 package import Sheets
 
-/// Who played in a project, and who came back: answers from the sums of its days.
+/// A project's active and returning players, computed from the sums of its days.
 package struct PlayerCourse: Sendable {
     private let sums: [Int: DaySums]
 

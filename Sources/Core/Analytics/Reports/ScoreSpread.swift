@@ -4,7 +4,7 @@ package import Sheets
 
 /// The scores that it took on a day to be among the best of a leaderboard's all-time ranking, in its first column.
 package struct ScoreSpread: Hashable, Sendable {
-    /// What is stored has them in this order.
+    /// Stored spreads have them in this order.
     package static let percents = [1, 5, 10, 25, 50, 75, 90, 100]
 
     package var day: Int

@@ -1,4 +1,4 @@
-/// What is measured of a project, and can have a price.
+/// A kind of usage that is measured for each project and can have a price.
 package enum Meter: String, CaseIterable, Sendable, Codable {
     case requests, scores, entries
     case storedBytes = "stored_bytes"
@@ -34,7 +34,7 @@ package struct Quantities: Hashable, Sendable {
     package static func += (sum: inout Quantities, other: Quantities) { sum.values &+= other.values }
 }
 
-/// What a project has used on a day in UTC. A day on which its meters weren't read has none.
+/// A project's usage on a day in UTC. A day on which its meters weren't read has none.
 package struct MeterDay: Hashable, Sendable {
     package var tenant: String
     /// Since 1970-01-01.

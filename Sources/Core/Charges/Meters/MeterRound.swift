@@ -6,7 +6,7 @@ package import Leaderboards
 /// transaction that stores this one. So a round that is repeated, lost or overtaken counts nothing twice, and the next
 /// one brings what it had.
 package struct MeterRound: Sendable {
-    /// Names the log. Each region has its own, and so has each node that stands alone.
+    /// Names the log. Each region has its own, and so has each standalone node.
     package var source: String
     package var at: Timestamp
     package var readings: [Reading]
@@ -38,7 +38,7 @@ package struct MeterRound: Sendable {
     /// A log that wasn't read for this time is gone, and its levels with it.
     private static let silenceMax = Duration.seconds(300)
 
-    /// What is stored of earlier rounds of a source.
+    /// The stored state of a source's earlier rounds.
     package struct Source: Sendable {
         package var readAt: Timestamp
         /// By the id of a project, or `project/key`.
@@ -47,7 +47,7 @@ package struct MeterRound: Sendable {
         package init(readAt: Timestamp) { self.readAt = readAt }
     }
 
-    /// What a store has to write.
+    /// The rows that a store must write.
     package struct Changes: Sendable {
         /// These replace what is stored…
         package var totals: [String: Quantities] = [:]

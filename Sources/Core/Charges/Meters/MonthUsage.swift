@@ -1,6 +1,6 @@
 package import Leaderboards
 
-/// What the projects of a tenant have used in a month.
+/// The usage of a tenant's projects in a month.
 ///
 /// Invariant: `parts` add up to `quantities`, exactly.
 package struct MonthUsage: Hashable, Sendable {
@@ -18,7 +18,7 @@ package struct MonthUsage: Hashable, Sendable {
     /// The plan by which the month is charged: the last one that the tenant had in it.
     package var plan: String? { days.last?.plan }
 
-    /// What each day adds to the month: of a level its share of the mean. Nil for a day without a reading.
+    /// Each day's contribution to the month; for a level, its share of the mean. Nil for a day without a reading.
     package var parts: [Quantities?] {
         let sums = sums
         let dayCount = Int64(sums.count)
@@ -31,10 +31,10 @@ package struct MonthUsage: Hashable, Sendable {
         }
     }
 
-    /// What is charged. Means are those of all days of the month, rounded down.
+    /// The quantities that are charged. Means are those of all days of the month, rounded down.
     package var quantities: Quantities { parts.reduce(into: Quantities()) { $0 += $1 ?? Quantities() } }
 
-    /// What limits are compared with: the sums of the month, and the latest levels.
+    /// The quantities that limits are compared with: the sums of the month, and the latest levels.
     package var current: Quantities {
         let (all, latest) = (quantities, sums.compactMap(\.self).last ?? Quantities())
         return Quantities { $0.isLevel ? latest[$0] : all[$0] }

@@ -60,7 +60,7 @@ package struct Currency: Hashable, Sendable, Codable, RawRepresentable, CustomSt
     /// No line is larger, so that the sum of a statement's lines is exact in every JSON parser.
     package static let minorUnitsMax: Int64 = 1_000_000_000_000_000
 
-    /// Rounds a number with so many digits after its point half up.
+    /// Rounds a number with `count` digits after its point half up.
     func minorUnits(of number: Int128, digitCount count: Int) -> Int64 {
         let unit = Int128(power(count - digitCount))
         return Int64(min((number + unit / 2) / unit, Int128(Self.minorUnitsMax)))

@@ -1,11 +1,11 @@
-/// What a plan costs in a month. Stored as JSON, so the names of properties stay.
+/// The monthly prices of a plan. Stored as JSON, so the names of properties stay.
 package struct Prices: Hashable, Sendable, Codable {
     package var currency: Currency
     /// Owed whatever is used.
     package var base: DecimalAmount
     /// A meter without a price is free.
     package var meters: [MeterPrice]
-    /// Who sends invoices: lines with name, address and the like.
+    /// The sender of invoices: lines with name, address and the like.
     package var issuer: [String]
 
     package init(currency: Currency, base: DecimalAmount, meters: [MeterPrice], issuer: [String] = []) {

@@ -1,6 +1,6 @@
 package import JSON
 
-/// What makes a score suspicious. A leaderboard has at most one rule of each kind.
+/// A rule that finds suspicious scores. A leaderboard has at most one rule of each kind.
 package struct ReviewRule: Hashable, Sendable {
     package enum Kind: String, CaseIterable, Sendable {
         /// A score better than a value.

@@ -108,7 +108,7 @@ package struct ScoreJudge: Sendable {
         guard let memory, let user = event.user, event.type == .scoreChanged || event.type == .scoreKept else {
             return 0
         }
-        // Whoever is forgotten begins anew.
+        // Bounds memory. The counts of all players start again.
         if times.count >= Self.playerCountMax { times = [:] }
         let now = event.at.milliseconds
         var recent = times[user, default: []].filter { $0 > now - Int64(memory) * 1000 }

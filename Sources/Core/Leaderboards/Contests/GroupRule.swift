@@ -3,7 +3,7 @@ package struct GroupRule: Hashable, Sendable {
     package var dimension: String
     /// The average instead of the sum.
     package var isAverage = false
-    /// Only so many of the best members count. Nil for all.
+    /// How many of the best members count. Nil for all.
     package var top: Int?
     /// A season's entry stays with its first group. Otherwise it goes with its member at once.
     package var switchesNextSeason = false

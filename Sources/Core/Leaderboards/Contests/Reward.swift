@@ -1,4 +1,4 @@
-/// What the best of a season can claim after its end. Where there are cohorts, the best of each.
+/// A prize that the best of a season can claim after its end. Where there are cohorts, the best of each.
 package struct Reward: Hashable, Sendable {
     package var name: String
     package var window: String

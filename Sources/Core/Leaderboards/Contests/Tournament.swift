@@ -67,7 +67,7 @@ package struct Leagues: Hashable, Sendable {
     /// How many of a cohort go up, and down.
     package var promoted = 0
     package var demoted = 0
-    /// A player drops one league for so many seasons that they miss in a row.
+    /// A player drops one league each time they miss this many seasons in a row.
     package var idleSeasons: Int?
 
     package init(names: [String]) { self.names = names }

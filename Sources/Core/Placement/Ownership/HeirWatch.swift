@@ -23,7 +23,7 @@ package struct HeirWatch: Sendable {
         }
     }
 
-    /// What an heir lacked when it was asked.
+    /// How far behind an heir was when it was asked.
     package enum Lack: Hashable, Sendable {
         case nothing
         case records(UInt64)
@@ -105,7 +105,7 @@ package struct HeirWatch: Sendable {
         }
     }
 
-    /// What an heir lacks whose last applied record is `applied`, when the owner's was `number`.
+    /// How far behind an heir is whose last applied record is `applied`, when the owner's was `number`.
     private static func lack(of applied: UInt64?, _ number: UInt64) -> Lack {
         guard let applied else { return .everything }
         return applied + distanceMax >= number ? .nothing : .records(number - applied)

@@ -38,7 +38,7 @@ package enum Standing: Hashable, Sendable {
     case gone
 }
 
-/// What one node knows about the owner of one shard, and what it does about it.
+/// One node's view of one shard's owner, from which it decides its next step.
 ///
 /// The log decides about ownership: it accepts one claim after each record. This type only decides when a claim is
 /// worth trying. An early claim would be safe for writes, but not for reads, which the owner answers within its lease
@@ -93,7 +93,7 @@ package struct ShardWatch: Sendable {
         package var standing: (NodeID) -> Standing
         /// The newest record of the shard that any node knows.
         package var knownNumber: UInt64
-        /// What the writer of the last record has said of its lease.
+        /// The lease that the writer of the last record has declared.
         package var lease: DeclaredLease?
 
         package init(

@@ -53,7 +53,7 @@ final class Leaderboard {
     var keptPages = KeptPages()
     /// Time of the last command: the least recently used leaderboards are evicted first.
     var lastUse: Timestamp
-    /// What was submitted since a draft of it began to follow. Only the owner of the shard has it.
+    /// The submissions since a draft of it began to follow. Only the owner of the shard has it.
     var tail: DraftTail?
     /// The pieces stored by the last checkpoint. Nil before the first.
     var stored: StoredPieces?
@@ -248,7 +248,7 @@ final class Leaderboard {
         return min(real ?? .never, awakeMembers?.nextSettling ?? .never).orNil
     }
 
-    /// What its clock shows at a real time.
+    /// The time of its clock at a real time.
     func time(at now: Timestamp) -> Timestamp { form.definition.time(at: now) }
 
     func openSeasonCount(of window: String) -> Int {

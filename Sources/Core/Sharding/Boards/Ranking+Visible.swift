@@ -4,7 +4,7 @@ import RankTrees
 /// ranking.
 ///
 /// So entries are hidden and shown without moving, every count of visible ones is a difference of two counts, and
-/// whoever shows a member again finds the ranking as if it had never been hidden.
+/// a member who is shown again has the same place as if they had never been hidden.
 final class HiddenEntries {
     var forest: RankForest
 

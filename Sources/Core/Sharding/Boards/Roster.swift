@@ -62,7 +62,7 @@ final class Roster {
         leaderboard.hasLeft = true
         countedBytes -= leaderboard.countedBytes
         leaderboard.countedBytes = 0
-        // What is due in an evicted leaderboard must still be done on time.
+        // Due work of an evicted leaderboard must still be done on time.
         lowerDueBound(to: leaderboard.nextDue)
     }
 

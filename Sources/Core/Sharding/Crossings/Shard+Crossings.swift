@@ -1,6 +1,6 @@
 package import Leaderboards
 
-// What a shard remembers of *crossings*: Redis transactions and commands with keys in several shards (docs/decisions/0050).
+// A shard's state for *crossings*: Redis transactions and commands with keys in several shards (docs/decisions/0050).
 //
 // Both are hidden values, so log, checkpoints and divisions need nothing new. The *intent* is a string: u8 1 if it was
 // reported as overdue, then the commands. Its deadline is when it is reported next. A *footprint* is a hash with a field for each
@@ -10,7 +10,7 @@ package import Leaderboards
 extension Shard {
     /// After this long, somebody else finishes a crossing.
     private static let intentPatience = Duration.seconds(3)
-    /// How long the footprints of such a crossing stay. Its intent's shard may be away for so long.
+    /// How long the footprints of such a crossing stay. Its intent's shard may be away for that long.
     private static let footprintLifetime = Duration.seconds(7 * 24 * 60 * 60)
 
     package func noteIntent(

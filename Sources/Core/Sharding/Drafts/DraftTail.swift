@@ -1,8 +1,8 @@
 import Leaderboards
 
-/// What was submitted to a leaderboard since its draft began to follow, to be submitted to the draft, too.
+/// The submissions to a leaderboard since its draft began to follow, to be submitted to the draft, too.
 struct DraftTail {
-    /// With more, the draft begins to follow anew.
+    /// With more submissions than this, the draft must start following again.
     static let countMax = 50_000
 
     private let filter: DraftFilter

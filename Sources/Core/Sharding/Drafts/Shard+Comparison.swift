@@ -1,6 +1,6 @@
 package import Leaderboards
 
-/// What a draft changes: some places of a ranking, one after another, and where their users are in the draft.
+/// The effect of a draft: some places of a ranking, one after another, and where their users are in the draft.
 package struct DraftComparison: Hashable, Sendable {
     package struct Move: Hashable, Sendable {
         package var user: [UInt8]
@@ -34,7 +34,7 @@ package struct DraftComparison: Hashable, Sendable {
     package static let moveCountMax = 20
     package static let firstCount = 10
     package static let rowCountMax = 1000
-    /// With more rows, only so many are compared.
+    /// How many rows are compared at most.
     package static let comparedCountMax = 100_000
 
     package init(

@@ -3,7 +3,7 @@ package import Leaderboards
 // The same scores under other rules. A *draft* is filled beside the leaderboard, in the same shard, with all scores that
 // were ever submitted. Then both change places in one operation, so every answer is wholly of one or the other.
 extension Shard {
-    /// So many scores go from the tail to the draft at once.
+    /// How many scores go from the tail to the draft at once.
     private static let tailCountMax = 1000
     /// A draft gets its scores late, so its seasons are sealed later.
     static let draftGrace = Duration.seconds(24 * 60 * 60)
@@ -83,7 +83,7 @@ extension Shard {
 
     /// Lets the draft follow the leaderboard from now on: what is submitted is kept for it.
     ///
-    /// The definition gets another version and stays the same. So whoever reads the log knows where this was.
+    /// The definition gets another version and stays the same. That marks this point for readers of the log.
     package func followWithDraft(
         _ key: LeaderboardKey, _ filter: DraftFilter, into record: inout RecordBuilder
     ) throws(Refusal) -> LeaderboardDescription {
@@ -97,8 +97,8 @@ extension Shard {
 
     /// Submits to the draft what came since it follows, or a part of it. Returns how many scores are left.
     ///
-    /// - Parameter version: that `followWithDraft` has returned. If something other than scores has happened since, or
-    ///   the shard has another owner, the draft must begin to follow anew.
+    /// - Parameter version: the one that `followWithDraft` returned. If something other than scores has happened since,
+    ///   or the shard has another owner, the draft must start following again.
     package func catchUpDraft(
         of key: LeaderboardKey, since version: UInt32, into record: inout RecordBuilder
     ) throws(Refusal) -> Int {
@@ -161,7 +161,7 @@ extension Shard {
 }
 
 extension Leaderboard {
-    /// Lets open seasons end by the definition, and so much later.
+    /// Schedules the closing of open seasons by the definition, plus `grace`.
     fileprivate func scheduleClosings(grace: Duration) {
         for (index, slot) in seasons.enumerated() where !slot.isClosed {
             let window = definition.windows.first { $0.name == slot.window }

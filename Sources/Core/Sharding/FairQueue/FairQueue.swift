@@ -13,7 +13,7 @@
 /// Invariant: every project with waiting work is either in `ring` exactly once, or is `served`.
 package struct FairQueue: Sendable {
     package struct Bounds: Sendable, Hashable {
-        /// What a project can spend in a turn.
+        /// The cost that a project can spend in a turn.
         package var quantum: Int
         /// Maximum number of waiting pieces of work per project.
         package var countOfProjectMax: Int
@@ -33,7 +33,7 @@ package struct FairQueue: Sendable {
 
     private struct Flow: Sendable {
         let project: String
-        /// What is left to spend.
+        /// The cost that is left to spend.
         var credit: Int
         /// The turn to which the credit belongs.
         var turn: UInt64

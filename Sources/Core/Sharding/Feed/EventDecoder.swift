@@ -8,7 +8,7 @@ package import LogRecords
 package struct EventDecoder: Sendable {
     private let record: LogRecord
     private let chain: UInt32
-    /// Which scores of a project are told.
+    /// Which scores of a project become events.
     private let choice: @Sendable (_ project: String) -> HistoryChoice
     private var at: Timestamp?
     private var offset = 0
@@ -107,7 +107,7 @@ package struct EventDecoder: Sendable {
             let withdrawal = try WithdrawalOperation(from: &reader) { number throws(ReplayError) in
                 try required(number, boards).types
             }
-            // Whoever is erased is named nowhere, so the end of the erasure tells it.
+            // No event may name an erased person, so only the end of the erasure makes one.
             guard withdrawal.reach != .person, let board = try boards.board(withdrawal.leaderboard) else { return }
             let removal = FeedEvent.Removal(
                 user: Array(withdrawal.user), score: withdrawal.loss?.score, rank: withdrawal.loss?.rank)
@@ -149,7 +149,7 @@ package struct EventDecoder: Sendable {
                     GroupMembership(user: change.user, dimension: change.dimension, group: change.group, at: change.at))
             )
         case .user: read(try UserOperation(from: &reader))
-        // It is told when it is sealed.
+        // Its event comes when it is sealed.
         case .endSeason: _ = try EndSeasonOperation(from: &reader)
         // Nothing that a person would call an event.
         case .setEntry:
@@ -187,7 +187,7 @@ package struct EventDecoder: Sendable {
         events.append(FeedEvent(id: id, at: at, key: key, content: content))
     }
 
-    /// All shards have such an operation. One of them tells the event.
+    /// All shards have such an operation. One of them makes the event.
     private mutating func read(_ operation: UserOperation) {
         let user = Array(operation.user)
         if operation.kind == .erase {

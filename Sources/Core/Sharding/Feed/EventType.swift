@@ -1,4 +1,4 @@
-/// What an event says. The letter is part of an event's id, so never reuse one.
+/// The type of an event. The letter is part of an event's id, so never reuse one.
 package enum EventType: Character, CaseIterable, Sendable {
     /// An entry changed, in the all-time ranking or in a season.
     case scoreChanged = "c"

@@ -1,6 +1,6 @@
 package import Leaderboards
 
-/// What the feed must know of a leaderboard, which records only name by its number.
+/// The facts that the feed needs about a leaderboard, which records only name by its number.
 package struct FeedBoard: Hashable, Sendable {
     package let key: LeaderboardKey
     package let definition: LeaderboardDefinition

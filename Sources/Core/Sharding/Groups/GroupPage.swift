@@ -8,7 +8,7 @@ package struct GroupPage: Hashable, Sendable {
         package var name: [UInt8]
         package var score: Score
         package var memberCount: Int
-        /// So many of the best members make the score.
+        /// How many of the best members make the score.
         package var countedCount: Int
     }
 

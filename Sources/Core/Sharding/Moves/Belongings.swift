@@ -1,6 +1,6 @@
 package import Leaderboards
 
-/// What a checkpoint has, sorted by where it is to go.
+/// The content of a checkpoint, sorted by destination.
 package struct Belongings: Sendable {
     /// Leaderboards, requests and moves for each destination.
     fileprivate var shares: [Int: Parcel] = [:]
@@ -22,7 +22,7 @@ package struct Belongings: Sendable {
         }
         var shares: [Int: Parcel] = [:]
         var going: [UInt32: (key: LeaderboardKey, destination: Int)] = [:]
-        // Parts stand together, so that `ArrivedBoards` has their definition once.
+        // Parts are adjacent, so that `ArrivedBoards` has their definition once.
         for stored in manifest.leaderboards.sorted(by: { $0.key < $1.key }) {
             if stored.key.isSpreadShelf {
                 for heir in heirs { shares[heir, default: Parcel()].leaderboards.append(stored) }
@@ -59,19 +59,20 @@ package struct Belongings: Sendable {
     }
 }
 
-/// What one destination has got from the checkpoints of a shard, so that it gets only changes from the next.
+/// The content that one destination has received from a shard's checkpoints, so that it gets only changes from the
+/// next.
 package struct Consignment: Sendable {
     package let destination: Int
     private var leaderboards: [LeaderboardKey: StoredLeaderboard] = [:]
     private var requests: Set<Parcel.Request> = []
 
-    /// A parcel is closed with so many leaderboards, or stored bytes. A single leaderboard may be larger.
+    /// A parcel is closed at this many leaderboards, or stored bytes. A single leaderboard may be larger.
     private static let countMax = 128
     private static let byteCountMax = 4 << 20
 
     package init(to destination: Int) { self.destination = destination }
 
-    /// What the last parcel has beside leaderboards and requests.
+    /// The content of the last parcel beside leaderboards and requests.
     package struct Extras: OptionSet, Sendable {
         package let rawValue: UInt8
         package init(rawValue: UInt8) { self.rawValue = rawValue }

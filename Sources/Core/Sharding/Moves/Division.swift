@@ -8,7 +8,7 @@ package struct Division: Hashable, Sendable {
     package enum Stage: UInt8, Sendable {
         /// The first shard has the operator's order.
         case planned = 1
-        /// A child takes parcels and serves nobody. The mark names the attempt, and a higher one begins anew.
+        /// A child takes parcels and serves nobody. The mark names the attempt, and a higher one starts again.
         case filling = 2
         /// The parent has dropped what its children have. From here on there is no way back.
         case divided = 3

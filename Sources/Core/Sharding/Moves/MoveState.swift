@@ -1,6 +1,6 @@
 package import Leaderboards
 
-/// What a shard knows of leaderboards that come and go. In its manifest, from version 5 on:
+/// A shard's state for leaderboards that arrive and leave. In its manifest, from version 5 on:
 ///
 ///   u8      1 and a division, or 0
 ///   varint  moves between regions, sorted by key, then each

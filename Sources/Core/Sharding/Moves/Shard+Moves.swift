@@ -21,7 +21,7 @@ package struct MovePreparation: Sendable {
 package struct MoveOutOfTurn: Error, Hashable, Sendable {}
 
 extension Shard {
-    /// What is left to prepare for an operation. Nil if nothing is.
+    /// The next step of preparing an operation. Nil if none is left.
     package func preparation(for operation: MoveOperation, beyond done: MovePreparation) -> MovePreparation.Step? {
         if case .unpack(let label) = operation, done.unpacked == nil, let parcel = moves.parcel, parcel.label == label {
             return { [settings, limits] _ throws(LoadError) in
@@ -89,7 +89,7 @@ extension Shard {
         for (project, counters) in belongings.counters { usage.account(of: project).counters += counters }
     }
 
-    /// Whether it has exactly the leaderboards that belong to it among so many shards, and none is on its way.
+    /// Whether it has exactly the leaderboards that belong to it among `count` shards, and none is on its way.
     package func isAtRest(among count: Int) -> Bool {
         if let division = moves.division, division.to != count || ![.opened, .done].contains(division.stage) {
             return false

@@ -1,4 +1,4 @@
-/// What a leaderboard remembers beside its entries, as bytes by sorted keys. `NoteKey` and `ValueNote` list what there is.
+/// A leaderboard's data beside its entries, as bytes by sorted keys. `NoteKey` and `ValueNote` list the kinds.
 ///
 /// Notes are packed into pages, and pages into books, so that an insertion moves little. Reading and writing are O(log n).
 /// Invariant: no book and no page is empty, and keys ascend through all of them.

@@ -7,13 +7,13 @@ package import Leaderboards
 extension LeaderboardKey {
     /// Stored, so never reuse a letter.
     package enum Purpose: Character, Sendable {
-        /// What is going to replace the visible key, when it is complete.
+        /// The content that replaces the visible key when it is complete.
         case staged = "s"
-        /// What the visible key had, on its way to another shard.
+        /// The former content of the visible key, on its way to another shard.
         case leaving = "l"
         /// The commands of a crossing.
         case intent = "i"
-        /// What a crossing has done to the visible key.
+        /// The footprint of a crossing's change to the visible key.
         case footprint = "t"
     }
 

@@ -70,8 +70,8 @@ extension Shard {
         return count
     }
 
-    /// What must be loaded to create a leaderboard: an expired set with the same key, which is deleted first, and the shelf
-    /// that may have the key.
+    /// The pieces to load before creating a leaderboard: an expired set with the same key, which is deleted first, and
+    /// the shelf that may have the key.
     package func missingForCreating(_ key: LeaderboardKey, at now: Timestamp) -> [MissingPiece] {
         isExpired(key, at: max(now, time)) ? missing(for: key) : missingShelf(of: key.project)
     }

@@ -5,7 +5,7 @@ package import Leaderboards
 // For leaderboards on disk, only the manifest shows whether they are plain sets. The manifests are read in advance,
 // without anything else: a project may have more sets than fit in memory.
 extension Shard {
-    /// What the caller knows about leaderboards on disk.
+    /// The caller's knowledge of leaderboards on disk.
     package struct StoredKinds: Sendable {
         fileprivate var pieces: [UInt64: StoredPieces] = [:]
         fileprivate var definedManifests: Set<UInt64> = []

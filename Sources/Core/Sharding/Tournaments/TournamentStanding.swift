@@ -1,6 +1,6 @@
 package import Leaderboards
 
-/// The season of a tournament, and where one user stands in it.
+/// The season of a tournament, and one user's standing in it.
 package struct TournamentStanding: Hashable, Sendable {
     package var window: String
     package var season: String

@@ -15,8 +15,8 @@ package struct Transaction: Hashable, Sendable {
     package static let patience = Duration.seconds(3)
 }
 
-/// What a leaderboard still owes a transaction: to enter scores if its partner decides so, or to tell its partners that it has
-/// decided.
+/// A leaderboard's open duty in a transaction: to enter scores if its partner decides so, or to tell its partners that
+/// it has decided.
 package struct Promise: Sendable {
     package let transaction: Transaction
     /// Ids of leaderboards.

@@ -47,7 +47,7 @@ package struct UsageCounters: Hashable, Sendable {
     }
 }
 
-/// What a project has stored.
+/// The amounts that a project has stored.
 package struct Holdings: Hashable, Sendable {
     /// Includes plain sets.
     package var leaderboards = 0

@@ -118,7 +118,7 @@ extension Shard {
 }
 
 extension Leaderboard {
-    /// What a submission adds for a member; nil stands for a new one.
+    /// The growth that a submission causes for a member; nil means a new member.
     fileprivate func growth(
         by operation: SubmissionOperation, _ member: UInt32?, entryBytes: Int? = nil
     ) -> Holdings {

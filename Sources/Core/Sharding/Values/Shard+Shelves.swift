@@ -7,7 +7,7 @@ extension LeaderboardKey {
 }
 
 extension Shard {
-    /// What must be loaded for a step of a move.
+    /// The pieces to load for a step of a move.
     package func missing(for operation: MoveOperation) -> [MissingPiece] {
         shelvesSorted(by: operation).compactMap { number in
             guard case .stored(let stored)? = leaderboards[number] else { return nil }

@@ -84,7 +84,7 @@ package struct StoredValue {
         return found
     }
 
-    /// What it takes in memory. That of a large one is estimated from some of its fields.
+    /// Its size in memory. That of a large one is estimated from some of its fields.
     package var byteCount: Int {
         guard isLarge else { return head.packed.count + 16 }
         var (bytes, seen) = (0, 0)

@@ -83,7 +83,7 @@ enum ValueNote {
     }
 }
 
-/// What a shelf has for a key:
+/// A shelf's note for a key:
 ///
 ///   u8      the kind; plus 64 if it is large, and 128 if it has a deadline
 ///   i64     the deadline

@@ -103,7 +103,7 @@ extension TextScan {
         }
     }
 
-    /// Whether a number stands before the end or a separator: not "sleep 8 hours".
+    /// Whether a number comes before the end or a separator: not "sleep 8 hours".
     private func isNumberAlone(_ index: Int) -> Bool {
         let start = skipBlanks(index)
         guard start > index, byte(start).isDigit else { return false }

@@ -45,7 +45,7 @@ package final class Node: Service, Sendable {
     /// - Parameters:
     ///   - eventLoops: where shards run; preferably the loops that serve their clients
     ///   - limits: the plans of projects; nil if nothing is limited
-    ///   - feed: who takes the events of the node's shards; nil if nobody does
+    ///   - feed: the reader of the node's events; nil if there is none
     ///   - progress: called with the progress of recovery
     package init(
         configuration: NodeConfiguration, log: any CommitLog, store: any CheckpointStore, clock: any NodeClock,
@@ -199,7 +199,7 @@ package final class Node: Service, Sendable {
         return status
     }
 
-    /// Nil if the node stands alone, or doesn't serve yet.
+    /// Nil for a standalone node, and before the node serves.
     var keeper: ShardKeeper? { state.withLock { $0.keeper } }
     var orders: (any ClusterOrders)? { cluster?.orders }
 

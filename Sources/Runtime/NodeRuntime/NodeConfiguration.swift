@@ -7,7 +7,7 @@ package struct NodeConfiguration: Sendable {
     /// Number of shards. Fixed when a data directory is created.
     package var shardCount = 256
     package var shard = ShardSettings()
-    /// With so many reads a second of another node's shard, this one follows it and answers them. 0: never.
+    /// With this many reads a second of another node's shard, this one follows it and answers them. 0: never.
     package var hotReads = 0
     /// Greatest size of commands that wait in one shard for the log; further ones get 503.
     package var pendingBytesMax = RecordRoom().pendingByteCountMax

@@ -6,7 +6,7 @@ package protocol ProjectLimits: Sendable {
     func limits(of project: String) -> PlanLimits
 }
 
-/// What is left of the projects' plans, counted over all shards about once a second.
+/// The unused part of each project's plan, counted over all shards about once a second.
 ///
 /// Between two counts each shard knows what was left, and what it has used of that itself. So a project that writes to
 /// several shards at once can exceed its limit by what it creates within about a second, and never by more than what

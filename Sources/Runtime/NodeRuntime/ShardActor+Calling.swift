@@ -2,7 +2,8 @@ internal import CommitLogs
 internal import Leaderboards
 internal import NIOCore
 
-/// Appends records by calls to the log while `run` sleeps, which takes fewer ways between threads than its task.
+/// Appends records by calls to the log while `run` sleeps, which switches threads less often than its task would. Only
+/// a standalone node's log can be called.
 extension ShardActor {
     /// Whether the log can be called for the next record. Everything unusual is left to `run`.
     private var mayCallLog: Bool {

@@ -149,7 +149,7 @@ extension ShardActor {
     }
 
     private func storeChunks() async throws(CheckpointStoreError) {
-        // What commands have set aside comes at once, and can fill many batches.
+        // Chunks that commands have set aside come all at once, and can fill many batches.
         var pieces: [(piece: StoredPiece, bytes: [UInt8])] = []
         while true {
             let begin = NIODeadline.now()

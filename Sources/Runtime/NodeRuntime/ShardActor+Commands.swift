@@ -116,9 +116,9 @@ extension ShardActor {
         }
     }
 
-    /// The record that has what a leaderboard is like now.
+    /// The record with a leaderboard's last change.
     func lastChange(of key: LeaderboardKey) -> UInt64 {
-        // That it doesn't exist may be news, too.
+        // Its deletion may not be durable yet either.
         shard.contains(key) ? shard.lastChange(of: key) : commits.newest
     }
 

@@ -187,7 +187,7 @@ extension ShardActor {
         if state != .stopping { state = .refusingWrites(until: environment.clock.now().advanced(by: .seconds(1))) }
     }
 
-    /// Ends the shard, and with it a node that stands alone. Acknowledged commands are in the log; waiting ones get the
+    /// Ends the shard, and with it a standalone node. Acknowledged commands are in the log; waiting ones get the
     /// error.
     func failShard(_ error: ServiceError) {
         state = .failed(error)

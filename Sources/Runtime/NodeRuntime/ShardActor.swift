@@ -14,8 +14,9 @@ internal import Synchronization
 /// A shard at work: it takes commands one at a time, lets the log make them durable, and then answers.
 ///
 /// The shard runs on an event loop. A command is evaluated and applied in memory in one step without suspension, and
-/// joins the open record (`CommitQueue`). `run` appends that record while the next one fills, so that one sync serves
-/// all commands that came in the meantime. No answer is given before the record that it depends on is durable.
+/// joins the open record (`CommitQueue`). That record is appended, by `run` or by `appendByCall`, while the next one
+/// fills, so that one sync serves all commands that came in the meantime. No answer is given before the record that it
+/// depends on is durable, unless durability is relaxed.
 actor ShardActor {
     nonisolated let id: ShardID
     nonisolated let eventLoop: any EventLoop
@@ -73,7 +74,7 @@ actor ShardActor {
     private var isWakeScheduled = false
     /// The log, if it can be called and belongs to this node alone.
     let callableLog: (any CallableLog)?
-    /// What `appendByCall` is appending.
+    /// The record that `appendByCall` is appending.
     var recordOnItsWay: SealedRecord?
     /// Why that failed, for `run` to deal with.
     var failedAppend: AppendError?

@@ -4,6 +4,7 @@ import NodeCalls
 internal import Outboxes
 import Sharding
 
+// Work is called without a task (docs/decisions/0009): `enqueue`, then the project's turn (`arrive`), then `attempt`.
 extension ShardActor {
     /// Runs work, immediately if the caller is on the shard's event loop and nothing must be waited for. Work of one
     /// project runs in the order in which it was passed on.
@@ -12,6 +13,7 @@ extension ShardActor {
         Courier.send(to: eventLoop) { self.assumeIsolated { $0.arrive(work, at: place) } }
     }
 
+    /// Runs work whose turn has come. If it must wait for the disk, a reload or a hold, it is attempted again later.
     func attempt(_ work: any ShardWork, at place: ShardPlace) {
         // Memory is being reloaded. Writes are refused until then.
         if reloading != nil, !work.isChanging { return attempt(work, at: place, after: []) }
@@ -42,7 +44,7 @@ extension ShardActor {
         return step { record in work.run(ShardStep(shard: shard, seed: nextSeed(), waiting: waiting), into: &record) }
     }
 
-    /// The same for work that only looks at one leaderboard.
+    /// Runs work that only reads one leaderboard. Returns the record that the answer depends on.
     private func look(_ work: any ShardWork, at key: LeaderboardKey) -> UInt64 {
         read(work)
         return fresh(lastChange(of: key))

@@ -29,7 +29,7 @@ struct Route: Sendable {
     static let hopCountMax = 2
     static let firstWait = Duration.milliseconds(20)
     static let longestWait = Duration.milliseconds(400)
-    /// The same while the owner is dead: asking costs nobody anything, and its successor is due within a second.
+    /// The longest wait while the owner is dead: asking is cheap, and a fail-over is due within a second.
     static let longestWaitForOwner = Duration.milliseconds(100)
 
     /// Whether the next attempt exceeds what every request may have.

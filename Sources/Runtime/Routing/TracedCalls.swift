@@ -57,7 +57,7 @@ package struct EventTraces: Sendable {
     private let node: Node
     private let links: (any PeerLinks)?
 
-    /// - Parameter links: nil if the node stands alone
+    /// - Parameter links: nil for a standalone node
     package init(_ node: Node, links: (any PeerLinks)?) {
         self.node = node
         self.links = links
@@ -75,7 +75,7 @@ package struct EventTraces: Sendable {
     }
 }
 
-/// What the id of an event begins with.
+/// The shard and record that an event's id names.
 private struct EventOrigin {
     let shard: UInt16
     let record: UInt64

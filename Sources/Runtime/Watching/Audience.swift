@@ -21,7 +21,7 @@ struct Audience {
         var own: Entry?
     }
 
-    /// What one of them has to be told.
+    /// A message for one watcher.
     typealias News = (seat: Seat, kind: Watcher.Kind, event: ByteBuffer)
 
     /// How many pages in a row came from an earlier position than the latest.

@@ -4,7 +4,7 @@ internal import Sharding
 /// Everybody who watches, in audiences that take turns. So pages go out evenly, instead of all at one moment in which
 /// scores would have to wait.
 struct Audiences {
-    /// Each audience has one of so many turns.
+    /// The number of turns. Each audience has one of them.
     static let turnCount = 100
     static let seatCountMax = 100
 

@@ -30,7 +30,7 @@ package final class LiveBoards: Service {
 
     /// If the node has ended without a word, its watchers come back within this time.
     private static let returnMax = Duration.seconds(30)
-    /// So many pages are asked for at once.
+    /// How many pages are asked for at once.
     private static let askedAtOnce = 16
 
     private struct State {
@@ -64,7 +64,7 @@ package final class LiveBoards: Service {
 
     // MARK: Joining
 
-    /// Who wants to watch.
+    /// A client that wants to watch.
     package struct Visitor: Sendable {
         package var project: String
         /// Nil if it isn't known.
@@ -75,7 +75,7 @@ package final class LiveBoards: Service {
         package var user: [UInt8]?
         /// The position of the last page that a returning client has seen.
         package var lastEvent: String?
-        /// When they may watch no longer.
+        /// When their right to watch ends.
         package var expiresAt: Timestamp?
         /// Whether they may still watch: a key can be revoked, and a public page taken down.
         package var mayStay: @Sendable () async -> Bool
@@ -243,7 +243,7 @@ package final class LiveBoards: Service {
             }
             for item in news { item.seat.watcher.offer(item.event, item.kind, ofBoard: item.seat.board) }
         } catch ServiceError.refused {
-            // The leaderboard is gone, and whoever comes back hears why.
+            // The leaderboard is gone, and clients that reconnect get the reason.
             for seat in audience.seats.values { seat.watcher.leave() }
         } catch {
             // The next look may succeed.

@@ -4,7 +4,7 @@ package import Sharding
 
 /// A page of a ranking that can be watched: how it is asked for, and how it is written down.
 package struct LiveSource: Sendable {
-    /// Everything that decides what the page shows. Whoever watches the same shares one page.
+    /// Everything that decides what the page shows. Watchers of the same source share one page.
     package var name: String
     package var page: @Sendable () async throws -> Positioned<Page>
     package var write: @Sendable (Positioned<Page>) -> ByteBuffer

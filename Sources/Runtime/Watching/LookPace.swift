@@ -20,7 +20,7 @@ struct LookPace {
         round = max(interval, sending) / lookCount
     }
 
-    /// The time from a turn with so many pages and watchers to the one that is `turnCount` later.
+    /// The time from a turn with this many pages and watchers to the one that is `turnCount` later.
     func pause(afterPages pageCount: Int, watcherCount: Int, turnCount: Int) -> Duration {
         max(round * turnCount / Audiences.turnCount, Self.timeForPage * pageCount, Self.timeForWatcher * watcherCount)
     }

@@ -6,7 +6,7 @@ internal import Synchronization
 /// Only the newest page of each board is kept until the connection can take it: a slow client skips some, and none of
 /// them costs more than its newest pages.
 package final class Watcher: Sendable {
-    /// What hasn't been sent, in the order in which it is.
+    /// Unsent messages, in the order of sending.
     private struct State {
         var greeting: ByteBuffer?
         /// For each board: its page, the user's own entry, and news that the user was passed.
@@ -93,7 +93,7 @@ package final class Watcher: Sendable {
     /// once, and on any thread.
     package func follow(_ wake: @escaping @Sendable () -> Void) { change { $0.wake = wake } }
 
-    /// What is to be sent next, and whether the connection ends then.
+    /// The bytes to send next, and whether the connection ends then.
     package func take(at now: NIODeadline) -> (bytes: ByteBuffer?, isLast: Bool) {
         state.withLock { state in
             state.isAwake = false

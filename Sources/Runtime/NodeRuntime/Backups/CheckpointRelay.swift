@@ -9,7 +9,7 @@ internal import Sharding
 /// Passes on another node's checkpoint of a shard, piece by piece as it arrives.
 ///
 /// Nothing is stored, since this node may have nothing to do with the shard. Nor is it verified, which the receiver
-/// does. But its last record is compared with the log, and its manifest comes last: pieces without one are no
+/// does. But its last record is compared with the log, and its manifest comes last: pieces without one aren't a
 /// checkpoint.
 struct CheckpointRelay {
     let environment: ShardEnvironment

@@ -5,7 +5,7 @@ internal import LogRecords
 import NodeCalls
 package import Sharding
 
-// What a node of a cluster does for a backup.
+// The part of a cluster's node in a backup.
 extension Node {
     /// Keeps the shared log from being cut for two minutes, unless it is nearly full. A cut that was already decided
     /// still happens.
@@ -31,6 +31,6 @@ extension Node {
 }
 
 extension ShardEnvironment {
-    /// Nil if the node stands alone.
+    /// Nil for a standalone node.
     func log(for shard: ShardID) -> (any SharedLog)? { ownership?.log(of: shard) }
 }

@@ -54,7 +54,7 @@ package struct Redistribution {
     }
 
     private func extras(from old: Int, to new: Int) -> Consignment.Extras {
-        // What the first shard says of banned users holds everywhere.
+        // The first shard's list of banned users is valid for all shards.
         let extras: Consignment.Extras = old == 0 ? [.homes, .bans] : .homes
         // An upload has got to another line in each shard, so only a single source can say how far it is.
         return counts.after.isMultiple(of: counts.before) && new % counts.before == old

@@ -31,7 +31,7 @@ package final class ShardFolding {
     /// The shard's time.
     package var time: Timestamp { recovered.shard.time }
 
-    /// False during a division, and before one that has led to so many shards.
+    /// False during a division, and before one that has led to `count` shards.
     package func isAtRest(among count: Int) -> Bool { recovered.shard.isAtRest(among: count) }
 
     /// Applies the next record, computes its outcomes again, and compares them.

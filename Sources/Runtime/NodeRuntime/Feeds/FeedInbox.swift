@@ -11,7 +11,7 @@ final class FeedInbox: Sendable {
     private static let byteCountMax = 32 << 20
 
     fileprivate struct State {
-        /// Nil for shards that nobody asked for.
+        /// Has keys only for the shards that the feed wants.
         var entries: [ShardID: [LogEntry]] = [:]
         var byteCount = 0
     }

@@ -29,9 +29,9 @@ final class FeedKeeper: Sendable {
             byteCountMax: feed.heldBytesMax, isDiskNearlyFull: feed.isDiskNearlyFull, logger: environment.logger)
     }
 
-    /// How long to wait at the end of the log…
+    /// How long to wait at the end of the log.
     private static let pause = Duration.milliseconds(250)
-    /// …and after a failure, at first and at most.
+    /// The first and the longest wait after a failure.
     private static let patience: ClosedRange<Duration> = .seconds(1) ... .seconds(60)
 
     /// Runs until cancelled.
@@ -75,7 +75,7 @@ final class FeedKeeper: Sendable {
         return taken
     }
 
-    /// Says what the history lacks.
+    /// Logs the shard's gap in the history, if it has one.
     func tell(of shard: FollowedShard, _ id: ShardID) {
         guard let gap = shard.gap else { return }
         let records = "\(gap.records.lowerBound) to \(gap.records.upperBound)"
@@ -88,7 +88,7 @@ final class FeedKeeper: Sendable {
 
     var lag: Duration { environment.clock.uptime() - caughtUp.withLock { $0 } }
 
-    /// Says each new problem once, and its end.
+    /// Logs each new problem once, and its end.
     private func note(_ reason: String?) {
         let last = problem.withLock { problem in
             defer { problem = reason }
@@ -121,8 +121,8 @@ final class FeedKeeper: Sendable {
         }
     }
 
-    /// What each shard's log is still needed for. The reader has no name among a log's consumers, since its place is in
-    /// its own database.
+    /// The reader as a consumer of each shard's log. The reader has no name among a log's consumers, since its place is
+    /// in its own database.
     func needs() async -> [LogConsumer] {
         do throws(FeedError) {
             return try await feed.reader.places().shards.map { id, place in

@@ -6,7 +6,7 @@ internal import Logging
 import NodeCalls
 internal import Sharding
 
-/// One way through the records of a node, from the places that the reader remembers.
+/// Reads a node's records, starting at the places that the reader has stored.
 protocol FeedReading: Sendable {
     /// Takes everything that is durable now.
     mutating func readToEnd() async throws(FeedError)
@@ -14,24 +14,24 @@ protocol FeedReading: Sendable {
 
 /// How much the reader takes at once.
 enum FeedBatch {
-    /// So many events are stored in one transaction.
+    /// How many events one transaction stores.
     static let eventCountMax = 5000
-    /// So many leaderboards are stored in one transaction, if they are all new to the reader.
+    /// How many leaderboards one transaction stores, if they are all new to the reader.
     static let boardCountMax = 10_000
     /// Places without events are stored this often.
     static let placesInterval = Duration.seconds(10)
 }
 
-/// One way through the log of a node that stands alone.
+/// Reads the log of a standalone node.
 struct OwnFeedReading: FeedReading {
     /// The rest after work, as a multiple of it, while commands come: a ninth of one core is for the reader.
     private static let restFactor = 8
-    /// In a flood the reader falls behind anyway, and what it takes is missing for commands.
+    /// In a flood the reader falls behind anyway, and the time that it takes is lost to commands.
     private static let flood = (bytesPerSecond: 1_048_576.0, restFactor: 32)
     private static let restMax = Duration.seconds(2)
-    /// So many events are stored at once meanwhile: durable scores wait for the same disk.
+    /// How many events one transaction stores while commands come: durable scores wait for the same disk.
     private static let busyEventCountMax = 1000
-    /// With less growth of the log in a second, nobody is in a hurry: a node without requests writes a little, too.
+    /// Below this growth of the log the node counts as idle: a node without requests writes a little, too.
     private static let busyBytesPerSecond = 4096.0
 
     private let keeper: FeedKeeper
@@ -99,7 +99,7 @@ struct OwnFeedReading: FeedReading {
             shard.beginAgain(at: try await .newest(of: id, environment))
             keeper.tell(of: shard, id)
         }
-        // What the checkpoint reflects is skipped; the rest continues it.
+        // Skips records that the checkpoint includes.
         guard shard.fit(entry) == .next else { return }
         eventCount += try await shard.take(entry, for: keeper.feed)
     }

@@ -7,7 +7,7 @@ internal import LogRecords
 internal import NIOPosix
 internal import Sharding
 
-/// A shard on the way of a feed's reader through its records.
+/// The progress of the feed in one shard's records, with the events that aren't stored yet.
 struct FollowedShard {
     /// The last record whose events are stored. Nil if the reader doesn't know the shard yet.
     private(set) var place: ShardPoint?
@@ -17,7 +17,7 @@ struct FollowedShard {
     private var events: [FeedEvent] = []
     private var plays = PlayTally()
     private var erased: [ErasedUser] = []
-    /// What can't be read any more between `place` and `latest`.
+    /// The records that can't be read any more between `place` and `latest`.
     private(set) var gap: FeedGap?
     /// The events of records up to this one are stored, although the reader goes on from an earlier one.
     private var toldThrough: UInt64 = 0
@@ -114,7 +114,7 @@ struct FollowedShard {
     /// How many leaderboards are to be stored.
     var changedBoardCount: Int { boards.changeCount }
 
-    /// What was read since the last part. Precondition: it will be stored, or this value isn't used any more.
+    /// Returns everything read since the last part. Precondition: it will be stored, or this value isn't used any more.
     mutating func takePart(of id: ShardID) -> FeedPart {
         var part = FeedPart(shard: id, after: place, place: latest)
         part.events = events
@@ -130,7 +130,7 @@ struct FollowedShard {
     }
 }
 
-/// What a checkpoint says to a reader that begins behind it.
+/// The state that a reader takes from a checkpoint to begin after it.
 struct FeedFoundation: Sendable {
     var place = ShardPoint(position: .start, number: 0, hash: .zero, epoch: 0)
     var boards: [FeedBoards.Change] = []

@@ -15,7 +15,7 @@ final class LogHold: Sendable {
     private struct State {
         /// The reader has taken everything before. Nil until that is known.
         var floor: LogPosition?
-        /// What was said last, to say each thing once.
+        /// The stage that was logged last, so that each is logged once.
         var said = Stage.held
         /// Whether more could have been cut without the reader.
         var isHolding = false

@@ -1,7 +1,7 @@
 package import Feeds
 package import Leaderboards
 
-/// Who takes the events of a node's log, and how much the log may grow for it.
+/// The reader of a node's events, and how much the log may grow for it.
 package struct NodeFeed: Sendable {
     package var reader: any FeedReader
     /// Which events of a project are kept.

@@ -7,7 +7,7 @@ import NodeCalls
 internal import Placement
 internal import Sharding
 
-/// One way through the records of those shards of a cluster that this node owns.
+/// Reads the records of the shards that this node owns in a cluster.
 ///
 /// Nobody hands the reading over: a new owner goes on at the place in the reader's database. If two nodes believe that
 /// they own a shard, both read the same records, and only one of them moves the place.
@@ -16,7 +16,8 @@ struct SharedFeedReading: FeedReading {
     /// mostly waits for its database.
     private static let restFactor = 4
     private static let restMax = Duration.seconds(2)
-    /// For so long a shard's log may end before the reader's place. Then it is another history.
+    /// How long a shard's log may end before the reader's place. After that, the log counts as replaced, as by a
+    /// restore.
     private static let doubtMax = Duration.seconds(10)
 
     private let keeper: FeedKeeper
@@ -92,7 +93,7 @@ struct SharedFeedReading: FeedReading {
         if shards[id]?.parent != nil { return }
         for entry in keeper.inbox.take(of: id) {
             guard let shard = shards[id] else { return }
-            // What is missing in front of it is in the log.
+            // Records before it are missing. They are read from the log.
             if shard.fit(entry) == .broken { break }
             try await take(entry, id)
         }
@@ -103,7 +104,7 @@ struct SharedFeedReading: FeedReading {
         }
         guard end.number >= latest.number else { return try await doubt(id) }
         doubtedSince[id] = nil
-        // What was there the last time has had time to come.
+        // Records that the log had in the last round should be in the inbox by now.
         if let due = ends[id], due.number > latest.number { try await readLog(of: id, through: due.position) }
         ends[id] = end
     }
@@ -171,7 +172,7 @@ struct SharedFeedReading: FeedReading {
         eventCount += try await shard.take(entry, for: keeper.feed)
     }
 
-    /// The reader has more than this node knows. That of the shard's last owner may have been faster.
+    /// The reader is ahead of what this node has seen of the log. The shard's last owner may have been faster.
     private mutating func doubt(_ id: ShardID) async throws(FeedError) {
         let since = doubtedSince[id] ?? now
         doubtedSince[id] = since

@@ -12,7 +12,7 @@ package struct ClusterInspector: ClusterInspection {
     private let routed: (any ShardRouting)?
     package let clusterName: String?
 
-    /// - Parameter routed: the way to other nodes; nil if the node stands alone
+    /// - Parameter routed: the way to other nodes; nil for a standalone node
     package init(_ node: Node, routed: (any ShardRouting)?, clusterName: String?) {
         self.node = node
         self.routed = routed

@@ -4,7 +4,7 @@ package import NodeCalls
 internal import Placement
 internal import Sharding
 
-// What a node tells operators of itself.
+// A node's reports to operators.
 extension Node {
     func inspect(_ operation: PeerOperation, _ request: [UInt8]) async -> [UInt8]? {
         switch operation {

@@ -6,7 +6,7 @@ package import Signals
 internal import Telemetry
 
 extension Node {
-    /// What the node knows without asking any other.
+    /// The metrics that the node has without asking any other.
     package func metrics() async -> [MetricFamily] {
         let sights = await report(on: []).shards
         var (age, stalled) = (0.0, Set<ShardID>())

@@ -4,12 +4,12 @@ import NodeCalls
 internal import Placement
 internal import Sharding
 
-/// Who waits for what a shard holds.
+/// A caller that waits for a shard's fingerprint.
 struct FingerprintWaiter {
     var whenDone: CheckedContinuation<TakenFingerprint?, Never>
 }
 
-/// What a shard held at a record, without what is on disk only.
+/// A shard's fingerprint at a record, without what is only on disk.
 struct TakenFingerprint {
     var number: UInt64
     var position: LogPosition
@@ -33,7 +33,7 @@ extension ShardActor {
         return tail.number
     }
 
-    /// What the owner holds at a record that it appends for this.
+    /// The owner's fingerprint at a record that it appends for this.
     func fingerprintOfOwner() async throws(ServiceError) -> PlacedFingerprint {
         guard role == .owner, state == .serving, reloading == nil, handOver == nil else { throw moved }
         let taken = await withCheckedContinuation { continuation in
@@ -45,7 +45,7 @@ extension ShardActor {
         return try await complete(taken)
     }
 
-    /// What a follower holds at a record that is known to be in the log.
+    /// A follower's fingerprint at a record that is known to be in the log.
     func fingerprintOfFollower(at number: UInt64, _ position: LogPosition) async throws(ServiceError)
         -> PlacedFingerprint
     {

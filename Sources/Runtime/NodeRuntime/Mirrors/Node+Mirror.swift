@@ -3,7 +3,7 @@ internal import Leaderboards
 package import NodeCalls
 internal import Placement
 
-// What a node says of its mirror of another region.
+// A node's reports about its mirror of another region.
 extension Node {
     /// - Parameter askingLogs: whether to ask the logs where they end
     package func mirrorSight(askingLogs: Bool) async -> MirrorSight {

@@ -36,7 +36,7 @@ extension ShardActor {
         if shard.moves.isAway(key) { throw .homeMoved }
     }
 
-    /// What concerns a whole project waits for a leaderboard on its way, whose copy would miss it.
+    /// A command for a whole project waits for a leaderboard on its way, whose copy would miss it.
     func expectNoneLeaving(_ project: String) throws(ServiceError) {
         if isShared, shard.moves.leaving.contains(where: { $0.key.project == project }) { throw .homeMoved }
     }

@@ -2,9 +2,9 @@ internal import CommitLogs
 internal import Leaderboards
 import NodeCalls
 
-/// What a shard does after a failed append, when memory may be ahead of the log.
+/// A shard's reaction to a failed append, when memory may be ahead of the log.
 ///
-/// | error                                 | node that stands alone | owner in a cluster    |
+/// | error                                 | standalone node        | owner in a cluster    |
 /// |---------------------------------------|------------------------|-----------------------|
 /// | `noSpace` for data                    | `reload`               | `reload`              |
 /// | `noSpace` for a lease                 | `reload`               | `refuseWrites`        |
@@ -24,7 +24,7 @@ enum AppendRecovery: Hashable {
     case stepDown(ServiceError)
     /// Drop memory, and report that the log is damaged, so that no node claims the shard.
     case quarantine(String)
-    /// End the shard. A node that stands alone ends with it.
+    /// End the shard. A standalone node ends with it.
     case fail(ServiceError)
 
     /// The record that could not be appended.

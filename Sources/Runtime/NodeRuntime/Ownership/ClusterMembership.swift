@@ -5,7 +5,7 @@ package import NodeCalls
 package import Placement
 package import Sharding
 
-/// What a node needs to share its shards with other nodes.
+/// Everything that a node needs to share its shards with other nodes.
 package struct NodeCluster: Sendable {
     /// The log groups, in the same order on all nodes.
     package var logs: [any SharedLog]

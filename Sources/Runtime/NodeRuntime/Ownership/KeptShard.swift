@@ -2,12 +2,12 @@ internal import Leaderboards
 import NodeCalls
 internal import Placement
 
-/// What a node knows of one shard, and decides about it, beside what `ShardActor` has in memory.
+/// The keeper's state and decisions for one shard. The shard's content is in `ShardActor`.
 ///
 /// Several things can keep a node from a shard. `hindrance` names the one that counts, and `next` what the node does
 /// about it.
 struct KeptShard {
-    /// Who owns the shard according to its log, and whether this node should.
+    /// The shard's owner according to its log, and whether this node should claim it.
     var watch: ShardWatch
     /// Why the node leaves the shard alone.
     var quarantine: Quarantine?
@@ -28,7 +28,7 @@ struct KeptShard {
 
     init(_ watch: ShardWatch) { self.watch = watch }
 
-    /// What keeps the node from following or owning the shard. Of several, the first counts.
+    /// A reason that keeps the node from following or owning the shard. Of several, the first counts.
     enum Hindrance: Hashable {
         case loss
         case quarantine(isLifted: Bool)
@@ -53,7 +53,7 @@ struct KeptShard {
         case proceed(ShardWatch.Step)
     }
 
-    /// What the node does next.
+    /// The node's next step.
     ///
     /// - Parameters:
     ///   - isStopping: the node hands all its shards over already

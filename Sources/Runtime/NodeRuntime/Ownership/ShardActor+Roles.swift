@@ -239,7 +239,7 @@ extension ShardActor {
         var role: ShardRole
         /// Whether the node follows the shard and hasn't applied every record seen.
         var isBehind: Bool
-        /// What the other nodes hear, if this node owns the shard.
+        /// The note for gossip, if this node owns the shard.
         var note: ShardNote?
         var damage: String?
         /// Whether this node's clients read much of it.

@@ -6,7 +6,7 @@ import NodeCalls
 internal import Placement
 internal import Sharding
 
-// The keeper reads all logs: for the last word of each shard, and for the records that followers apply.
+// The keeper reads all logs: for the last record of each shard, and for the records that followers apply.
 extension ShardKeeper {
     /// Runs until cancelled. Starts again when `rewatch` asks for it.
     func watch(group place: Int) async {

@@ -6,7 +6,7 @@ import NodeCalls
 internal import Placement
 internal import Sharding
 
-/// Sees to it that each shard has an owner and followers, together with the keepers of the other nodes.
+/// Ensures that each shard has an owner and followers, together with the keepers of the other nodes.
 ///
 /// It watches the logs, lets followers apply new records, and takes a step for each shard several times a second.
 /// `ShardWatch` decides what is worth trying, and the log whether it succeeds.
@@ -18,7 +18,7 @@ actor ShardKeeper {
     let feed: FeedInbox?
     let me: NodeID
     var shardSet: ShardSet
-    /// What is known of each shard, by number.
+    /// The state of each shard, by number.
     var kept: [KeptShard]
     /// By log group.
     var completeness: [LogCompleteness]
@@ -27,16 +27,16 @@ actor ShardKeeper {
     private(set) var table: PlacementTable
     /// The input of `table`.
     private var tableBasis: TableBasis?
-    /// Finding followers sorts all nodes, which is too slow for every shard ten times a second.
+    /// A cache: finding followers sorts all nodes, which is too slow for every shard ten times a second.
     private var following: [ShardID: (owner: NodeID, isFollower: Bool)] = [:]
     /// Shards that this node followed when they were last attended to.
     private var followed: Set<ShardID> = []
-    /// Shards that it follows because they are hot, whoever else does.
+    /// Shards that it follows because they are hot, in addition to the usual followers.
     private var hot: Set<ShardID> = []
     private static let hotCountMax = 8
     /// Shards for which a step is under way.
     var busy: Set<ShardID> = []
-    /// By log group: has the log watched again, beginning at its end.
+    /// By log group: restarts the watch of the log, at its end.
     let rewatch: [AsyncStream<Void>.Continuation]
     let rewatched: [AsyncStream<Void>]
     /// The progress of the nodes that should own this node's shards.
@@ -154,7 +154,7 @@ actor ShardKeeper {
         if !isHot { hot.remove(id) } else if hot.count < Self.hotCountMax { hot.insert(id) }
     }
 
-    /// Tells a shard what is known about it, and takes its answer.
+    /// Tells a shard what is known about it, and returns its condition.
     private func attend(
         _ shard: ShardActor, _ view: ClusterView
     ) async -> ShardActor.Condition {

@@ -123,7 +123,7 @@ package final class AnomalyWatch: Service {
         let keys = directory.keys.filter { $0.record.isValid(at: now) && $0.project.standing != .closed }
         let new = memory.withLock { memory -> [FoundAnomaly] in
             let known = memory.states
-            // Built anew, which drops deleted keys and projects. Watched ones keep their places.
+            // Rebuilt, which drops deleted keys and projects. Watched ones keep their places.
             memory.states = [:]
             var room = configuration.identityCountMax - known.count
             var new: [FoundAnomaly] = []

@@ -25,7 +25,7 @@ struct KeptAnomalyState: Sendable {
         self.state = state
     }
 
-    /// Nil for a format that isn't written here; the history then begins anew.
+    /// Nil for a format that isn't written here; the history then starts again.
     init?(name: String, text: String) {
         guard let colon = name.firstIndex(of: ":"), var bytes = [UInt8](hexadecimal: text.utf8)?[...] else {
             return nil

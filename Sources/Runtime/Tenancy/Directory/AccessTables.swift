@@ -90,7 +90,7 @@ struct AccessTables: Sendable {
 }
 
 extension RateIdentity {
-    /// The hash is secret, since Swift seeds its hashes anew for each process.
+    /// The hash is secret, since Swift seeds its hashes differently in each process.
     init(_ subject: RateFigures.Subject, _ name: String, high: UInt64 = 0, low: UInt64 = 0) {
         var hasher = Hasher()
         hasher.combine(subject)

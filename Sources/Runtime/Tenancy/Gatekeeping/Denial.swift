@@ -27,7 +27,7 @@ package enum Denial: Error, Hashable, Sendable {
 
 /// The state of the limit that refuses a request, or else that it came closest to.
 package struct RateFigures: Hashable, Sendable {
-    /// What the limit applies to.
+    /// The subject of the limit.
     package var subject: Subject
     package var limit: Rate
     package var remaining: Int

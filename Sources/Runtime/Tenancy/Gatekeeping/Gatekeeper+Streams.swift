@@ -1,6 +1,6 @@
 package import ControlPlane
 
-// What gateways need for connections that stay.
+// Checks for long-lived connections.
 extension Gatekeeper {
     /// How many streams a project may have open; nil for any number.
     package func streamCountMax(of project: ProjectID) -> Int64? { directory.quota(of: project)?.streams }

@@ -7,7 +7,7 @@ internal import Synchronization
 package final class TokenSeal: Sendable {
     private let key: SealingKey
     private let random: @Sendable (Int) -> [UInt8]
-    /// What was used and may be used only once, with the time at which it ends.
+    /// Single-use texts that were used, with the time at which each expires.
     private let used = Mutex<[String: Int64]>([:])
 
     /// - Parameters:

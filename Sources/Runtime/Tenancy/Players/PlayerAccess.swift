@@ -8,7 +8,7 @@ final class PlayerAccess: Sendable {
     let caller: Caller
     let identity: RateIdentity
     let expiresAt: Timestamp
-    /// What the token was verified with. After a change it must be verified again.
+    /// The settings with which the token was verified. After a change it must be verified again.
     let basis: Basis
 
     struct Basis: Hashable, Sendable {

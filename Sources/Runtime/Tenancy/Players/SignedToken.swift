@@ -4,7 +4,7 @@ internal import Foundation
 struct SignedToken: Sendable {
     let header: Header
     let claims: PlayerClaims
-    /// What the signature covers: the first two parts as they were sent.
+    /// The signed bytes: the first two parts as they were sent.
     let signed: [UInt8]
     let signature: [UInt8]
 

@@ -96,7 +96,7 @@ final class CheckpointExchange: Sendable {
 
     func standing(of node: NodeID) -> Standing { membership.view().standing(of: node) }
 
-    /// What the other nodes have of some shards, in the order of the question; nil for nodes that didn't answer.
+    /// The other nodes' holdings of some shards, in the order of the question; nil for nodes that didn't answer.
     func holdings(_ question: HoldingsQuestion) async -> [NodeID: [ShardHoldings]?] {
         await withTaskGroup(of: (NodeID, [ShardHoldings]?).self) { group in
             for peer in peers {

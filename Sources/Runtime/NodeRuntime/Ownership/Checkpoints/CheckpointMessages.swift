@@ -37,7 +37,7 @@ package struct HoldingsQuestion: PeerMessage, Hashable {
     }
 }
 
-/// What a node has of one shard:
+/// A node's holdings of one shard:
 ///
 ///   u8      role: 0 vacant, 1 follower, 2 owner
 ///   u64     position of the last record that it applied, 0 if none

@@ -6,7 +6,7 @@ package import NodeCalls
 internal import Placement
 import Sharding
 
-/// What a shard does for others to cut its log.
+/// A shard's part in cutting the shared log.
 struct CheckpointKeeping {
     /// Whether a node waits for a newer checkpoint.
     var isWanted = false
@@ -53,7 +53,7 @@ extension ShardActor {
             && (tail.number > checkpoint.lastNumber || checkpoint.previousPosition ?? .start < tail.position ?? .start)
     }
 
-    /// What this node has of the shard. The wish is fulfilled later; the caller asks again.
+    /// This node's holdings of the shard. The wish is fulfilled later; the caller asks again.
     func holdings(_ wish: HoldingsQuestion.Wish) async throws(ServiceError) -> ShardHoldings {
         guard let exchange = environment.ownership?.exchange else {
             throw .unavailable("this node shares nothing", retryAfter: 5)

@@ -23,7 +23,7 @@ extension ShardKeeper {
         }
     }
 
-    /// What other nodes say about a shard, unless that record was given up.
+    /// Gossip's note about a shard, unless that record was given up.
     func rumour(of id: ShardID, in view: ClusterView) -> ShardNote? {
         guard let note = view.notes[id] else { return nil }
         return kept[id].losses.voids(number: note.point.number, epoch: note.point.epoch) ? nil : note

@@ -41,7 +41,7 @@ dashboard = $(if $(LAUREL_ADMIN)$(LAUREL_CONFIG)$(findstring --admin,$(ARGS))$(f
 
 .PHONY: help run demo cli settings cluster test lint check format bench bench-http bench-tenants bench-leaderboards bench-redis
 .PHONY: bench-all bench-tenfold bench-cluster gossip-curves load torture tree package install image chart test-deploy sdks reference
-.PHONY: torture-analytics torture-webhooks torture-cluster drill fuzz walkthrough clean
+.PHONY: torture-analytics torture-webhooks torture-cluster drill fuzz walkthrough sheets clean
 
 help: ## List these targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-18s  %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -118,6 +118,13 @@ walkthrough: ## Film a studio's first day in a browser, and take the pictures of
 	.ci/strip .build-release/release/laureld $(bin)
 	PYTHONPATH=.build-clients/python /usr/bin/python3 -B walkthrough/film.py $(bin)/laureld docs/first-day.mp4
 	PYTHONPATH=.build-clients/python /usr/bin/python3 -B walkthrough/pictures.py $(bin)/laureld docs
+
+sheets: ## Picture each kind of page in light, dark and on a phone, into .build-release/sheets (ARGS="public review")
+	.ci/install $(packages) chromium fonts-noto-cjk fonts-noto-core python3 python3-pip
+	.ci/install-clients
+	$(build) $(release) --product laureld
+	.ci/strip .build-release/release/laureld $(bin)
+	PYTHONPATH=.build-clients/python /usr/bin/python3 -B walkthrough/sheets.py $(bin)/laureld .build-release/sheets $(ARGS)
 
 lint: ## Formatting of the Swift files; ruff and mypy for the Python programs; tsc for JavaScript
 	.ci/install node-typescript python3 python3-pip

@@ -109,6 +109,19 @@ def decimals(visitor: Visitor) -> None:
     page.context.close()
 
 
+def billions(visitor: Visitor) -> None:
+    """A long score stays in its cell and on the screen."""
+    page = visitor.browser.new_context(viewport={"width": 320, "height": 640}).new_page()
+    event = f"data: {json.dumps({'entries': [{'rank': 1, 'user': 'W' * 40, 'score': 1_953_574_602}], 'total': 1})}\n\n"
+    page.route("**/b/race/live?*", lambda route: route.fulfill(content_type="text/event-stream", body=event))
+    for path in ["/b/race", "/b/race?overlay"]:
+        page.goto(visitor.server + path)
+        cell = page.locator(".ranking .score", has_text="1,953,574,602")
+        fits = cell.evaluate("cell => cell.scrollWidth <= cell.clientWidth && cell.getBoundingClientRect().right <= innerWidth")
+        visitor.expect(fits, f"{path}: a long score is cut off")
+    page.context.close()
+
+
 def embedding(visitor: Visitor) -> None:
     """Another site shows it, as high as it is."""
     text = f'<!doctype html><title>A game</title><script src="{visitor.server}/b/embed.js"></script>\n'
@@ -148,6 +161,7 @@ def main() -> None:
         looks(visitor)
         size(visitor)
         decimals(visitor)
+        billions(visitor)
         embedding(visitor)
         browser.close()
     print("\n".join(dict.fromkeys(visitor.problems)))

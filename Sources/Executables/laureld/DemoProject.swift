@@ -20,7 +20,7 @@ extension OpenNode {
     func demonstrationService(isResponsible: @escaping @Sendable () async -> Bool) async throws -> (any Service)? {
         guard let demonstration else { return nil }
         try await control.addDemoProject(secret: control.gatekeeper.secret(for: "demo players"))
-        return SoleDuty(
+        return Duty(
             complaint: "the demonstration waits", pause: .seconds(2), logger: context.logger,
             start: Demonstration.Course(), isResponsible: isResponsible,
             step: { [liveBoards] in try await demonstration.goOn(&$0, isWatched: liveBoards.watcherCount > 0) })

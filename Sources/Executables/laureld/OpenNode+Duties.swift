@@ -58,7 +58,7 @@ extension OpenNode {
     /// Unlike the others, each node does this for its own shards.
     var settler: any Service {
         let (node, service) = (node, service)
-        return SoleDuty(
+        return Duty(
             complaint: "transactions are settled later", pause: .milliseconds(250), logger: context.logger, start: (),
             isResponsible: { true },
             step: { _ in await service.settle(node.takeOverduePromises()) })
@@ -106,7 +106,7 @@ extension OpenNode {
         _ complaint: String, every pause: Duration, from start: State,
         step: @escaping @Sendable (inout State) async throws -> Void
     ) -> any Service {
-        SoleDuty(
+        Duty(
             complaint: complaint, pause: pause, logger: context.logger, start: start, isResponsible: isResponsible,
             step: step)
     }

@@ -5,7 +5,7 @@ package import Sharding
 
 /// Takes the events of a node's shards, in the order of each shard, and remembers how far it is.
 ///
-/// Every implementation guarantees the following, which `FeedReaderConformance` checks:
+/// Every implementation guarantees the following, which `HistoryConformance` checks:
 ///
 /// - `take` stores what a part says together with its place, or nothing of it. So after a crash, of the node or of a
 ///   database, the reader goes on where it was: no event is missing, none is stored twice.

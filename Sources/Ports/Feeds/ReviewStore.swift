@@ -3,7 +3,7 @@ package import Leaderboards
 
 /// Keeps the rules by which scores are checked, and the scores that a person should look at.
 ///
-/// It is part of a history: without events there is nothing to check. `ReviewConformance` has what every version must
+/// It is part of a history: without events there is nothing to check. `HistoryConformance` has what every version must
 /// do.
 package protocol ReviewStore: Sendable {
     /// The rules of all leaderboards that have some.

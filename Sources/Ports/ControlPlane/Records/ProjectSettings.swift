@@ -19,7 +19,7 @@ package struct ProjectSettings: Hashable, Sendable {
     package var playerTokens: PlayerTokenSettings?
     /// Leaderboards that accept scores only from the game's own servers, with a key, not with player tokens.
     package var authoritativeLeaderboards: [String] = []
-    /// If set, submissions must be signed with this secret. See `SignedSubmits`.
+    /// If set, submissions must be signed with this secret. See `SubmitSignature`.
     package var submitSecret: String?
     package var history = HistoryChoice.changes
     /// The IANA name of the zone in which the days of analytics begin. Nil: UTC.

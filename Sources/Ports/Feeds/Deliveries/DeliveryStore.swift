@@ -2,7 +2,7 @@ package import Leaderboards
 
 /// Remembers what webhooks have sent, and what they have yet to send. It is part of a history.
 ///
-/// `DeliveryConformance` has what every version must do.
+/// `HistoryConformance` has what every version must do.
 package protocol DeliveryStore: Sendable {
     /// How endpoints stand of which anything is known, and the last event of each project.
     func deliveryOverview() async throws(FeedError) -> DeliveryOverview

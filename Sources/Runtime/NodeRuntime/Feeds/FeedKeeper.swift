@@ -76,7 +76,7 @@ final class FeedKeeper: Sendable {
     }
 
     /// Logs the shard's gap in the history, if it has one.
-    func tell(of shard: FollowedShard, _ id: ShardID) {
+    func tell(of shard: FeedShard, _ id: ShardID) {
         guard let gap = shard.gap else { return }
         let records = "\(gap.records.lowerBound) to \(gap.records.upperBound)"
         environment.logger.error(

@@ -35,7 +35,7 @@ struct OwnFeedReading: FeedReading {
     private static let busyBytesPerSecond = 4096.0
 
     private let keeper: FeedKeeper
-    private var shards: [ShardID: FollowedShard] = [:]
+    private var shards: [ShardID: FeedShard] = [:]
     /// Everything before was read.
     private var position: LogPosition
     private var eventCount = 0
@@ -55,7 +55,7 @@ struct OwnFeedReading: FeedReading {
         workSince = lastStored
         lastLook = lastStored
         let places = try await keeper.feed.reader.places()
-        for (id, place) in places.shards { shards[id] = FollowedShard(place: place) }
+        for (id, place) in places.shards { shards[id] = FeedShard(place: place) }
         try await beginNewShards()
         let known = places.end ?? places.shards.values.map(\.position).min() ?? .start
         // A log that ends earlier is another one, as after a restore. Its records show what is missing.
@@ -139,7 +139,7 @@ struct OwnFeedReading: FeedReading {
         for number in 0..<environment.configuration.shardCount {
             let id = ShardID(UInt16(number))
             guard shards[id] == nil else { continue }
-            var shard = FollowedShard(beginningAt: try await .newest(of: id, environment))
+            var shard = FeedShard(beginningAt: try await .newest(of: id, environment))
             boardCount += shard.changedBoardCount
             parts.append(shard.takePart(of: id))
             shards[id] = shard

@@ -22,7 +22,7 @@ struct SharedFeedReading: FeedReading {
 
     private let keeper: FeedKeeper
     private let ownership: SharedOwnership
-    private var shards: [ShardID: FollowedShard] = [:]
+    private var shards: [ShardID: FeedShard] = [:]
     /// The last record of each shard in the last round.
     private var ends: [ShardID: LastWord] = [:]
     private var doubtedSince: [ShardID: Duration] = [:]
@@ -78,12 +78,12 @@ struct SharedFeedReading: FeedReading {
         let places = try await keeper.feed.reader.places().shards
         for id in ids.sorted() {
             if let place = places[id] {
-                shards[id] = FollowedShard(place: place)
+                shards[id] = FeedShard(place: place)
             } else if id.number >= environment.configuration.shardCount, !places.isEmpty {
                 // A child: the reader is older than its first record.
-                shards[id] = FollowedShard(beginningAt: FeedFoundation())
+                shards[id] = FeedShard(beginningAt: FeedFoundation())
             } else {
-                shards[id] = FollowedShard(beginningAt: try await .newest(of: id, environment))
+                shards[id] = FeedShard(beginningAt: try await .newest(of: id, environment))
                 if shards[id]!.changedBoardCount >= FeedBatch.boardCountMax { try await store() }
             }
         }

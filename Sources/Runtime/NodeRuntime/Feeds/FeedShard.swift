@@ -8,7 +8,7 @@ internal import NIOPosix
 internal import Sharding
 
 /// The progress of the feed in one shard's records, with the events that aren't stored yet.
-struct FollowedShard {
+struct FeedShard {
     /// The last record whose events are stored. Nil if the reader doesn't know the shard yet.
     private(set) var place: ShardPoint?
     /// The last record that was read.

@@ -2,10 +2,10 @@ import Feeds
 import Logging
 import ServiceLifecycle
 
-/// Repeated work that one node does for all nodes of a cluster.
+/// Repeated work of the nodes that are responsible for it: usually one for the whole cluster.
 ///
 /// Two nodes may believe for a moment that they are that one. Whatever the work changes must notice it.
-struct SoleDuty<State: Sendable>: Service {
+struct Duty<State: Sendable>: Service {
     /// What a log says if the work must wait, such as "events are published later".
     let complaint: String
     let pause: Duration

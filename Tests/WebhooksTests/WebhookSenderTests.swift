@@ -121,6 +121,20 @@ final class WebhookSenderTests: Sendable {
         #expect(receiver.take() == ids(1301...1302))
     }
 
+    @Test("Deliveries are removed after seven days, also if no endpoint is left")
+    func cleaning() async throws {
+        let key = makeEndpoint()
+        try await happen(1...2)
+        var round = WebhookSender.Round()
+        try await work(sender(), &round)
+        endpoints.withLock { $0 = [] }
+        for (days, counts) in [(6, [Delivery.State.delivered: 2]), (2, [:])] {
+            clock.advance(Int64(days) * 86_400)
+            try await work(sender(), &round)
+            #expect(try await history.deliveryCounts(for: key, since: Timestamp(seconds: 0)) == counts)
+        }
+    }
+
     @Test("What was written down and not sent before a crash is sent after it")
     func crash() async throws {
         let key = makeEndpoint()

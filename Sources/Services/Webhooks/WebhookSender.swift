@@ -18,7 +18,7 @@ package struct WebhookSender: Service {
     /// The time between two looks at the history.
     private static let interval = Duration.milliseconds(250)
     private static let cleaningInterval = Duration.seconds(60)
-    /// What has ended is kept for so long, and so much of it for each endpoint.
+    /// How long deliveries that have ended are kept, and how many of them for each endpoint.
     private static let keptTime = Duration.seconds(7 * 86_400)
     private static let keptCountMax = 10_000
 
@@ -103,7 +103,7 @@ package struct WebhookSender: Service {
             post.close()
             round.posts[key] = nil
         }
-        if wanted.isEmpty { return }
+        if wanted.isEmpty { return try await clean(&round) }
         let overview = try await history.deliveryOverview()
         let now = clock.now()
         for (key, endpoint) in wanted {
@@ -122,11 +122,15 @@ package struct WebhookSender: Service {
                 begin { [history, messenger, clock] in await post.send(with: messenger, from: history, clock: clock) }
             }
         }
-        if clock.uptime() - round.lastCleaning >= Self.cleaningInterval {
-            round.lastCleaning = clock.uptime()
-            try await history.removeDeliveries(
-                queuedBefore: now.advanced(by: .zero - Self.keptTime), keeping: Self.keptCountMax)
-        }
+        try await clean(&round)
+    }
+
+    /// Also without endpoints, since a deleted project leaves its deliveries behind.
+    private func clean(_ round: inout Round) async throws {
+        guard clock.uptime() - round.lastCleaning >= Self.cleaningInterval else { return }
+        round.lastCleaning = clock.uptime()
+        try await history.removeDeliveries(
+            queuedBefore: clock.now().advanced(by: .zero - Self.keptTime), keeping: Self.keptCountMax)
     }
 
     // MARK: Noting

@@ -154,6 +154,21 @@ extension RealProcess {
             }
         }
 
+        @Test("A revoked admin key stays revoked under another pepper")
+        func revokedKeyAndPepper() async throws {
+            try await TemporaryDirectory.with { directory in
+                let node = try AdminNode(directory)
+                let keys = try node.run("keys", "list", "--project", "default", "--json").json()
+                let id = try #require((keys["items"] as? [[String: Any]])?.first?["id"] as? String)
+                #expect(try node.run("keys", "revoke", id).code == 0)
+                try node.laureld.kill()
+                let other = try Laureld(
+                    data: directory.path + "/laurel-data", settings: Laureld.logOnly,
+                    environment: ["LAUREL_PEPPER": String(repeating: "ab", count: 32)])
+                #expect(try other.client().get("/v1/leaderboards").status == 401)
+            }
+        }
+
         @Test("The pepper is for its owner's eyes only, and neither it nor the key is ever printed again")
         func pepper() async throws {
             try await TemporaryDirectory.with { directory in

@@ -35,8 +35,11 @@ struct OpenControlPlane {
             let digest = pepper.digest(of: key.text)
             let records = try await Self.records(like: key, digest, in: store)
             Self.warnOfChangedPepper(context, records, digest)
-            // A revoked key is known too, and stays revoked.
-            if !records.contains(where: { $0.digest == digest }) { try await Self.add(key, digest, to: store) }
+            // A revoked key is known too, and stays revoked, also under another pepper.
+            let hasEnded = records.max { $0.createdAt < $1.createdAt }?.isValid(at: AccessClock.system.now()) == false
+            if !hasEnded, !records.contains(where: { $0.digest == digest }) {
+                try await Self.add(key, digest, to: store)
+            }
             try await directory.refresh()
         } catch let error as ControlError {
             throw StartError("the control database: \(error.words)")

@@ -66,11 +66,11 @@ package final class BoardPages: Sendable {
         case 3 where parts[0] == "b" && parts[2] == "colours.css": return colours(parts[1])
         default: return nil
         }
-        guard let (project, board) = lookup(parts[1]) else { return nil }
+        guard let (project, board) = lookup(parts[1]) else { return Self.missing }
         let address = "\(path)?\(query)"
         let now = clock.uptime()
         if let (known, time) = recent.withLock({ $0[address] }), now - time < Self.recentMax { return known }
-        guard let page = try await boardPage(board, of: project, Form(query)) else { return nil }
+        guard let page = try await boardPage(board, of: project, Form(query)) else { return Self.missing }
         var answer = Answer(page.text)
         answer.policy = Self.policy
         let fresh = answer
@@ -108,6 +108,23 @@ package final class BoardPages: Sendable {
     private static let policy =
         "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; "
         + "form-action 'self'; frame-ancestors *; base-uri 'none'"
+
+    /// For players who follow an old link.
+    private static let missing = {
+        let page = HTML.document(
+            "No leaderboard here", at: nil, kind: "stage",
+            """
+            <main class="wide">
+              <header>
+                <h1 class="long">No leaderboard here</h1>
+                <p class="also">It was taken down, or the address has a mistake.</p>
+              </header>
+            </main>
+            """)
+        var answer = Answer(page.text)
+        (answer.status, answer.freshness, answer.policy) = (404, "no-store", policy)
+        return answer
+    }()
 
     private static let files = Dictionary(
         uniqueKeysWithValues: PageFile.names.map { name in

@@ -104,6 +104,8 @@ extension RealProcess {
             #expect(try node.run("keys", "revoke", try #require(key["id"] as? String)).code == 0)
             #expect(try node.run("settings", "set", "default", "public_boards=[]").code == 0)
             for stream in [owned, open] { _ = try stream.rest() }
+            let gone = try client.get("/b/race")
+            #expect(gone.status == 404 && gone.text.contains(">No leaderboard here</h1>"))
         }
 
         @Test("A node that stops lets its watchers go first")

@@ -4,6 +4,7 @@ internal import Leaderboards
 internal import LogRecords
 internal import Logging
 import NodeCalls
+internal import Randomness
 internal import Sharding
 internal import Synchronization
 
@@ -36,7 +37,7 @@ final class FeedKeeper: Sendable {
 
     /// Runs until cancelled.
     func run() async {
-        var wait = Self.patience.lowerBound
+        var backoff = Backoff(Self.patience)
         while !Task.isCancelled {
             do throws(FeedError) {
                 var reading = try await begin()
@@ -45,14 +46,14 @@ final class FeedKeeper: Sendable {
                     try await reading.readToEnd()
                     caughtUp.withLock { $0 = begun }
                     note(nil)
-                    wait = Self.patience.lowerBound
+                    backoff.reset()
                     try? await environment.clock.sleep(for: Self.pause)
                 }
             } catch {
                 if Task.isCancelled { return }
                 note(error.reason)
-                try? await environment.clock.sleep(for: wait)
-                wait = min(wait * 2, Self.patience.upperBound)
+                let jitter = Double(environment.clock.randomNumber()) / Double(UInt64.max)
+                try? await environment.clock.sleep(for: backoff.next(jitter: jitter))
             }
         }
     }

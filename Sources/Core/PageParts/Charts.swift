@@ -124,7 +124,7 @@ package enum Charts {
             figures.rows += values.map { .init(name: name, values: [text($0)], x: percent($0)) }
         }
         return """
-            <div class="proof"><ul aria-hidden="true"><li>This score</li><li>Their last \(own.count == 1 ? "one" : String(own.count))</li><li>The best others</li></ul>\
+            <div class="proof"><ul aria-hidden="true"><li>This score</li><li>\(own.isEmpty ? "None earlier" : own.count == 1 ? "Their last one" : "Their last \(own.count)")</li><li>The best others</li></ul>\
             <div class="chart"><svg id="\(id)" tabindex="0" class="evidence" height="124" role="img" aria-label="\(label)">\(marks)<svg x="\(place(score))" y="16"><path class="leaf" d="M-10 -10h8.4a11.6 11.6 0 0 1 11.6 11.6v8.4h-8.4a11.6 11.6 0 0 1 -11.6 -11.6z"/></svg>\
             \(dots(own, "dot", y: 50))\(dots(best, "ring", y: 84))</svg></div></div>
             \(figures.table)

@@ -52,7 +52,7 @@ extension Visit {
               \(mayManage ? newKey() : nil)
             </div>
             \(mayManage ? keys.map { dialogs($0.record) } : [])
-            \(query["done"] == "revoke" ? toast("The key has ended. Nobody can use it any more.") : nil)
+            \(query["done"] == "revoke" ? toast("The key is revoked. Nobody can use it any more.") : nil)
             """)
     }
 
@@ -60,7 +60,7 @@ extension Visit {
         let id = key.id.text
         return """
             <a class="quiet" href="#replace-\(id)">Replace<span class="unseen"> \(key.name)</span></a> \
-            <a class="quiet" href="#revoke-\(id)">End<span class="unseen"> \(key.name)</span></a>
+            <a class="quiet" href="#revoke-\(id)">Revoke<span class="unseen"> \(key.name)</span></a>
             """
     }
 
@@ -103,8 +103,8 @@ extension Visit {
                 "You get a new key now. The old one keeps working for a day, so nobody is cut off while you switch.",
                 "Make a new key", kind: "first"))
             \(dialog(
-                "revoke", "End the key “\(key.name)”?", "Whoever uses it is refused from now on. You can’t undo it.",
-                "End it", kind: "danger first"))
+                "revoke", "Revoke the key “\(key.name)”?", "Requests with it are refused from now on. You can’t undo it.",
+                "Revoke it", kind: "danger first"))
             """
     }
 

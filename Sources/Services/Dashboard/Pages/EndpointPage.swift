@@ -86,7 +86,7 @@ extension Visit {
                 <button class="button first" name="do" value="test">Send a test</button>\(again)
                 <button class="button" name="do" value="\(isPaused ? "resume" : "pause")">\(isPaused ? "Resume" : "Pause")</button>\(skip)
                 <button class="button" name="do" value="secret">Replace the secret</button>
-                <a class="quiet" href="#delete">Delete…</a></form>
+                <a class="button danger" href="#delete">Delete…</a></form>
               <p class="small soft">A test says what your server would hear if a season ended now.</p></section>
             """
     }

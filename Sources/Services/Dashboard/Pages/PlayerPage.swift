@@ -153,11 +153,11 @@ extension Visit {
             let rank = details.text("rank").map { Words.ordinal(Int($0.filter(\.isNumber)) ?? 0) } ?? ""
             return """
                 <tr><td><time datetime="\(event.at.description)">\(Words.whenShort(event.at, now))</time></td><td>\(event.leaderboard)</td>\
-                <td class="extra">\(event.type.inWords)\(details.of("season"))</td><td class="num">\(score)</td><td class="num">\(rank)</td></tr>
+                <td>\(event.type.inWords)\(details.of("season"))</td><td class="num">\(score)</td><td class="num extra">\(rank)</td></tr>
                 """
         }
         return """
-            <table class="list tight"><thead><tr><th scope="col">When</th><th scope="col">Board</th><th scope="col" class="extra">What</th><th scope="col" class="num">Score</th><th scope="col" class="num">Place</th></tr></thead>
+            <table class="list tight"><thead><tr><th scope="col">When</th><th scope="col">Board</th><th scope="col">What</th><th scope="col" class="num">Score</th><th scope="col" class="num extra">Place</th></tr></thead>
             <tbody>\(rows)</tbody></table>
             """
     }

@@ -60,7 +60,7 @@ extension Visit {
         var rows: [HTML] = []
         for tenant in tenants.items {
             let own = try await desk.projects(of: tenant.id, after: nil, limit: 10)
-            var links: [HTML] = own.items.map { "<a href=\"/p/\($0.id.text)\">\($0.name)</a> " }
+            var links: [HTML] = own.items.map { "<a href=\"/p/\($0.id.text)\">\($0.name)</a><br>" }
             if own.next != nil { links.append("<a href=\"/p?tenant=\(tenant.id.text)\">and more</a>") }
             let badge: HTML? =
                 tenant.status == .active ? nil : " <span class=\"badge bad\">\(tenant.status.rawValue)</span>"

@@ -13,7 +13,7 @@ enum AuditWords {
         "endpoint.test": "sent a test to the endpoint",
         "key.change": "changed the key",
         "key.create": "made the key",
-        "key.revoke": "ended the key",
+        "key.revoke": "revoked the key",
         "key.rotate": "made the replacement key",
         "leaderboard.adopt-replay": "let other rules hold on",
         "leaderboard.advance": "moved the clock of",

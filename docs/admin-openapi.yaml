@@ -2,7 +2,7 @@ openapi: 3.1.0
 info:
   title: Laurel, administration
   version: "1"
-  summary: Tenants, projects, members, keys and plans, nodes and shards, for whoever runs the service, and for members of tenants.
+  summary: Tenants, projects, members, keys and plans, nodes and shards, for the operator of the service, and for members of tenants.
   description: The guide, with every error code, is admin-api.md.
   license:
     name: Apache-2.0
@@ -2145,7 +2145,7 @@ components:
       properties:
         waiting_bytes: {type: [integer, "null"], description: Size of the records that the history hasn't taken. Null in a cluster.}
         held_bytes_max: {type: [integer, "null"], description: Beyond it the history loses events. Null in a cluster.}
-        waiting_records: {type: [integer, "null"], description: How many records of a cluster the history hasn't taken. Null on a node that stands alone.}
+        waiting_records: {type: [integer, "null"], description: How many records of a cluster the history hasn't taken. Null on a standalone node.}
         problem: {type: [string, "null"], description: Why the history doesn't go on.}
         gaps:
           type: array

@@ -1185,7 +1185,7 @@ components:
             properties:
               rule: {enum: [beyond, jump, pace, outlier]}
               score: {type: number, description: "Of beyond: better scores are suspicious."}
-              factor: {type: number, exclusiveMinimum: 1, description: "Of jump and outlier: so many times better."}
+              factor: {type: number, exclusiveMinimum: 1, description: "Of jump and outlier: this many times better."}
               scores: {type: integer, minimum: 1, maximum: 10000, description: "Of pace: more are suspicious."}
               seconds: {type: integer, minimum: 1, maximum: 86400, default: 60, description: "Of pace."}
               then: {enum: [note, hide], default: note}
@@ -1631,7 +1631,7 @@ components:
           type: [object, "null"]
           description: What the leaderboard forgets by itself. Absent if nothing.
           properties:
-            idle_days: {type: [integer, "null"], minimum: 1, maximum: 3650, description: Entries of users without a score for so many days leave the open rankings.}
+            idle_days: {type: [integer, "null"], minimum: 1, maximum: 3650, description: Entries of users without a score for this many days leave the open rankings.}
             seasons_kept: {type: [integer, "null"], minimum: 1, maximum: 1000, description: How many ended seasons each window keeps.}
         builds: {$ref: "#/components/schemas/Builds"}
         tournament: {$ref: "#/components/schemas/Tournament"}
@@ -1668,7 +1668,7 @@ components:
         names: {type: array, minItems: 2, maxItems: 32, items: {type: string, pattern: "^[A-Za-z0-9_-]{1,64}$"}, description: The lowest first. New players begin there.}
         promote: {type: integer, minimum: 0, maximum: 1000000, default: 0, description: How many of a cohort go up.}
         demote: {type: integer, minimum: 0, maximum: 1000000, default: 0, description: How many go down.}
-        idle_seasons: {type: [integer, "null"], minimum: 1, maximum: 30, description: A player drops one league for so many seasons that they miss in a row.}
+        idle_seasons: {type: [integer, "null"], minimum: 1, maximum: 30, description: A player drops one league for this many seasons that they miss in a row.}
     Reward:
       type: object
       description: A prize for the best of a season, or of each cohort. It has either rank or percent.

@@ -24,7 +24,7 @@ package struct BackupManifest: Hashable, Sendable, Codable {
     /// The shards that have records, ascending.
     package var shards: [ShardBackup] = []
 
-    /// The source of a backup: a single node or a cluster.
+    /// The source of a backup: a standalone node or a cluster.
     package struct Source: Hashable, Sendable, Codable {
         package var cluster: String?
         /// Number of the node that sent the data.

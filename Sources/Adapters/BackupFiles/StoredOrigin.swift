@@ -19,7 +19,7 @@ package struct StoredOrigin: BackupOrigin {
     /// - Parameters:
     ///   - logs: the log groups, in the same order on all nodes
     ///   - dump: returns the dump of the control database
-    ///   - aid: nil for a single node, whose logs aren't shared
+    ///   - aid: nil for a standalone node, whose logs aren't shared
     package init(
         store: any CheckpointStore, logs: [any CommitLog], shardCount: Int, laurel: String,
         source: BackupManifest.Source, dump: (@Sendable () async throws -> [UInt8])?, aid: SharedLogAid? = nil

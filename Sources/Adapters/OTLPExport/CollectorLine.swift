@@ -16,7 +16,7 @@ import Telemetry
 final class CollectorLine: Sendable {
     typealias Batch = (body: [UInt8], count: Int)
 
-    /// A batch is given up after so many attempts, some 30 s apart at the end.
+    /// A batch is given up after this many attempts, some 30 s apart at the end.
     private static let attemptCountMax = 6
     private static let waitMax = Duration.seconds(300)
 

@@ -14,7 +14,7 @@ final class LogWriter {
         let header: SegmentHeader
     }
 
-    /// From this number of appends on, telling the callers takes so long that the disk shouldn't wait for it.
+    /// From this number of appends on, telling the callers is slow enough that the disk shouldn't wait for it.
     private static let overlappedCountMin = 64
 
     private enum Step {

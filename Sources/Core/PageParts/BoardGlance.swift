@@ -122,7 +122,7 @@ extension WindowSchedule {
 
     fileprivate var inSentence: String {
         switch self {
-        case .allTime: return "It never begins anew"
+        case .allTime: return "It never resets"
         case .cron(let expression): return "A season starts at \(expression.text)"
         case .fixed(let from, let until): return "It runs from \(Words.date(from)) to \(Words.date(until))"
         case .every(let cycle):

@@ -2,7 +2,7 @@ package import NATSClient
 
 /// The settings of a node that shares its shards with others.
 package struct ClusterSettings: Sendable {
-    /// Nil: this node stands alone.
+    /// Nil on a standalone node.
     package var name: String?
     package var logServers: [ServerAddress] = []
     package var logUser: String?

@@ -6,7 +6,7 @@ extension Setting {
         Setting(
             key: "cluster", kind: .text, values: "off, or 1 to 32 letters, digits, - and _", defaultText: "off",
             scope: .cluster,
-            meaning: "Name of the cluster that this node is part of. Off: it stands alone, with a log of its own."
+            meaning: "Name of the cluster that this node is part of. Off: a standalone node, with a log of its own."
         ) { text, settings in
             settings.cluster.name = text == "off" ? nil : text
             return text == "off" || isClusterName(text)
@@ -146,7 +146,7 @@ extension Setting {
             "Number of nodes besides its owner that keep each shard in memory, ready to take over."),
         number(
             "cluster-hot-reads", \.cluster.hotReads, 0...100_000_000, .node,
-            "From so many reads a second of another node's shard on, this node keeps the shard in memory and answers them itself, just as fresh. 0: never."
+            "At this many reads a second of another node's shard, or more, this node keeps the shard in memory and answers them itself, just as fresh. 0: never."
         ),
         number(
             "cluster-lease-milliseconds", \.cluster.leaseMilliseconds, 500...60_000, unit: .milliseconds, .cluster,

@@ -10,7 +10,7 @@ struct Duty<State: Sendable>: Service {
     let complaint: String
     let pause: Duration
     let logger: Logger
-    /// What the work remembers from step to step. It begins anew after an error, and after another node's turn.
+    /// What the work remembers from step to step. It is reset after an error, and after another node's turn.
     let start: State
     let isResponsible: @Sendable () async -> Bool
     let step: @Sendable (inout State) async throws -> Void

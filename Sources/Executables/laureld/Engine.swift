@@ -81,12 +81,12 @@ enum Engine {
         }
     }
 
-    /// Mirrors of other regions. Nil if the node stands alone.
+    /// Mirrors of other regions. Nil on a standalone node.
     var mirrors: OpenMirrors? {
         if case .shared(_, let mirrors, _) = self { mirrors } else { nil }
     }
 
-    /// Connections to other nodes. Nil if the node stands alone.
+    /// Connections to other nodes. Nil on a standalone node.
     func talk(_ context: StartContext, _ node: Node, redis: RedisConfiguration) throws -> NodeTalk? {
         guard case .shared(let cluster, let mirrors, _) = self else { return nil }
         return try NodeTalk(context, node, cluster.membership, mirrors, redis: redis)

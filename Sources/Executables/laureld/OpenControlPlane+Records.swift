@@ -61,7 +61,7 @@ extension OpenControlPlane {
 }
 
 extension OpenControlPlane {
-    /// Orders of operators. Nil if the node stands alone.
+    /// Orders of operators. Nil on a standalone node.
     func orders(_ context: StartContext, node: UInt64) async throws -> StoredOrders? {
         guard let cluster = context.settings.cluster.name else { return nil }
         do {

@@ -71,7 +71,7 @@ struct OpenHistory {
         return place.hasPrefix("sqlite:") ? String(place.dropFirst("sqlite:".count)) : nil
     }
 
-    /// Whether a disk has less than a tenth of its space, or less than so many bytes. Scores need that.
+    /// Whether a disk has less than a tenth of its space, or less than `reserve` bytes. Scores need that.
     private static func isNearlyFull(_ path: String, _ reserve: Int) -> Bool {
         var status = statvfs()
         guard statvfs(path, &status) == 0 else { return false }

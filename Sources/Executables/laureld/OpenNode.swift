@@ -26,7 +26,7 @@ struct OpenNode {
     let history: OpenHistory?
     let node: Node
     let redis: RedisConfiguration
-    /// Nil if the node stands alone.
+    /// Nil on a standalone node.
     let talk: NodeTalk?
     let servedAddress = ServedAddress()
     let listeners = ReadyAnnouncement.Listeners()

@@ -6,7 +6,7 @@ import Synchronization
 package final class TracedOperations: Sendable {
     private typealias Records = [SIMD2<UInt64>: [(operations: Range<Int>, context: TraceContext)]]
 
-    /// At least so many records are remembered, and at most twice as many.
+    /// At least this many records are remembered, and at most twice as many.
     static let recordCount = 8192
 
     private let records = Mutex((new: Records(), old: Records()))

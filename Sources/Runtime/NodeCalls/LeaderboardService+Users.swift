@@ -95,7 +95,7 @@ package struct Erasure: Sendable {
     /// How many of them had the person.
     package var leaderboardCount = 0
 
-    /// So many leaderboards are looked at in one call.
+    /// How many leaderboards are looked at in one call.
     package static let countAtOnce = 5000
 }
 

@@ -120,7 +120,7 @@ package struct ReadOptions: Sendable, Hashable {
     package var metadata = false
     /// Answers from memory, even if a crash could still undo what it shows.
     package var relaxed = false
-    /// Accepted age. Up to that, the node that is asked answers from what it has, whoever owns the shard.
+    /// Accepted age. Up to that, the node that is asked answers from what it has, even if another node owns the shard.
     package var ageMax: Duration?
     /// Accepted age if there is no fresh answer.
     package var ageMaxOnError: Duration?

@@ -56,7 +56,7 @@ package struct DashboardResponder: Sendable {
         sessions = Sessions(secret: secret, random: settings.random)
     }
 
-    /// The path of a link that signs in whoever opens it first.
+    /// The path of a link that signs in the first person who opens it.
     package func signInPath(for token: String, lifetime: Duration) -> String {
         "/enter?code=" + sessions.link(for: token, lifetime: lifetime, at: settings.now())
     }

@@ -142,7 +142,7 @@ package struct Visitor: Hashable, Sendable {
 package struct ServiceReport: Sendable {
     /// What an operator should look at, in sentences.
     package var problems: [String] = []
-    /// Empty if the node stands alone.
+    /// Empty on a standalone node.
     package var nodes: [Node] = []
     /// Who follows a log, and how many records are still ahead of them.
     package var readers: [(log: String, reader: String, waiting: String)] = []

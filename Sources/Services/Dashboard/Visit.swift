@@ -49,7 +49,7 @@ struct Visit: Sendable {
     mutating func answer(_ path: [String], isChange: Bool) async throws -> Response {
         if path.isEmpty {
             guard let first = try await desk.projects(of: nil, after: nil, limit: Self.menuCount).items.first else {
-                throw DashboardProblem(404, "You have no project yet. Whoever runs Laurel for you can make one.")
+                throw DashboardProblem(404, "You have no project yet. The person who runs Laurel for you can make one.")
             }
             return dashboard.redirect(to: "/p/\(first.id.text)")
         }

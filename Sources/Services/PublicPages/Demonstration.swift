@@ -59,7 +59,7 @@ package struct Demonstration: Sendable {
         package init() {}
     }
 
-    /// So long takes a round, after which the careers begin anew.
+    /// How long a round lasts. The careers restart after it.
     private static let roundMinutes: Int64 = 3
 
     /// Enters the next season, if anybody watches. Creates the leaderboards first, where they are missing.

@@ -9,7 +9,7 @@ package struct EventPublisher: Sendable {
     private let history: any History
     private let outlet: any EventOutlet
 
-    /// So many events are published together.
+    /// How many events are published together.
     private static let eventCountMax = 500
 
     package init(_ history: any History, to outlet: any EventOutlet) {

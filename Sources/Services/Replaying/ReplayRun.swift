@@ -13,9 +13,9 @@ struct ReplayRun {
     /// Somebody else has changed the replay.
     private struct Overtaken: Error {}
 
-    /// So many scores are read and entered at once. A live score waits for them.
+    /// How many scores are read and entered at once. A live score waits for them.
     private static let batchCount = 125
-    /// The place is stored after so many scores: each time other scores wait for the same disk.
+    /// The place is stored after this many scores: each time other scores wait for the same disk.
     private static let savedCount = 50_000
     /// The rest after each page of events, as a multiple of the work: live scores come first.
     private static let restFactor = 0.25
@@ -159,7 +159,7 @@ struct ReplayRun {
         batch = SubmissionBatch()
     }
 
-    /// Does with the draft what was done with the leaderboard. Returns true if reading must begin anew behind it.
+    /// Does with the draft what was done with the leaderboard. Returns true if reading must restart after it.
     private mutating func follow(_ event: EventDocument, at place: EventPlace) async throws -> Bool {
         let version = event.version
         if let exchanged = replay.progress.exchangedVersion {

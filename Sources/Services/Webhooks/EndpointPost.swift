@@ -10,7 +10,7 @@ import Synchronization
 final class EndpointPost: Sendable {
     typealias Result = (delivery: Delivery, attempt: DeliveryAttempt)
 
-    /// So many events are in memory. Others wait in the history.
+    /// How many events are in memory. Others wait in the history.
     static let waitingMax = 1000
     private static let eventsAtOnce = 250
 

@@ -116,7 +116,7 @@ extension SQLConnection {
         }
     }
 
-    /// The place of the last of so many events. Nil if the volume has fewer.
+    /// The place of the last of the given number of events. Nil if the volume has fewer.
     private func cut(
         _ query: EventQuery, _ count: Int, behind place: EventPlace, in volume: Int64
     ) throws(SQLError) -> EventPlace? {

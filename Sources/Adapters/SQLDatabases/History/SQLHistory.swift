@@ -5,7 +5,7 @@ package import Leaderboards
 internal import LogRecords
 package import Sharding
 
-/// What happened, in a database: SQLite on a node that stands alone, or Postgres.
+/// What happened, in a database: SQLite on a standalone node, or Postgres.
 ///
 /// The place up to which the log was read is in the transaction of the events that came of it. So after a crash on
 /// either side no event is missing, and none is there twice.

@@ -1,4 +1,4 @@
-// Notices the first score. Without this file the page loads itself anew every few seconds.
+// Notices the first score. Without this file the page reloads every few seconds.
 'use strict'
 {
   const { pulse } = document.querySelector('.waits').dataset

@@ -64,7 +64,7 @@ struct Key: Decodable, Sendable {
     var key: String?
 }
 
-/// So many requests in so many seconds, and a burst of so many at once.
+/// A rate limit: the number of requests, the period in seconds, and the burst size.
 struct Rate: Decodable, Sendable, Cell {
     var requests: Int64
     var seconds: Int64

@@ -104,7 +104,7 @@ struct AdminClient {
         _ = try await answer(to: HTTPClientRequest(url: address + "/readyz"), within: 5)
     }
 
-    /// The path of a page that signs in whoever opens it first.
+    /// The path of a page that signs in the first person who opens it.
     func signInPath() async throws -> String {
         var request = HTTPClientRequest(url: address + "/enter")
         request.method = .POST

@@ -3,7 +3,7 @@ import ArgumentParser
 struct Dashboard: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Print a link to the dashboard that signs you in.",
-        discussion: "It is good once, within a minute. Whoever opens it has the rights of your token.")
+        discussion: "It is good once, within a minute. Anyone who opens it has the rights of your token.")
     @OptionGroup var options: AdminOptions
 
     func run() async throws {

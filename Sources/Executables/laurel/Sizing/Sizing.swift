@@ -27,7 +27,7 @@ struct Sizing {
     /// Of a node. One of them is for checkpoints and the history.
     var cores: Int64 { 1 + Int64(max(1, (scores + reads) / survivors / (isCluster ? 3000 : 10_000)).rounded(.up)) }
 
-    /// Of a node: two checkpoints and room to compact them. A single node has its log and its history there too.
+    /// Of a node: two checkpoints and room to compact them. A standalone node has its log and its history there too.
     var diskBytes: Int64 {
         let checkpoints = 4 * share * (entries * Self.storedEntryBytes + leaderboards * Self.leaderboardBytes)
         return whole(checkpoints + (isCluster ? 2 : 10) * Self.gibibyte) + (isCluster ? 0 : historyBytes)

@@ -24,7 +24,7 @@ struct HistoryRefill {
     /// When people were erased, by project and digest.
     private var erasures: [String: [String: Timestamp]] = [:]
 
-    /// So many events are stored in one transaction.
+    /// How many events are stored in one transaction.
     private static let eventCountMax = 5000
 
     init(

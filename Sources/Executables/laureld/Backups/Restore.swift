@@ -29,7 +29,8 @@ struct Restore: ParsableCommand {
             "Restore one shard up to one of its records, as shard:number. Can be repeated; the other shards are restored to --at, or completely.",
             valueName: "shard:number"))
     var record: [String] = []
-    @Option(help: "Divide the leaderboards among so many shards. Default: as many as the backup has.") var shards: Int?
+    @Option(help: "Divide the leaderboards among this many shards. Default: as many as the backup has.")
+    var shards: Int?
     @Flag(help: "Leave out tenants, projects and keys.") var withoutControl = false
     @Flag(help: "Print what would be done, and do nothing.") var dryRun = false
     @Option(help: "A YAML file of settings for a standalone node, such as control and log-segment-bytes.")

@@ -8,7 +8,7 @@ import Leaderboards
 import NodeCalls
 import Sharding
 
-/// Lets in whoever has the operator's token or a member's.
+/// Admits anyone who has the operator's token or a member's.
 struct FrontDesk: Reception {
     let administration: Administration
     let token: OperatorToken

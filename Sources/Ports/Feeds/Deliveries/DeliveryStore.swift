@@ -15,7 +15,7 @@ package protocol DeliveryStore: Sendable {
         _ deliveries: [Delivery], for endpoint: EndpointKey, from start: EventPlace, to end: EventPlace
     ) async throws(FeedError) -> Bool
 
-    /// Lets deliveries begin anew, whatever became of them before, and adds those that are missing.
+    /// Restarts deliveries, whatever became of them before, and adds those that are missing.
     func restart(_ deliveries: [Delivery]) async throws(FeedError)
 
     /// Stores what came of requests: how their deliveries stand now, and the attempts.
@@ -48,7 +48,7 @@ package protocol DeliveryStore: Sendable {
     /// Forgets everything about an endpoint.
     func remove(_ endpoint: EndpointKey) async throws(FeedError)
 
-    /// Forgets deliveries that have ended and were queued before a time, and more than so many of each endpoint.
+    /// Forgets deliveries that have ended and were queued before a time, and more than `countMax` of each endpoint.
     func removeDeliveries(queuedBefore time: Timestamp, keeping countMax: Int) async throws(FeedError)
 }
 

@@ -43,7 +43,7 @@ package struct Replay: Hashable, Sendable {
         /// Whose scores don't count, as in `EventDocument`. Not for the former ranking.
         package var withoutUsers: [String] = []
         package var until: Int64?
-        /// Increases when the draft is made anew.
+        /// Increases when the draft is rebuilt.
         package var attempt = 0
         /// The last event that the draft has.
         package var turn: Int64 = 0
@@ -80,7 +80,7 @@ package struct Replay: Hashable, Sendable {
 }
 
 extension Replay {
-    /// So long after the last decision the draft is there. It takes memory, and each score is entered twice.
+    /// How many days the draft is kept after the last decision. It takes memory, and each score is entered twice.
     package static let days = 7
 
     /// What the draft leaves out. Nothing, if it has the former ranking.

@@ -6,7 +6,7 @@ package import Sharding
 
 /// What operators ask of a node and, through it, of all others in its cluster.
 package protocol ClusterInspection: Sendable {
-    /// Nil if the node stands alone.
+    /// Nil on a standalone node.
     var clusterName: String? { get }
     var layout: ShardLayout { get }
     /// Whether the cluster has nodes of version 0.1.

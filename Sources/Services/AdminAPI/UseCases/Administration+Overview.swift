@@ -30,7 +30,7 @@ package struct ClusterOverview: Sendable {
 }
 
 extension Administration {
-    /// Nil if the node stands alone.
+    /// Nil on a standalone node.
     package func overview(_ call: AdminCall) async throws -> ClusterOverview? {
         let inspection = try inspection(call)
         guard inspection.clusterName != nil else { return nil }

@@ -45,7 +45,7 @@ extension Visit {
               <section aria-labelledby="rules"><h2 id="rules" class="unseen">Rules</h2>
                 <form class="stack" action="\(address)/rules"><input type="hidden" name="see" value="1">\(complaint)
                   \(input("lowest", "The lowest possible score", "Leave it empty for no limit. Scores that are there already stay."))
-                  \(input("highest", "The highest possible score", "Whoever sends more has cheated, or found a mistake."))
+                  \(input("highest", "The highest possible score", "A player who sends more has cheated, or found a mistake."))
                   \(input("idle", "Days without a score until somebody leaves the board", "Empty: everybody stays."))
                   \(input("seasons", "How many past seasons are kept", "Empty: all of them."))
                   <p class="acts"><button class="button\(changes.isEmpty ? " first" : "")">See what would change</button></p></form></section>

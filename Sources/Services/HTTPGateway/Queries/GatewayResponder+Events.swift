@@ -14,7 +14,7 @@ import Tenancy
 extension GatewayResponder {
     static let eventLimitMax = 1000
     static let eventLimitDefault = 100
-    /// So many events of an export are in memory.
+    /// How many events of an export are in memory.
     private static let exportedAtOnce = 5000
 
     /// `GET /v1/events`: what happened in the project, the oldest first.

@@ -11,7 +11,7 @@ import Tenancy
 
 /// Suspicious scores: the rules that find them, and what a person decides.
 extension GatewayResponder {
-    /// A trial looks at so many events, and tells so many scores.
+    /// How many events a trial examines, and how many scores it reports.
     private static let triedEventsMax = 100_000
     private static let triedFindingsMax = 100
 

@@ -3,7 +3,7 @@ internal import Sharding
 
 // Reads what a key has in pages, and replaces it by such pages.
 extension CommandRunner {
-    /// So many members are read at once.
+    /// How many members are read at once.
     private static var sliceCount: Int { 64 }
     /// What was staged and never completed goes after this long.
     private static var stagingTime: Duration { .seconds(3600) }

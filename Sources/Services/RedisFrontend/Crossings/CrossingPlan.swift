@@ -6,7 +6,7 @@ internal import RESP
 /// The commands of a crossing as *pieces*, and the order in which shards get them.
 ///
 /// A command that treats each of its keys alone becomes a piece for each. Pieces don't depend on where keys lie, so their
-/// numbers are the same for whoever finishes the crossing.
+/// numbers are the same for any node that finishes the crossing.
 struct CrossingPlan: Sendable {
     enum Stage: Sendable {
         /// For each shard the pieces that it runs in one step. All shards do so at the same time.

@@ -52,7 +52,7 @@ extension CommandRunner {
     func remove(_ places: Range<Int>, from set: SortedSet, _ record: inout RecordBuilder) throws(CommandError) {
         var byteCount = 0
         set.forEach(places.prefix(1024)) { member, _ in byteCount += member.count }
-        // Whoever leaves a leaderboard with a definition is an event.
+        // Each removal from a leaderboard with a definition is an event.
         if set.isPlain, isWorkedOut(membersOf: byteCount, count: places.count) {
             return shard.trim(places, of: set, into: &record)
         }

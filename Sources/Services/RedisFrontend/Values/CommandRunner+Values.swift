@@ -98,7 +98,7 @@ extension CommandRunner {
         return found.count
     }
 
-    /// Throws if a reply with so many bytes would be too large.
+    /// Throws if a reply of `count` bytes would be too large.
     func requireReplyRoom(bytes count: Int) throws(CommandError) {
         guard count <= replyByteCountMax else { throw .replyTooLong(replyByteCountMax) }
     }
@@ -128,7 +128,7 @@ extension CommandRunner {
         return zip(numbers, fields).sorted { $0.0 < $1.0 }.map(\.1)
     }
 
-    /// Different fields at random or, with a negative count, so many that may repeat.
+    /// Different fields at random or, with a negative count, that many fields, which may repeat.
     func draw(_ count: Int, from value: StoredValue?) throws(CommandError) -> [ValueField] {
         guard let value, count != 0 else { return [] }
         if count >= value.count { return try fields(of: value) }

@@ -6,9 +6,9 @@ enum DeliverySchedule {
     private static let waits: [Int64] = [5, 300, 1800, 7200, 18_000, 36_000, 50_400, 72_000, 86_400]
     /// An endpoint may ask for no longer rest.
     private static let restMax = Duration.seconds(86_400)
-    /// An endpoint that takes nothing for so long is paused.
+    /// An endpoint that accepts nothing for this long is paused.
     static let failingMax = Duration.seconds(5 * 86_400)
-    /// So long a message that isn't taken holds up those behind it.
+    /// How long a message that isn't accepted holds up those behind it.
     static let holdMax = Duration.seconds(3600)
 
     /// The wait after a number of attempts. Nil after the last one.

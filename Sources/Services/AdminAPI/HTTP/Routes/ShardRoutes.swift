@@ -77,7 +77,7 @@ extension AdminRoute {
         },
     ]
 
-    /// These routes also work on a single node.
+    /// These routes also work on a standalone node.
     static let logs: [AdminRoute] = [
         AdminRoute(.get, "shards/{shard}/log", [.position, .limit]) { exchange in
             let shard = try exchange.shard

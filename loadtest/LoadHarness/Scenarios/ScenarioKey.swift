@@ -9,7 +9,7 @@ package struct ScenarioKey: Sendable {
 
     package static let all: [ScenarioKey] = [
         text("name", \.name, "What the report calls it."),
-        text("about", \.about, "A sentence for whoever reads the list."),
+        text("about", \.about, "A sentence for the list of scenarios."),
         integer("seed", \.seed, 0...1_000_000_000, "", "One seed, one sequence of requests and arrival times."),
         integer("tenants", \.tenants, 1...1000, "", "Each has boards of its own."),
         number("tenant_skew", \.tenantSkew, 0...3, "", "Zipf's exponent: 0 is all tenants alike."),
@@ -45,7 +45,7 @@ package struct ScenarioKey: Sendable {
         integer("connections", \.connections, 1...10_000, "", "Opened before the clock starts."),
         integer("pipeline", \.pipeline, 1...1000, "", "Requests on their way on one connection."),
         number("duration", \.durationSeconds, 0.1...86_400, "seconds", "After it nothing new is sent."),
-        integer("requests", \.requestsMax, 1...10_000_000_000, "", "After so many nothing new is sent."),
+        integer("requests", \.requestsMax, 1...10_000_000_000, "", "After this many, nothing new is sent."),
         number("drain", \.drainSeconds, 0...600, "seconds", "How long answers are awaited after the end."),
     ]
 

@@ -105,12 +105,13 @@ package final class TestServer: Sendable {
     package func start() throws {
         // Right after a kill, what is left of the old one may still be on its way out.
         for attempt in 1... {
-            if try startOnce() { return }
-            try #require(attempt < 100, "Postgres did not start: see \(directory)")
+            guard let log = try startOnce() else { return }
+            try #require(attempt < 100, "Postgres did not start in \(directory): \(log)")
         }
     }
 
-    private func startOnce() throws -> Bool {
+    /// Returns its log if it failed.
+    private func startOnce() throws -> String? {
         let (shell, input, output) = (Process(), Pipe(), Pipe())
         // Not dash, which waits for a signal that our threads block, and with them what they start.
         shell.executableURL = URL(fileURLWithPath: "/bin/bash")
@@ -130,6 +131,8 @@ package final class TestServer: Sendable {
                 // Processes are killed here, machines are not.
                 "-c", "fsync=off", "-c", "max_connections=500",
             ]
+        // Its user may have no access to the clone, as in root's home.
+        shell.currentDirectoryURL = URL(fileURLWithPath: "/tmp")
         shell.standardInput = input
         shell.standardError = output
         shell.standardOutput = output
@@ -141,12 +144,12 @@ package final class TestServer: Sendable {
             if bytes.isEmpty || log.contains("FATAL") || log.contains("could not") {
                 input.fileHandleForWriting.write(Data("keep\n".utf8))
                 shell.waitForEnd()
-                return false
+                return log
             }
         }
         output.fileHandleForReading.readabilityHandler = { _ = $0.availableData }
         run.withLock { $0 = Run(shell: shell, input: input.fileHandleForWriting) }
-        return true
+        return nil
     }
 
     /// As a power cut ends it.

@@ -19,7 +19,9 @@ extension Visit {
         let roles = Member.Role.allCases.filter { desk.may($0 == .owner ? .manageOwners : .manageMembers, in: project) }
         let count = Words.first(members.count) + (after == nil ? "" : " more")
         let title: HTML =
-            "<strong>\(count) \(members.count > 1 ? "members" : "member")</strong> can work on <bdi>\(project.name)</bdi>\(listing.next == nil ? "" : ", and others follow")."
+            members.isEmpty && after == nil
+            ? "<bdi>\(project.name)</bdi> has <strong>no members</strong> yet."
+            : "<strong>\(count) \(members.count > 1 ? "members" : "member")</strong> can work on <bdi>\(project.name)</bdi>\(listing.next == nil ? "" : ", and others follow")."
         let rows: [HTML] = members.map { member in
             let badge: HTML? = member.email == desk.visitor.email ? " <span class=\"badge\">you</span>" : nil
             return """

@@ -29,7 +29,7 @@ extension Visit {
             rows.isEmpty
             ? "<p>There is no leaderboard to check. <a href=\"\(home)/leaderboards\">Make one first</a>.</p>"
             : """
-            <table class="list"><thead><tr><th scope="col">Leaderboard</th><th scope="col">What comes to Review</th></tr></thead>
+            <table class="list"><thead><tr><th scope="col">Board</th><th scope="col">What comes to Review</th></tr></thead>
             <tbody>\(rows)</tbody></table>
             """
         return frame(
@@ -78,22 +78,22 @@ extension Visit {
                 <div class="input\(mistake.mark)"><label for="\(name)">\(label)</label><input id="\(name)" name="\(name)" inputmode="decimal" value="\(values[name] ?? "")" autocomplete="off"\(mistake.state(hint: "\(name)-hint"))>\(mistake.message)<p class="hint" id="\(name)-hint">\(hint)</p></div>
                 """
         }
-        func rule(_ kind: ReviewRule.Kind, _ label: HTML, _ hint: HTML, more: HTML? = nil) -> HTML {
+        func rule(_ kind: ReviewRule.Kind, _ title: HTML, _ label: HTML, _ hint: HTML, more: HTML? = nil) -> HTML {
             let mark: HTML? = values[kind.hidingField] == nil ? nil : " checked"
             return """
-                \(input(kind.rawValue, label, hint))\(more)
-                <div class="choices"><label><input type="checkbox" name="\(kind.hidingField)"\(mark)> Hide such a player until somebody has decided<span class="unseen"> (\(label))</span></label></div>
+                <h3>\(title)</h3>\(input(kind.rawValue, label, hint))\(more)
+                <div class="choices"><label><input type="checkbox" name="\(kind.hidingField)"\(mark)> Hide such a player until somebody has decided<span class="unseen"> (\(title))</span></label></div>
                 """
         }
         let seconds = input(ReviewRule.secondsField, "Within this many seconds", "Empty: 60.")
         let fields = [
             rule(
-                .beyond, "A score \(definition.prefersLowerScores ? "below" : "above")",
+                .beyond, "Too good", "A score \(definition.prefersLowerScores ? "below" : "above")",
                 "The best score that you believe."),
-            rule(.jump, "A score this many times better than the player’s one before", "Such as 10."),
-            rule(.pace, "More scores of one player than", "Such as 20.", more: seconds),
+            rule(.jump, "A sudden jump", "Times better than the player’s previous score", "Such as 10."),
+            rule(.pace, "Too often", "The most scores that a player can send", "Such as 20.", more: seconds),
             rule(
-                .outlier, "A score this many times better than it takes to be in the best tenth",
+                .outlier, "Far ahead", "Times better than it takes to be in the top 10%",
                 "Such as 3. It counts from \(ScoreJudge.entryCountMin) entries on."),
         ]
         return """

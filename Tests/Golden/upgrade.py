@@ -70,6 +70,7 @@ class Upgrade:
         self.cluster, self.old, self.new = cluster, old, new
         self.counts = dict.fromkeys(BOARDS, 0)
         self.problems: list[str] = []
+        self.listed: list[str] = []
 
     def ask(self, index: int, request: str, **more: Any) -> dict[str, Any]:
         kind = "admin" if more.pop("admin", False) else "http"
@@ -106,8 +107,10 @@ class Upgrade:
         """Every node answers with every point, and with the same rankings of everything else."""
         for node, board in itertools.product(nodes, BOARDS):
             self.expect(f"{board} has its {self.counts[board]} points at node {node + 1}", self.has_all, node, board)
-        listed = self.ask(nodes[0], "GET /v1/leaderboards?limit=100")["json"]["leaderboards"]
-        for board in (each["id"] for each in listed if each["id"] not in BOARDS):
+        # Only the first node is asked for the list, since it is new: a release build of 0.1.0 can crash at it (docs/upgrading.md).
+        if 0 in nodes:
+            self.listed = [each["id"] for each in self.ask(0, "GET /v1/leaderboards?limit=100")["json"]["leaderboards"]]
+        for board in (each for each in self.listed if each not in BOARDS):
             answers = [self.ask(node, f"GET /v1/leaderboards/{board}/top?limit=1000&metadata=true") for node in nodes]
             # Older versions refuse some names of the Redis protocol, and have no JSON for infinite scores.
             tables = [answer["json"]["entries"] for answer in answers if "entries" in answer.get("json", {})]

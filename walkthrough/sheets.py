@@ -42,7 +42,7 @@ BOARDS: list[dict[str, Any]] = [
 ]
 NAMES = ["Mira", "فهد", "Łukasz", "北风", "NightOwl", "xX_TheLongestNameInTheWholeValley_Xx", "Ines", "Kofi", "Tuva", "Ravi", "Bo"]
 # In a path, what follows one of these is a name.
-COLLECTIONS = {"leaderboards", "connections"}
+COLLECTIONS = {"leaderboards", "connections", "rules"}
 
 
 def fill(server: Server, page: Page, dashboard: str) -> None:
@@ -66,6 +66,11 @@ def fill(server: Server, page: Page, dashboard: str) -> None:
         with page.expect_response(lambda answer: answer.request.method == "POST"):
             page.get_by_role("button", name="Make a public page").click()
         page.wait_for_load_state("networkidle")
+    for email in ["producer@example.com", "community-and-support@example.com"]:
+        page.goto(dashboard + "/p/default/members")
+        page.get_by_label("E-mail address").fill(email)
+        page.get_by_role("button", name="Add the member").click()
+        page.get_by_text("shown only this once").wait_for()
     # The node itself stands in for the game's server.
     page.goto(dashboard + "/p/default/connections")
     page.locator("input[name=url]").fill(server.http + "/hooks")

@@ -17,10 +17,11 @@ import threading
 import time
 import urllib.error
 import urllib.request
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-from playwright.sync_api import Locator, Page, sync_playwright
+from playwright.sync_api import Browser, Locator, Page, sync_playwright
 
 SIZE = {"width": 1280, "height": 720}
 
@@ -239,27 +240,34 @@ def play(server: Server, guide: Guide) -> None:
     guide.say("That was the first day. Nobody had to read a manual.")
 
 
-def main() -> None:
-    laureld, target = sys.argv[1:]
+@contextlib.contextmanager
+def studio(laureld: str, *options: str) -> Iterator[tuple[Server, Browser]]:
+    """An empty server and a browser, which both end with the block."""
     with tempfile.TemporaryDirectory() as directory, sync_playwright() as tools:
-        server = Server(laureld, directory + "/data")
+        server = Server(laureld, directory + "/data", *options)
         try:
             browser = tools.chromium.launch(executable_path="/usr/bin/chromium", args=["--no-sandbox"])
-            context = browser.new_context(viewport={"width": SIZE["width"], "height": SIZE["height"]})
-            context.add_init_script(STAGE)
-            page = context.new_page()
-            page.goto(server.link)
-            frames = Path(directory, "frames")
-            frames.mkdir()
-            film = Film(page, frames)
-            begun = time.monotonic()
-            play(server, Guide(page))
-            film.develop(target)
-            print(f"{target}: {time.monotonic() - begun:.0f} s, {Path(target).stat().st_size / 1e6:.1f} MB")
+            yield server, browser
             browser.close()
         finally:
             server.process.terminate()
             server.process.wait()
+
+
+def main() -> None:
+    laureld, target = sys.argv[1:]
+    with studio(laureld) as (server, browser), tempfile.TemporaryDirectory() as directory:
+        context = browser.new_context(viewport={"width": SIZE["width"], "height": SIZE["height"]})
+        context.add_init_script(STAGE)
+        page = context.new_page()
+        page.goto(server.link)
+        frames = Path(directory, "frames")
+        frames.mkdir()
+        film = Film(page, frames)
+        begun = time.monotonic()
+        play(server, Guide(page))
+        film.develop(target)
+        print(f"{target}: {time.monotonic() - begun:.0f} s, {Path(target).stat().st_size / 1e6:.1f} MB")
 
 
 if __name__ == "__main__":

@@ -9,11 +9,10 @@
 import base64
 import subprocess
 import sys
-import tempfile
 from pathlib import Path
 
-from film import Server
-from playwright.sync_api import Page, sync_playwright
+from film import Server, studio
+from playwright.sync_api import Page
 
 SCENE = "html { min-height: 100vh; background: linear-gradient(160deg, #1b2a49, #41547a 55%, #7d6a75) !important }"
 
@@ -48,29 +47,22 @@ def play(page: Page, server: Server) -> None:
 
 def main() -> None:
     laureld, folder = sys.argv[1], Path(sys.argv[2])
-    with tempfile.TemporaryDirectory() as directory, sync_playwright() as tools:
-        server = Server(laureld, directory + "/data", "--set", "demo=on")
-        try:
-            browser = tools.chromium.launch(executable_path="/usr/bin/chromium", args=["--no-sandbox"])
-            game = browser.new_page(viewport={"width": 1280, "height": 1310}, reduced_motion="reduce")
-            play(game, server)
-            # Seasons are entered while somebody watches.
-            game.wait_for_timeout(45_000)
-            save(game, folder / "demonstration.svg", "The demonstration, after a game")
-            board = browser.new_page(viewport={"width": 1280, "height": 900}, reduced_motion="reduce")
-            board.goto(server.http + "/b/careers")
-            board.locator(".live").wait_for()
-            save(board, folder / "public-page.svg", "A public page")
-            # A picture of a game, which belongs to no page of Laurel.
-            overlay = browser.new_context(viewport={"width": 640, "height": 330}, bypass_csp=True, reduced_motion="reduce").new_page()
-            overlay.goto(server.http + "/b/careers?overlay&rows=5")
-            overlay.add_style_tag(content=SCENE)
-            overlay.locator(".ranking tbody tr").first.wait_for()
-            save(overlay, folder / "overlay.svg", "An overlay above a game")
-            browser.close()
-        finally:
-            server.process.terminate()
-            server.process.wait()
+    with studio(laureld, "--set", "demo=on") as (server, browser):
+        game = browser.new_page(viewport={"width": 1280, "height": 1310}, reduced_motion="reduce")
+        play(game, server)
+        # Seasons are entered while somebody watches.
+        game.wait_for_timeout(45_000)
+        save(game, folder / "demonstration.svg", "The demonstration, after a game")
+        board = browser.new_page(viewport={"width": 1280, "height": 900}, reduced_motion="reduce")
+        board.goto(server.http + "/b/careers")
+        board.locator(".live").wait_for()
+        save(board, folder / "public-page.svg", "A public page")
+        # A picture of a game, which belongs to no page of Laurel.
+        overlay = browser.new_context(viewport={"width": 640, "height": 330}, bypass_csp=True, reduced_motion="reduce").new_page()
+        overlay.goto(server.http + "/b/careers?overlay&rows=5")
+        overlay.add_style_tag(content=SCENE)
+        overlay.locator(".ranking tbody tr").first.wait_for()
+        save(overlay, folder / "overlay.svg", "An overlay above a game")
 
 
 if __name__ == "__main__":

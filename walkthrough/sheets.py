@@ -12,15 +12,14 @@ import json
 import random
 import re
 import sys
-import tempfile
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 from urllib.parse import parse_qsl, urldefrag, urlsplit
 
-from film import Server, players
+from film import Server, players, studio
 from pictures import play
-from playwright.sync_api import Page, sync_playwright
+from playwright.sync_api import Page
 
 # Colour scheme, width and height of the window.
 LOOKS = [("light", 1280, 800), ("dark", 1280, 800), ("light", 360, 740)]
@@ -154,26 +153,19 @@ class Sheets:
 def main() -> None:
     laureld, folder, *words = sys.argv[1:]
     Path(folder).mkdir(parents=True, exist_ok=True)
-    with tempfile.TemporaryDirectory() as directory, sync_playwright() as tools:
-        server = Server(laureld, directory + "/data", "--set", "demo=on", "--set", "webhook-allow=127.0.0.1")
-        try:
-            dashboard = "/".join(server.link.split("/")[:3])
-            browser = tools.chromium.launch(executable_path="/usr/bin/chromium", args=["--no-sandbox"])
-            page = browser.new_page(reduced_motion="reduce")
-            table = browser.new_page(viewport={"width": 16 + sum(width + 16 for _, width, _ in LOOKS), "height": 100})
-            sheets = Sheets(page, table, Path(folder), words)
-            sheets.take("sign-in", dashboard)
-            page.goto(server.link)
-            sheets.take("first-visit")
-            fill(server, page, dashboard)
-            for name, url in [*linked(page, dashboard), *unlinked(server, dashboard).items()]:
-                sheets.take(name, url)
-            play(page, server)
-            sheets.take("demo-played")
-            browser.close()
-        finally:
-            server.process.terminate()
-            server.process.wait()
+    with studio(laureld, "--set", "demo=on", "--set", "webhook-allow=127.0.0.1") as (server, browser):
+        dashboard = "/".join(server.link.split("/")[:3])
+        page = browser.new_page(reduced_motion="reduce")
+        table = browser.new_page(viewport={"width": 16 + sum(width + 16 for _, width, _ in LOOKS), "height": 100})
+        sheets = Sheets(page, table, Path(folder), words)
+        sheets.take("sign-in", dashboard)
+        page.goto(server.link)
+        sheets.take("first-visit")
+        fill(server, page, dashboard)
+        for name, url in [*linked(page, dashboard), *unlinked(server, dashboard).items()]:
+            sheets.take(name, url)
+        play(page, server)
+        sheets.take("demo-played")
 
 
 if __name__ == "__main__":

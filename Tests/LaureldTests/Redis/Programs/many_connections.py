@@ -14,11 +14,11 @@ port, key, count = int(sys.argv[1]), sys.argv[2], int(sys.argv[3])
 resource.setrlimit(resource.RLIMIT_NOFILE, (count + 100, max(count + 100, resource.getrlimit(resource.RLIMIT_NOFILE)[1])))
 
 
-def connection():
+def connection() -> socket.socket:
     return socket.create_connection(("127.0.0.1", port), timeout=120)
 
 
-def received(client, length):
+def received(client: socket.socket, length: int) -> bytes:
     """So many bytes, or less if the server closes the connection."""
     data = b""
     while len(data) < length:
@@ -29,17 +29,28 @@ def received(client, length):
     return data
 
 
-def ask_all(clients, command, expected):
-    """All ask before the first reads its answer."""
-    for client in clients:
-        client.sendall(command)
+def introduced() -> socket.socket:
+    """A client that has sent its key. It may wait only a minute with that, and connecting all the others can take longer."""
+    client = connection()
+    client.sendall(b"AUTH %s\r\n" % key.encode())
+    return client
+
+
+def expect_all(clients: list[socket.socket], expected: bytes) -> None:
     wrong = [data for data in (received(client, len(expected)) for client in clients) if data != expected]
     if wrong:
         sys.exit("%d of %d were answered otherwise, the first one %r" % (len(wrong), len(clients), wrong[0]))
 
 
-clients = [connection() for _ in range(count)]
-ask_all(clients, b"AUTH %s\r\n" % key.encode(), b"+OK\r\n")
+def ask_all(clients: list[socket.socket], command: bytes, expected: bytes) -> None:
+    """All ask before the first reads its answer."""
+    for client in clients:
+        client.sendall(command)
+    expect_all(clients, expected)
+
+
+clients = [introduced() for _ in range(count)]
+expect_all(clients, b"+OK\r\n")
 ask_all(clients, b"PING\r\n", b"+PONG\r\n")
 
 refusal = b"-ERR max number of clients reached\r\n"
@@ -54,8 +65,7 @@ for _ in range(3):
 ask_all(clients, b"PING\r\n", b"+PONG\r\n")
 clients.pop().close()
 for _ in range(10_000):
-    extra = connection()
-    extra.sendall(b"AUTH %s\r\n" % key.encode())
+    extra = introduced()
     try:
         answer = received(extra, len(b"+OK\r\n"))
     except ConnectionResetError:  # Refused before our line was read.

@@ -40,6 +40,23 @@ extension RealProcess {
             }
         }
 
+        @Test("No library is torn down under threads that may still use it, after a stop or after a failure")
+        func libraries() async throws {
+            try await TemporaryDirectory.with { directory in
+                // The dynamic linker writes what it does into a file for each process.
+                let (data, trace) = (directory.path + "/data", directory.path + "/trace")
+                let environment = ["LD_DEBUG": "libs", "LD_DEBUG_OUTPUT": trace]
+                let laureld = try Laureld(data: data, environment: environment)
+                let refused = try Laureld.launch(data: data, environment: environment)
+                #expect(try refused.wait() == .exited(1))
+                #expect(try laureld.stop() == .exited(0))
+                for process in [laureld.process, refused] {
+                    let text = try String(contentsOfFile: "\(trace).\(process.id)", encoding: .utf8)
+                    #expect(text.contains("calling init:") && !text.contains("calling fini:"))
+                }
+            }
+        }
+
         @Test("A service manager hears that it is ready when the first request is served", arguments: ["", "@"])
         func serviceManager(prefix: String) async throws {
             let manager = """

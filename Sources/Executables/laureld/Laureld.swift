@@ -36,10 +36,17 @@ struct Laureld: ParsableCommand {
         } catch {
             let message = fullMessage(for: error)
             if !message.isEmpty { StandardStreams.errors.say(message) }
-            StandardStreams.flush(within: patience)
-            Foundation.exit(exitCode(for: error).rawValue)
+            end(with: exitCode(for: error), patience: patience)
         }
+        end(with: .success, patience: patience)
+    }
+
+    /// Ends the process without the exit handlers of libraries. The threads of closed Postgres connections may still be ending, which
+    /// runs code of OpenSSL, and they would crash if its handler freed its locks meanwhile.
+    private static func end(with code: ExitCode, patience: Double) -> Never {
+        fflush(nil)
         StandardStreams.flush(within: patience)
+        _exit(code.rawValue)
     }
 
     /// How long a node that ends waits for its last lines to be read, in seconds.

@@ -15,6 +15,7 @@ private final class Ranking: Sendable {
         var position: UInt64 = 1
         var problem: ServiceError?
         var questionCount = 0
+        var interruption: (@Sendable () async throws -> Void)?
     }
 
     private let state = Mutex(State())
@@ -35,6 +36,17 @@ private final class Ranking: Sendable {
     /// The leaderboard is in another log now.
     func move() { state.withLock { $0.position = 0 } }
     func fail(_ problem: ServiceError?) { state.withLock { $0.problem = problem } }
+    /// Runs `body` once, when the next answer is on its way.
+    func interrupt(_ body: @escaping @Sendable () async throws -> Void) { state.withLock { $0.interruption = body } }
+
+    private func answer<Value: Sendable>(_ read: (inout State) -> Value) async throws -> Value {
+        let (value, interruption) = try state.withLock { state in
+            if let problem = state.problem { throw problem }
+            return (read(&state), state.interruption.take())
+        }
+        try await interruption?()
+        return value
+    }
 
     private func entries(_ state: State) -> [Entry] {
         state.scores.enumerated().map { index, row in
@@ -48,9 +60,8 @@ private final class Ranking: Sendable {
         LiveSource(
             name: name,
             page: {
-                try self.state.withLock { state throws(ServiceError) in
+                try await self.answer { state in
                     state.questionCount += 1
-                    if let problem = state.problem { throw problem }
                     let entries = self.entries(state)
                     let page = Page(
                         entries: entries, offset: 0, total: entries.count, season: nil, nextReset: nil, columns: [])
@@ -59,7 +70,7 @@ private final class Ranking: Sendable {
             },
             write: { page in ByteBuffer(string: page.value.entries.map(\.words).joined(separator: " ")) },
             entries: { users in
-                self.state.withLock { state in
+                try await self.answer { state in
                     users.map { user in self.entries(state).first { $0.user == user } }
                 }
             },
@@ -203,6 +214,43 @@ struct LiveBoardsTests {
         #expect(text(watcher).hasSuffix("event: me\ndata: 3.ann"))
         let stranger = try await boards.watch([ranking.source()], visitor(user: "dan"))
         #expect(text(stranger).hasSuffix("event: me\ndata: null"))
+    }
+
+    @Test("A user doesn't hear of being passed before the page shows it")
+    func pageFirst() async throws {
+        let watcher = try await boards.watch([ranking.source()], visitor(user: "ann"))
+        _ = text(watcher)
+        ranking.interrupt { [ranking] in ranking.set("bob", 6) }
+        await boards.look()
+        #expect(text(watcher) == "id: 4\ndata: 1.bob 2.ann")
+        await boards.look()
+        #expect(text(watcher) == "event: me\ndata: 2.ann\nevent: overtaken\ndata: 1 to 2")
+    }
+
+    @Test("No change is lost when a look fails halfway")
+    func halfway() async throws {
+        let watcher = try await boards.watch([ranking.source()], visitor(user: "ann"))
+        _ = text(watcher)
+        ranking.set("bob", 6)
+        ranking.interrupt { [ranking] in ranking.fail(.unavailable("", retryAfter: 1)) }
+        await boards.look()
+        ranking.fail(nil)
+        await boards.look()
+        #expect(text(watcher) == "id: 4\ndata: 1.bob 2.ann\nevent: me\ndata: 2.ann\nevent: overtaken\ndata: 1 to 2")
+    }
+
+    @Test("Who joins during a look doesn't get the older entry that it has found")
+    func joining() async throws {
+        _ = try await boards.watch([ranking.source()], visitor(user: "ann"))
+        let joined = Mutex<Watcher?>(nil)
+        ranking.interrupt {
+            ranking.set("bob", 6)
+            let watcher = try await boards.watch([ranking.source()], visitor(user: "ann"))
+            joined.withLock { $0 = watcher }
+        }
+        for _ in 0..<2 { await boards.look() }
+        let watcher = try #require(joined.withLock { $0 })
+        #expect(text(watcher) == "id: 4\ndata: 1.bob 2.ann\nevent: me\ndata: 2.ann")
     }
 
     @Test("Several boards come over one connection")

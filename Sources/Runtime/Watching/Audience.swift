@@ -67,10 +67,14 @@ struct Audience {
     var users: [[UInt8]] { Array(Set(seats.values.lazy.compactMap(\.user))) }
 
     /// Notes the entries of users.
-    mutating func take(_ entries: [[UInt8]: Entry?]) -> [News] {
+    ///
+    /// - Parameter asked: the seats that were taken before the entries were read. Who came since may know a newer entry.
+    mutating func take(_ entries: [[UInt8]: Entry?], for asked: some Sequence<ObjectIdentifier>) -> [News] {
         var told: [News] = []
-        for (id, seat) in seats {
-            guard let user = seat.user, let found = entries[user], found != seat.own else { continue }
+        for id in asked {
+            guard let seat = seats[id], let user = seat.user, let found = entries[user], found != seat.own else {
+                continue
+            }
             told.append((seat, .own, LiveEvent.text("me", source.writeOwn(found))))
             if let before = seat.own, let now = found, now.rank > before.rank, now.score == before.score {
                 told.append((seat, .passed, LiveEvent.text("overtaken", source.writePassed(now, before))))

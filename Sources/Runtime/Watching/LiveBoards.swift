@@ -230,12 +230,15 @@ package final class LiveBoards: Service {
     private func look(at number: Int) async {
         guard let audience = state.withLock({ $0.audiences[number] }) else { return }
         do {
+            // The page is read last, so that it shows what users hear of themselves. Nothing is noted until both answers are there: what
+            // is noted counts as told.
+            let users = audience.users
+            let entries = users.isEmpty ? [] : try await audience.source.entries(users)
             let page = try await audience.source.page()
             var news = state.withLock { $0.audiences[number]?.take(page) ?? [] }
-            let users = audience.users
             if !users.isEmpty {
-                let found = Dictionary(uniqueKeysWithValues: zip(users, try await audience.source.entries(users)))
-                news += state.withLock { $0.audiences[number]?.take(found) ?? [] }
+                let found = Dictionary(uniqueKeysWithValues: zip(users, entries))
+                news += state.withLock { $0.audiences[number]?.take(found, for: audience.seats.keys) ?? [] }
             }
             if !news.isEmpty {
                 let restCount = pace.lookCount - 1

@@ -22,7 +22,7 @@ extension RealProcess {
 
             var random = SplitMix64(seed: 21)
             // What is refused depends on how much room the log has left, so small submissions may go on for a while.
-            for count in [1000, 1] { try fill(client, &ledger, &random, count) }
+            for count in [1000, 1] { try fill(laureld, client, &ledger, &random, count) }
             #expect(try ledger.problems(in: TortureState(client)).prefix(5) == [])
             #expect(try TortureState(client).contradictions == [])
             let refusal = try Laureld.refusal(data: data)
@@ -77,16 +77,19 @@ extension RealProcess {
 
         /// Submits so many at a time until the log has no room for them.
         private func fill(
-            _ client: Client, _ ledger: inout Ledger, _ random: inout SplitMix64, _ count: Int
+            _ laureld: Laureld, _ client: Client, _ ledger: inout Ledger, _ random: inout SplitMix64, _ count: Int
         ) throws {
-            for _ in 0..<100_000 / count {
+            for number in 0..<100_000 / count {
                 let request = LoadRequest(
                     form: count == 1 ? .single : .upload,
                     submissions: (0..<count).map { _ in .random(using: &random) })
                 let answer = LoadAnswer(request, by: client)
                 ledger.enter(request, answer.fates)
                 if let surprise = answer.surprise { throw Failure(surprise) }
-                guard let response = answer.response else { throw Failure("no answer") }
+                guard let response = answer.response else {
+                    let reason = String(describing: answer.failure)
+                    throw Failure("no answer to \(request.form) \(number): \(reason)\n\(laureld.process.output.text)")
+                }
                 if count > 1, answer.isLast {
                     #expect(response.text.contains(#""code":"no_space""#), "\(response.text)")
                     return

@@ -19,6 +19,8 @@ struct LoadAnswer {
     /// An answer that has no place here.
     var surprise: String?
     var response: Client.Response?
+    /// Why there is no response.
+    var failure: HTTPConnection.Broken?
 
     init(_ request: LoadRequest, by client: Client) {
         fates = Array(repeating: .open, count: request.submissions.count)
@@ -30,9 +32,11 @@ struct LoadAnswer {
             self.response = response
             read(response, request)
         } catch .notConnected {
+            failure = .notConnected
             fates = fates.map { _ in .refused }
             isLast = true
         } catch {
+            failure = error
             if request.form == .upload { readUpload(streamed) }
             isLast = true
         }

@@ -14,8 +14,8 @@ struct Ext4PowerCutTests {
         "under load keeps every acknowledged record",
         arguments: [SegmentedLogOptions.WriteMethod.plain, .ring, .automatic])
     func underLoad(_ method: SegmentedLogOptions.WriteMethod) async throws {
-        guard let image = try FileSystemImage(.ext4, megabytes: 96) else { return }
-        defer { try? image.remove() }
+        guard let image = try DiskImage(.ext4, megabytes: 96) else { return }
+        defer { image.remove() }
         var options = SegmentedLogOptions()
         options.segmentByteCount = 1 << 20
         options.writeMethod = method
@@ -24,7 +24,7 @@ struct Ext4PowerCutTests {
         var last = [LogPosition?](repeating: nil, count: chains.count)
         var history = LogHistory()
         for round in 0..<4 {
-            let log = try SegmentedLog.open(directory: image.mountPoint + "/log", options: options)
+            let log = try SegmentedLog.open(directory: image.path + "/log", options: options)
             #expect(history.problems(in: log).isEmpty, "round \(round)")
             try await restore(&chains, &last, &history, from: log)
             let writers = zip(chains, last).map { LoadWriter(chain: $0, last: $1) }
@@ -41,7 +41,7 @@ struct Ext4PowerCutTests {
                 }
                 await acknowledged.waitFor(cutAfter)
                 power.isOn.store(false, ordering: .sequentiallyConsistent)
-                image.cutPower()
+                #expect(throws: Never.self) { try image.cutPower() }
                 return await group.reduce(into: []) { $0.append($1) }
             }
             for writer in written {
@@ -51,9 +51,9 @@ struct Ext4PowerCutTests {
             #expect(written.reduce(0) { $0 + $1.acknowledged.count } >= cutAfter)
             await log.close()
             try image.unmount()
-            #expect(try image.mount())
+            try image.mount()
         }
-        let log = try SegmentedLog.open(directory: image.mountPoint + "/log", options: options)
+        let log = try SegmentedLog.open(directory: image.path + "/log", options: options)
         #expect(history.problems(in: log).isEmpty)
         await log.close()
     }

@@ -121,14 +121,14 @@ struct FullDiskTests {
         #expect(refusals > 30)
     }
 
-    @Test("on a real file system", arguments: FileSystemImage.Kind.allCases, [WriteMethod.plain, .ring])
-    func real(_ kind: FileSystemImage.Kind, _ method: WriteMethod) async throws {
-        guard let image = try FileSystemImage(kind, megabytes: 160) else { return }
-        defer { try? image.remove() }
+    @Test("on a real file system", arguments: [DiskImage.Kind.ext4, .btrfs], [WriteMethod.plain, .ring])
+    func real(_ kind: DiskImage.Kind, _ method: WriteMethod) async throws {
+        guard let image = try DiskImage(kind, megabytes: 160) else { return }
+        defer { image.remove() }
         var options = SegmentedLogOptions()
         options.segmentByteCount = 4 << 20
         options.writeMethod = method
-        let log = try SegmentedLog.open(directory: image.mountPoint + "/log", options: options)
+        let log = try SegmentedLog.open(directory: image.path + "/log", options: options)
         var chain = RecordChain(shard: ShardID(1))
         var last: LogPosition?
         var history = LogHistory()
@@ -153,10 +153,11 @@ struct FullDiskTests {
         for _ in 0..<300 where history.refused.count < 3 { _ = try await append() }
         #expect(history.refused.count == 3)
         #expect(try await collect(log, from: .start).count == history.acknowledged.count)
-        try image.empty()
+        image.empty()
+        try image.sync()
         for _ in 0..<60 { #expect(try await append()) }
         await log.close()
-        let reopened = try SegmentedLog.open(directory: image.mountPoint + "/log", options: options)
+        let reopened = try SegmentedLog.open(directory: image.path + "/log", options: options)
         #expect(reopened.recovery.wasClosed)
         #expect(history.problems(in: reopened).isEmpty)
         await reopened.close()
@@ -164,12 +165,12 @@ struct FullDiskTests {
 
     @Test("a start on a full file system says what to do, changes nothing, and works once there is space")
     func start() async throws {
-        for kind in FileSystemImage.Kind.allCases {
-            guard let image = try FileSystemImage(kind, megabytes: 160) else { continue }
-            defer { try? image.remove() }
+        for kind in [DiskImage.Kind.ext4, .btrfs] {
+            guard let image = try DiskImage(kind, megabytes: 160) else { continue }
+            defer { image.remove() }
             var options = SegmentedLogOptions()
             options.segmentByteCount = 4 << 20
-            let directory = image.mountPoint + "/log"
+            let directory = image.path + "/log"
             let log = try SegmentedLog.open(directory: directory, options: options)
             var chain = RecordChain(shard: ShardID(1))
             let record = chain.next([UInt8](repeating: 1, count: 10_000))
@@ -184,7 +185,8 @@ struct FullDiskTests {
                 guard case .noSpace = error else { throw error }
                 #expect("\(error)".contains("make room"))
             }
-            try image.empty()
+            image.empty()
+            try image.sync()
             let reopened = try SegmentedLog.open(directory: directory, options: options)
             #expect(history.problems(in: reopened).isEmpty)
             await reopened.close()

@@ -284,7 +284,7 @@ extension RealProcess {
                 }
                 #expect(try ranking(of: "backup", in: directory) == table)
 
-                guard let disk = try Disk(.tmpfs, megabytes: 8) else { return }
+                guard let disk = try DiskImage(.tmpfs, megabytes: 8) else { return }
                 defer { disk.remove() }
                 let full = try AdminNode.run(
                     ["restore", "backup", "--to-directory", disk.path + "/data"], directory: directory.path)
@@ -296,7 +296,7 @@ extension RealProcess {
         @Test("A backup that meets a full disk is none, and says so")
         func fullDisk() async throws {
             try await withBoard { node, client, _ in
-                guard let disk = try Disk(.tmpfs, megabytes: 2) else { return }
+                guard let disk = try DiskImage(.tmpfs, megabytes: 2) else { return }
                 defer { disk.remove() }
                 let ballast = String(repeating: "x", count: 900)
                 let lines = (0..<4000).map {

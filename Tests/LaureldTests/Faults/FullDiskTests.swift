@@ -7,9 +7,9 @@ extension RealProcess {
     struct FullDiskTests {
         @Test(
             "refuses writes with 507, serves reads, and takes writes again once there is space",
-            arguments: [(Disk.Kind.ext4, 160), (.btrfs, 256)])
-        func fullDisk(_ kind: Disk.Kind, megabytes: Int) async throws {
-            guard let disk = try Disk(kind, megabytes: megabytes) else { return }
+            arguments: [(DiskImage.Kind.ext4, 160), (.btrfs, 256)])
+        func fullDisk(_ kind: DiskImage.Kind, megabytes: Int) async throws {
+            guard let disk = try DiskImage(kind, megabytes: megabytes) else { return }
             defer { disk.remove() }
             let data = disk.path + "/data"
             // Room for two files of the log and little more.
@@ -50,9 +50,10 @@ extension RealProcess {
             #expect(status == .exited(0), "\(text)")
         }
 
-        @Test("keeps a node from starting, which says what to do", arguments: [(Disk.Kind.ext4, 160), (.btrfs, 256)])
-        func start(_ kind: Disk.Kind, megabytes: Int) async throws {
-            guard let disk = try Disk(kind, megabytes: megabytes) else { return }
+        @Test(
+            "keeps a node from starting, which says what to do", arguments: [(DiskImage.Kind.ext4, 160), (.btrfs, 256)])
+        func start(_ kind: DiskImage.Kind, megabytes: Int) async throws {
+            guard let disk = try DiskImage(kind, megabytes: megabytes) else { return }
             defer { disk.remove() }
             let data = disk.path + "/data"
             let laureld = try Laureld(data: data)

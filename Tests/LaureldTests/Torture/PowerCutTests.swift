@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 extension RealProcess {
@@ -6,12 +7,13 @@ extension RealProcess {
     struct PowerCutTests {
         @Test("under load loses nothing acknowledged, enters nothing twice, and leaves sound files")
         func powerCut() async throws {
-            guard let disk = try Disk(.ext4, megabytes: 256) else { return }
+            guard let disk = try DiskImage(.ext4, megabytes: 256) else { return }
             defer { disk.remove() }
             var torture = try Torture(data: disk.path + "/data", seed: 5)
             for _ in 0..<4 {
                 try await torture.round(submissionsMax: 4000) { laureld in
-                    try disk.cutPower(ending: laureld)
+                    try disk.cutPower(after: { laureld.process.signal(SIGKILL) })
+                    try laureld.kill()
                 }
                 try disk.unmount()
                 try disk.mount()

@@ -1,23 +1,22 @@
-import Foundation
-import TestSupport
+internal import Foundation
 
 /// A small file system in a file, which a test can fill, and whose power it can cut.
-struct Disk {
-    enum Kind: String {
+package struct DiskImage {
+    package enum Kind: String, Sendable {
         case ext4
         /// Takes new room for each write, also over what was written before.
         case btrfs
         case tmpfs
     }
 
-    let directory: TemporaryDirectory
+    private let directory: TemporaryDirectory
     private let kind: Kind
     private let megabytes: Int
-    var path: String { directory.path + "/mount" }
+    package var path: String { directory.path + "/mount" }
     private var image: String { directory.path + "/image" }
 
     /// Nil where file systems can't be mounted, which is then said.
-    init?(_ kind: Kind, megabytes: Int) throws {
+    package init?(_ kind: Kind, megabytes: Int) throws {
         self.kind = kind
         self.megabytes = megabytes
         directory = try TemporaryDirectory()
@@ -38,32 +37,36 @@ struct Disk {
         }
     }
 
-    func mount() throws {
+    package func mount() throws {
         switch kind {
         case .ext4, .btrfs: try Self.run(["mount", "-o", "loop", image, path])
         case .tmpfs: try Self.run(["mount", "-t", "tmpfs", "-o", "size=\(megabytes)m", "tmpfs", path])
         }
     }
 
-    func unmount() throws { try Self.run(["umount", path]) }
+    package func unmount() throws { try Self.run(["umount", path]) }
 
-    /// From here on nothing reaches the disk: the file system's shutdown request, without flushing its journal. The node
-    /// gets its signal first: a sync that is under way at the shutdown can report success for data that is lost.
-    func cutPower(ending laureld: Laureld) throws {
+    /// Writes everything that has changed to the disk.
+    package func sync() throws { try Self.run(["sync", "-f", path]) }
+
+    /// EXT4_IOC_SHUTDOWN without flushing the journal: nothing reaches the disk after it. A sync that is under way can
+    /// still report success for data that is lost, so only what was reported before the cut can be trusted.
+    ///
+    /// - Parameter lastStep: runs directly before the cut
+    package func cutPower(after lastStep: () -> Void = {}) throws {
         let descriptor = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
         defer { close(descriptor) }
         var noLogFlush: UInt32 = 2
-        laureld.process.signal(SIGKILL)
-        guard ioctl(descriptor, 0x8004_587D, &noLogFlush) == 0 else { throw Failure("no power cut: \(systemError())") }
-        try laureld.kill()
+        lastStep()
+        guard ioctl(descriptor, 0x8004_587D, &noLogFlush) == 0 else { throw Failure("no power cut: error \(errno)") }
     }
 
     private var ballast: String { path + "/ballast" }
 
     /// Leaves no more than `sparing` bytes free. Can be done again with less.
-    func fill(sparing: Int) throws {
+    package func fill(sparing: Int) throws {
         var statistics = statvfs()
-        guard statvfs(path, &statistics) == 0 else { throw Failure(systemError()) }
+        guard statvfs(path, &statistics) == 0 else { throw Failure("statvfs: error \(errno)") }
         let free = Int(statistics.f_bavail) * Int(statistics.f_frsize)
         guard free > sparing else { return }
         let old = (try? FileManager.default.attributesOfItem(atPath: ballast)[.size] as? Int) ?? 0
@@ -71,7 +74,7 @@ struct Disk {
     }
 
     /// Leaves no room at all, whatever the file system says is free.
-    func fill() {
+    package func fill() {
         let file = open(ballast, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0o600)
         defer { close(file) }
         let block = [UInt8](repeating: 1, count: 1 << 20)
@@ -82,16 +85,27 @@ struct Disk {
         }
     }
 
-    func empty() { unlink(ballast) }
+    package func empty() { unlink(ballast) }
 
     /// Whatever happened, nothing stays mounted.
-    func remove() {
+    package func remove() {
         if (try? unmount()) == nil { _ = try? Self.run(["umount", "-l", path]) }
         directory.remove()
     }
 
     private static func run(_ arguments: [String]) throws {
-        let (status, text) = try ChildProcess.run(arguments)
-        guard status == .exited(0) else { throw Failure("\(arguments.joined(separator: " ")): \(status) \(text)") }
+        let process = Process()
+        process.executableURL = URL(fileURLWithPath: "/usr/bin/env")
+        process.arguments = arguments
+        process.standardOutput = FileHandle.nullDevice
+        try process.run()
+        let status = process.waitForEnd()
+        guard status == 0 else { throw Failure("\(arguments.joined(separator: " ")): status \(status)") }
+    }
+
+    private struct Failure: Error, CustomStringConvertible {
+        let description: String
+
+        init(_ description: String) { self.description = description }
     }
 }

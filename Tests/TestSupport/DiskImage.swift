@@ -85,6 +85,14 @@ package struct DiskImage {
         }
     }
 
+    /// Like a disk that has been full for a while: no page of a file is waiting to be written, and no room comes back.
+    package func fillForGood() throws {
+        for _ in 0..<3 {
+            try sync()
+            fill()
+        }
+    }
+
     package func empty() { unlink(ballast) }
 
     /// Whatever happened, nothing stays mounted.

@@ -76,6 +76,53 @@ extension RealProcess {
             #expect(try again.stop() == .exited(0))
         }
 
+        @Test("that has no room for SQLite's index ends neither a node nor its reads", arguments: [true, false])
+        func index(getsRoom: Bool) async throws {
+            guard let disk = try DiskImage(.btrfs, megabytes: 256) else { return }
+            defer { disk.remove() }
+            let laureld = try Laureld(data: disk.path + "/data", settings: Laureld.logOnly)
+            let (client, output) = (laureld.client(), laureld.process.output)
+            try client.createLeaderboard(Client.points("race"))
+            try client.submit("race", "ann", 1)
+            try pauseBeforeChange(laureld)
+            try disk.fillForGood()
+            laureld.process.signal(SIGCONT)
+
+            let line = try #require(output.line(containing: "the control database is unavailable"), "\(output.text)")
+            #expect(line.contains("the disk is full"))
+            #expect(try client.ranking("race").map(\.user) == ["ann"])
+            if getsRoom {
+                disk.empty()
+                try disk.sync()
+                #expect(output.line(containing: "the control database is available again") != nil, "\(output.text)")
+                _ = try eventually("writes are taken again") { try? client.submit("race", "bob", 2) }
+                try eventually("the history goes on") { try client.get("/v1/events").text.contains("bob") ? () : nil }
+            }
+            #expect(try laureld.stop() == .exited(0), "\(output.text)")
+        }
+
+        @Test("isn't taken for the cause of other bus errors, which end a node")
+        func otherBusError() async throws {
+            try await TemporaryDirectory.with { directory in
+                let process = try Laureld.launch(data: directory.path, environment: ["SWIFT_BACKTRACE": "enable=no"])
+                try #require(process.output.line(containing: "Recovered: ") != nil, "\(process.output.text)")
+                try #require(truncate(directory.path + "/control.sqlite-shm", 0) == 0)
+                #expect(try process.wait() == .killed(SIGBUS))
+            }
+        }
+
+        /// Pauses a node and commits to its control database. The node's next read notes that in the index.
+        private func pauseBeforeChange(_ laureld: Laureld) throws {
+            let script = "import sqlite3, sys; sqlite3.connect(sys.argv[1], 0).execute('CREATE TABLE other (a)')"
+            try eventually("the node is paused outside a transaction") { () -> Void? in
+                laureld.process.signal(SIGSTOP)
+                let command = ["/usr/bin/python3", "-c", script, laureld.dataDirectory + "/control.sqlite"]
+                if try ChildProcess.run(command).status == .exited(0) { return () }
+                laureld.process.signal(SIGCONT)
+                return nil
+            }
+        }
+
         /// Submits so many at a time until the log has no room for them.
         private func fill(
             _ laureld: Laureld, _ client: Client, _ ledger: inout Ledger, _ random: inout SplitMix64, _ count: Int

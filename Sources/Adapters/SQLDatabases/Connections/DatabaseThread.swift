@@ -15,6 +15,9 @@ final class DatabaseThread: Sendable {
 
     deinit { queue.end() }
 
+    /// Runs `work` after all earlier work, without waiting for it.
+    func add(_ work: @escaping @Sendable () -> Void) { queue.add(work) }
+
     /// Runs to the end even if the caller's task is cancelled: what was sent to the server can't be recalled.
     func run<Value: Sendable, Failure: Error>(
         _ body: @escaping @Sendable () throws(Failure) -> Value

@@ -110,7 +110,8 @@ internal import CSQLite
         }
         switch code & 0xFF {
         // The file is locked by another process, or the disk is full.
-        case SQLITE_BUSY, SQLITE_LOCKED, SQLITE_FULL, SQLITE_INTERRUPT, SQLITE_NOMEM: return .unavailable(message)
+        case SQLITE_BUSY, SQLITE_LOCKED, SQLITE_PROTOCOL, SQLITE_FULL, SQLITE_INTERRUPT, SQLITE_NOMEM:
+            return .unavailable(message)
         default: return .failed(message)
         }
     }

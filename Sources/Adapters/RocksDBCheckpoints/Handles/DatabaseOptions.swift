@@ -54,6 +54,9 @@ import CheckpointStores
         defer { unsafe rocksdb_cache_destroy(cache) }
         unsafe rocksdb_block_based_options_set_block_cache(tables, cache)
         unsafe rocksdb_block_based_options_set_block_size(tables, 4 << 10)
+        // Closes even a nearly empty block before a large piece. Otherwise the piece joins the listing in front of it, the
+        // block is too large for the cache, and each search of another shard's listing unpacks it again.
+        unsafe rocksdb_block_based_options_set_block_size_deviation(tables, 99)
         unsafe rocksdb_block_based_options_set_filter_policy(tables, rocksdb_filterpolicy_create_bloom_full(10))
         unsafe rocksdb_block_based_options_set_cache_index_and_filter_blocks(tables, 1)
         unsafe rocksdb_block_based_options_set_pin_l0_filter_and_index_blocks_in_cache(tables, 1)

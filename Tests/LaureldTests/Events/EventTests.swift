@@ -78,7 +78,8 @@ extension RealProcess {
             "What the history has missed comes back from a backup, with the same ids, but nobody who was erased since")
         func refill() async throws {
             try await TemporaryDirectory.with { directory in
-                let node = try AdminNode(directory, settings: ["shards=4"])
+                // A first backup has only the records after a checkpoint, and this one needs all.
+                let node = try AdminNode(directory, settings: ["shards=4", "checkpoint-seconds=3600"])
                 let client = node.laureld.client()
                 for board in ["race", "cup", "day"] {
                     try client.createLeaderboard(Client.points(board))

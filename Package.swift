@@ -26,11 +26,11 @@ let unchecked: [SwiftSetting] = [
 /// What every Swift target of the package is compiled with.
 let shared: [SwiftSetting] = language + strict + unchecked
 
-/// For what simulations and models run millions of times: optimized in debug builds as well, with all checks.
+/// For what simulations and models run millions of times: optimized for `make check` as well, with all checks of a debug build.
 let optimized = [
     "-O", "-whole-module-optimization", "-disable-batch-mode", "-num-threads", "2", "-assert-config", "Debug",
 ]
-let busy: [SwiftSetting] = shared + [.unsafeFlags(optimized, .when(configuration: .debug))]
+let busy: [SwiftSetting] = shared + (strict.isEmpty ? [] : [.unsafeFlags(optimized, .when(configuration: .debug))])
 
 /// For the targets that own raw memory: every unsafe expression is marked as such.
 let rawMemory: [SwiftSetting] = busy + [.strictMemorySafety()]
@@ -772,4 +772,9 @@ if Context.environment["LAUREL_FUZZ"] == "1" {
         .executableTarget(
             name: "laurel-fuzz", dependencies: ["ParserProperties"], path: "Tests/Fuzzing/Driver",
             swiftSettings: shared + [.unsafeFlags(["-parse-as-library"])]))
+}
+
+// All test targets are linked into one program, so a quick run of some must leave the others out.
+if let chosen = Context.environment["LAUREL_TESTS"]?.split(separator: " ").map(String.init) {
+    package.targets.removeAll { $0.isTest && !chosen.contains($0.name) }
 }

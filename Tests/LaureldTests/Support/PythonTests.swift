@@ -7,7 +7,7 @@ func runPythonTests(in folder: String) throws {
         ["/usr/bin/nice", "/usr/bin/python3", "-B", "-m", "unittest"],
         environment: [
             "PYTHONPATH": Programs.newer + "/python:../SDKs:../LaureldTests/Dashboard",
-            "SDK_PROGRAMS": (builtProduct("laureld") as NSString).deletingLastPathComponent,
+            "LAUREL_PROGRAMS": (builtProduct("laureld") as NSString).deletingLastPathComponent,
         ], directory: "\(Repository.path)/Tests/\(folder)", seconds: 6 * patience)
     #expect(outcome.status == .exited(0), "\(outcome.text)")
 }

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Compares a version of Laurel with what an older one stored and answered.
 
-    check.py kept LAURELD LAUREL RECORDING      opens the old data, asks, writes on, verifies; restores the old backup
+    check.py kept LAURELD LAUREL RECORDING      opens the old data, asks, writes on, verifies; restores the old backup and adds to it
     check.py replay LAURELD LAUREL RECORDING    plays the old conversation to a new node
 
 Prints every answer that differs, but for those that corrections.json has with a reason, and fails if there is one.
@@ -13,15 +13,18 @@ import tempfile
 from collections.abc import Iterable
 from pathlib import Path
 
+from golden.asked.requests import http, submit
 from golden.compare import Corrections, Difference, Times, differences
-from golden.node import Node, Programs
-from golden.recording import BACKUP, FIRST_DAY, KILLED, NEXT_DAY, SPANS, STOPPED, Recording
+from golden.node import SHARDS, Node, Programs
+from golden.recording import BACKUP, FIRST_DAY, KILLED, LAST_DAY, NEXT_DAY, SPANS, STOPPED, Recording
 from golden.steps import Player, Step
 
 HOUR = 3600.0
 CHANGED = ("tie-last", "all leaderboards", "projects/default/limits")
 """What titles of questions have whose answers another score changes."""
 SECRETS = ("pepper", "admin.key", "operator.key")
+WRITE = submit({"leaderboard": "tie-last", "user": "new", "score": 1000}, title="a new score")
+READ = http("GET /v1/leaderboards/tie-last/rank/new", "its rank")
 
 
 class Comparison:
@@ -42,6 +45,9 @@ class Comparison:
         self.after_crash()
         self.after_stop()
         self.restored()
+        self.continue_backup()
+        if LAST_DAY in self.recording.chapters:
+            self.continue_history()
 
     def after_crash(self) -> None:
         """Everything is made of the log, and the next day goes on as it did."""
@@ -58,7 +64,7 @@ class Comparison:
         """Everything is made of checkpoints. What is written now is there after a restart, beside what was there."""
         data = self.recording.unpack(STOPPED, self.folder)
         self.programs.verify(data, NEXT_DAY.begin + HOUR)
-        self.ask_and_go_on(data)
+        self.ask_and_go_on(data, self.recording.questions(NEXT_DAY))
 
     def restored(self) -> None:
         backup, data = self.recording.unpack(BACKUP, self.folder), self.folder / "restored"
@@ -67,20 +73,33 @@ class Comparison:
         self.programs.run([self.programs.laurel, "restore", backup, "--to-directory", data], now)
         for name in SECRETS:
             shutil.copy(self.folder / STOPPED / name, data / name)
-        self.ask_and_go_on(data)
+        self.ask_and_go_on(data, [step for step in self.recording.questions(NEXT_DAY) if not step.get("history")])
 
-    def ask_and_go_on(self, data: Path) -> None:
-        questions, names = self.recording.questions(NEXT_DAY), self.recording.names
-        submission = {"leaderboard": "tie-last", "user": "new", "score": 1000}
-        headers = {"X-Api-Key": "{{admin-key}}"}
-        write: Step = {"title": "a new score", "http": "POST /v1/scores/update", "headers": headers, "json": submission}
-        read: Step = {"title": "its rank", "http": "GET /v1/leaderboards/tie-last/rank/new", "headers": headers}
+    def continue_backup(self) -> None:
+        """The old backup takes what its node has written since, and then restores both."""
+        backup, data, now = self.folder / BACKUP, self.folder / "continued", NEXT_DAY.begin + 2 * HOUR
+        self.programs.run([self.programs.laurel, "backup", backup, "--data-dir", self.folder / STOPPED], now, LAUREL_SHARDS=str(SHARDS))
+        self.programs.run([self.programs.laurel, "restore", backup, "--to-directory", data], now)
+        for name in SECRETS:
+            shutil.copy(self.folder / STOPPED / name, data / name)
+        with Node(self.programs, data, now) as node:
+            expect(Player(node).play([READ]), {"score": 1000, "rank": 1})
+
+    def continue_history(self) -> None:
+        """Waiting webhooks arrive with their old ids, and old cursors, rules, reviews and replays still work."""
+        data, steps = self.recording.unpack(STOPPED, self.folder / LAST_DAY.name), self.recording.read(LAST_DAY)
+        with Node(self.programs, data, LAST_DAY.begin) as node:
+            for old, new in zip(steps, Player(node, self.recording.names).play(steps), strict=True):
+                self.found += differences(old, new, None if old.get("state") else SPANS)
+
+    def ask_and_go_on(self, data: Path, questions: list[Step]) -> None:
+        names = self.recording.names
         with Node(self.programs, data, NEXT_DAY.begin + HOUR / 2) as node:
             self.play(node, questions, names)
-            expect(Player(node).play([write]), {"accepted": True, "rank": 1})
+            expect(Player(node).play([WRITE]), {"accepted": True, "rank": 1})
             node.stop()
         with Node(self.programs, data, NEXT_DAY.begin + HOUR) as node:
-            expect(Player(node).play([read]), {"score": 1000, "rank": 1})
+            expect(Player(node).play([READ]), {"score": 1000, "rank": 1})
             others = [step for step in questions if not any(part in step["title"] for part in CHANGED)]
             self.play(node, others, names)
             node.stop()
@@ -89,7 +108,7 @@ class Comparison:
     def replay(self) -> None:
         data = self.folder / "data"
         names: dict[str, str] = {}
-        for chapter in (FIRST_DAY, NEXT_DAY):
+        for chapter in self.recording.chapters:
             with Node(self.programs, data, chapter.begin) as node:
                 names = self.play(node, self.recording.read(chapter), names, SPANS)
 
@@ -108,7 +127,7 @@ def main() -> int:
     parser.add_argument("laurel", type=Path)
     parser.add_argument("recording", type=Path)
     options = parser.parse_args()
-    corrections = Corrections(Path(__file__).parent / "corrections.json")
+    corrections = Corrections(Path(__file__).parent / "corrections.json", options.recording.name)
     with tempfile.TemporaryDirectory(prefix="laurel-golden-") as folder:
         comparison = Comparison(Programs(options.laureld, options.laurel), Recording(options.recording), Path(folder))
         if options.what == "kept":

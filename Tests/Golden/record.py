@@ -12,9 +12,9 @@ import re
 import tempfile
 from pathlib import Path
 
-from golden.asked import first_day, next_day, state
+from golden.asked import first_day, last_day, next_day, state
 from golden.node import Node, Programs
-from golden.recording import BACKUP, FIRST_DAY, KILLED, NEXT_DAY, STOPPED, Recording
+from golden.recording import BACKUP, FIRST_DAY, KILLED, LAST_DAY, NEXT_DAY, STOPPED, Recording
 from golden.steps import Player, Step
 
 DOCS = Path(__file__).resolve().parents[2] / "docs"
@@ -30,23 +30,30 @@ def questions() -> list[Step]:
     return [step | {"state": True} for step in state()]
 
 
+def back_up(programs: Programs, node: Node, backup: Path, now: float, *options: str) -> None:
+    address, token = f"http://127.0.0.1:{node.ports['admin']}", f"@{node.data / 'operator.key'}"
+    programs.run([programs.laurel, "backup", backup, "--admin", address, "--token", token, *options], now)
+
+
 def record(programs: Programs, recording: Recording) -> None:
     with tempfile.TemporaryDirectory(prefix="laurel-golden-") as folder:
         data, backup = Path(folder) / "data", Path(folder) / "backup"
         with Node(programs, data, FIRST_DAY.begin, LOG_ONLY) as node:
             player = Player(node)
             recording.write(FIRST_DAY, list(player.play(first_day() + questions())))
+            # Two runs, so that the backup has both records and checkpoints.
+            back_up(programs, node, backup, FIRST_DAY.begin + 600)
         recording.pack(KILLED, data)
         with Node(programs, data, NEXT_DAY.begin, BUSY) as node:
             player = Player(node, player.names)
             recording.write(NEXT_DAY, list(player.play(next_day() + questions())))
-            address = f"http://127.0.0.1:{node.ports['admin']}"
-            token = f"@{data / 'operator.key'}"
-            programs.run([programs.laurel, "backup", backup, "--admin", address, "--token", token], NEXT_DAY.begin)
+            back_up(programs, node, backup, NEXT_DAY.begin + 600, "--full")
             node.stop()
         recording.names = player.names
         recording.pack(STOPPED, data)
         recording.pack(BACKUP, backup)
+        with Node(programs, data, LAST_DAY.begin) as node:
+            recording.write(LAST_DAY, list(Player(node, player.names).play(last_day())))
 
 
 def untouched(steps: list[Step], docs: Path) -> list[str]:

@@ -41,12 +41,20 @@ class Comparing(unittest.TestCase):
         self.assertEqual(len(self.paths({"items": ids}, {"items": ids[::-1]})), 4)
         self.assertEqual(self.paths({"any": 1}, {"any": 2}, loose=True), [])
 
+    def test_compares_events_by_type_order_and_stored_id(self) -> None:
+        events = [{"id": "evt_1_2", "type": "entry.hidden"}, {"id": "evt_1_3", "type": "entry.shown"}]
+        self.assertEqual(self.paths(events, events[::-1], {}), ["answer.json.0.type", "answer.json.1.type"])
+        self.assertEqual(self.paths(events, events * 2, {}), ["answer.json"])
+        self.assertEqual(self.paths({"id": "evt_1_2"}, {"id": "evt_1_3"}, varies=True), ["answer.json.id"])
+        self.assertEqual(self.paths(events, events[::-1], {}, varies=True), [])
+
     def test_accepts_corrections_to_the_letter(self) -> None:
         with tempfile.TemporaryDirectory() as folder:
             file = Path(folder) / "corrections.json"
             entry = {"reason": "it was wrong", "steps": ["a q*"], "now": {"answer.status": 409}, "paths": ["answer.json.*"]}
-            file.write_text(json.dumps([entry]))
-            corrections = Corrections(file)
+            file.write_text(json.dumps([entry | {"recordings": ["old"]}]))
+            self.assertFalse(Corrections(file, "new").cover(Difference("a question", "answer.status", 200, 409)))
+            corrections = Corrections(file, "old")
             self.assertEqual(corrections.unused(), ["it was wrong"])
             self.assertFalse(corrections.cover(Difference("a question", "answer.status", 200, 410)))
             self.assertFalse(corrections.cover(Difference("another", "answer.status", 200, 409)))

@@ -27,7 +27,7 @@ VARYING = {
     "message": "text for people",
     "explanation": "text for people",
     "stored_bytes": "how much the same entries take is each version's own",
-    "type": "a link to the documentation",
+    "milliseconds": "how long a webhook took",
     "doc_url": "a link to the documentation",
     "resume_from_line": "depends on how the upload was divided",
 }
@@ -43,7 +43,12 @@ IGNORED = {
 
 GENERATED = [
     (re.compile(r"lrl_(live|test|member|operator)_\w+"), r"lrl_\1_…"),
-    (re.compile(r"\b(key|mem|tok|ten|prj)_[a-z0-9]{8,}"), r"\1_…"),
+    (re.compile(r"\b(key|mem|tok|ten|prj|end)_[a-z0-9]{8,}"), r"\1_…"),
+    (re.compile(r"whsec_[\w+/=]+"), "whsec_…"),
+    # Without the underscore, since the order of events matters.
+    (re.compile(r"\bevt_\w+"), "evt…"),
+    # The hash of a season covers the times of its scores.
+    (re.compile(r"^[0-9a-f]{16}-[0-9a-f]{16}$"), "a hash"),
 ]
 """Secrets and ids that a server makes up."""
 
@@ -78,7 +83,7 @@ def differences(recorded: Step, found: Step, spans: Times | None = None) -> list
     With `spans` both answers were made anew: times within the same span are alike then, and so is what the servers made up.
     """
     title, old, new = recorded["title"], recorded["answer"], found["answer"]
-    if recorded.get("loose"):
+    if recorded.get("loose") or (recorded.get("varies") and spans is not None):
         old, new = shape(old), shape(new)
     return [Difference(title, *difference) for difference in unlike(plain(old, spans), plain(new, spans), "answer")]
 
@@ -106,8 +111,10 @@ def unlike(old: Any, new: Any, path: str) -> Iterator[tuple[str, Any, Any]]:
 def plain(value: Any, spans: Times | None) -> Any:
     """An answer without what is another one each time."""
     if isinstance(value, dict):
+        # The type of an error is a link to the documentation, unlike that of an event or a column.
+        varying = {*VARYING, "type"} if "code" in value else VARYING.keys()
         return {
-            name: "…" if name in VARYING and part is not None else plain(part, spans)
+            name: "…" if name in varying and part is not None else plain(part, spans)
             for name, part in value.items()
             if name not in IGNORED
         }
@@ -138,14 +145,16 @@ class Corrections:
 
     The file is a list of `{"reason", "steps"}` with patterns of titles, and `now`, which has for each path of an answer what stands
     there, or `paths`, patterns of those where anything may. One that no answer needs any more is named, so that it can go.
+    With `recordings` it applies only to those.
     """
 
     path: Path
+    recording: str
     entries: list[dict[str, Any]] = field(init=False)
     used: set[int] = field(default_factory=set)
 
     def __post_init__(self) -> None:
-        self.entries = json.loads(self.path.read_text())
+        self.entries = [entry for entry in json.loads(self.path.read_text()) if matches(self.recording, entry.get("recordings", ["*"]))]
 
     def cover(self, difference: Difference) -> bool:
         for index, entry in enumerate(self.entries):

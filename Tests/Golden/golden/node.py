@@ -12,6 +12,8 @@ from pathlib import Path
 from types import TracebackType
 from typing import Self
 
+from golden.receiver import Receiver
+
 PATIENCE = 180.0
 """Seconds after which something that should have happened never will, on a busy machine too."""
 
@@ -29,8 +31,8 @@ class Programs:
         self.laurel = laurel.resolve()
         self._folder = tempfile.TemporaryDirectory(prefix="laurel-clock-")
         self.clock = Path(self._folder.name) / "clock.so"
-        source = Path(__file__).parent.parent / "clock.c"
-        command = ["gcc", "-O1", "-shared", "-fPIC", "-o", str(self.clock), str(source), "-ldl"]
+        sources = [str(Path(__file__).parent.parent / name) for name in ("clock.c", "redirect.c")]
+        command = ["gcc", "-O1", "-shared", "-fPIC", "-o", str(self.clock), *sources, "-ldl"]
         subprocess.run(command, check=True)
 
     def environment(self, now: float) -> dict[str, str]:
@@ -58,18 +60,21 @@ class Node:
 
     def __init__(self, programs: Programs, data: Path, now: float, settings: Sequence[str] = ()) -> None:
         self.data = data
+        self._receiver = Receiver()
         self._output = ""
         self._said = threading.Condition()
-        addresses = ["http=127.0.0.1:0", "redis=127.0.0.1:0", "admin=127.0.0.1:0"]
+        addresses = ["http=127.0.0.1:0", "redis=127.0.0.1:0", "admin=127.0.0.1:0", "webhook-allow=127.0.0.1"]
         settings = [f"shards={SHARDS}", "log-segment-bytes=16777216", "shutdown-seconds=5", *addresses, *settings]
         self.process = subprocess.Popen(
             [*ENDING_WITH_PARENT, programs.laureld, "--data-dir", data, *(f"--set={setting}" for setting in settings)],
-            env=programs.environment(now), stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+            env=programs.environment(now) | {"RECEIVER_PORT": str(self._receiver.server_port)},
+            stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
         )
         self._reader = threading.Thread(target=self._read, daemon=True)
         self._reader.start()
         try:
             self.ports = {
+                "receiver": self._receiver.server_port,
                 "http": self._port(r"Laurel listens on http://\S*:(\d+)"),
                 "redis": self._port(r"Laurel speaks Redis on \S*:(\d+)"),
                 "admin": self._port(r"Laurel is administered on http://\S*:(\d+)"),
@@ -97,6 +102,7 @@ class Node:
         if self.process.returncode is None:
             self.process.kill()
             self.process.wait()
+        self._receiver.close()
         self._reader.join()
 
     def stop(self) -> None:

@@ -21,9 +21,14 @@ class Chapter:
 
 FIRST_DAY = Chapter("first-day", BEGIN)
 NEXT_DAY = Chapter("next-day", BEGIN + 25 / 24 * DAY)
+LAST_DAY = Chapter("last-day", BEGIN + 50 / 24 * DAY)
+CHAPTERS = (FIRST_DAY, NEXT_DAY, LAST_DAY)
 
-SPANS = {f"on the {day.name}": (day.begin - 60, day.begin + 3600) for day in (FIRST_DAY, NEXT_DAY)} | {
-    "when the old key ends": (BEGIN + 7200 - 60, BEGIN + 10_800)
+SPANS = {f"on the {day.name}": (day.begin - 60, day.begin + 3600) for day in CHAPTERS} | {
+    "when the old key ends": (BEGIN + 7200 - 60, BEGIN + 10_800),
+    "when a webhook is retried": (BEGIN + 72_000 - 60, BEGIN + 82_800),
+    "when it is retried again": (NEXT_DAY.begin + 72_000 - 60, NEXT_DAY.begin + 82_800),
+    "when the old secret ends": (BEGIN + DAY - 60, BEGIN + DAY + 3500),
 }
 """When a node may do what a recording asks of it. Clocks of nodes are set to the second."""
 
@@ -38,6 +43,11 @@ BACKUP = "backup"
 @dataclass
 class Recording:
     folder: Path
+
+    @property
+    def chapters(self) -> tuple[Chapter, ...]:
+        """The first release had no history, so it has no last day."""
+        return CHAPTERS[:2] if self.folder.name == "35daabc" else CHAPTERS
 
     def write(self, chapter: Chapter, played: list[Step]) -> None:
         steps.write(self.folder / f"{chapter.name}.jsonl", played)

@@ -1,6 +1,8 @@
 """What a recording consists of: requests with their answers, one a line."""
 
+import csv
 import http.client
+import io
 import json
 import re
 import time
@@ -15,11 +17,14 @@ Step = dict[str, Any]
 """A request, and what came back.
 
 - `title`: names it
-- `http` or `admin`: method and target; with `headers`, and a body as `json` or `text`
+- `http`, `admin` or `receiver`: method and target; with `headers`, and a body as `json` or `text`
 - `redis`: the words of a command; with `on`, the name of a connection
 - `save`: names for parts of the answer, which later requests have as `{{name}}`
 - `until`: asked again until one of these parts of the answer is what stands here
 - `loose`: only what kind of answer comes is compared, since it is another one each time
+- `varies`: like `loose` on a new node, but compared in full on the recorded data
+- `state`: only reads what was stored, so on the recorded data even ids and times must be the same
+- `history`: needs the history, which a backup doesn't have
 - `answer`: what came
 """
 
@@ -84,7 +89,7 @@ class Player:
         return self._connections[name].ask([self._filled(word) for word in step["redis"]])
 
     def _ask_http(self, step: Step) -> dict[str, Any]:
-        kind = "http" if "http" in step else "admin"
+        kind = next(kind for kind in ("http", "admin", "receiver") if kind in step)
         method, target = self._filled(step[kind]).split(" ", 1)
         if kind == "admin":
             target = "/admin/v1" + target
@@ -120,6 +125,8 @@ def content_of(kind: str, content: bytes) -> dict[str, Any]:
             return {"json": json.loads(content)}
         except ValueError:
             return {"text": content.decode(errors="replace")}
+    if "csv" in kind:
+        return {"bytes": True, "rows": list(csv.DictReader(io.StringIO(content.decode())))}
     return {"bytes": True}
 
 

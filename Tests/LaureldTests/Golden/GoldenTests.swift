@@ -21,8 +21,8 @@ extension RealProcess {
             try python(["check.py", what, Laureld.binary(), builtProduct("laurel"), recording])
         }
 
-        @Test("There is one of the first version whose data must always open")
-        func first() { #expect(Self.recordings.contains("35daabc")) }
+        @Test("Each release whose data must always open has a recording", arguments: ["35daabc", "a418e0b5"])
+        func recorded(release: String) { #expect(Self.recordings.contains(release)) }
 
         @Test(
             "The data directory opens whole, after a crash and after a stop, and is written on; so does the backup",

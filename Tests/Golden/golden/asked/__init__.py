@@ -1,12 +1,14 @@
 """What a recording asks: every route, every command, and whatever makes a record or a row of another kind.
 
-Two days. The first one ends with a crash, so that everything is in the log alone; on the next one seasons have ended, keys have expired,
-and the node stops in order. Each ends with questions about all that there is.
+Three days. The first one ends with a crash, so that everything is in the log alone; on the next one seasons have ended, keys have expired,
+and the node stops in order. Both end with questions about all that there is. The last day uses what was left waiting in the history.
 """
 
-from golden.asked.commands import commands
+from golden.asked import history
+from golden.asked.commands import commands, redis_project
 from golden.asked.contests import contests
 from golden.asked.control import control, operations
+from golden.asked.history import last_day
 from golden.asked.moderation import moderation
 from golden.asked.reading import readings, searches, state, streams
 from golden.asked.reports import reports
@@ -14,12 +16,12 @@ from golden.asked.requests import admin, http, redis, score, submit
 from golden.asked.scores import SEALED, boards, removals, scores, submissions, uploads
 from golden.steps import Step
 
-__all__ = ["first_day", "next_day", "state"]
+__all__ = ["first_day", "last_day", "next_day", "state"]
 
 
 def first_day() -> list[Step]:
     parts = (control, boards, scores, submissions, uploads, commands, removals, moderation, contests, readings, searches, streams,
-             reports, operations)  # fmt: skip
+             reports, operations, redis_project, history.first_day)  # fmt: skip
     return [step for part in parts for step in part()]
 
 
@@ -38,4 +40,5 @@ def next_day() -> list[Step]:
         redis("ZREM arena eve"),
         admin("PATCH /projects/race/settings", "fewer settings", json={"filter": None, "cors_origins": None}),
         admin("POST /projects/race/keys", "a key of the next day", json={"name": "late"}),
+        *history.next_day(),
     ]

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from golden.asked.requests import BEGIN, FAR, redis
+from golden.asked.requests import BEGIN, FAR, admin, redis
 from golden.steps import Step
 
 
@@ -162,3 +162,24 @@ def connections() -> Iterator[Step]:
     yield redis("FLUSHALL", on="c")
     yield redis("RESET", on="c")
     yield redis("QUIT", on="c")
+
+
+def redis_project() -> Iterator[Step]:
+    """The same transaction in a project whose keys are in one shard, and across the shards of another."""
+    yield admin("POST /tenants/default/projects", "a project for Redis", json={"id": "shop~redis", "name": "Shop"})
+    key = {"name": "shop-key", "scopes": ["read", "write", "admin"]}
+    yield admin("POST /projects/shop~redis/keys", "make shop-key", json=key, save={"shop-key": "json.key"})
+    yield redis("AUTH {{shop-key}}", on="shop")
+    for connection in ("shop", "a"):
+        for command in ("MULTI", "ZADD week 120 ann 90 bob", "HSET names ann Ann", "INCR visits", "EXEC", "RENAME week archive"):
+            yield redis(command, on=connection)
+
+
+def values_state() -> Iterator[Step]:
+    for question in ("MGET motto games empty lock ticket", "EXPIRETIME lock", "HGETALL {t}ann", "HGETALL {t}one", "SMEMBERS {t}known",
+                     "EXPIRETIME {t}known", "SMEMBERS {t}clan", "ZRANGE unusual 0 -1"):  # fmt: skip
+        yield redis(question)
+    yield redis("AUTH {{shop-key}}", on="shop")
+    for connection in ("shop", "a"):
+        for question in ("ZRANGE archive 0 -1 WITHSCORES", "EXISTS week", "HGETALL names", "GET visits"):
+            yield redis(question, on=connection)

@@ -2,6 +2,8 @@
 
 from collections.abc import Iterator
 
+from golden.asked import history
+from golden.asked.commands import values_state
 from golden.asked.contests import contest_state
 from golden.asked.moderation import moderation_state
 from golden.asked.requests import admin, http, redis
@@ -78,6 +80,8 @@ def state() -> Iterator[Step]:
     for key in ("arena", "{t}from", "{t}to", "lasting", "short"):
         yield redis(f"ZRANGE {key} 0 -1 WITHSCORES")
         yield redis(f"PEXPIRETIME {key}")
+    yield from values_state()
+    yield from history.state()
     yield from moderation_state()
     yield from contest_state()
     yield from control_state()
@@ -89,6 +93,6 @@ def control_state() -> Iterator[Step]:
         "/tokens/{{token-id}}", "/projects?all=true", "/projects/race", "/projects/race/settings", "/projects/race/limits",
         "/projects/default/limits",
         "/projects/race/filter", "/projects/race/keys?all=true", "/keys/{{game-key-id}}", "/plans", "/plans/own", "/audit?limit=1000",
-        "/projects/race/anomalies", "/anomalies",
+        "/projects/race/anomalies", "/anomalies", "/plans/own/prices", "/tenants/acme/budgets",
     ):  # fmt: skip
         yield admin(f"GET {target}")

@@ -31,7 +31,7 @@ def billing() -> Iterator[Step]:
 
 
 def webhooks() -> Iterator[Step]:
-    """Only refusals: a recording has no server that could take deliveries."""
+    """Refusals. webhooks.py has endpoints that exist."""
     endpoints = "/projects/race/endpoints"
     yield admin(f"POST {endpoints}", json={"url": "not an address"})
     yield admin(f"GET {endpoints}")

@@ -21,7 +21,7 @@ from proxy import Proxy
 
 Document = dict[str, Any]
 REPOSITORY = Path(__file__).resolve().parents[2]
-PROGRAMS = Path(os.environ.get("LAUREL_PROGRAMS", REPOSITORY / ".build/debug"))
+PROGRAMS = Path(os.environ.pop("LAUREL_PROGRAMS", REPOSITORY / ".build/debug"))
 PATIENCE = int(os.environ.get("SDK_PATIENCE", "120"))
 SECRET = "a-secret-of-at-least-32-characters"
 SUM = {"columns": [{"type": "integer", "operator": "sum"}]}

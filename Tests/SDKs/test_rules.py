@@ -86,6 +86,25 @@ class Rules(Stage):
             sent_at, body = record.read_text().split("\n")
             record.write_text(f"{int(sent_at) and int(sent_at) - hours * 3_600_000}\n{body}")
 
+    def test_the_queue_of_an_earlier_release_is_drained(self) -> None:
+        recordings = sorted(REPOSITORY.glob("Tests/Golden/*/queues.json"))
+        self.assertTrue(recordings)
+        sdk = {"python_async": "python", "unity": "csharp"}.get(self.client, self.client)
+        for recording in recordings:
+            self.create("race", SUM)
+            self.create("best")
+            options = self.options()
+            for name, text in json.loads(recording.read_text())[sdk].items():
+                (self.store / name).write_bytes(text.encode())
+            # Older than the server remembers, even on the day of the recording.
+            self.age_records(24 * 365)
+            with Driver(self.client, options) as driver:
+                self.assertEqual(driver.call("flush")["count"], 0)
+                self.assertEqual([event["event"] for event in driver.events], ["sent bob", "sent änn", "sent änn"])
+            self.assertEqual([self.scores("best"), self.scores("race")], [{"bob": 1.5}, {"änn": 12}])
+            entry = self.ask("GET", "/v1/leaderboards/race/top?metadata=true")["entries"][0]
+            self.assertEqual((entry["metadata"], entry["updated_at"]), ({"car": "rød"}, "2023-11-14T22:13:20.123Z"))
+
     def test_each_try_is_signed_anew(self) -> None:
         self.create("race", SUM)
         self.configure(submit_secret=SECRET)

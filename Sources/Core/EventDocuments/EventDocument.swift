@@ -120,16 +120,18 @@ extension JSONWriter {
         case .removal(let removal):
             if let score = removal.score { self.score(score) }
             if let rank = removal.rank { member("rank", rank) }
-        case .seasonOpened(let window, let season):
+        case .seasonOpened(let window, let season, let isBackfill):
             member("window", window)
             member("season", season.id)
             member("starts_at", season.start)
             member("ends_at", season.end)
+            if isBackfill { member("backfill", true) }
         case .seasonClosed(let end):
             member("window", end.window)
             member("season", end.season)
             member("entries", end.entryCount)
             member("hash", end.content.description)
+            if end.isBackfill { member("backfill", true) }
             if let first = end.first {
                 name("first")
                 array(first) { writer, entry in

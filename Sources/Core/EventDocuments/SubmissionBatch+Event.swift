@@ -60,6 +60,9 @@ extension SubmissionBatch {
             } else if name.equals("operator") {
                 let other = SubmissionTerms.Override(rawValue: try scanner.string().string)
                 changeTerms(of: &submission) { $0.override = other }
+            } else if name.equals("windows") {
+                let late = try lateSeasons(&scanner)
+                if !late.isEmpty { submission.lateSeasons = append(late) }
             } else if name.equals("dimensions") {
                 submission.attributes = try attributes(&scanner)
             } else {
@@ -81,6 +84,29 @@ extension SubmissionBatch {
         try scanner.beginArray()
         while try scanner.nextElement(&isFirst) { score.append(Column.Value(try scanner.number())) }
         return score
+    }
+
+    /// The seasons that the score was late for, so that it stays out of them.
+    private func lateSeasons(_ scanner: inout JSONScanner) throws(JSONError) -> [UInt8] {
+        var late: [UInt8] = []
+        var isFirstWindow = true
+        try scanner.beginArray()
+        while try scanner.nextElement(&isFirstWindow) {
+            var (window, season, isLate, isFirst) = ("", "", false, true)
+            try scanner.beginObject()
+            while let name = try scanner.nextName(&isFirst) {
+                if name.equals("window") {
+                    window = try scanner.string().string
+                } else if name.equals("season") {
+                    season = try scanner.string().string
+                } else {
+                    if name.equals("late") { isLate = true }
+                    try scanner.skipValue()
+                }
+            }
+            if isLate { late += Submission.lateSeason(season, of: window) }
+        }
+        return late
     }
 
     /// Pairs of name and value, each after a byte with its length.

@@ -5,6 +5,8 @@ package import Leaderboards
 package struct SubmissionBatch: Sendable {
     package var bytes: [UInt8]
     package var submissions: [Submission]
+    /// How far back the scores may be dated, if they come from a player's device. Nil if their times are trusted.
+    package var offlineSecondsMax: Int?
 
     package init(bytes: [UInt8] = [], submissions: [Submission] = []) {
         self.bytes = bytes
@@ -67,6 +69,8 @@ package struct Submission: Sendable {
     package var requestKey = Slice.absent
     /// Encoded `SubmissionTerms`.
     package var terms = Slice.absent
+    /// For a draft, the seasons that the score was late for when it first arrived: see `lateSeason`.
+    package var lateSeasons = Slice.absent
     /// 1-based line number in an upload; 0 without one.
     package var line: UInt64 = 0
 

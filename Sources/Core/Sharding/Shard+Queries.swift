@@ -21,11 +21,13 @@ extension Shard {
         let range: Range<Int>
         switch request {
         case .from(let offset, let limit):
-            if let viewer { view.show(viewer) }
+            if let viewer, !isReadByPlayer { view.show(viewer) }
             let start = min(max(offset, 0), view.total)
             range = start..<min(start + limit, view.total)
         case .around(let user, let radius):
-            guard let slot = view.slot(of: user), let index = view.index(of: slot) else {
+            guard let slot = view.slot(of: user), let index = view.index(of: slot),
+                !(isReadByPlayer && view.isHidden(slot))
+            else {
                 throw .unknownUser
             }
             view.show(user)

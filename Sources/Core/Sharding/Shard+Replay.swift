@@ -55,12 +55,12 @@ extension Shard {
             try checkRedefinition(operation)
             apply(operation)
         case .deleteLeaderboard: try replayDeletion(from: &reader, list)
-        case .openSeason:
-            let operation = try OpenSeasonOperation(from: &reader)
+        case .openSeason, .openBackfill:
+            let operation = try OpenSeasonOperation(from: &reader, tag)
             try require(operation.leaderboard, load)
             apply(operation)
         case .submit: try replaySubmission(from: &reader, goesByTime: false, load)
-        case .submitByTime: try replaySubmission(from: &reader, goesByTime: true, load)
+        case .submitByTime, .submitLate: try replaySubmission(from: &reader, goesByTime: true, load)
         case .orderByTime:
             let number = UInt32(truncatingIfNeeded: try reader.readVarint())
             try require(number, load)
@@ -80,10 +80,11 @@ extension Shard {
             let operation = try RemovalOperation(from: &reader)
             try require(operation.leaderboard, load)
             guard apply(operation) else { throw ReplayError.outcomeDiffers("removal of an unknown member") }
-        case .closeSeason, .sealSeason:
+        case .closeSeason, .sealSeason, .sealBackfill:
             var operation = try CloseSeasonOperation(from: &reader)
             try require(operation.leaderboard, load)
-            if tag == .sealSeason {
+            operation.isBackfill = tag == .sealBackfill
+            if tag != .closeSeason {
                 let columns = residentLeaderboard(operation.leaderboard).definition.columns
                 try operation.readFirst(from: &reader, columns.map(\.type))
             }

@@ -3,6 +3,8 @@ import Leaderboards
 // A season opens with its first score, and closes exactly once after its end. Both are operations in a record, so that
 // all replicas agree on the moment.
 extension Shard {
+    var marksLateness: Bool { mayUseNewOperations && mayMarkLateness }
+
     /// Seals an open season.
     func close(_ slot: Leaderboard.SeasonSlot, of leaderboard: Leaderboard, into record: inout RecordBuilder) {
         let board = leaderboard.takeSnapshot(for: slot) ?? slot.board
@@ -11,10 +13,12 @@ extension Shard {
             entryCount: board?.count ?? 0, content: board?.content ?? .zero)
         // Nobody is told of parts.
         if mayUseNewOperations, !leaderboard.isPart { operation.first = board.map(leaderboard.firstEntries) ?? [] }
+        let isBackfill = leaderboard.isBackfill(slot)
+        operation.isBackfill = isBackfill && marksLateness && operation.first != nil
         begin(operation.tag, in: &record)
         operation.write(to: &record.writer)
         apply(operation)
-        fixRewards(of: slot, in: leaderboard, into: &record)
+        if !isBackfill { fixRewards(of: slot, in: leaderboard, into: &record) }
         dropSeasons(of: slot.window, leaderboard, into: &record)
     }
 
@@ -85,7 +89,9 @@ extension Shard {
         guard let season = leaderboard.season(of: window, at: at), !leaderboard.isTooOld(season, of: window.name) else {
             return nil
         }
-        if leaderboard.openSeasonCount(of: window.name) >= settings.openSeasonCountMax {
+        // Only backfills are limited, so that they never keep the running season from opening.
+        if window.isFinal(season, at: now), leaderboard.openSeasonCount(of: window.name) >= settings.openSeasonCountMax
+        {
             throw .limitReached(what: "open seasons of a window", limit: settings.openSeasonCountMax)
         }
         return season
@@ -96,12 +102,13 @@ extension Shard {
     ) {
         var closesAt = window.closing(of: season) ?? .never
         let now = leaderboard.time(at: record.time)
-        if closesAt <= now { closesAt = now.advanced(by: settings.backfillGrace) }
+        let isFinal = window.isFinal(season, at: now)
+        if isFinal { closesAt = now.advanced(by: settings.backfillGrace) }
         if leaderboard.isDraft, closesAt != .never { closesAt = closesAt.advanced(by: Self.draftGrace) }
         let operation = OpenSeasonOperation(
             leaderboard: leaderboard.number, window: window.name, season: season.id, start: season.start,
-            end: season.end ?? .never, closesAt: closesAt)
-        begin(.openSeason, in: &record)
+            end: season.end ?? .never, closesAt: closesAt, isBackfill: isFinal && marksLateness && !leaderboard.isPart)
+        begin(operation.tag, in: &record)
         operation.write(to: &record.writer)
         apply(operation)
     }
@@ -109,6 +116,10 @@ extension Shard {
     func apply(_ operation: OpenSeasonOperation) {
         let leaderboard = residentLeaderboard(operation.leaderboard)
         leaderboard.openSeason(operation)
+        if operation.isBackfill {
+            let key = SeasonNote(window: operation.window, season: operation.season).backfill
+            leaderboard.changeNotes { $0[key] = [] }
+        }
         changed(leaderboard)
     }
 
@@ -116,6 +127,10 @@ extension Shard {
         let leaderboard = residentLeaderboard(operation.leaderboard)
         guard let index = leaderboard.index(ofSeason: operation.season, window: operation.window) else { return }
         leaderboard.closeSeason(at: index)
+        if operation.isBackfill {
+            let key = leaderboard.seasons[index].note.backfill
+            leaderboard.changeNotes { $0.removeAll(withPrefix: key) }
+        }
         changed(leaderboard)
     }
 

@@ -35,7 +35,9 @@ extension Shard {
                 do throws(Refusal) {
                     let known = lookahead.slot(of: index, in: self)
                     outcomes.append(
-                        try submit(submission, in: bytes, project: project, known: known, into: &record))
+                        try submit(
+                            submission, in: bytes, project: project, offlineSecondsMax: batch.offlineSecondsMax,
+                            known: known, into: &record))
                 } catch {
                     outcomes.append(SubmissionOutcome(status: .refused(error)))
                 }
@@ -64,7 +66,8 @@ extension Shard {
     }
 
     func submit(
-        _ submission: Submission, in bytes: UnsafeRawBufferPointer, project: String, known: UInt32? = nil,
+        _ submission: Submission, in bytes: UnsafeRawBufferPointer, project: String, offlineSecondsMax: Int?,
+        known: UInt32? = nil,
         _ passage: Passage = .usual, into record: inout RecordBuilder
     ) throws(Refusal) -> SubmissionOutcome {
         let leaderboard = try target(bytes[submission.leaderboard], project: project, at: record.time)
@@ -95,8 +98,29 @@ extension Shard {
                 return outcome
             }
         }
+        if marksLateness { operation.lateSeasons = bytes[submission.lateSeasons] }
+        guard let offlineSecondsMax, operation.at < now, marksLateness, !leaderboard.isPlainSet else {
+            return try submit(&operation, to: leaderboard, known: known, passage, into: &record)
+        }
+        let claimed = operation.at
+        operation.at = max(claimed, now.advanced(by: .seconds(-offlineSecondsMax)))
+        return try leaderboard.lateSeasons(claimed: claimed, granted: operation.at, now: now).withUnsafeBytes { late in
+            var operation = operation
+            operation.lateSeasons = late
+            return Result { () throws(Refusal) in
+                try submit(&operation, to: leaderboard, known: known, passage, into: &record)
+            }
+        }.get()
+    }
+
+    /// Checks and enters a submission whose time is settled.
+    @inline(__always)
+    private func submit(
+        _ operation: inout SubmissionOperation, to leaderboard: Leaderboard, known: UInt32?, _ passage: Passage,
+        into record: inout RecordBuilder
+    ) throws(Refusal) -> SubmissionOutcome {
         if passage.isChecked { try requireLeave(for: operation, in: leaderboard, at: record.time) }
-        if passage == .trial { return try rehearse(operation, in: leaderboard, at: now) }
+        if passage == .trial { return try rehearse(operation, in: leaderboard, at: leaderboard.time(at: record.time)) }
         // The scores of a draft were admitted before, and name their cohorts.
         if leaderboard.form.isTournament, !leaderboard.isPart, passage != .promised {
             return try play(operation, in: leaderboard, into: &record)
@@ -123,7 +147,7 @@ extension Shard {
         throws(Refusal) -> SubmissionOutcome
     {
         if leaderboard.form.isTournament { _ = try Round(of: leaderboard, at: now).seat(for: operation) }
-        for window in leaderboard.definition.windows {
+        for window in leaderboard.definition.windows where operation.lateSeason(of: window.name) == nil {
             _ = try seasonToOpen(of: window, at: operation.at, in: leaderboard, now: now)
         }
         do { try leaderboard.check(operation) } catch { throw .score(error) }
@@ -147,7 +171,7 @@ extension Shard {
         }
         let outcome = try enter(operation, into: leaderboard, known: known, &record)
         if hasParts { try submitToParts(operation, of: leaderboard, into: &record) }
-        if leaderboard.tail != nil { leaderboard.tail!.append(operation) }
+        if leaderboard.tail != nil { leaderboard.tail!.append(operation, outcome) }
         return outcome
     }
 
@@ -196,7 +220,7 @@ extension Shard {
         for operation: SubmissionOperation, _ leaderboard: Leaderboard, into record: inout RecordBuilder
     ) throws(Refusal) {
         var missing: [(window: WindowDefinition, season: Season)] = []
-        for window in leaderboard.definition.windows {
+        for window in leaderboard.definition.windows where operation.lateSeason(of: window.name) == nil {
             if let season = try seasonToOpen(
                 of: window, at: operation.at, in: leaderboard, now: leaderboard.time(at: record.time))
             {

@@ -1,3 +1,4 @@
+import Leaderboards
 import LogRecords
 
 /// Limits of a shard. All nodes of a cluster must have the same ones, because outcomes depend on them.
@@ -12,8 +13,8 @@ package struct ShardSettings: Hashable, Sendable {
     package var backfillGrace: Duration = .seconds(24 * 60 * 60)
     /// Maximum number of leaderboards in a shard.
     package var leaderboardCountMax = 1 << 20
-    /// Maximum number of open seasons per window: the current one, and those of a backfill.
-    package var openSeasonCountMax = 1000
+    /// A backfill opens no more seasons while a window has this many open ones.
+    package var openSeasonCountMax = WindowDefinition.openSeasonCountMax
 
     /// How commands share the space of a log record. Affects what is refused but no outcomes, so nodes may differ.
     package var records = RecordRoom()

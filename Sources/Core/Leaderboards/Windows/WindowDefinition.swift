@@ -100,6 +100,9 @@ extension WindowDefinition {
 
     /// When a season stops accepting scores: `grace` after its end. Nil if it never ends.
     package func closing(of season: Season) -> Timestamp? { season.end?.advanced(by: grace) }
+
+    /// The number of open seasons at which a backfill stops.
+    package static let openSeasonCountMax = 1000
 }
 
 private func isNameByte(_ byte: UInt8) -> Bool {

@@ -25,7 +25,7 @@ extension Leaderboard {
         for season in seasons {
             switch season {
             case .open(let board, let plan): outcome.windows.append(enter(plan, operation, known, intoSeason: board))
-            case .sealed(let slot): outcome.windows.append(.late(slot, score: operation.score))
+            case .late(let window, let id): outcome.windows.append(.late(for: id, of: window, score: operation.score))
             }
         }
         return outcome
@@ -46,7 +46,7 @@ extension Leaderboard {
 
     private enum SeasonPlan {
         case open(Board, Plan)
-        case sealed(SeasonSlot)
+        case late(window: String, season: String)
 
         var isAccepted: Bool {
             if case .open(_, let plan) = self { return plan.change.isAccepted }
@@ -82,7 +82,7 @@ extension Leaderboard {
         _ operation: SubmissionOperation, for member: UInt32?
     ) throws(ScoreError) -> [SeasonPlan] {
         var plans: [SeasonPlan] = []
-        if let indices = openSeasons(at: operation.at) {
+        if operation.lateSeasons.isEmpty, let indices = openSeasons(at: operation.at) {
             plans.reserveCapacity(indices.count)
             for index in indices {
                 guard let board = seasonSlots[index].board else { continue }
@@ -91,11 +91,15 @@ extension Leaderboard {
             return plans
         }
         for window in definition.windows where window.snapshotsKept == nil {
+            if let season = operation.lateSeason(of: window.name) {
+                plans.append(.late(window: window.name, season: season))
+                continue
+            }
             guard let index = index(ofSeasonAt: operation.at, window: window.name) else { continue }
             if let board = seasons[index].board, !seasons[index].isClosed {
                 plans.append(.open(board, try plan(operation, for: member, in: board)))
             } else if operation.goesByTime {
-                plans.append(.sealed(seasons[index]))
+                plans.append(.late(window: window.name, season: seasons[index].season.id))
             }
         }
         return plans
@@ -210,9 +214,9 @@ extension Leaderboard {
 }
 
 extension WindowOutcome {
-    /// The outcome for a season that was sealed before the score arrived.
-    fileprivate static func late(_ slot: Leaderboard.SeasonSlot, score: Score) -> WindowOutcome {
+    /// The outcome for a season that the score is too late for.
+    fileprivate static func late(for season: String, of window: String, score: Score) -> WindowOutcome {
         WindowOutcome(
-            window: slot.window, season: slot.season.id, accepted: false, score: score, rank: nil, previousRank: nil)
+            window: window, season: season, accepted: false, score: score, rank: nil, previousRank: nil)
     }
 }

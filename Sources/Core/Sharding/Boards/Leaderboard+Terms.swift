@@ -10,6 +10,9 @@ extension Leaderboard {
         if isPart { return }
         if terms.build == nil, builds.isRequired { throw .objection(.buildRefused) }
         guard let condition = terms.condition else { return }
+        if let window = condition.window, let season = operation.lateSeason(of: window) {
+            throw .seasonClosed(window: window, season: season)
+        }
         let board = try board(of: condition.window, at: operation.at)
         let entry = members.table.find(operation.user).flatMap { board?.slot(of: $0) }.flatMap { board?.score(of: $0) }
         let holds: Bool

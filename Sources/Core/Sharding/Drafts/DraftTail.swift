@@ -13,7 +13,7 @@ struct DraftTail {
 
     var count: Int { batch.count - first }
 
-    mutating func append(_ operation: SubmissionOperation) {
+    mutating func append(_ operation: SubmissionOperation, _ outcome: SubmissionOutcome) {
         guard count <= Self.countMax, filter.admits(operation.user, at: operation.at) else { return }
         var submission = Submission()
         submission.user = batch.append(operation.user)
@@ -22,6 +22,8 @@ struct DraftTail {
         if !operation.metadata.isEmpty { submission.metadata = batch.append(operation.metadata) }
         if !operation.attributes.isEmpty { submission.attributes = batch.append(operation.attributes) }
         if !operation.terms.isEmpty { submission.terms = batch.append(operation.terms) }
+        let late = outcome.windows.filter(\.isLate).flatMap { Submission.lateSeason($0.season, of: $0.window) }
+        if !late.isEmpty { submission.lateSeasons = batch.append(late) }
         batch.submissions.append(submission)
     }
 

@@ -95,10 +95,10 @@ package struct EventDecoder: Sendable {
             guard let board = try boards.board(number) else { return }
             boards.change(number, to: nil)
             add(.leaderboardDeleted, of: board, .deletion)
-        case .openSeason: try openSeason(try OpenSeasonOperation(from: &reader), boards)
-        case .closeSeason, .sealSeason: try closeSeason(tag, from: &reader, boards)
+        case .openSeason, .openBackfill: try openSeason(try OpenSeasonOperation(from: &reader, tag), boards)
+        case .closeSeason, .sealSeason, .sealBackfill: try closeSeason(tag, from: &reader, boards)
         case .submit: try readSubmission(from: &reader, boards, goesByTime: false)
-        case .submitByTime: try readSubmission(from: &reader, boards, goesByTime: true)
+        case .submitByTime, .submitLate: try readSubmission(from: &reader, boards, goesByTime: true)
         case .removeEntry:
             let removal = try RemovalOperation(from: &reader)
             guard let board = try boards.board(removal.leaderboard) else { return }
@@ -211,7 +211,7 @@ extension EventDecoder {
         let season = Season(id: opening.season, start: opening.start, end: opening.end.orNil)
         add(
             .seasonOpened, board: place(of: opening.window, in: board), of: board,
-            .seasonOpened(window: opening.window, season))
+            .seasonOpened(window: opening.window, season, isBackfill: opening.isBackfill))
     }
 
     private mutating func closeSeason(
@@ -219,13 +219,13 @@ extension EventDecoder {
     ) throws {
         var closing = try CloseSeasonOperation(from: &reader)
         guard let board = try boards.board(closing.leaderboard) else { return }
-        if tag == .sealSeason { try closing.readFirst(from: &reader, board.types) }
+        if tag != .closeSeason { try closing.readFirst(from: &reader, board.types) }
         add(
             .seasonClosed, board: place(of: closing.window, in: board), of: board,
             .seasonClosed(
                 FeedEvent.End(
                     window: closing.window, season: closing.season, entryCount: closing.entryCount,
-                    content: closing.content, first: closing.first)))
+                    content: closing.content, first: closing.first, isBackfill: tag == .sealBackfill)))
     }
 
     /// A window that was removed from the definition still has seasons to be closed.

@@ -27,7 +27,7 @@ package struct FeedEvent: Hashable, Sendable {
         case removal(Removal)
         /// A member who was hidden or shown.
         case mark(user: [UInt8])
-        case seasonOpened(window: String, Season)
+        case seasonOpened(window: String, Season, isBackfill: Bool)
         case seasonClosed(End)
         case seasonRemoved(window: String, season: String)
         /// The version of the definition from now on.
@@ -100,18 +100,22 @@ package struct FeedEvent: Hashable, Sendable {
         package var content: ContentHash
         /// The first entries that others see. Nil in older records.
         package var first: [Entry]?
+        /// The season got its first score when it was already final, and has no rewards.
+        package var isBackfill: Bool
 
         /// How many of them there are at most.
         package static let firstCountMax = 100
 
         package init(
-            window: String, season: String, entryCount: Int, content: ContentHash, first: [Entry]? = nil
+            window: String, season: String, entryCount: Int, content: ContentHash, first: [Entry]? = nil,
+            isBackfill: Bool = false
         ) {
             self.window = window
             self.season = season
             self.entryCount = entryCount
             self.content = content
             self.first = first
+            self.isBackfill = isBackfill
         }
     }
 

@@ -37,6 +37,8 @@ struct SeasonNote {
     /// A cohort as it was opened.
     func cohort(named name: [UInt8]) -> NoteKey<Cohort> { NoteKey(in: prefix, "k", name) }
 
+    /// An empty note that marks a backfill until it is sealed.
+    var backfill: [UInt8] { NoteKey<Field>(in: prefix, "b").bytes }
     /// The rewards as they were when the season was sealed.
     var rewards: NoteKey<[Reward]> { NoteKey(in: prefix, "r") }
     func claim(of user: [UInt8]) -> NoteKey<Claim> { NoteKey(in: prefix, "c", user) }

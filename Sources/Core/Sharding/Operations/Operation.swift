@@ -38,6 +38,9 @@ enum OperationTag: UInt8 {
     case rename = 32
     case derive = 33
     case trim = 34
+    case submitLate = 35
+    case openBackfill = 36
+    case sealBackfill = 37
 }
 
 /// The start of a data record's payload.

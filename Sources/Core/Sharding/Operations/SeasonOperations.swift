@@ -9,6 +9,8 @@ import Leaderboards
 //   closing: varint entries at the end, u64 × 2 content hash of the board
 //   only 24: varint rows, then the first ones that others see: run user, varint rank, 8 bytes for each column
 //
+// Operations 36 and 37 are 4 and 24 for a backfill.
+//
 // Operations 23 and 25 remove a sealed season, with the first three of these. 23 is for snapshots. 25 also has
 //
 //   varint  bytes of metadata that go with it
@@ -26,6 +28,9 @@ struct OpenSeasonOperation: Hashable {
     /// When the season may close: after its end and the window's grace period, but at least a day after it was opened
     /// if that was later.
     var closesAt: Timestamp
+    var isBackfill = false
+
+    var tag: OperationTag { isBackfill ? .openBackfill : .openSeason }
 
     func write(to writer: inout ByteWriter) {
         writer.writeVarint(UInt64(leaderboard))
@@ -38,7 +43,8 @@ struct OpenSeasonOperation: Hashable {
 }
 
 extension OpenSeasonOperation {
-    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+    init(from reader: inout ByteReader, _ tag: OperationTag = .openSeason) throws(ByteReader.Problem) {
+        isBackfill = tag == .openBackfill
         leaderboard = UInt32(truncatingIfNeeded: try reader.readVarint())
         window = try reader.readString()
         season = try reader.readString()
@@ -57,8 +63,9 @@ struct CloseSeasonOperation: Hashable {
     var content: ContentHash
     /// The first entries, as others see them. Nil in the older form.
     var first: [Entry]?
+    var isBackfill = false
 
-    var tag: OperationTag { first == nil ? .closeSeason : .sealSeason }
+    var tag: OperationTag { first == nil ? .closeSeason : isBackfill ? .sealBackfill : .sealSeason }
 
     func write(to writer: inout ByteWriter) {
         writer.writeVarint(UInt64(leaderboard))
@@ -85,7 +92,7 @@ extension CloseSeasonOperation {
         content = try ContentHash(from: &reader)
     }
 
-    /// Reads the first entries, which only operation 24 has.
+    /// Reads the first entries, which operation 7 lacks.
     mutating func readFirst(from reader: inout ByteReader, _ types: [Column.ValueType]) throws(ByteReader.Problem) {
         var first: [Entry] = []
         for _ in 0..<(try reader.readCount(atMost: FeedEvent.End.firstCountMax)) {

@@ -2,7 +2,7 @@ import Leaderboards
 
 // A batch, between nodes and while it waits for a transaction:
 //
-//   run     the texts
+//   run     the texts, possibly with a trailer (SubmissionBatch+Trailer)
 //   varint  submissions, then for each:
 //             leaderboard, user, metadata, attributes, request key: varint place in the texts, varint length
 //             the score
@@ -12,10 +12,10 @@ extension SubmissionBatch: ByteCoded {
     private static let texts: [any WritableKeyPath<Submission, Submission.Slice> & Sendable] = [
         \.leaderboard, \.user, \.metadata, \.attributes, \.requestKey,
     ]
-    private static let allTexts = texts + [\Submission.terms]
+    static let allTexts = texts + [\Submission.terms, \Submission.lateSeasons]
 
     package func write(to writer: inout ByteWriter) {
-        writer.writeRun(bytes)
+        writer.writeRun(textsWithTrailer)
         writer.writeVarint(UInt64(count))
         for submission in submissions {
             for text in Self.texts { write(submission[keyPath: text], to: &writer) }
@@ -40,6 +40,7 @@ extension SubmissionBatch: ByteCoded {
             guard flags < 4, isWellFormed(submission) else { throw .invalid("submission") }
             submissions.append(submission)
         }
+        try readTrailer()
     }
 
     private func write(_ slice: Submission.Slice, to writer: inout ByteWriter) {
@@ -73,6 +74,7 @@ extension SubmissionBatch {
     /// Some of the submissions, with only their own texts.
     package func picking(_ indices: [Int]) -> SubmissionBatch {
         var part = SubmissionBatch()
+        part.offlineSecondsMax = offlineSecondsMax
         part.submissions.reserveCapacity(indices.count)
         for index in indices {
             var submission = submissions[index]

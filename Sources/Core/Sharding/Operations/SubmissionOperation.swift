@@ -1,19 +1,21 @@
 import Leaderboards
 
-// Operation 5, a submission ordered among equal scores by arrival, and operation 12, one ordered by time:
+// Operation 5, a submission ordered among equal scores by arrival, and operation 12, one ordered by time. Operation 35
+// is 12 with late seasons:
 //
 //   varint  leaderboard number
 //   varint  definition version at that time
 //   i64     time of the score, milliseconds since 1970
-//   u8      flags: 1 metadata, 2 attributes, 4 request key, 8 terms
+//   u8      flags: 1 metadata, 2 attributes, 4 request key, 8 terms, 16 late seasons
 //   run     user
 //   u8      columns, then 8 bytes each: the submitted value in the column's type
 //   run     metadata, if flagged
 //   run     attributes, if flagged: pairs of name and value, each after a length byte
 //   run     request key, if flagged, then u64 fingerprint of the submission
 //   run     terms, if flagged (SubmissionTerms+Codec)
+//   run     late seasons, if flagged: pairs of window and season id, each after a length byte
 //   then    the outcome (SubmissionOutcome+Codec)
-//   12 only: a run for each dimension: the member's value afterwards, empty for none
+//   not 5: a run for each dimension: the member's value afterwards, empty for none
 //
 /// A submission in which everything is determined. Its texts belong to the batch or record that it came from.
 struct SubmissionOperation {
@@ -27,11 +29,22 @@ struct SubmissionOperation {
     var requestKey = UnsafeRawBufferPointer(start: nil, count: 0)
     var fingerprint: UInt64 = 0
     var terms = UnsafeRawBufferPointer(start: nil, count: 0)
+    /// The windows that the score doesn't count in, whatever `at` is, each with the season that the outcome names.
+    var lateSeasons = UnsafeRawBufferPointer(start: nil, count: 0)
     /// Whether the score's time decides about its place and about `latest` columns, and only accepted runs change the
     /// member's dimensions.
     var goesByTime = false
 
-    var tag: OperationTag { goesByTime ? .submitByTime : .submit }
+    var tag: OperationTag { !lateSeasons.isEmpty ? .submitLate : goesByTime ? .submitByTime : .submit }
+
+    /// The id of the window's season in `lateSeasons`, if there is one.
+    func lateSeason(of window: String) -> String? {
+        var found: String?
+        _ = forEachAttribute(in: lateSeasons) { name, season in
+            if name.elementsEqual(window.utf8) { found = String(decoding: season, as: UTF8.self) }
+        }
+        return found
+    }
 
     func write(to writer: inout ByteWriter) {
         writer.writeVarint(UInt64(leaderboard))
@@ -39,7 +52,8 @@ struct SubmissionOperation {
         writer.write(at.milliseconds)
         let flags: UInt8 =
             (metadata.isEmpty ? 0 : 1) | (attributes.isEmpty ? 0 : 2) | (requestKey.isEmpty ? 0 : 4)
-        writer.write(terms.isEmpty ? flags : flags | 8)
+        let rareFlags: UInt8 = (terms.isEmpty ? 0 : 8) | (lateSeasons.isEmpty ? 0 : 16)
+        writer.write(flags | rareFlags)
         writer.writeRun(user)
         writer.write(UInt8(score.count))
         for index in 0..<score.count { writer.write(score[index]) }
@@ -50,6 +64,7 @@ struct SubmissionOperation {
             writer.write(fingerprint)
         }
         if !terms.isEmpty { writer.writeRun(terms) }
+        if !lateSeasons.isEmpty { writer.writeRun(lateSeasons) }
     }
 
     init(
@@ -91,6 +106,7 @@ struct SubmissionOperation {
                 terms = try reader.readRun()
                 _ = try SubmissionTerms.decode(Array(terms))
             }
+            if flags & 16 != 0 { lateSeasons = try reader.readRun() }
         } catch let problem as ByteReader.Problem {
             throw .malformed(problem)
         } catch let error as ReplayError {

@@ -20,8 +20,9 @@ extension Shard {
             return page
         }
         let slot = leaderboard.seasons[index]
-        page.isFinal = slot.isClosed
-        let rewards = slot.isClosed ? leaderboard[slot.note.rewards] ?? [] : leaderboard.rewards(of: window)
+        // A backfill was final before it had scores, and never gets rewards.
+        page.isFinal = slot.isClosed || leaderboard.isBackfill(slot)
+        let rewards = page.isFinal ? leaderboard[slot.note.rewards] ?? [] : leaderboard.rewards(of: window)
         let users = user.map { [$0] } ?? view.entries(places.clamped(to: 0..<view.total), metadata: false).map(\.user)
         page.winners = users.compactMap { user in
             leaderboard.claim(of: user, among: rewards, in: slot).map { RewardPage.Winner(user: user, claim: $0) }

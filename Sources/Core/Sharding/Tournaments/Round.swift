@@ -47,7 +47,7 @@ struct Round {
         let user = Array(operation.user)
         let old = seat(of: user)
         guard season.start <= now, now < rules.endOfPlay(in: season, joinedAt: old?.joinedAt),
-            season.contains(operation.at)
+            season.contains(operation.at), operation.lateSeason(of: rules.window) == nil
         else { throw .objection(.tournamentClosed) }
         if old == nil, rules.needsJoining { throw .objection(.notJoined) }
         var match: [UInt8]?

@@ -94,7 +94,9 @@ extension Shard {
         batch.bytes.withUnsafeBytes { bytes in
             batch.submissions.map { submission in
                 do throws(Refusal) {
-                    return try submit(submission, in: bytes, project: leaderboard.key.project, passage, into: &record)
+                    return try submit(
+                        submission, in: bytes, project: leaderboard.key.project,
+                        offlineSecondsMax: batch.offlineSecondsMax, passage, into: &record)
                 } catch {
                     return SubmissionOutcome(status: .refused(error))
                 }

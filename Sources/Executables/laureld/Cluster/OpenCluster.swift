@@ -8,6 +8,7 @@ import Logging
 import NATSClient
 import NIOCore
 import NIOPosix
+import NodeCalls
 import NodeRuntime
 import Placement
 import ServiceLifecycle
@@ -128,7 +129,7 @@ struct OpenCluster {
         let services = names.services(at: own).merging([.name: settings.nodeName, .lease: lease.description]) { $1 }
         let description = try NodeDescription(
             endpoint: own, services: services, weight: cluster.weight, zone: Zone(cluster.zone),
-            version: Laureld.configuration.version)
+            version: LogRevision.version(ofRelease: Laureld.configuration.version))
         var seeds: [Endpoint] = []
         for seed in cluster.seeds { seeds += await names.resolve(seed) }
         return UDPGossipConfiguration(

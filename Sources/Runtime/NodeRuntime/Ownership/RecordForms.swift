@@ -10,10 +10,15 @@ final class RecordForms: Sendable {
     private static let leastRelease = (major: 0, minor: 2)
 
     private let areNew = Atomic<Bool>(false)
+    private let markLateness = Atomic<Bool>(false)
 
     var mayBeNew: Bool { areNew.load(ordering: .relaxed) }
 
+    /// Operations 35 to 37.
+    var mayMarkLateness: Bool { markLateness.load(ordering: .relaxed) }
+
     func update(_ members: [ClusterMember]) {
+        markLateness.store(members.allSatisfy { !$0.isPresent || LogRevision.of($0.version) >= 1 }, ordering: .relaxed)
         areNew.store(members.allSatisfy { !$0.isPresent || Self.reads($0.version) }, ordering: .relaxed)
     }
 

@@ -1,0 +1,58 @@
+import Leaderboards
+import Sharding
+import Testing
+
+@Suite("Late scores and backfills in records and between nodes")
+struct LatenessTests {
+    private func batch(at time: String, offlineSecondsMax: Int? = nil) -> SubmissionBatch {
+        var batch = SubmissionBatch([Entrant(user: "eve", score: [.integer(1)])])
+        batch.submissions[0].at = Timestamp(rfc3339: time)
+        batch.offlineSecondsMax = offlineSecondsMax
+        return batch
+    }
+
+    @Test("They are marked only when all nodes can read that, and both forms replay", arguments: [false, true])
+    func forms(areNodesNew: Bool) throws {
+        let harness = ShardHarness(at: Timestamp(rfc3339: "2026-11-02T12:00:00Z")!)
+        harness.shard.mayMarkLateness = areNodesNew
+        let column = Column(name: "points", type: .integer, order: .descending, operator: .best)
+        let window = WindowDefinition(name: "weekly", schedule: .every(.weekly))
+        _ = harness.create(
+            Examples.key, LeaderboardDefinition(columns: [column], tie: TieRule.allCases[0], windows: [window]))
+        _ = try harness.submit(batch(at: "2019-05-01T00:00:00Z", offlineSecondsMax: 60))
+        _ = try harness.submit(batch(at: "2020-05-01T00:00:00Z"))
+        harness.commit()
+        #expect(try harness.replayed().stateHash() == harness.stateHash())
+        harness.now = harness.now.advanced(by: .seconds(86_400))
+        try harness.closeDueSeasons()
+        harness.commit()
+        #expect(try harness.replayed().stateHash() == harness.stateHash())
+        var (places, boards) = (RecordPlaces(), FeedBoards())
+        var closed: [String: Bool] = [:]
+        for case .seasonClosed(let end) in try places.events(of: harness.payloads, &boards).map(\.content) {
+            closed[end.season] = end.isBackfill
+        }
+        #expect(closed == (areNodesNew ? ["2020-W18": true] : ["2019-W18": false, "2020-W18": false]))
+    }
+
+    @Test("A batch's trailer is part of its texts for older nodes, and texts can't forge one")
+    func trailer() throws {
+        let plain = batch(at: "2019-05-01T00:00:00Z")
+        var marked = batch(at: "2019-05-01T00:00:00Z", offlineSecondsMax: 60)
+        let late = Submission.lateSeason("s", of: "w")
+        let slice = marked.append(late)
+        marked.submissions[0].lateSeasons = slice
+        let read = try SubmissionBatch.decode(marked.picking([0]).encoded)
+        #expect(read.offlineSecondsMax == 60)
+        #expect(Array(read.text(read.submissions[0].lateSeasons)) == late)
+
+        let fields: [UInt8] = [61, 1, 0, 4, 1, 0x77, 1, 0x73, 8, 0, 0, 0, 0xFF]
+        let texts = marked.bytes + fields + Array("trailer".utf8)
+        let rest = Array(plain.encoded.dropFirst(1 + plain.bytes.count))
+        #expect(Array(marked.encoded.dropFirst()) == texts + rest)
+
+        let forged = try SubmissionBatch.decode(SubmissionBatch(bytes: texts, submissions: plain.submissions).encoded)
+        #expect(forged.offlineSecondsMax == nil)
+        #expect(forged.bytes == texts)
+    }
+}

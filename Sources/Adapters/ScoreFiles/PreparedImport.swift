@@ -11,6 +11,8 @@ package final class PreparedImport {
         /// The columns with a fraction, and those with a whole number that a double would round.
         package var fractions: Set<Int> = []
         package var longIntegers: Set<Int> = []
+        /// The minutes since 1970 in which rows are dated. No season is shorter.
+        package var minutes: Set<Int64> = []
     }
 
     package static let partLineCount = 5000
@@ -103,6 +105,10 @@ package final class PreparedImport {
         try refuseTotal(user, scores[0])
         if user.first?.isWhitespace == true || user.last?.isWhitespace == true { paddedUser = paddedUser ?? user }
         boards[id, default: Board()].rowCount += 1
+        if case .string(let text)? = members.first(where: { $0.name == "at" })?.value, let at = Timestamp(rfc3339: text)
+        {
+            boards[id]!.minutes.insert(at.milliseconds / 60_000)
+        }
         for (index, score) in scores.enumerated() {
             if case .decimal = score { boards[id]!.fractions.insert(index) }
             if case .integer(let whole) = score, whole.magnitude > 1 << 53 { boards[id]!.longIntegers.insert(index) }

@@ -5,7 +5,13 @@ struct DescribedBoard: Decodable {
         let `operator`: String
     }
 
+    struct Window: Decodable {
+        let name: String
+        let snapshots: Int?
+    }
+
     let columns: [Column]
+    let windows: [Window]?
     let entryCount: Int
     let createdAt: String
     let version: Int

@@ -45,6 +45,7 @@ struct ImportUpload {
                 if let reason = misfit(board, prepared.boards[id]!) {
                     throw Failure(.conflict, "Nothing is imported: \(id) \(reason)")
                 }
+                try await BackfillCheck(id: id, minutes: prepared.boards[id]!.minutes).warn(about: board, client)
                 births[id] = board.createdAt
                 if board.isPlainSet { plainSets.append(id) }
             } catch let failure as Failure where failure.code == .notFound {}

@@ -1201,6 +1201,7 @@ components:
             issuer: {type: string, maxLength: 512}
             audience: {type: string, maxLength: 512}
             lifetime_seconds_max: {type: integer, minimum: 1, maximum: 31536000, default: 86400}
+            offline_seconds_max: {type: integer, minimum: 0, maximum: 31536000, default: 604800, description: How far back a token may date a score.}
             keys: {type: array, maxItems: 20, items: {$ref: "#/components/schemas/TokenKey"}}
             key_set_url: {type: string, format: uri, maxLength: 2000}
         authoritative_leaderboards: {type: array, maxItems: 1000, items: {type: string}}

@@ -1153,6 +1153,7 @@ components:
             season: {type: string}
             starts_at: {type: string, format: date-time}
             ends_at: {type: [string, "null"], format: date-time}
+            backfill: {type: boolean, description: "Of season.opened and season.closed: the season was over before its first score, and has no rewards."}
             entries: {type: integer, minimum: 0, description: "Of season.closed: all entries, those of hidden users too. It can exceed the total of the ranking."}
             hash: {type: string}
             first: {type: array, maxItems: 100, items: {$ref: "#/components/schemas/FinalEntry"}}

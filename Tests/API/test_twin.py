@@ -4,21 +4,25 @@ import os
 from collections import Counter
 from unittest import mock
 
-from restartable import NodeTest
+from players import PlayerTest
 from twin.history import History
 from twin.rewards import Payout
+from twin.seasons import OFFLINE_AGE
 from twin.tournament import Tournament
 
 OUTCOMES = [
     "build_refused", "condition_failed", "condition held", "idempotency_key_reused", "unknown_receipt", "atomic done", "atomic undone",
     "late", "within grace", "ended early", "sealed season read", "removed", "erased",
+    "offline too long", "late for a player", "backfill without reward",
     "not_joined", "joining_closed", "tournament_closed", "tournament_full", "no_attempts_left", "too_many",
     "cohort filled", "promoted", "demoted", "decayed",
     "reward by rank", "reward by percent", "reward by league", "season_not_final", "no_reward", "already_claimed", "claim repeated",
     "group sum", "group average", "group top", "switched group", "stayed in group", "unknown_group"]
 
 
-class Twin(NodeTest):
+class Twin(PlayerTest):
+    offline_seconds = OFFLINE_AGE.seconds
+
     def play(self, seeds: range, seen: Counter[str]) -> None:
         """The histories take turns, so that each restart is in the middle of all."""
         histories = [History(self.node, seed, seen) for seed in seeds]

@@ -29,6 +29,9 @@ extension FakeService {
                 return UserNames(Array(rest.prefix(question.limit)))
             }
         case is ReceiptQuestion, is RewardQuestion, is GroupQuestion: throw await noContest(in: question.key)
+        // As an older node does. Tests/API has a player's view on real nodes.
+        case _ where question is HiddenAmongQuestion || Question.operation.rawValue.hasPrefix("player-"):
+            throw .unknownOperation
         default: preconditionFailure("the stand-in does not know \(Question.self)")
         }
         return answer as! Positioned<Question.Answer>

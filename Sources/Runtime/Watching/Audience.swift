@@ -19,6 +19,8 @@ struct Audience {
         var user: [UInt8]?
         /// The user's entry, as it was sent last.
         var own: Entry?
+        /// See `LiveSource.whenHidden`.
+        var whenHidden: (@Sendable () throws -> LiveSource)?
     }
 
     /// A message for one watcher.
@@ -65,6 +67,14 @@ struct Audience {
 
     /// The users who watch, each once.
     var users: [[UInt8]] { Array(Set(seats.values.lazy.compactMap(\.user))) }
+
+    /// The seats of hidden players, who must not get this audience's page.
+    func hiddenSeats() async throws -> [Seat] {
+        let players = seats.values.filter { $0.whenHidden != nil }
+        if players.isEmpty { return [] }
+        let hidden = try await source.hidden(players.compactMap(\.user))
+        return players.filter { seat in hidden.contains { $0 == seat.user } }
+    }
 
     /// Notes the entries of users.
     ///

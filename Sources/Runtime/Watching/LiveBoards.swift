@@ -45,7 +45,7 @@ package final class LiveBoards: Service {
     private struct Place {
         let project: String
         let address: String?
-        let audiences: [Int]
+        var audiences: [Int]
     }
 
     private let configuration: Configuration
@@ -104,7 +104,12 @@ package final class LiveBoards: Service {
         try state.withLock { try check(visitor, in: $0) }
         var pages: [Positioned<Page>] = []
         var own: [Entry?] = []
-        for source in sources {
+        var chosen: [LiveSource] = []
+        for var source in sources {
+            if let user = visitor.user, let other = source.whenHidden, try await !source.hidden([user]).isEmpty {
+                source = try other()
+            }
+            chosen.append(source)
             pages.append(try await source.page())
             guard let user = visitor.user else {
                 own.append(nil)
@@ -123,10 +128,10 @@ package final class LiveBoards: Service {
         let watcher = Watcher(
             boardCount: sources.count, greeting: greeting, end: now + .nanoseconds(lifetime.nanoseconds),
             mayStay: visitor.mayStay, at: now)
-        let (found, entries) = (pages, own)
+        let (watched, found, entries) = (chosen, pages, own)
         try state.withLock { state in
             try check(visitor, in: state)
-            enter(watcher, visitor, sources, found, entries, &state)
+            enter(watcher, visitor, watched, found, entries, &state)
         }
         return watcher
     }
@@ -146,7 +151,8 @@ package final class LiveBoards: Service {
     ) {
         var audiences: [Int] = []
         for (index, source) in sources.enumerated() {
-            let seat = Audience.Seat(watcher: watcher, board: index, user: visitor.user, own: own[index])
+            let seat = Audience.Seat(
+                watcher: watcher, board: index, user: visitor.user, own: own[index], whenHidden: source.whenHidden)
             let number = state.audiences.add(seat, to: source, pages[index])
             let audience = state.audiences[number]!
             if visitor.lastEvent != "\(audience.latest.position)" {
@@ -162,6 +168,24 @@ package final class LiveBoards: Service {
         state.places[id] = Place(project: visitor.project, address: visitor.address, audiences: audiences)
         state.projectCounts[visitor.project, default: 0] += 1
         if let address = visitor.address { state.addressCounts[address, default: 0] += 1 }
+    }
+
+    /// Moves a hidden player to a page of their own, for the rest of the connection.
+    private func reseat(_ seat: Audience.Seat, from number: Int) throws {
+        guard let source = try seat.whenHidden?() else { return }
+        state.withLock { state in
+            let id = ObjectIdentifier(seat.watcher)
+            guard let seen = state.audiences[number]?.latest, var seat = state.audiences[number]?.seats[id] else {
+                return
+            }
+            seat.whenHidden = nil
+            state.audiences.remove(seat.watcher, from: number)
+            let new = state.audiences.add(seat, to: source, seen)
+            state.places[id]?.audiences[seat.board] = new
+            if let audience = state.audiences[new], !audience.latest.value.shows(seen.value) {
+                seat.watcher.offer(audience.event, .page, ofBoard: seat.board)
+            }
+        }
     }
 
     /// Call this once when a connection has ended.
@@ -235,6 +259,8 @@ package final class LiveBoards: Service {
             let users = audience.users
             let entries = users.isEmpty ? [] : try await audience.source.entries(users)
             let page = try await audience.source.page()
+            // After the page is read, so that a player who has just been hidden never gets one without them.
+            for seat in try await audience.hiddenSeats() { try reseat(seat, from: number) }
             var news = state.withLock { $0.audiences[number]?.take(page) ?? [] }
             if !users.isEmpty {
                 let found = Dictionary(uniqueKeysWithValues: zip(users, entries))

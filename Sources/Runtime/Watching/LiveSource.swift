@@ -10,6 +10,10 @@ package struct LiveSource: Sendable {
     package var write: @Sendable (Positioned<Page>) -> ByteBuffer
     /// The entries of users, in their order, as they see them. Nil for each that has none.
     package var entries: @Sendable (_ users: [[UInt8]]) async throws -> [Entry?]
+    /// Those of the users who are hidden.
+    package var hidden: @Sendable (_ users: [[UInt8]]) async throws -> [[UInt8]]
+    /// For a player: the source that replaces this one once they are hidden, and still shows them.
+    package var whenHidden: (@Sendable () throws -> LiveSource)?
     package var writeOwn: @Sendable (Entry?) -> ByteBuffer
     /// Somebody has passed a user, who was at another rank before.
     package var writePassed: @Sendable (Entry, _ before: Entry) -> ByteBuffer
@@ -18,6 +22,7 @@ package struct LiveSource: Sendable {
         name: String, page: @escaping @Sendable () async throws -> Positioned<Page>,
         write: @escaping @Sendable (Positioned<Page>) -> ByteBuffer,
         entries: @escaping @Sendable (_ users: [[UInt8]]) async throws -> [Entry?],
+        hidden: @escaping @Sendable (_ users: [[UInt8]]) async throws -> [[UInt8]] = { _ in [] },
         writeOwn: @escaping @Sendable (Entry?) -> ByteBuffer,
         writePassed: @escaping @Sendable (Entry, _ before: Entry) -> ByteBuffer
     ) {
@@ -25,6 +30,7 @@ package struct LiveSource: Sendable {
         self.page = page
         self.write = write
         self.entries = entries
+        self.hidden = hidden
         self.writeOwn = writeOwn
         self.writePassed = writePassed
     }

@@ -37,6 +37,18 @@ final class GatewayResponder: Sendable {
         refusalDelay = RefusalDelay(configuration.holdingBack, countMax: configuration.heldBackCountMax)
     }
 
+    /// A responder that reads from a player's point of view.
+    init(_ other: GatewayResponder, player: [UInt8]) {
+        service = PlayerService(other.service, player: player)
+        configuration = other.configuration
+        gatekeeper = other.gatekeeper
+        requestIDs = other.requestIDs
+        documents = other.documents
+        tickets = other.tickets
+        errorPage = other.errorPage
+        refusalDelay = other.refusalDelay
+    }
+
     // MARK: From the request to the answer
 
     func begin(_ request: Request, _ context: GatewayContext, _ receiver: @escaping Progress.Receiver) {
@@ -199,12 +211,13 @@ final class GatewayResponder: Sendable {
     private func begin(
         _ inquiry: Inquiry, _ match: Route.Match, _ query: Query, _ receiver: @escaping Progress.Receiver
     ) throws {
+        let reader = try reader(for: inquiry, match, query)
         switch match.route {
         case .update: try update(inquiry, receiver)
-        case .top: try top(inquiry, match, query, receiver)
-        case .rank: try rank(inquiry, match, query, receiver)
-        case .around: try around(inquiry, match, query, receiver)
-        default: receiver(.unfinished { try await self.answer(inquiry, match, query) })
+        case .top: try reader.top(inquiry, match, query, receiver)
+        case .rank: try reader.rank(inquiry, match, query, receiver)
+        case .around: try reader.around(inquiry, match, query, receiver)
+        default: receiver(.unfinished { try await reader.answer(inquiry, match, query) })
         }
     }
 

@@ -6,7 +6,7 @@ from datetime import datetime
 from stage import Document
 
 from twin.entries import Entries, RefusedError, combine, ranked, row_of, written
-from twin.seasons import Season, Table, Window
+from twin.seasons import OFFLINE_AGE, Season, Table, Window
 from twin.tournament import Tournament
 
 
@@ -34,24 +34,28 @@ class Board:
     def seasons(self) -> list[Season]:
         return [season for window in self.windows.values() for season in window.seasons]
 
-    def submit(self, score: Document, now: datetime) -> Document:
+    def submit(self, score: Document, now: datetime, *, by_player: bool = False) -> Document:
         user, given = score["user"], score.get("dimensions", {})
         at = datetime.fromisoformat(score["at"]) if "at" in score else now
+        granted = max(at, now - OFFLINE_AGE) if by_player else at
+        late = {name for name, window in self.windows.items()
+                if window.at(at).is_sealed or (by_player and (window.is_over(window.at(at), now) or window.at(at).end <= granted))}
+        self.seen.update({"offline too long": granted > at, "late for a player": by_player and bool(late)})
         builds = self.definition.get("builds", {})
         if score.get("build") in builds.get("refused", []) or (builds.get("required") and "build" not in score):
             raise RefusedError("build_refused")
         if "if" in score:
-            self.require(score["if"], user, at)
+            self.require(score["if"], user, at, late)
         match = given.get("country", self.values[user].get("country"))
         seat = self.tournament.play(user, match or None, at, now) if self.tournament else None
 
-        answer = {"leaderboard": score["leaderboard"], "user": user, **self.enter(self.all_time, score, at), "windows": []}
+        answer = {"leaderboard": score["leaderboard"], "user": user, **self.enter(self.all_time, score, granted), "windows": []}
         for name, window in self.windows.items():
             season = window.at(at)
             outcome: Document = {"accepted": False, "late": True, "rank": None}
-            if not season.is_sealed:
+            if name not in late:
                 window.take_score(season, now)
-                outcome = {key: value for key, value in self.enter(season.table, score, at).items() if "previous_score" not in key}
+                outcome = {key: value for key, value in self.enter(season.table, score, granted).items() if "previous_score" not in key}
                 if seat and seat.cohort and seat.season is season:
                     season.table.entries[user].values["cohort"] = str(seat.cohort)
             self.seen.update({"late": season.is_sealed, "within grace": season.end <= now < season.end + window.grace})
@@ -60,9 +64,9 @@ class Board:
             self.set_values(user, {name: value for name, value in given.items() if name != "car"})
         return answer
 
-    def require(self, condition: Document, user: str, at: datetime) -> None:
+    def require(self, condition: Document, user: str, at: datetime, late: set[str]) -> None:
         season = self.windows[condition["window"]].at(at) if "window" in condition else None
-        if season and season.is_sealed:
+        if condition.get("window") in late:
             raise RefusedError("season_closed")
         entry = (season.table if season else self.all_time).entries.get(user)
         holds = {"window": True, "exists": condition.get("exists") == bool(entry)}

@@ -19,10 +19,13 @@ class Payout:
 
     def is_final(self) -> bool:
         season = self.season
-        return season.is_sealed if season.seals_at else season.end + self.board.windows[self.window].grace <= self.now
+        return season.is_sealed or season.is_backfill if season.seals_at else self.board.windows[self.window].is_over(season, self.now)
 
     def prize(self, user: str) -> Document | None:
         board, season = self.board, self.season
+        if season.is_backfill:
+            board.seen["backfill without reward"] += 1
+            return None
         if user in season.claims:
             return season.claims[user][1]
         rows = board.rivals(season, user)

@@ -3,6 +3,7 @@
 import copy
 from datetime import timedelta
 
+from players import player
 from stage import Document
 
 from twin.definitions import BUILDS, VALUES, some
@@ -28,9 +29,9 @@ class ScoreSteps(Session):
             **some(chance, 0.1, operator=chance.choice(["set", "best", "sum", "min", "max"])),
             **some(chance, 0.12, **{"if": chance.choice(conditions) | some(chance, 0.4, window="day")})}
 
-    def send(self, path: str, body: Document, expected: Document, other_codes: set[str]) -> None:
+    def send(self, path: str, body: Document, expected: Document, other_codes: set[str], token: str | None = None) -> None:
         key = f"{self.seed}-{self.count}" if self.chance.random() < 0.5 else None
-        answer = self.node.ask("POST", path, body, once=key)
+        answer = self.node.ask("POST", path, body, key=token, once=key)
         self.compare((path, key, body), answer, {"code": answer["code"]} if answer.get("code") in other_codes else expected)
         if key and "code" not in expected:
             self.sent.append((path, key, body, expected))
@@ -39,11 +40,12 @@ class ScoreSteps(Session):
 
     def submit(self) -> None:
         score = self.score(self.name, self.user)
+        by_player = "operator" not in score and self.count % 2 == 0
         try:
-            expected = self.board.submit(score, self.now) | {"replayed": None}
+            expected = self.board.submit(score, self.now, by_player=by_player) | {"replayed": None}
         except RefusedError as refusal:
             expected = {"code": str(refusal)}
-        self.send("/v1/scores/update", score, expected, set())
+        self.send("/v1/scores/update", score, expected, set(), player(self.user) if by_player else None)
 
     def submit_atomically(self) -> None:
         """If several scores are refused, the answer may name any of them."""

@@ -10,6 +10,8 @@ from stage import Document
 from twin.entries import Entries
 
 MOMENT = timedelta(milliseconds=1)
+OFFLINE_AGE = timedelta(minutes=150)
+"""Not whole hours, so that the times that it limits are far from all others."""
 
 
 @dataclass
@@ -30,6 +32,7 @@ class Season:
     seals_at: datetime | None = None
     """None until its first score."""
     is_sealed: bool = False
+    is_backfill: bool = False
     rewards: list[Document] = field(default_factory=list)
     """As they were when it was sealed."""
     claims: dict[str, tuple[str | None, Document]] = field(default_factory=dict)
@@ -57,10 +60,14 @@ class Window:
     def before(self, season: Season) -> Season:
         return self.at(season.start - MOMENT)
 
+    def is_over(self, season: Season, now: datetime) -> bool:
+        return season.end + self.grace <= now
+
     def take_score(self, season: Season, now: datetime) -> None:
         """A season of the past that gets its first score takes more of them for a day, as in an import."""
         if season.seals_at is None:
-            season.seals_at = season.end + self.grace if now < season.end + self.grace else now + timedelta(days=1)
+            season.is_backfill = self.is_over(season, now)
+            season.seals_at = now + timedelta(days=1) if season.is_backfill else season.end + self.grace
 
     def end_early(self, season: Season, now: datetime) -> None:
         name, _, number = season.id.partition(".")

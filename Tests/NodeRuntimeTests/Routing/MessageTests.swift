@@ -216,7 +216,9 @@ struct MessageTests {
                 "end-season", "draft", "compare-draft", "modulus", "depart", "may-repeat", "search-score",
                 "search-range", "search-histogram", "search-tiers", "groups", "set-group", "rewards", "claim",
                 "tournament", "set-clock", "receipt",
-                "transaction-step", "transaction-decision",
+                "transaction-step", "transaction-decision", "hidden-among", "player-describe", "player-seasons",
+                "player-page", "player-entries", "player-distribution", "player-search-score", "player-search-range",
+                "player-search-histogram", "player-search-tiers", "player-groups", "player-rewards",
             ])
     }
 

@@ -10,8 +10,9 @@ import Testing
 @testable import RedisFrontend
 
 @Suite struct RevokedWaitTests {
-    @Test("A blocked client whose key is revoked takes no entries", arguments: [false, true])
-    func taking(isRevoked: Bool) async throws {
+    @Test(
+        "A blocked client whose key is revoked or must sign takes no entries", arguments: [false, true], [false, true])
+    func taking(isRevoked: Bool, mustSign: Bool) async throws {
         let access = AccessPlace()
         try await access.addProject("p")
         let key = try await access.addKey(1, of: "p").text
@@ -31,9 +32,10 @@ import Testing
         let pop = BlockedPop(
             command, timeout, at: shards.place(of: id), context, pass: pass, version: .v2)
         if isRevoked { try await access.revokeKey(1) }
+        if mustSign { try await access.changeSettings(of: "p") { $0.submitSecret = String(repeating: "s", count: 32) } }
         let shard = shards.shards[0]
         var record = shard.makeRecord(at: shards.now)
         pop.take(from: id, on: shard, into: &record)
-        #expect(shard.hasEntries(id, at: shards.now) == isRevoked)
+        #expect(shard.hasEntries(id, at: shards.now) == (isRevoked || mustSign))
     }
 }

@@ -57,6 +57,10 @@ package struct PlayerTokenSettings: Hashable, Sendable {
     package var audience: String?
     /// Limit for the remaining lifetime, from now until `exp`.
     package var lifetimeSecondsMax = 86_400
+    /// How far back a token may date a score. Nil for the default.
+    package var offlineSecondsMax: Int?
+    /// A week, the longest grace period of a window.
+    package static let offlineSecondsDefault = 604_800
     package var keys: [VerificationKey] = []
     /// URL of the tenant's published keys (JWKS), which are refreshed every few minutes.
     package var keySetURL: String?
@@ -148,6 +152,7 @@ extension PlayerTokenSettings: Codable {
     private enum CodingKeys: String, CodingKey {
         case issuer, audience, keys
         case lifetimeSecondsMax = "lifetime_seconds_max"
+        case offlineSecondsMax = "offline_seconds_max"
         case keySetURL = "key_set_url"
     }
 
@@ -157,6 +162,7 @@ extension PlayerTokenSettings: Codable {
         issuer = try members.decodeIfPresent(String.self, forKey: .issuer)
         audience = try members.decodeIfPresent(String.self, forKey: .audience)
         lifetimeSecondsMax = try members.decodeIfPresent(Int.self, forKey: .lifetimeSecondsMax) ?? lifetimeSecondsMax
+        offlineSecondsMax = try members.decodeIfPresent(Int.self, forKey: .offlineSecondsMax)
         keys = try members.decodeIfPresent([VerificationKey].self, forKey: .keys) ?? []
         keySetURL = try members.decodeIfPresent(String.self, forKey: .keySetURL)
     }

@@ -13,7 +13,12 @@ package enum LeaderboardCalls {
         SearchQuestion<ScoreSearch>.self, SearchQuestion<RangeSearch>.self, SearchQuestion<HistogramSearch>.self,
         SearchQuestion<TierSearch>.self, GroupQuestion.self, MembershipRequest.self, RewardQuestion.self,
         ClaimRequest.self, TournamentRequest.self, ClockRequest.self, ReceiptQuestion.self, TransactionStep.self,
-        DecisionRequest.self,
+        DecisionRequest.self, HiddenAmongQuestion.self, PlayerQuestion<DescriptionQuestion>.self,
+        PlayerQuestion<SeasonsQuestion>.self, PlayerQuestion<PageQuestion>.self, PlayerQuestion<EntriesQuestion>.self,
+        PlayerQuestion<DistributionQuestion>.self, PlayerQuestion<SearchQuestion<ScoreSearch>>.self,
+        PlayerQuestion<SearchQuestion<RangeSearch>>.self, PlayerQuestion<SearchQuestion<HistogramSearch>>.self,
+        PlayerQuestion<SearchQuestion<TierSearch>>.self, PlayerQuestion<GroupQuestion>.self,
+        PlayerQuestion<RewardQuestion>.self,
     ]
 
     static let byOperation = Dictionary(uniqueKeysWithValues: all.map { ($0.operation, $0) })

@@ -11,6 +11,8 @@ package final class Caller: Sendable {
     package let key: KeyID?
     /// The only user that a player can submit scores for.
     package let user: String?
+    /// How far back a player may date a score; nil for a key.
+    package let offlineSecondsMax: Int?
     package let scopes: Scopes
     /// When the key or token ends.
     package let expiresAt: Timestamp?
@@ -30,8 +32,9 @@ package final class Caller: Sendable {
         tenant: TenantID, project: ProjectID, key: KeyID?, scopes: Scopes, leaderboards: LeaderboardFilter? = nil,
         mustSign: Bool, user: String? = nil, authoritative: LeaderboardFilter? = nil,
         filter: ProjectFilter? = nil, traffic: [TrafficCounter] = [], expiresAt: Timestamp? = nil,
-        isForTests: Bool = false
+        isForTests: Bool = false, offlineSecondsMax: Int? = nil
     ) {
+        self.offlineSecondsMax = offlineSecondsMax
         self.expiresAt = expiresAt
         self.isForTests = isForTests
         self.tenant = tenant

@@ -1,20 +1,47 @@
 package import ControlPlane
+internal import Leaderboards
 
 // Checks for long-lived connections.
 extension Gatekeeper {
     /// How many streams a project may have open; nil for any number.
     package func streamCountMax(of project: ProjectID) -> Int64? { directory.quota(of: project)?.streams }
 
-    /// Whether somebody who was admitted once may go on. Nothing is counted for that.
-    package func stillAdmits(_ request: AccessRequest) -> Bool {
-        // A player's token can't be taken back before it ends.
-        guard let credential = request.credential, !PlayerToken.looksLikeOne(credential) else { return true }
-        switch key(pepper.digest(of: credential), at: clock.now()) {
-        case .success(let key):
-            return key.caller.scopes.isSuperset(of: request.scope) && key.project.addresses.admit(request.address)
-                && request.leaderboard.map { key.caller.mayUse(leaderboard: $0.utf8) } ?? true
-        case .failure(let denial): return denial == .unavailable
+    /// Whether a stream may go on sending these leaderboards. It may while its credential can't be checked.
+    package func stillAdmits(_ request: AccessRequest, to leaderboards: [String]) -> Bool {
+        switch presentCaller(of: request) {
+        case .success(let caller): leaderboards.allSatisfy { caller.mayUse(leaderboard: $0.utf8) }
+        case .failure(let denial): denial == .unavailable
         }
+    }
+
+    /// The present rights of a request that was admitted earlier. It counts nothing, and never waits for a key set.
+    package func presentCaller(of request: AccessRequest) -> Result<Caller, Denial> {
+        guard let credential = request.credential else { return .failure(.missingCredential) }
+        let (digest, now) = (pepper.digest(of: credential), clock.now())
+        let found: Result<(Caller, ProjectAccess), Denial> =
+            PlayerToken.looksLikeOne(credential)
+            ? player(
+                PlayerToken(text: credential, digest: digest, project: request.project, address: request.address),
+                at: now)
+            : key(digest, at: now).map { ($0.caller, $0.project) }
+        return found.flatMap { caller, project in
+            guard project.addresses.admit(request.address) else { return .failure(.addressDenied) }
+            return caller.scopes.isSuperset(of: request.scope)
+                ? .success(caller) : .failure(.missingScope(request.scope))
+        }
+    }
+
+    private func player(_ token: PlayerToken, at now: Timestamp) -> Result<(Caller, ProjectAccess), Denial> {
+        var player = players.known(token.digest)
+        guard let id = player?.caller.project ?? players.parse(token).flatMap({ ProjectID($0.project) }),
+            let project = directory.project(id)
+        else { return .failure(directory.isStale ? .unavailable : .invalidCredential) }
+        if let denial = project.denial { return .failure(denial) }
+        if player.map({ players.isCurrent($0, project) }) != true {
+            player = players.parse(token).flatMap { players.verifyAgain(token.digest, $0, for: project, at: now) }
+        }
+        guard let player, now < player.expiresAt else { return .failure(.invalidCredential) }
+        return .success((player.caller, project))
     }
 
     /// 32 bytes that all nodes have, and nobody else, for one purpose.

@@ -87,7 +87,8 @@ final class KeySets: Sendable {
         }
     }
 
-    private func known(_ id: String, _ url: String) -> Answer? {
+    /// Nil if the key isn't in memory.
+    func known(_ id: String, _ url: String) -> Answer? {
         sets.withLock { sets in
             guard let set = sets[url], let key = set.keys[id] else { return nil }
             return .found(key, version: set.version)

@@ -83,20 +83,45 @@ package final class PlayerTokens: Sendable {
                 claims = parsed.claims(by: [key])
             }
         }
-        let names = serverNames.union([project.project.id.text])
-        guard let claims, claims.areGood(at: Double(now.milliseconds) / 1000, settings, ownNames: names) else {
-            return .invalidCredential
+        return remember(claims, token.digest, basis, for: project, at: now) == nil ? .invalidCredential : nil
+    }
+
+    /// Verifies a token again with the keys that are in memory, and remembers it.
+    func verifyAgain(_ digest: KeyDigest, _ parsed: ParsedToken, for project: ProjectAccess, at now: Timestamp)
+        -> PlayerAccess?
+    {
+        guard let settings = project.project.settings.playerTokens else { return nil }
+        var basis = PlayerAccess.Basis(version: project.project.version, keySet: nil)
+        var claims = parsed.claims(by: Self.keys(settings, parsed))
+        if claims == nil, parsed.algorithm == .es256, let url = settings.keySetURL, let id = parsed.keyID,
+            case .found(let key, let version)? = keySets.known(id, url)
+        {
+            basis.keySet = version
+            claims = parsed.claims(by: [key])
         }
+        return remember(claims, digest, basis, for: project, at: now)
+    }
+
+    /// Nil unless the claims are valid.
+    private func remember(
+        _ claims: PlayerClaims?, _ digest: KeyDigest, _ basis: PlayerAccess.Basis, for project: ProjectAccess,
+        at now: Timestamp
+    ) -> PlayerAccess? {
+        let names = serverNames.union([project.project.id.text])
+        guard let settings = project.project.settings.playerTokens, let claims,
+            claims.areGood(at: Double(now.milliseconds) / 1000, settings, ownNames: names)
+        else { return nil }
         let expiry = Timestamp(milliseconds: Int64(claims.exp! * 1000))
         let caller = Caller(
             tenant: project.project.tenant, project: project.project.id, key: nil, scopes: [.read, .write],
             leaderboards: claims.lb.map(LeaderboardFilter.init),
             mustSign: project.project.settings.submitSecret != nil, user: claims.sub,
             authoritative: project.authoritative, filter: project.filter, traffic: [project.state.traffic],
-            expiresAt: expiry)
+            expiresAt: expiry,
+            offlineSecondsMax: settings.offlineSecondsMax ?? PlayerTokenSettings.offlineSecondsDefault)
         let player = PlayerAccess(caller, expiresAt: expiry, basis: basis)
-        cache.withLock { $0.insert(player, token.digest) }
-        return nil
+        cache.withLock { $0.insert(player, digest) }
+        return player
     }
 
     private static func keys(_ settings: PlayerTokenSettings, _ parsed: ParsedToken) -> [VerifyingKey] {

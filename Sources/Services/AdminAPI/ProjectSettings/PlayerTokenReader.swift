@@ -16,6 +16,7 @@ struct PlayerTokenReader {
         settings.audience = reader.text("audience", byteCount: 1...512)
         settings.lifetimeSecondsMax =
             reader.integer("lifetime_seconds_max", in: 1...31_536_000).map { Int($0) } ?? settings.lifetimeSecondsMax
+        settings.offlineSecondsMax = reader.integer("offline_seconds_max", in: 0...31_536_000).map { Int($0) }
         let elements = reader.elements("keys", countMax: Self.keyCountMax)
         settings.keys = elements?.compactMap { key($0.value, at: $0.path) } ?? []
         let ids = settings.keys.map(\.id)

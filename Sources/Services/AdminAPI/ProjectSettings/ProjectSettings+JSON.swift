@@ -95,6 +95,9 @@ extension PlayerTokenSettings {
                         }
                         return .object(members)
                     })))
+        if let offlineSecondsMax {
+            members.append(JSONValue.Member("offline_seconds_max", .integer(offlineSecondsMax)))
+        }
         if let keySetURL { members.append(JSONValue.Member("key_set_url", .string(keySetURL))) }
         return .object(members)
     }

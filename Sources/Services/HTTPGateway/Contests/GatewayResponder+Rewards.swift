@@ -4,6 +4,7 @@ import JSON
 import Leaderboards
 import NodeCalls
 import Sharding
+import Tenancy
 
 extension GatewayResponder {
     /// `GET /v1/leaderboards/{id}/rewards`
@@ -21,8 +22,14 @@ extension GatewayResponder {
             (offset, board.season) = (min(place, Int(UInt32.max)), cursor.season)
         }
         let limit = try query.integer(.limit, in: 1...Self.limitMax) ?? 100
-        let found = try await service.answer(
-            RewardQuestion(key, board, user: query.user(), offset: offset, limit: limit))
+        let question = try RewardQuestion(key, board, user: query.user(), offset: offset, limit: limit)
+        var found = try await service.answer(question)
+        // A hidden player is among the provisional winners, but is never promised a prize that they can't claim.
+        if !found.value.isFinal, let player = inquiry.access.caller.userName {
+            let own = try await PlayerService(service, player: player).answer(question)
+            if !own.value.isFinal { found = own }
+        }
+        if try await isHidden(question.user, from: inquiry, in: key) { found.value.winners = [] }
         let page = found.value
         return answer(at: found.position) {
             $0.member("season", page.season)

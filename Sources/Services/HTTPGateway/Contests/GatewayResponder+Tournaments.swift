@@ -8,8 +8,9 @@ import Tenancy
 extension GatewayResponder {
     /// `GET /v1/leaderboards/{id}/tournament`
     func tournament(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
-        try await standing(
-            after: TournamentRequest(inquiry.key(match), user: query.user() ?? inquiry.access.caller.userName ?? []))
+        let (key, user) = (try inquiry.key(match), try query.user() ?? inquiry.access.caller.userName)
+        let isHidden = try await isHidden(user, from: inquiry, in: key)
+        return try await standing(after: TournamentRequest(key, user: isHidden ? [] : user ?? []), hasUser: user != nil)
     }
 
     /// `PUT /v1/leaderboards/{id}/tournament/players/{user}`
@@ -28,7 +29,7 @@ extension GatewayResponder {
         return try await standing(after: request)
     }
 
-    private func standing(after request: TournamentRequest) async throws -> Response {
+    private func standing(after request: TournamentRequest, hasUser: Bool = true) async throws -> Response {
         let found = try await service.apply(request)
         let standing = found.value
         return answer(at: found.position) {
@@ -39,7 +40,7 @@ extension GatewayResponder {
             $0.member("play_until", standing.endOfPlay)
             $0.member("players", standing.playerCount)
             $0.member("cohorts", standing.cohortCount)
-            if request.user.isEmpty { return }
+            if !hasUser { return }
             $0.name("me")
             $0.value([
                 "joined_at": .optional(standing.joinedAt?.description), "league": .optional(standing.league),

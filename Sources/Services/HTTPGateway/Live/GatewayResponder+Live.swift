@@ -43,12 +43,30 @@ extension GatewayResponder {
         let headers = inquiry.request.headers
         // Positions of several boards can't be compared.
         let lastEvent = keys.count == 1 ? headers.value(of: .lastEventID) ?? query[.lastEvent] : nil
+        let ids = keys.map(\.id)
         let visitor = LiveBoards.Visitor(
             project: inquiry.project, address: inquiry.context.client?.limited.description,
             countMax: gatekeeper.streamCountMax(of: caller.project), user: try query.user() ?? caller.userName,
             lastEvent: lastEvent, expiresAt: caller.expiresAt,
-            mayStay: { [gatekeeper, request = inquiry.access.request] in gatekeeper.stillAdmits(request) })
-        return try await watch(try keys.map { try source($0, query) }, visitor)
+            mayStay: { [gatekeeper, request = inquiry.access.request] in gatekeeper.stillAdmits(request, to: ids) })
+        let sources = try keys.map { key in
+            guard let player = caller.userName else { return try source(key, query) }
+            return try source(key, query, of: player)
+        }
+        return try await watch(sources, visitor)
+    }
+
+    /// Players share pages with everybody, unless they are hidden or follow another user, who might be.
+    private func source(_ key: LeaderboardKey, _ query: Query, of player: [UInt8]) throws -> LiveSource {
+        let own: @Sendable () throws -> LiveSource = {
+            var source = try GatewayResponder(self, player: player).source(key, query)
+            source.name += "\n\(player)"
+            return source
+        }
+        guard try query.user() ?? player == player else { return try own() }
+        var shared = try source(key, query)
+        shared.whenHidden = own
+        return shared
     }
 
     func watch(_ sources: [LiveSource], _ visitor: LiveBoards.Visitor) async throws -> Response {
@@ -88,6 +106,7 @@ extension GatewayResponder {
                 return writer.buffer
             },
             entries: { users in try await self.entries(of: users, key, board, reader, query) },
+            hidden: { users in try await service.hidden(among: users, in: key, reader) },
             writeOwn: { entry in
                 var writer = JSONWriter()
                 writer.object {

@@ -4,6 +4,7 @@ import HTTPConventions
 import HTTPTypes
 package import Leaderboards
 package import NIOCore
+import NodeCalls
 import Sharding
 import Tenancy
 import Watching
@@ -63,8 +64,15 @@ extension GatewayResponder {
             project: ranking.key.project, address: context.client?.limited.description,
             countMax: gatekeeper.streamCountMax(of: ranking.project), user: try query.user(), lastEvent: nil,
             mayStay: {
-                // Where it can't be asked now, nobody is sent away.
-                do { return try await site.ranking(slug) != nil } catch { return true }
+                do {
+                    let present = try await site.ranking(slug)
+                    return present?.key == ranking.key && present?.window == ranking.window
+                } catch ServiceError.refused {
+                    return false
+                } catch {
+                    // An outage sends nobody away.
+                    return true
+                }
             })
         let wanted = query.replacing(.window, by: ranking.window.map { [(.window, $0)] } ?? [])
             .replacing(.order, by: ranking.isPlainSet ? [(.order, "desc")] : [])

@@ -26,6 +26,7 @@ extension GatewayResponder {
         let list = "\(inquiry.project)\nevents"
         var wanted = try wantedEvents(inquiry, query)
         wanted.limit = try query.integer(.limit, in: 1...Self.eventLimitMax) ?? Self.eventLimitDefault
+        let choice: EventChoice = try (query.user(), query.eventTypes())
         if let text = query[.cursor] { wanted.after = try EventPlace(text, for: list) }
         let page: EventPage
         do throws(FeedError) { page = try await history.events(wanted) } catch {
@@ -34,7 +35,7 @@ extension GatewayResponder {
         var writer = JSONWriter(capacity: 320 * page.events.count + 64)
         writer.object {
             $0.name("events")
-            $0.array(page.events.lazy.filter { caller.mayUse(leaderboard: $0.leaderboard.utf8) }) { $0.event($1) }
+            $0.array(caller.visible(page.events, choice)) { $0.event($1) }
             $0.member("next", page.end.cursor(for: list))
             $0.member("more", page.hasMore)
         }
@@ -43,9 +44,10 @@ extension GatewayResponder {
 
     /// `GET /v1/events/export`: all events up to now, as lines of JSON or as a table.
     ///
-    /// If the history fails in the middle, the connection is closed, so that nobody takes a part for the whole.
+    /// If the history fails or the caller loses access in the middle, the connection is closed, so that nobody takes a part for the whole.
     func exportEvents(_ inquiry: Inquiry, _ query: Query) throws -> Response {
-        let (history, caller) = (try history(), inquiry.access.caller)
+        let (history, access) = (try history(), inquiry.access)
+        let choice: EventChoice = try (query.user(), query.eventTypes())
         var wanted = try wantedEvents(inquiry, query)
         wanted.limit = Self.exportedAtOnce
         let format = query[.format] ?? "ndjson"
@@ -58,7 +60,10 @@ extension GatewayResponder {
             if isTable { try await output.write(ByteBuffer(string: EventTable.header)) }
             while true {
                 let page = try await history.events(wanted)
-                let events = page.events.filter { caller.mayUse(leaderboard: $0.leaderboard.utf8) }
+                let events = access.caller.visible(page.events, choice)
+                guard self.gatekeeper.stillAdmits(access.request, to: events.map(\.leaderboard)) else {
+                    throw Problem(Denial.invalidCredential)
+                }
                 if !events.isEmpty { try await output.write(isTable ? Self.table(events) : Self.lines(events)) }
                 guard page.hasMore else { break }
                 wanted.after = page.end
@@ -97,11 +102,29 @@ extension GatewayResponder {
         wanted.types = try query.eventTypes()
         wanted.since = try query.time(.since)
         wanted.user = try query.user().map(EventDocument.text(of:))
+        if let player = inquiry.access.caller.userName { wanted.user = EventDocument.text(of: player) }
+        // Even an empty page would betray a ban by its cursor, so the history mustn't look for other types.
+        if inquiry.access.caller.user != nil {
+            let allowed = wanted.types.filter(\.isForPlayers)
+            wanted.types = allowed.isEmpty ? Set(EventType.allCases.filter(\.isForPlayers)) : allowed
+        }
         if let id = try query.leaderboard() {
             guard inquiry.access.caller.mayUse(leaderboard: id.utf8) else { throw Problem(Denial.foreignLeaderboard) }
             wanted.leaderboard = id
         }
         return wanted
+    }
+}
+
+/// The user and types that a request names. For a player, the history may be asked for others.
+private typealias EventChoice = (user: [UInt8]?, types: Set<EventType>)
+
+extension Caller {
+    fileprivate func visible(_ events: [EventDocument], _ choice: EventChoice) -> [EventDocument] {
+        let events = events.filter { mayUse(leaderboard: $0.leaderboard.utf8) }
+        guard let userName else { return events }
+        guard choice.user ?? userName == userName else { return [] }
+        return events.filter { choice.types.isEmpty || choice.types.contains($0.type) }.map(\.withoutHiddenFlag)
     }
 }
 

@@ -35,6 +35,7 @@ extension GatewayResponder {
             try Updates(bytes, requestKey: key ?? signature, countMax: configuration.updateCountMax)
         }
         updates.areKnownBySignature = signature != nil
+        updates.batch.offlineSecondsMax = inquiry.access.caller.offlineSecondsMax
         try updates.refuseForeign(to: inquiry.access.caller)
         if let screen = Screen(gatekeeper, inquiry.access.caller) { try updates.refuseBlocked(by: screen) }
         return updates

@@ -103,9 +103,13 @@ private struct Upload: Sendable {
         var iterator = body.makeAsyncIterator()
         var isAtEnd = false
         var part = try await nextPart(&reader, &iterator, &isAtEnd)
+        var caller = access.caller
         var isFirst = true
         while part.lineCount > 0 {
-            part.refuseForeign(to: access.caller)
+            // Rights can change during an upload. If they have ended, `submit` reports that.
+            if case .success(let present) = responder.gatekeeper.presentCaller(of: access.request) { caller = present }
+            part.refuseForeign(to: caller)
+            part.batch.offlineSecondsMax = caller.offlineSecondsMax
             if let screen { part.refuseBlocked(by: screen) }
             let current = part
             let isAdmitted = isFirst

@@ -63,8 +63,8 @@ final class BlockedPop: WaitingWork, @unchecked Sendable {
     var isGivenUp: Bool { isOver.load(ordering: .relaxed) }
 
     func take(from key: LeaderboardKey, on shard: Shard, into record: inout RecordBuilder) {
-        // The API key may have been revoked in the meantime. Other blocked clients then get the entries.
-        if gatekeeper.check(&pass) != nil { return reply.error(CommandError.needsAuthentication) }
+        // Other blocked clients then get the entries.
+        if let error = lostRight() { return reply.error(error) }
         var runner = CommandRunner(
             shard, at: record.time, project: key.project, seed: 0, replies: reply,
             replyByteCountMax: context.configuration.replyByteCountMax)
@@ -85,6 +85,18 @@ final class BlockedPop: WaitingWork, @unchecked Sendable {
             reply.error(CommandError(error))
         }
         callEnd()
+    }
+
+    /// The error for a client whose API key was revoked or restricted while it waited.
+    private func lostRight() -> CommandError? {
+        if gatekeeper.check(&pass) != nil { return .needsAuthentication }
+        do throws(CommandError) {
+            if let definition = CommandDefinition.named(prepared.arguments[0]) { try pass.caller.require(definition) }
+            try pass.caller.require(keys)
+            return nil
+        } catch {
+            return error
+        }
     }
 
     private func callEnd() {
@@ -108,7 +120,7 @@ extension BlockedPop {
         do throws(CommandError) {
             while true {
                 if isGivenUp { throw CommandError(ServiceError.stopping) }
-                if gatekeeper.check(&pass) != nil { throw .needsAuthentication }
+                if let error = lostRight() { throw error }
                 reply.buffer =
                     try await Crossing([prepared], version: reply.version, by: context.courier).run(
                         context.background)?[0] ?? nothing
@@ -125,9 +137,8 @@ extension BlockedPop {
     }
 
     private func askThere(_ forwarder: CommandForwarder, at place: ShardPlace, after error: ServiceError) async {
-        // The API key may have been revoked in the meantime.
-        if gatekeeper.check(&pass) != nil {
-            reply.error(CommandError.needsAuthentication)
+        if let error = lostRight() {
+            reply.error(error)
             return callEnd()
         }
         do throws(ServiceError) {

@@ -1,0 +1,28 @@
+package import Sharding
+
+extension EventType {
+    /// Whether players may read their own events of this type.
+    package var isForPlayers: Bool {
+        switch self {
+        case .scoreChanged, .scoreKept, .entryRemoved, .entryExpired, .rewardClaimed, .groupChanged: true
+        // A hidden player never becomes the leader, and would notice that the event is missing.
+        case .leaderChanged: false
+        case .entryHidden, .entryShown, .userHidden, .userShown, .userErased, .seasonOpened, .seasonClosed,
+            .seasonRemoved, .leaderboardCreated, .leaderboardChanged, .leaderboardReplaced, .leaderboardDeleted:
+            false
+        }
+    }
+}
+
+extension EventDocument {
+    /// The event as it would be if its user weren't hidden.
+    ///
+    /// Edits the text, because writing it again could change how numbers look. The flag comes before any nested object,
+    /// such as metadata with a member of the same name.
+    package var withoutHiddenFlag: EventDocument {
+        guard let flag = details.prefix(while: { $0 != "{" }).firstRange(of: #","hidden":true"#) else { return self }
+        var event = self
+        event.details.removeSubrange(flag)
+        return event
+    }
+}

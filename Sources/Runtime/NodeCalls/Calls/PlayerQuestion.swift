@@ -1,0 +1,38 @@
+package import Leaderboards
+package import Sharding
+
+/// Asks a question from a player's point of view, which shows no sign of a ban: run player, then the question.
+package struct PlayerQuestion<Question: LeaderboardQuestion>: LeaderboardQuestion {
+    package typealias Answer = Question.Answer
+    package static var operation: PeerOperation { PeerOperation(rawValue: "player-" + Question.operation.rawValue) }
+    package static var isForFollowers: Bool { Question.isForFollowers }
+
+    package let player: [UInt8]
+    package let question: Question
+
+    package init(_ question: Question, of player: [UInt8]) {
+        self.player = player
+        self.question = question
+    }
+
+    package var key: LeaderboardKey { question.key }
+    package var board: BoardSelector { question.board }
+    package var options: ReadOptions { question.options }
+    package var cost: Int { question.cost }
+
+    package func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> Answer {
+        try shard.read(key, board, as: player, now: now) { () throws(Refusal) in
+            try question.answer(from: shard, at: now)
+        }
+    }
+
+    package func write(to writer: inout ByteWriter) {
+        writer.writeRun(player)
+        question.write(to: &writer)
+    }
+
+    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        player = try reader.readArray()
+        question = try reader.readValue()
+    }
+}

@@ -1,0 +1,105 @@
+"""Scores that are dated in the past: by a player's token, and as a backfill with a key."""
+
+import contextlib
+import http.client
+import json
+import subprocess
+from datetime import date, timedelta
+
+from players import PlayerTest, player
+from stage import PATIENCE, PROGRAMS, Document, eventually
+
+WEEKS: Document = {"now": "2031-03-05T12:00:00Z", "windows": [{"name": "week", "every": "week"}], "rewards": [{"name": "gold", "rank": 1}]}
+LAST_WEEK, LONG_AGO = "2031-03-02T12:00:00Z", "2019-05-01T00:00:00Z"
+
+
+class DatedTest(PlayerTest):
+    def play(self, board: str, at: str, once: str | None = None, **more: object) -> Document:
+        score = {"leaderboard": board, "user": "eve", "score": 1, "at": at, **more}
+        return self.node.ask("POST", "/v1/scores/update", score, key=player("eve"), once=once)
+
+    def seasons(self, board: str) -> dict[str, int]:
+        return {season["season"]: season["entries"] for season in self.node.on(board, "GET /seasons")["seasons"]}
+
+    def replay(self, board: str) -> None:
+        path = f"/replays/{self.node.on(board, 'POST /replays', {})['id']}"
+        eventually(lambda: self.node.on(board, f"GET {path}")["state"] == "ready")
+        self.node.on(board, f"POST {path}/adopt")
+        eventually(lambda: self.node.on(board, f"GET {path}")["state"] == "adopted")
+
+
+class EndedSeasons(DatedTest):
+    def test_no_way_to_submit_lets_a_token_open_one(self) -> None:
+        boards = ["single", "batch", "atomic-a", "atomic-b", "bulk"]
+        for board in boards:
+            self.create(board, **WEEKS)
+        for at, season in [(LAST_WEEK, "2031-W09"), (LONG_AGO, "2019-W18")]:
+            scores = [{"leaderboard": board, "user": "eve", "score": 1, "at": at} for board in boards]
+            results = [self.play("single", at)]
+            for path, updates in [("update", scores[1:2]), ("atomic", scores[2:4])]:
+                results += self.node.ask("POST", f"/v1/scores/{path}", {"updates": updates}, key=player("eve"))["results"]
+            self.assertEqual([(one["windows"][0]["season"], one["windows"][0].get("late")) for one in results], [(season, True)] * 4)
+            with contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.node.port, timeout=PATIENCE)) as upload:
+                headers = {"Authorization": f"Bearer {player('eve')}", "Content-Type": "application/x-ndjson"}
+                upload.request("POST", "/v1/scores/bulk", json.dumps(scores[4]).encode(), headers)
+                self.assertEqual(json.load(upload.getresponse())["rejected"], 0)
+        self.node.restart(orderly=False)
+        self.replay("single")
+        for board in boards:
+            self.assertEqual((self.scores(board), self.seasons(board)), ({"eve": 1}, {"2031-W10": 0}), board)
+
+    def test_a_token_opens_a_season_in_its_grace_period(self) -> None:
+        self.create("grace", **WEEKS | {"windows": [{"name": "week", "every": "week", "grace": 3 * 86400}]})
+        self.play("grace", LAST_WEEK)
+        self.node.on("grace", "POST /clock", seconds=86400)
+        self.assertEqual(self.node.on("grace", "POST /rewards/eve/claim", window="week", season="2031-W09")["reward"], "gold")
+
+    def test_a_backfill_takes_no_tokens_and_pays_nothing(self) -> None:
+        self.create("past", **WEEKS)
+        self.submit("past", "ann", 5, at=LAST_WEEK)
+        self.submit("past", "ann", 5)
+        self.node.restart(orderly=True)
+        self.play("past", LAST_WEEK)
+        self.assertEqual(self.scores("past", window="week", season="2031-W09"), {"ann": 5})
+        for seconds in (1, 7 * 86400):
+            self.node.on("past", "POST /clock", seconds=seconds)
+            self.assertEqual(self.node.on("past", "GET /rewards", window="week", season="2031-W09")["winners"], [])
+            self.assertEqual(self.node.on("past", "POST /rewards/ann/claim", window="week", season="2031-W09")["code"], "no_reward")
+        self.assertEqual(self.node.on("past", "POST /rewards/ann/claim", window="week", season="2031-W10")["reward"], "gold")
+        query = "leaderboard=past&type=season.opened,season.closed"
+        eventually(lambda: len(self.events(query)) == 4)
+        self.assertEqual([(event["data"]["season"], event["data"].get("backfill")) for event in self.events(query)],
+                         [("2031-W09", True), ("2031-W10", None)] * 2)
+
+    def test_a_long_import_warns_and_leaves_room_for_live_scores(self) -> None:
+        self.create("days", now="2031-03-05T00:10:00Z", windows=[{"name": "day", "every": "day", "grace": 3600}])
+        rows = "user,score,at\n" + "".join(f"ann,1,{date(2031, 3, 1) - timedelta(count)}\n" for count in range(1001))
+        (self.node.folder / "key").write_text(self.node.key)
+        command = [str(PROGRAMS / "laurel"), "import", "-", "--leaderboard", "days", "--http", f"127.0.0.1:{self.node.port}"]
+        done = subprocess.run([*command, "--key", "@key"], input=rows, cwd=self.node.folder, capture_output=True, text=True, check=False)
+        self.assertIn(" 1 refused", done.stdout)
+        self.assertIn("about 1001 seasons", done.stderr)
+        for at in (None, "2031-03-04T23:59:00Z"):
+            self.assertEqual(self.submit("days", "bob", 5, at=at)["windows"][0]["rank"], 1)
+
+
+class OfflineAge(DatedTest):
+    offline_seconds = 3600
+
+    def test_a_tie_is_backdated_no_further(self) -> None:
+        self.create("tie", **WEEKS)
+        self.submit("tie", "ann", 1, at="2031-03-05T10:30:00Z")
+        self.submit("tie", "bob", 1, at="2031-03-05T11:30:00Z")
+        self.play("tie", "2031-03-04T00:00:00Z", once="run")
+        for window in (None, "week"):
+            self.assertEqual(list(self.scores("tie", window=window)), ["ann", "eve", "bob"])
+        self.assertTrue(self.play("tie", "2031-03-04T00:00:00Z", once="run")["replayed"])
+
+    def test_an_old_score_does_not_move_into_the_running_season(self) -> None:
+        self.create("old", **WEEKS)
+        self.submit("old", "ann", 5)
+        self.play("old", LONG_AGO)
+        self.replay("old")
+        self.assertEqual((self.scores("old"), self.seasons("old")), ({"ann": 5, "eve": 1}, {"2031-W10": 1}))
+        self.create("cup", tournament={}, **WEEKS)
+        self.assertEqual(self.play("cup", LONG_AGO)["code"], "tournament_closed")

@@ -1,0 +1,88 @@
+"""Live streams end with the right to read them, and betray no ban."""
+
+import http.client
+import json
+import time
+from collections.abc import Iterator
+
+from players import SIGNER, PlayerTest, player
+from stage import PATIENCE, Document, eventually
+
+
+def documents(answer: http.client.HTTPResponse) -> Iterator[Document]:
+    end = time.monotonic() + PATIENCE
+    for line in answer:
+        assert time.monotonic() < end, "the stream goes on"
+        if line.startswith(b"data: "):
+            yield json.loads(line[6:])
+
+
+class Streams(PlayerTest):
+    def watch(self, path: str, key: str | None = None) -> Iterator[Document]:
+        def connect() -> http.client.HTTPResponse | None:
+            connection = http.client.HTTPConnection("127.0.0.1", self.node.port, timeout=PATIENCE)
+            self.addCleanup(connection.close)
+            connection.request("GET", path, headers={"Authorization": f"Bearer {key}"} if key else {})
+            answer = self.enterContext(connection.getresponse())
+            return answer if answer.status == 200 else None
+
+        return documents(eventually(connect))
+
+    def assert_ends(self, stream: Iterator[Document]) -> None:
+        self.assertEqual([page["entries"] for page in stream if "entries" in page], [[]])
+
+    def test_a_key_loses_a_leaderboard(self) -> None:
+        self.create("keyed")
+        key = self.node.administer("POST", "/projects/play/keys", {"name": "reader", "scopes": ["read"]})
+        streams = [self.watch(path, key["key"]) for path in ("/v1/live?board=keyed", "/v1/leaderboards/keyed/live")]
+        self.node.administer("PATCH", f"/keys/{key['id']}", {"leaderboards": ["other"]})
+        for stream in streams:
+            self.assert_ends(stream)
+
+    def test_a_token_loses_its_signing_key_its_address_or_its_tenant(self) -> None:
+        self.create("signed")
+        settings, tenant = "/projects/play/settings", "/tenants/default"
+        changes: list[tuple[str, str, Document, str, Document]] = [
+            ("PATCH", settings, {"player_tokens": {"keys": [SIGNER | {"id": "new"}]}}, settings, {"player_tokens": {"keys": [SIGNER]}}),
+            ("PATCH", settings, {"denied_addresses": ["127.0.0.1"]}, settings, {"denied_addresses": []}),
+            ("POST", f"{tenant}/suspend", {}, f"{tenant}/resume", {})]
+        for method, path, change, undo_path, undo in changes:
+            direct = self.watch("/v1/leaderboards/signed/live", player("ann"))
+            ticket = self.node.ask("POST", "/v1/live/tickets", key=player("ann"))["ticket"]
+            by_ticket = self.watch(f"/v1/live?board=signed&ticket={ticket}")
+            self.node.administer(method, path, change)
+            with self.subTest(path=path, change=change):
+                self.assert_ends(direct)
+                self.assert_ends(by_ticket)
+            self.node.administer(method, undo_path, undo)
+
+    def test_a_slug_moves_and_other_streams_stay(self) -> None:
+        for board in ("shown", "next"):
+            self.create(board)
+        bystander = self.watch("/v1/live?board=next", player("ann"))
+        for successor in ("next", "missing"):
+            self.configure(public_boards=[{"slug": "cup", "leaderboard": "shown"}])
+            stream = self.watch("/b/cup/live")
+            self.configure(public_boards=[{"slug": "cup", "leaderboard": successor}])
+            self.assert_ends(stream)
+        self.submit("next", "ann", 1)
+        self.assertTrue(any(page.get("entries") for page in bystander))
+
+    def test_only_a_hidden_player_stays_on_their_pages(self) -> None:
+        def pages(stream: Iterator[Document]) -> list[list[str]]:
+            seen: list[list[str]] = []
+            while not seen or "cid" not in seen[-1]:
+                if "entries" in (page := next(stream)):
+                    seen.append([entry["user"] for entry in page["entries"]])
+            return seen
+
+        self.create("race")
+        self.submit("race", "bob", 9)
+        path = "/v1/live?board=race"
+        early, other = self.watch(path, player("bob")), self.watch(path, player("ann"))
+        self.node.on("race", "PUT /hidden/bob")
+        late, curious = self.watch(path, player("bob")), self.watch(f"{path}&user=bob", player("ann"))
+        self.submit("race", "cid", 1)
+        self.assertEqual({page[0] for page in pages(early) + pages(late)}, {"bob"})
+        self.assertEqual(pages(other)[-1], ["cid"])
+        self.assertIsNone(next(event["me"] for event in curious if "me" in event))

@@ -20,6 +20,12 @@ struct RouteTests {
         #expect(route.step(after: .moved(to: 2), from: nil, at: .zero, spread: 0) == .node(2))
     }
 
+    @Test("A call that the owner is too old for fails at once, with that reason")
+    func olderOwner() {
+        var route = route(isRepeatable: true)
+        #expect(route.step(after: .unknownOperation, from: 2, at: .zero, spread: 0) == .fail(.unknownOperation))
+    }
+
     @Test("Nodes that name each other, or this one, or themselves, make no loop")
     func loops() {
         for named: UInt64 in [1, 2] {

@@ -323,6 +323,17 @@ let package = Package(
             dependencies: [nioCore, nioPosix, .product(name: "NIOConcurrencyHelpers", package: "swift-nio")],
             path: "Sources/Runtime/Outboxes", swiftSettings: shared),
 
+        // What all HTTP listeners share.
+        .target(
+            name: "HTTPConnections",
+            dependencies: [
+                logging, nioCore, .product(name: "HummingbirdCore", package: "hummingbird"),
+                .product(name: "NIOHTTP1", package: "swift-nio"),
+                .product(name: "NIOHTTPTypes", package: "swift-nio-extras"),
+                .product(name: "NIOHTTPTypesHTTP1", package: "swift-nio-extras"),
+            ],
+            path: "Sources/Runtime/HTTPConnections", swiftSettings: shared),
+
         // Services: what faces the users.
         .target(
             name: "HTTPGateway",
@@ -330,7 +341,7 @@ let package = Package(
                 "Sheets", "Signals", "Telemetry", "NodeCalls", "Outboxes", "Watching", "Tenancy", "Admission",
                 "ControlPlane",
                 "Leaderboards", "Sharding",
-                "Gzip",
+                "Gzip", "HTTPConnections",
                 "Documentation", "EventDocuments", "Feeds", "JSON", "HTTPConventions", hummingbird, logging, lifecycle,
                 "Cryptography", tls,
                 .product(name: "HummingbirdCore", package: "hummingbird"),
@@ -370,7 +381,7 @@ let package = Package(
                 "Regions", "Sharding", "Admission",
                 "ControlPlane", "Leaderboards", "LogRecords", "Documentation", "EventDocuments", "Feeds", hummingbird,
                 logging, "Cryptography", tls,
-                "JSON", "HTTPConventions",
+                "JSON", "HTTPConnections", "HTTPConventions",
                 .product(name: "HummingbirdCore", package: "hummingbird"),
                 .product(name: "HTTPTypes", package: "swift-http-types"), nioCore,
             ],
@@ -428,7 +439,7 @@ let package = Package(
         .target(
             name: "Monitoring",
             dependencies: [
-                "Gzip", "Signals", hummingbird, logging, lifecycle, nioCore,
+                "Gzip", "HTTPConnections", "Signals", hummingbird, logging, lifecycle, nioCore,
                 .product(name: "HummingbirdCore", package: "hummingbird"),
                 .product(name: "HTTPTypes", package: "swift-http-types"),
             ],

@@ -78,6 +78,7 @@ extension OpenNode {
         var configuration = AdminConfiguration()
         configuration.host = host
         configuration.port = port
+        configuration.idleTimeoutSeconds = Int64(context.settings.httpIdleSeconds)
         configuration.publicURL = context.settings.publicURL
         transport.configure(&configuration, context.settings)
         let scheme = configuration.certificate == nil ? "http" : "https"

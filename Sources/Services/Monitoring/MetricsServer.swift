@@ -1,4 +1,5 @@
 import Gzip
+import HTTPConnections
 import HTTPTypes
 import Hummingbird
 import HummingbirdCore
@@ -9,7 +10,7 @@ package import Signals
 
 /// Serves `/metrics`, which says nothing of any project, and `/metrics/projects`.
 package func makeMetricsServer(
-    host: String, port: Int, metrics: @escaping @Sendable () -> [MetricFamily],
+    host: String, port: Int, idleTimeout: TimeAmount, metrics: @escaping @Sendable () -> [MetricFamily],
     onRunning: @escaping @Sendable (any Channel) async -> Void, logger: Logger
 ) -> any Service {
     let router = Router()
@@ -25,7 +26,10 @@ package func makeMetricsServer(
         }
     }
     return Application(
-        router: router, server: .http1(configuration: .init(idleTimeout: .seconds(120))),
+        router: router,
+        server: HTTPServerBuilder { responder in
+            KeepAliveChannel(HTTP1Channel(responder: responder, configuration: .init(idleTimeout: idleTimeout)))
+        },
         configuration: .init(
             address: .hostname(host, port: port), availableConnectionsDelegate: .maximum(64, logger: logger)),
         onServerRunning: onRunning, logger: logger)

@@ -61,7 +61,8 @@ struct NodeTelemetry {
         }
         if let address {
             let server = makeMetricsServer(
-                host: address.host, port: address.port, metrics: metrics,
+                host: address.host, port: address.port, idleTimeout: .seconds(Int64(context.settings.httpIdleSeconds)),
+                metrics: metrics,
                 onRunning: { channel in
                     guard let address = channel.listeningAddress else { return }
                     context.console.say("Metrics are at http://\(address)/metrics")

@@ -1,3 +1,4 @@
+import HTTPConnections
 import HTTPConventions
 import HTTPTypes
 package import Hummingbird
@@ -24,7 +25,7 @@ package func makeAdminServer(
     return Application(
         responder: router.buildResponder(),
         server: HTTPServerBuilder { responder in
-            let http1 = HTTP1Channel(responder: responder, configuration: channel)
+            let http1 = KeepAliveChannel(HTTP1Channel(responder: responder, configuration: channel))
             guard let certificate = configuration.certificate else { return http1 }
             return SecureAdminChannel(certificate: certificate, http1: http1)
         },

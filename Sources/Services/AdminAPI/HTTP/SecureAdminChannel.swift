@@ -1,3 +1,4 @@
+import HTTPConnections
 import HummingbirdCore
 import Logging
 import NIOCore
@@ -9,7 +10,7 @@ import NIOSSL
 /// handshake there can't be one.
 struct SecureAdminChannel: ServerChildChannel {
     let certificate: @Sendable () -> NIOSSLContext
-    let http1: HTTP1Channel
+    let http1: KeepAliveChannel
 
     func setup(channel: any Channel, logger: Logger) -> EventLoopFuture<HTTP1Channel.Value> {
         channel.eventLoop.makeCompletedFuture {

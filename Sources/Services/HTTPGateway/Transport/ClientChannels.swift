@@ -41,9 +41,7 @@ struct GuardedChannel: ServerChildChannel {
                 RequestGuard(meter: meter, parser: parser, passedOn: passedOn, refusal: refusal),
                 HTTP1ToHTTPServerCodec(secure: false))
             try pipeline.addHandlers(http1.configuration.additionalChannelHandlers())
-            try pipeline.addHandler(
-                HTTPConnectionStateHandler(
-                    idleTimeout: http1.configuration.idleTimeout.map { Duration($0) }, logger: logger))
+            try pipeline.addHandler(HTTPConnectionStateHandler(logger: logger))
             return try HTTP1Channel.Value(
                 wrappingChannelSynchronously: channel, configuration: .init(isOutboundHalfClosureEnabled: true))
         }

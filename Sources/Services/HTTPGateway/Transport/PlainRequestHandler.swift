@@ -13,7 +13,7 @@ import Tenancy
 /// Everything else is passed on to the parser and to Hummingbird, whose sequences and tasks are made for bodies that are
 /// read while they arrive, and cost more than a small request itself. Both ways lead to the same responder. Requests are
 /// answered in their order: while Hummingbird is answering, it gets what comes, and while this handler is, the rest
-/// waits.
+/// waits. Only this handler sees both ways, so it has the idle timer.
 final class PlainRequestHandler: ChannelDuplexHandler, RemovableChannelHandler, OutboxSender {
     typealias InboundIn = ByteBuffer
     typealias InboundOut = ByteBuffer
@@ -28,6 +28,10 @@ final class PlainRequestHandler: ChannelDuplexHandler, RemovableChannelHandler, 
         var openCount = 0
         /// One of them was refused, and the connection ends.
         var isOver = false
+        /// The body of the last one is still arriving.
+        var isReadingBody = false
+        /// When the parser last got a whole head or part of a body, or an answer ended.
+        var lastProgress = NIODeadline.distantPast
     }
 
     private let begin: Responder
@@ -37,9 +41,10 @@ final class PlainRequestHandler: ChannelDuplexHandler, RemovableChannelHandler, 
     private var context: ChannelHandlerContext?
     private let clock: any NodeClock
     private let passedOn: PassedOn
-    /// How long Hummingbird may get nothing before it takes the connection for idle.
-    private let silenceMax: TimeAmount
-    private var lastPassedOn = NIODeadline.uptimeNanoseconds(0)
+    private let idleTimeout: TimeAmount?
+    private var idleTimer: Scheduled<Void>?
+    /// When this handler last answered, or the connection began.
+    private var lastAnswer = NIODeadline.distantPast
     private var reader: PlainHeadReader
     private var date = HTTPDate()
     /// Nil until the first request: a connection learns its address late.
@@ -80,7 +85,7 @@ final class PlainRequestHandler: ChannelDuplexHandler, RemovableChannelHandler, 
         outboxes: PerEventLoop<Outbox>, begin: @escaping Responder
     ) {
         reader = PlainHeadReader(byteCountMax: headerByteCountMax)
-        silenceMax = .nanoseconds((idleTimeout?.nanoseconds ?? .max) / 3)
+        self.idleTimeout = idleTimeout
         self.clock = clock
         self.passedOn = passedOn
         self.logger = logger
@@ -91,10 +96,26 @@ final class PlainRequestHandler: ChannelDuplexHandler, RemovableChannelHandler, 
     func handlerAdded(context: ChannelHandlerContext) {
         self.context = context
         outbox = outboxes[context.eventLoop]
-        lastPassedOn = context.eventLoop.now
+        lastAnswer = context.eventLoop.now
+        closeWhenIdle()
     }
 
-    func handlerRemoved(context: ChannelHandlerContext) { self.context = nil }
+    func handlerRemoved(context: ChannelHandlerContext) {
+        self.context = nil
+        idleTimer?.cancel()
+        idleTimer = nil
+    }
+
+    /// Requests only note the time, which is cheaper than moving a timer.
+    private func closeWhenIdle() {
+        guard let context, let idleTimeout else { return }
+        let now = context.eventLoop.now
+        let isClientWaiting = isAnswering || passedOn.openCount > 0 && !passedOn.isReadingBody
+        let deadline = (isClientWaiting ? now : max(lastAnswer, passedOn.lastProgress)) + idleTimeout
+        guard now < deadline else { return context.close(promise: nil) }
+        let handler = NIOLoopBound(self, eventLoop: context.eventLoop)
+        idleTimer = context.eventLoop.scheduleTask(deadline: deadline) { handler.value.closeWhenIdle() }
+    }
 
     // MARK: Requests
 
@@ -139,7 +160,7 @@ final class PlainRequestHandler: ChannelDuplexHandler, RemovableChannelHandler, 
         context.fireChannelInactive()
     }
 
-    /// Hummingbird hears nothing from a client that only watches, and would close the connection.
+    /// The later handlers don't know of a live stream, so only its sender may end it.
     func close(context: ChannelHandlerContext, mode: CloseMode, promise: EventLoopPromise<Void>?) {
         if live == nil { context.close(mode: mode, promise: promise) } else { promise?.succeed() }
     }
@@ -191,7 +212,7 @@ final class PlainRequestHandler: ChannelDuplexHandler, RemovableChannelHandler, 
         case .other: isOver = true
         case .head(let head):
             let byteCount = head.byteCount + head.bodyByteCount
-            guard byteCount <= bytes.readableBytes, isAnswerable(head.target, context) else {
+            guard byteCount <= bytes.readableBytes, isAnswerable(head.target) else {
                 restByteCount = byteCount
                 return true
             }
@@ -206,13 +227,11 @@ final class PlainRequestHandler: ChannelDuplexHandler, RemovableChannelHandler, 
         return true
     }
 
-    private func isAnswerable(_ target: String, _ context: ChannelHandlerContext) -> Bool {
+    private func isAnswerable(_ target: String) -> Bool {
         // Uploads are answered while they arrive, and exports while they are read.
-        guard passedOn.openCount == 0, isWritable,
-            target.utf8.starts(with: "/v1/".utf8) || target.utf8.starts(with: "/b/".utf8),
-            !target.utf8.starts(with: "/v1/scores/bulk".utf8), !target.utf8.starts(with: "/v1/events/export".utf8)
-        else { return false }
-        return context.eventLoop.now - lastPassedOn < silenceMax
+        passedOn.openCount == 0 && isWritable
+            && (target.utf8.starts(with: "/v1/".utf8) || target.utf8.starts(with: "/b/".utf8))
+            && !target.utf8.starts(with: "/v1/scores/bulk".utf8) && !target.utf8.starts(with: "/v1/events/export".utf8)
     }
 
     private func passOn(_ byteCount: Int, _ context: ChannelHandlerContext) {
@@ -220,7 +239,6 @@ final class PlainRequestHandler: ChannelDuplexHandler, RemovableChannelHandler, 
         // The next answer may be Hummingbird's.
         sendOutput()
         restByteCount = max(0, restByteCount - byteCount)
-        lastPassedOn = context.eventLoop.now
         let some = bytes.readSlice(length: byteCount)!
         if bytes.readableBytes == 0 { bytes = ByteBuffer() }
         hasPassedOn = true
@@ -271,6 +289,7 @@ final class PlainRequestHandler: ChannelDuplexHandler, RemovableChannelHandler, 
 
     private func finish(_ answer: Response, _ context: ChannelHandlerContext) {
         isAnswering = false
+        lastAnswer = context.eventLoop.now
         // Uploads and exports are answered with a stream, but not here.
         if context.channel.isActive, case .live(let stream) = answer.body { return watch(stream, answer, context) }
         guard context.channel.isActive, case .complete(let body) = answer.body else {

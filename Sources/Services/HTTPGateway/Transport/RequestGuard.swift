@@ -1,3 +1,4 @@
+import HTTPConnections
 import NIOCore
 import NIOHTTP1
 
@@ -25,17 +26,9 @@ final class RequestGuard: ChannelDuplexHandler, RemovableChannelHandler {
     private let refusal: Refusal
     /// The reason why nothing more is read.
     private var malformation: Malformation?
-    private var isReadingBody = false
     private var isParserStopping = false
     private var bodyByteCount = 0
-    private var requestCount = 0
-    private var answerCount = 0
-    /// The number of the request after which the connection ends.
-    private var lastRequest: Int?
-    /// The client uses HTTP/1.0.
-    private var isOld = false
-    /// The end of the connection marks the end of the current answer: HTTP/1.0 has no chunks.
-    private var endsWithConnection = false
+    private var keepAlive = KeepAlive()
 
     init(
         meter: WireMeter, parser: RequestParser, passedOn: PlainRequestHandler.PassedOn, refusal: @escaping Refusal
@@ -50,21 +43,23 @@ final class RequestGuard: ChannelDuplexHandler, RemovableChannelHandler {
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
         if malformation != nil { return }
+        passedOn.lastProgress = context.eventLoop.now
         switch unwrapInboundIn(data) {
         case .head(var head):
             let host = head.resolveTarget()
             if let fault = Self.fault(in: head) { return refuse(fault, context) }
             if let host { head.headers.replaceOrAdd(name: "host", value: host) }
-            isReadingBody = true
-            requestCount += 1
+            passedOn.isReadingBody = true
             passedOn.openCount += 1
             bodyByteCount = 0
             meter.byteCount = 0
-            settleConnection(&head)
+            let isUpgrade = head.headers.contains(name: "upgrade")
+            isParserStopping = isUpgrade && head.asksForHTTP2
+            keepAlive.receive(&head, isLast: isUpgrade && !isParserStopping)
             return context.fireChannelRead(wrapInboundOut(.head(head)))
         case .body(let bytes): bodyByteCount += bytes.readableBytes
         case .end(let trailers):
-            isReadingBody = false
+            passedOn.isReadingBody = false
             parser.hasStopped = isParserStopping
             isParserStopping = false
             if let trailers, trailers.count > Self.trailerCountMax {
@@ -74,26 +69,9 @@ final class RequestGuard: ChannelDuplexHandler, RemovableChannelHandler {
         context.fireChannelRead(data)
     }
 
-    /// Decides whether the connection ends after this request. Hummingbird looks for the single word `close`.
-    private func settleConnection(_ head: inout HTTPRequestHead) {
-        var isLast = !head.isKeepAlive
-        if head.headers.contains(name: "upgrade") {
-            isParserStopping = head.asksForHTTP2
-            isLast = isLast || !isParserStopping
-        }
-        if head.version == .http1_0 {
-            isOld = true
-            // HTTP/1.0 has no interim answers (RFC 9110, 15.2).
-            head.headers.remove(name: "expect")
-        }
-        guard isLast else { return }
-        head.headers.replaceOrAdd(name: "connection", value: "close")
-        lastRequest = lastRequest ?? requestCount
-    }
-
     func channelReadComplete(context: ChannelHandlerContext) {
         // For example chunks of one byte, each with a kilobyte of extensions, which no limit on bodies counts.
-        if isReadingBody, malformation == nil,
+        if passedOn.isReadingBody, malformation == nil,
             meter.byteCount > Self.overheadAllowance + Self.overheadRatioMax * bodyByteCount
         {
             refuse(Malformation(.invalidChunkSize), context)
@@ -118,25 +96,18 @@ final class RequestGuard: ChannelDuplexHandler, RemovableChannelHandler {
 
     func write(context: ChannelHandlerContext, data: NIOAny, promise: EventLoopPromise<Void>?) {
         let part = unwrapOutboundIn(data)
-        if case .end = part { passedOn.openCount -= 1 }
+        if case .end = part {
+            passedOn.openCount -= 1
+            passedOn.lastProgress = context.eventLoop.now
+        }
         switch part {
         case .head(var head) where head.status.code >= 200:
-            answerCount += 1
+            keepAlive.send(&head)
             if let malformation, head.status == .badRequest, head.headers["content-length"] == ["0"] {
                 return write(refusal(malformation), head, context, promise)
             }
-            endsWithConnection =
-                isOld && head.status.mayHaveResponseBody && !head.headers.contains(name: "content-length")
-            if endsWithConnection { head.version = .http1_0 }
-            guard endsWithConnection || answerCount == lastRequest else { break }
-            // The client may be about to send the next request.
-            head.headers.replaceOrAdd(name: "connection", value: "close")
             return context.write(wrapOutboundOut(.head(head)), promise: promise)
-        case .end where endsWithConnection:
-            let bound = NIOLoopBound(context, eventLoop: context.eventLoop)
-            let written = promise ?? context.eventLoop.makePromise()
-            written.futureResult.whenComplete { _ in bound.value.close(promise: nil) }
-            return context.write(data, promise: written)
+        case .end where keepAlive.endsByClosing: return context.writeAndClose(data, promise: promise)
         default: break
         }
         context.write(data, promise: promise)

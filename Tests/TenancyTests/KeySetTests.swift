@@ -133,7 +133,7 @@ final class HandFetcher: KeySetFetcher {
             ("https://a.example:443@b.example/", false), ("https://a.example/#x", false), ("https:///keys", false),
             ("https://[::1]/keys", false), ("https://a.example\\@b/", false), ("https://a example/", false),
             ("https://a.example:/", false), ("https://a.example:+443/", false), ("file:///etc/passwd", false),
-            ("https://a.example?x", false), ("HTTPS://a.example/", false),
+            ("https://a.example?x", true), ("HTTPS://a.example/", true),
         ])
     func addresses(text: String, isOne: Bool) { #expect((KeySetURL(text) != nil) == isOne) }
 }

@@ -159,7 +159,7 @@ extension Setting {
 
 /// Whether a text can be the address of a frame, and stand in a page's policy.
 private func isPanel(_ text: String) -> Bool {
-    guard let start = ["https://", "http://"].first(where: text.hasPrefix),
+    guard let start = ["https://", "http://"].first(where: text.lowercased().hasPrefix),
         text.utf8.allSatisfy({ 0x21...0x7E ~= $0 && !#"'"<>;\\*"#.utf8.contains($0) })
     else { return false }
     return text.dropFirst(start.count).first.map { $0 != "/" } ?? false

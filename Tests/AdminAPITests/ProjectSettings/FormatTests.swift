@@ -8,7 +8,7 @@ import Testing
         "Origins are accepted in the form that browsers send",
         arguments: [
             "*", "https://play.example", "http://localhost:3000", "https://a-b.example:8443", "http://127.0.0.1:8080",
-            "http://[::1]:8080", "https://[2001:db8::1]", "http://play.example:443",
+            "http://[::1]:8080", "https://[2001:db8::1]", "http://play.example:443", "http://game_web:3000",
         ])
     func origins(text: String) { #expect(Origin.problem(with: text) == nil) }
 

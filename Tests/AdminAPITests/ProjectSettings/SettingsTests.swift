@@ -177,6 +177,7 @@ import Testing
         "A key set comes over TLS from a host at a usual port",
         arguments: [
             ("https://id.example/keys", true), ("https://id.example:8443/keys?v=1", true), ("https://id.example", true),
+            ("HTTPS://id.example?v=1", true),
             ("http://id.example/keys", false), ("https://id.example:80/", false), ("https://u:p@id.example/", false),
             ("https:///keys", false), ("https://id.example/#a", false), ("https://id example/", false),
         ])

@@ -30,8 +30,10 @@ import Testing
             ("https://[::1]:8443/", "::1 8443 /"), ("http://127.1/", "127.1 80 /"), ("https://a.example:0/", nil),
             ("https://a.example:65536/", nil), ("https://user@a.example/", nil), ("https://[::1/", nil),
             ("https://[::1]x/", nil), ("https://[a.example]/", nil), ("https://[::1]:/", nil),
-            ("https://a.example\\@b/", nil), ("https://a.example/#x", nil), ("https://a.example?x", nil),
-            ("ftp://a.example/", nil), ("HTTPS://a.example/", nil), ("https:///", nil), ("https://ä.example/", nil),
+            ("https://a.example\\@b/", nil), ("https://a.example/#x", nil),
+            ("https://a.example?x", "a.example 443 /?x"), ("http://game_server:3000?a/b", "game_server 3000 /?a/b"),
+            ("HTTPS://a.example/A", "a.example 443 /A"), ("http://a?@b/", "a 80 /?@b/"),
+            ("ftp://a.example/", nil), ("https:///", nil), ("https://ä.example/", nil),
         ] as [(String, String?)])
     func web(text: String, parts: String?) {
         #expect(WebAddress(text).map { "\($0.host) \($0.port) \($0.path)" } == parts)
@@ -41,6 +43,7 @@ import Testing
         "What a URL can't contain is encoded, and escapes aren't encoded again",
         arguments: [
             ("https://a.example", "https://a.example"),
+            ("HTTP://A_b:81?C|", "http://a_b:81/?C%7C"),
             ("https://[::1]/a|b%20c", "https://[::1]/a%7Cb%20c"),
             ("https://a.example/?a[]=1&t=b%2Fc+d", "https://a.example/?a%5B%5D=1&t=b%2Fc+d"),
             ("https://a.example/%zz%2", "https://a.example/%25zz%252"),

@@ -12,7 +12,9 @@ package struct ServerAddress: Hashable, Sendable, CustomStringConvertible {
     /// including a user and password, which belong in `Authentication`.
     package init?(_ text: String) {
         var rest = text[...]
-        for scheme in ["nats://", "tls://"] where rest.hasPrefix(scheme) { rest = rest.dropFirst(scheme.count) }
+        for scheme in ["nats://", "tls://"] where rest.lowercased().hasPrefix(scheme) {
+            rest = rest.dropFirst(scheme.count)
+        }
         if rest.hasSuffix("/") { rest = rest.dropLast() }
         if rest.hasPrefix("[") {
             guard let end = rest.firstIndex(of: "]") else { return nil }

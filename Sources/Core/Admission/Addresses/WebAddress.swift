@@ -8,31 +8,40 @@ package struct WebAddress: Hashable, Sendable {
     package let port: Int
     /// The path with the query.
     package let path: String
+    /// What precedes the path, in lower case.
+    package let origin: String
 
     package static let byteCountMax = 2000
 
     package init?(_ text: String) {
-        let isSecure = text.hasPrefix("https://")
-        guard isSecure || text.hasPrefix("http://"), text.utf8.count <= Self.byteCountMax,
+        let isSecure = text.prefix(8).lowercased() == "https://"
+        guard isSecure || text.prefix(7).lowercased() == "http://", text.utf8.count <= Self.byteCountMax,
             text.utf8.allSatisfy({ 0x21...0x7E ~= $0 && $0 != UInt8(ascii: "#") && $0 != UInt8(ascii: "\\") })
         else { return nil }
         let rest = text.dropFirst(isSecure ? 8 : 7)
         let authority = rest.prefix { $0 != "/" && $0 != "?" }
         let path = rest[authority.endIndex...]
-        guard path.isEmpty || path.first == "/", let (host, port) = Self.parts(of: authority) else { return nil }
+        guard let (host, port) = Self.parts(of: authority) else { return nil }
         self.text = text
         self.isSecure = isSecure
         self.host = host.lowercased()
         self.port = port ?? (isSecure ? 443 : 80)
-        self.path = path.isEmpty ? "/" : String(path)
+        self.path = path.first == "/" ? String(path) : "/\(path)"
+        origin = text[..<authority.endIndex].lowercased()
+    }
+
+    /// The URL of something below this path, with the same query.
+    package func appending(_ component: String) -> String {
+        let folder = path.prefix { $0 != "?" }
+        return "\(origin)\(folder)\(folder.last == "/" ? "" : "/")\(component)\(path[folder.endIndex...])"
     }
 
     /// The text with percent-encoding for what RFC 3986 doesn't allow in a path or query. Escapes stay as they are.
     /// Foundation, if it finds one such character, encodes the escapes beside it a second time.
     package var encodedText: String {
-        guard text.hasSuffix(path) else { return text }
+        guard text.utf8.count > origin.utf8.count else { return origin }
         let bytes = Array(path.utf8)
-        var encoded = String(text.dropLast(bytes.count))
+        var encoded = origin
         for (index, byte) in bytes.enumerated() {
             let character = Character(Unicode.Scalar(byte))
             let digits = bytes.dropFirst(index + 1).prefix(2).filter { Character(Unicode.Scalar($0)).isHexDigit }
@@ -70,7 +79,7 @@ package struct WebAddress: Hashable, Sendable {
 private func isHostByte(_ byte: UInt8) -> Bool {
     switch byte {
     case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"), UInt8(ascii: "-"),
-        UInt8(ascii: "."):
+        UInt8(ascii: "."), UInt8(ascii: "_"), UInt8(ascii: "~"):
         true
     default: byte.isDigit
     }

@@ -1,3 +1,4 @@
+import Admission
 import ControlPlane
 import Cryptography
 import FoundationEssentials
@@ -69,14 +70,7 @@ struct PlayerTokenReader {
     }
 
     private func isKeySetURL(_ text: String) -> Bool {
-        guard text.hasPrefix("https://"),
-            text.utf8.allSatisfy({ 0x21...0x7E ~= $0 && $0 != UInt8(ascii: "#") && $0 != UInt8(ascii: "\\") })
-        else { return false }
-        let rest = text.dropFirst("https://".count)
-        let authority = rest.prefix { $0 != "/" && $0 != "?" }
-        let parts = authority.split(separator: ":", maxSplits: 1, omittingEmptySubsequences: false)
-        let isUsualPort = parts.count == 1 || parts[1] == "443" || parts[1] == "8443"
-        let path = rest[authority.endIndex...]
-        return isUsualPort && Origin.isHost(parts[0].lowercased()[...]) && (path.isEmpty || path.first == "/")
+        guard let address = WebAddress(text) else { return false }
+        return address.isSecure && [443, 8443].contains(address.port) && Origin.isHost(address.host[...])
     }
 }

@@ -83,7 +83,7 @@ struct SignalTests {
             "*_ENDPOINT": "http://a.example/x/", "*_TRACES_ENDPOINT": "http://b.example", "LOGS_EXPORTER": "none",
             "*_TIMEOUT": "",
             "*_HEADERS": "key = Basic%20YQ==", "RESOURCE_ATTRIBUTES": "service.name=lost,zone=a",
-            "SERVICE_NAME": "boards",
+            "SERVICE_NAME": "boards", "*_PROTOCOL": "http/protobuf", "*_METRICS_TEMPORALITY_PREFERENCE": "Cumulative",
             "TRACES_SAMPLER": "traceidratio", "TRACES_SAMPLER_ARG": "0.5",
         ]
         let found = settings(nil, variables)
@@ -101,7 +101,12 @@ struct SignalTests {
 
     @Test(
         "A variable that can't be used is named without its value",
-        arguments: [("*_PROTOCOL", "grpc"), ("*_HEADERS", "secret"), ("*_TIMEOUT", "10s"), ("TRACES_SAMPLER", "xray")])
+        arguments: [
+            ("*_PROTOCOL", "grpc"), ("*_HEADERS", "secret"), ("*_TIMEOUT", "10s"), ("TRACES_SAMPLER", "xray"),
+            ("*_PROTOCOL", "http/json"), ("*_LOGS_PROTOCOL", "http/json"), ("PROPAGATORS", "b3"), ("SDK_DISABLED", "1"),
+            ("*_METRICS_TEMPORALITY_PREFERENCE", "delta"), ("TRACES_EXPORTER", "zipkin"), ("TRACES_SAMPLER_ARG", "0.5"),
+            ("LOGS_EXPORTER", "otlp,console"), ("BSP_MAX_QUEUE_SIZE", "9"), ("MISSPELLED", "secret"),
+        ])
     func ignored(name: String, value: String) {
         let remarks = settings(nil, ["*_ENDPOINT": "http://a.example", name: value]).remarks
         #expect(remarks.count == 1 && remarks.allSatisfy { $0.contains(name.dropFirst()) && !$0.contains(value) })

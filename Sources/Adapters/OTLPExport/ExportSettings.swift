@@ -23,6 +23,15 @@ package struct ExportSettings: Sendable {
     /// What was ignored. Never a value, which may be a secret.
     package private(set) var remarks: Set<String> = []
     private let variables: [String: String]
+    /// The variables that were looked at. All others get a remark, so none is ignored in silence.
+    private var consulted: Set<String> = []
+
+    /// Options for which Laurel has only one choice.
+    private static let onlyChoices = [
+        "OTEL_PROPAGATORS": "tracecontext", "OTEL_METRICS_EXEMPLAR_FILTER": "always_off",
+        "OTEL_EXPORTER_OTLP_METRICS_TEMPORALITY_PREFERENCE": "cumulative",
+        "OTEL_EXPORTER_OTLP_METRICS_DEFAULT_HISTOGRAM_AGGREGATION": "explicit_bucket_histogram",
+    ]
 
     /// - Parameters:
     ///   - url: wins over the variables
@@ -33,17 +42,21 @@ package struct ExportSettings: Sendable {
     ) {
         self.variables = variables.filter { $0.key.hasPrefix("OTEL_") && !$0.value.isEmpty }
         self.sampling = sampling
-        if self.variables["OTEL_SDK_DISABLED"]?.lowercased() == "true" { return }
+        if value("OTEL_SDK_DISABLED", "is neither true nor false", { Bool($0.lowercased()) }) == true { return }
         for signal in Signal.allCases { targets[signal] = target(of: signal, url) }
         intervals = [
             .metrics: milliseconds("OTEL_METRIC_EXPORT_INTERVAL") ?? .seconds(60),
             .traces: milliseconds("OTEL_BSP_SCHEDULE_DELAY") ?? .seconds(5),
             .logs: milliseconds("OTEL_BLRP_SCHEDULE_DELAY") ?? .seconds(1),
         ]
-        let name = self.variables["OTEL_SERVICE_NAME"].map { [Attribute("service.name", $0)] } ?? []
+        let name = text("OTEL_SERVICE_NAME").map { [Attribute("service.name", $0)] } ?? []
         let all = resource + pairs("OTEL_RESOURCE_ATTRIBUTES") + name
         self.resource = Dictionary(all.map { ($0.name, $0) }) { $1 }.values.sorted { $0.name < $1.name }
         if !keepsRatio { readSampler() }
+        for (name, choice) in Self.onlyChoices { expect(choice, in: name) }
+        for name in self.variables.keys where !consulted.contains(name) {
+            remarks.insert("\(name) is ignored: it is unsupported, overridden, or for something that is turned off.")
+        }
     }
 
     package func exports(_ signal: Signal) -> Bool { targets[signal] != nil }
@@ -54,29 +67,50 @@ package struct ExportSettings: Sendable {
             let own = "OTEL_EXPORTER_OTLP_\(word)_\(option)"
             return variables[own] == nil ? "OTEL_EXPORTER_OTLP_\(option)" : own
         }
-        guard variables["OTEL_\(word)_EXPORTER"]?.lowercased().contains("otlp") ?? true,
-            var address = url ?? value(name("ENDPOINT"), "isn't an http:// or https:// URL", { WebAddress($0)?.text })
-        else { return nil }
-        if url == nil, variables[name("PROTOCOL")]?.lowercased() == "grpc" {
+        let exporter = "OTEL_\(word)_EXPORTER"
+        guard choosesOTLP(exporter) else { return nil }
+        let endpoint =
+            url.flatMap { WebAddress($0) }
+            ?? value(name("ENDPOINT"), "isn't an http:// or https:// URL") { WebAddress($0) }
+        guard let endpoint else {
+            if variables[exporter] != nil { remarks.insert("\(exporter) is ignored, because no endpoint is set.") }
+            return nil
+        }
+        if url == nil, text(name("PROTOCOL"))?.lowercased() == "grpc" {
             remarks.insert("\(name("PROTOCOL")): Laurel sends only http/protobuf, so nothing goes to that endpoint.")
             return nil
         }
+        expect("http/protobuf", in: name("PROTOCOL"))
         // Only the endpoint of one signal is used as it is.
-        if url != nil || !name("ENDPOINT").contains(word) {
-            address += "\(address.hasSuffix("/") ? "" : "/")v1/\(signal)"
-        }
+        let address = url == nil && name("ENDPOINT").contains(word) ? endpoint.text : endpoint.appending("v1/\(signal)")
         return Target(
             url: address, headers: pairs(name("HEADERS")),
             isPacked: value(name("COMPRESSION"), "is neither gzip nor none") {
                 ["gzip": true, "none": false][$0.lowercased()]
             } ?? false,
-            timeout: milliseconds(name("TIMEOUT")) ?? .seconds(10), authority: variables[name("CERTIFICATE")],
-            certificate: variables[name("CLIENT_CERTIFICATE")], key: variables[name("CLIENT_KEY")])
+            timeout: milliseconds(name("TIMEOUT")) ?? .seconds(10), authority: text(name("CERTIFICATE")),
+            certificate: text(name("CLIENT_CERTIFICATE")), key: text(name("CLIENT_KEY")))
+    }
+
+    private mutating func choosesOTLP(_ name: String) -> Bool {
+        guard let list = text(name)?.lowercased() else { return true }
+        let exporters = list.split(separator: ",").map { $0.trimmingCharacters(in: .whitespaces) }
+        if exporters != ["otlp"], exporters != ["none"] {
+            remarks.insert("\(name): Laurel has only the exporter otlp, and ignores others.")
+        }
+        return list.contains("otlp")
+    }
+
+    private mutating func expect(_ choice: String, in name: String) {
+        _ = value(name, "can only be \(choice)") { $0.lowercased() == choice ? choice : nil }
     }
 
     private mutating func readSampler() {
-        let ratio = value("OTEL_TRACES_SAMPLER_ARG", "isn't from 0 to 1") {
-            Double($0).flatMap { 0...1 ~= $0 ? $0 : nil }
+        var ratio: Double?
+        if text("OTEL_TRACES_SAMPLER")?.lowercased().hasSuffix("traceidratio") == true {
+            ratio = value("OTEL_TRACES_SAMPLER_ARG", "isn't from 0 to 1") {
+                Double($0).flatMap { 0...1 ~= $0 ? $0 : nil }
+            }
         }
         let ratios = ["always_on": 1, "always_off": 0, "traceidratio": ratio ?? 1]
         let chosen = value("OTEL_TRACES_SAMPLER", "names no sampler that Laurel has") { text in
@@ -109,9 +143,14 @@ package struct ExportSettings: Sendable {
     }
 
     private mutating func value<Value>(_ name: String, _ problem: String, _ read: (String) -> Value?) -> Value? {
-        guard let text = variables[name] else { return nil }
+        guard let text = text(name) else { return nil }
         let value = read(text)
         if value == nil { remarks.insert("\(name) \(problem), and is ignored.") }
         return value
+    }
+
+    private mutating func text(_ name: String) -> String? {
+        consulted.insert(name)
+        return variables[name]
     }
 }

@@ -237,7 +237,9 @@ let package = Package(
             path: "Sources/Adapters/ScoreFiles", swiftSettings: shared),
 
         // The process itself: its standard streams, its memory, the text files that people give it.
-        .target(name: "HostProcess", path: "Sources/Adapters/HostProcess", swiftSettings: shared),
+        .target(
+            name: "HostProcess", dependencies: ["Leaderboards"], path: "Sources/Adapters/HostProcess",
+            swiftSettings: shared),
 
         .target(
             name: "TLSCertificates", dependencies: [tls, logging, lifecycle, nioPosix],

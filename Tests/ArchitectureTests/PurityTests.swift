@@ -8,7 +8,8 @@ enum Purity {
         ("Swift", "Sources/Core/"),
         // Queues.
         ("DequeModule", "Sources/Core/"),
-        // The rules of time zones are the toolchain's; see docs/decisions/0003.
+        // The names of time zones, and the rules that a program installs at its start; see docs/decisions/0003.
+        ("Synchronization", "Sources/Core/Leaderboards/Time/TimeZoneRules.swift"),
         ("Foundation", "Sources/Core/Leaderboards/Time/TimeZoneRules.swift"),
         // For memory of its own.
         ("Glibc", "Sources/Core/RankTrees/"),

@@ -27,6 +27,8 @@ class Image(ImageCase):
         self.assertLess({"swift-nio", "libc6", "libpq5"}, {each["name"] for each in json.loads(file.read_text())["packages"]})
 
     def test_it_knows_time_zones(self) -> None:
+        for name in ("tzdata.zi", "Europe/Oslo"):
+            self.assertEqual((self.root / "usr/share/zoneinfo" / name).read_bytes(), Path("/usr/share/zoneinfo", name).read_bytes())
         node = self.node()
         post = 'curl -sH "X-Api-Key: $(cat laurel-data/admin.key)" 127.0.0.1:8080/v1/'
         self.shell(node, post + """leaderboards -f --json '{"id":"a","windows":[{"name":"d","every":"day","timezone":"Europe/Oslo"}]}'""")

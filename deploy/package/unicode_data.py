@@ -1,6 +1,6 @@
 """Writes the data of Foundation's Unicode library without other languages than English: unicode_data.py LIBRARY OBJECT.
 
-Laurel takes only time zones from it. The names of months, units and countries in all languages would be a
+Laurel takes only the names and fallback rules of time zones from it. The names of months, units and countries in all languages would be a
 third of each program. Prints the symbol that OBJECT replaces, for the linker's --wrap.
 
 The format is that of ICU's common data: a header, the number of items, for each the offsets of its name and its content, the

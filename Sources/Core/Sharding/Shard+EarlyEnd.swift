@@ -61,15 +61,7 @@ extension Leaderboard {
     /// The season of a window at an instant, whether it had scores or not.
     func season(of window: WindowDefinition, at instant: Timestamp) -> Season? {
         if let index = index(ofSeasonAt: instant, window: window.name) { return seasons[index].season }
-        guard let planned = window.season(at: instant) else { return nil }
-        let ended = seasons.filter {
-            $0.window == window.name && planned.contains($0.season.start) && $0.season.end ?? .never <= instant
-        }
-        guard let last = ended.max(by: { $0.season.start < $1.season.start }) else { return planned }
-        // An event has one season.
-        if case .fixed = window.schedule { return nil }
-        let number = Int(last.season.id.dropFirst(planned.id.count + 1)) ?? 1
-        return Season(id: "\(planned.id).\(number + 1)", start: last.season.end!, end: planned.end)
+        return window.season(at: instant, beside: seasons.filter { $0.window == window.name }.map(\.season))
     }
 
     /// The season at an instant, or the last one if an event is over.

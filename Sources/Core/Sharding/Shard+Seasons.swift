@@ -76,7 +76,7 @@ extension Shard {
             guard leaderboard.index(ofSeasonAt: now, window: window.name) == nil,
                 leaderboard.allTime.count <= LeaderboardDescription.snapshotEntryCountMax
             else { return nil }
-            return window.season(at: now)
+            return leaderboard.season(of: window, at: now)
         }
         if let index = leaderboard.index(ofSeasonAt: at, window: window.name) {
             let slot = leaderboard.seasons[index]

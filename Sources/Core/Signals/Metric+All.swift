@@ -13,7 +13,7 @@ extension Metric {
         "process.cpu.time", .counter, .seconds, "Processor time that the node has used.")
     package static let memory = Metric("process.memory.usage", .level, .bytes, "Resident memory.")
     package static let uptime = Metric("process.uptime", .gauge, .seconds, "Time since the start.")
-    package static let info = Metric("laurel.info", .gauge, .none, "Always 1, with the version.")
+    package static let info = Metric("laurel.info", .gauge, .none, "Always 1, with the versions of Laurel and tzdata.")
     package static let ready = Metric("laurel.ready", .gauge, .none, "1 if the node serves.")
     package static let requests = Metric(
         "laurel.requests", .counter, .none, "Requests to the HTTP API, and batches of Redis commands that ran together."

@@ -20,6 +20,8 @@ struct Laureld: ParsableCommand {
         subcommands: [Serve.self, ShowSettings.self, Verify.self, Backup.self, Restore.self, Refill.self],
         defaultSubcommand: Serve.self)
 
+    static let timeZones = SystemTimeZones.install()
+
     static func main() {
         StandardStreams.secure()
         // For the libraries too: the usual handlers block when nobody reads standard error.
@@ -29,6 +31,7 @@ struct Laureld: ParsableCommand {
         do {
             var command = try parseAsRoot()
             if !(command is Serve) { patience = .infinity }
+            for remark in timeZones.remarks { StandardStreams.errors.say(remark) }
             try command.run()
         } catch  where exitCode(for: error) == .success {
             // Help, the version, a completion script.

@@ -32,6 +32,7 @@ struct Serve: ParsableCommand {
         let context = StartContext(
             settings: settings, directory: try DataDirectory(settings), console: console, logger: logger)
         for remark in settings.remarks + telemetry.remarks { console.say(remark) }
+        console.say("Time zone rules: tzdata \(Laureld.timeZones.version)")
         let deadline = StopDeadline(seconds: settings.shutdownSeconds)
         try await Closer.closing { closer in
             let node = try await OpenNode(context, transport, closing: &closer)

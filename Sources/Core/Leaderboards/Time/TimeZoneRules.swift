@@ -1,4 +1,5 @@
 private import Foundation
+private import Synchronization
 
 /// The UTC offset of a time zone at any time, and the conversion from local time to timestamps.
 ///
@@ -6,19 +7,27 @@ private import Foundation
 /// when clocks change becomes the moment of the change, and a time that occurs twice becomes the earlier one. The
 /// conversion also preserves order: later local times never become earlier timestamps.
 ///
-/// The rules are those of the Unicode library in Foundation. They are part of the toolchain, not of the machine's
-/// files, so nodes with the same build agree. They follow the IANA database from 1970 on.
+/// The rules are the system's tzdata, which a program installs when it starts. Foundation decides which names are valid,
+/// and has the rules of zones that the system lacks. So every node can compute the seasons of every stored definition.
 package struct TimeZoneRules: Sendable {
     /// The name as given, such as `Europe/Oslo`. Aliases aren't replaced.
     package let id: String
     /// Nil for UTC. Foundation's value is immutable and thread-safe.
     private let zone: TimeZone?
+    /// Nil if the system lacks the zone.
+    private let transitions: ZoneTransitions?
+
+    private static let installed = Mutex<[String: ZoneTransitions]>([:])
+
+    /// Sets the rules of all values that are made from now on.
+    package static func install(_ zones: [String: ZoneTransitions]) { installed.withLock { $0 = zones } }
 
     package static let utc = TimeZoneRules()
 
     private init() {
         id = "UTC"
         zone = nil
+        transitions = nil
     }
 
     /// Nil unless `id` is `UTC` or an `Area/City` name of the IANA database, with exact spelling.
@@ -36,6 +45,7 @@ package struct TimeZoneRules: Sendable {
         else { return nil }
         self.id = id
         self.zone = zone
+        transitions = Self.installed.withLock { $0[id] }
     }
 
     /// Longer than any existing name, to avoid look-ups of invalid texts.
@@ -48,6 +58,7 @@ extension TimeZoneRules {
         guard let zone else { return 0 }
         // Offsets change at whole seconds. Rounding here keeps the conversion to Double exact.
         let second = flooredQuotient(instant.milliseconds, 1000)
+        if let transitions { return transitions.offsetSeconds(at: second) }
         return zone.secondsFromGMT(for: Date(timeIntervalSince1970: Double(second)))
     }
 

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Foundation
+import HostProcess
 import Leaderboards
 import ScoreFiles
 import Sheets
@@ -46,6 +47,9 @@ struct Import: AsyncParsableCommand {
     }
 
     private func prepare() throws -> PreparedImport {
+        if timeZone != "UTC" {
+            for remark in SystemTimeZones.install().remarks { Output.complain(remark) }
+        }
         guard let zone = TimeZoneRules(id: timeZone) else {
             throw Failure(.usage, "'\(timeZone)' isn't a time zone such as Europe/Oslo.")
         }

@@ -80,8 +80,11 @@ struct NodeTelemetry {
         let times = [("user", usage.ru_utime), ("system", usage.ru_stime)].map {
             ($0, Double($1.tv_sec) + Double($1.tv_usec) / 1e6)
         }
+        let versions = [
+            Attribute("version", Laureld.configuration.version), Attribute("tzdata", Laureld.timeZones.version),
+        ]
         return [
-            MetricFamily(.info, by: "version", [(Laureld.configuration.version, 1)]),
+            MetricFamily(.info, [MetricFamily.Point(1, versions)]),
             MetricFamily(.processorTime, by: "cpu.mode", times),
             MetricFamily(.memory, Double(ProcessMemory.residentBytes)), MetricFamily(.uptime, uptime.seconds),
         ]

@@ -80,6 +80,7 @@ let package = Package(
         .systemLibrary(name: "CPostgres", path: "Sources/System/CPostgres", providers: [.apt(["libpq-dev"])]),
         .target(
             name: "CUring", path: "Sources/System/CUring", linkerSettings: [.linkedLibrary("uring")]),
+        .target(name: "CThreads", path: "Sources/System/CThreads", linkerSettings: [.linkedLibrary("z")]),
         .target(name: "CIntrinsics", path: "Sources/System/CIntrinsics"),
 
         // The documentation, inside the program.
@@ -239,6 +240,10 @@ let package = Package(
         // The process itself: its standard streams, its memory, the text files that people give it.
         .target(
             name: "HostProcess", dependencies: ["Leaderboards"], path: "Sources/Adapters/HostProcess",
+            swiftSettings: shared),
+
+        .target(
+            name: "StuckThreads", dependencies: ["CThreads", logging, nioCore], path: "Sources/Adapters/StuckThreads",
             swiftSettings: shared),
 
         .target(
@@ -478,7 +483,7 @@ let package = Package(
                 "Sharding", "NodeLink",
                 "UringLog", "UringSockets", "RocksDBCheckpoints", "TLSCertificates", "CommitLogs", "CheckpointStores",
                 "ControlPlane", "Cryptography", "EventDocuments", "HTTPConventions", "JSON",
-                "BackupFiles", "Feeds", "HostProcess", "LaureldSettings",
+                "BackupFiles", "Feeds", "HostProcess", "LaureldSettings", "StuckThreads",
                 "Leaderboards", "LogRecords", "Admission", hummingbird, lifecycle, logging, "Yams",
                 .product(name: "UnixSignals", package: "swift-service-lifecycle"),
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
@@ -617,6 +622,7 @@ let package = Package(
             ],
             swiftSettings: shared),
         .testTarget(name: "HostProcessTests", dependencies: ["HostProcess", "TestSupport"], swiftSettings: shared),
+        .testTarget(name: "StuckThreadsTests", dependencies: ["StuckThreads"], swiftSettings: shared),
         .testTarget(name: "JSONTests", dependencies: ["JSON", "TestSupport", nioCore], swiftSettings: shared),
         .testTarget(
             name: "HTTPConventionsTests",

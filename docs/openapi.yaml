@@ -16,10 +16,11 @@ paths:
   /healthz:
     get:
       operationId: health
-      summary: Whether the process lives.
+      summary: Whether the process lives and isn't stuck.
       security: []
       responses:
         "200": {description: It lives., content: {application/json: {schema: {$ref: "#/components/schemas/Status"}}}}
+        "503": {$ref: "#/components/responses/Problem"}
         default: {$ref: "#/components/responses/Problem"}
   /readyz:
     get:

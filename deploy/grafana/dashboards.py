@@ -70,6 +70,8 @@ BOARDS = {
         Panel("Watchers", "short", "laurel_live_watchers{@}", NODE),
         Panel("Dropped telemetry", "ops", rate("laurel_telemetry_dropped_total", "signal"), "{{signal}}"),
         Panel("Versions", "none", "count by (version) (laurel_info{@})", "{{version}}"),
+        Panel("Stuck threads", "none", "laurel_stuck_threads{@}", NODE),
+        Panel("Time zone rules", "none", "count by (tzdata) (laurel_info{@})", "{{tzdata}}"),
     ],
     ("laurel-log", "Log and cluster"): [
         Panel("Appends, 99 of 100", "s", p99("laurel_log_append", "instance"), NODE),

@@ -64,7 +64,7 @@ groups:
           runbook_url: "{{ $externalLabels.docs }}/operating/alerts#laurelfailsquietly"
 
       - alert: LaurelDown
-        expr: up{job="laurel"} == 0 or laurel_ready == 0 or absent(up{job="laurel"})
+        expr: up{job="laurel"} == 0 or laurel_ready == 0 or laurel_stuck_threads > 0 or absent(up{job="laurel"})
         for: 3m
         labels: {severity: page}
         annotations:

@@ -133,6 +133,16 @@ tests:
         eval_time: 150m
         exp_samples:
           - {labels: '{alertname="LaurelDown"}', value: 1}
+  - name: A node is stuck
+    interval: 1m
+    input_series:
+      - *up
+      - {series: 'laurel_stuck_threads{job="laurel"}', values: 1x200}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 150m
+        exp_samples:
+          - {labels: '{alertname="LaurelDown"}', value: 1}
   - name: A node restarts
     interval: 1m
     input_series:

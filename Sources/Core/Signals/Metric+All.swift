@@ -15,6 +15,8 @@ extension Metric {
     package static let uptime = Metric("process.uptime", .gauge, .seconds, "Time since the start.")
     package static let info = Metric("laurel.info", .gauge, .none, "Always 1, with the versions of Laurel and tzdata.")
     package static let ready = Metric("laurel.ready", .gauge, .none, "1 if the node serves.")
+    package static let stuckThreads = Metric(
+        "laurel.stuck.threads", .gauge, .none, "Event loops and tasks that are stuck.")
     package static let requests = Metric(
         "laurel.requests", .counter, .none, "Requests to the HTTP API, and batches of Redis commands that ran together."
     )

@@ -153,6 +153,9 @@ extension Setting {
         number(
             "shutdown-seconds", \.shutdownSeconds, 1...3600, unit: .seconds, .node,
             "Longest time that a stop may take, with requests in progress and the last checkpoint."),
+        number(
+            "stuck-seconds", \.stuckSeconds, 1...3600, unit: .seconds, .node,
+            "Time after which a blocked event loop or task fails the health checks."),
         word("log-level", \.logLevel, .node, "Least important messages that are written to standard error."),
     ]
 }

@@ -14,6 +14,7 @@ import RedisFrontend
 import Sampling
 import ServiceLifecycle
 import Sharding
+import StuckThreads
 import Tenancy
 
 /// The servers that clients and operators connect to. Each is nil if the settings turn it off.
@@ -30,6 +31,7 @@ extension OpenNode {
         http.updateCountMax = settings.httpUpdatesMax
         http.connectionCountMax = settings.httpConnectionsMax
         http.idleTimeoutSeconds = Int64(settings.httpIdleSeconds)
+        http.isStuck = { [watchdog] in watchdog.stuckCount > 0 }
         http.prepare = prepareConnections
         http.history = history?.store
         http.liveBoards = liveBoards

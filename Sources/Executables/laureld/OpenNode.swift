@@ -6,11 +6,13 @@ import KeyFetching
 import LaureldSettings
 import Leaderboards
 import NIOCore
+import NIOPosix
 import NodeCalls
 import NodeRuntime
 import RedisFrontend
 import RocksDBCheckpoints
 import ServiceLifecycle
+import StuckThreads
 import Tenancy
 import UringSockets
 import Watching
@@ -31,12 +33,16 @@ struct OpenNode {
     let servedAddress = ServedAddress()
     let listeners = ReadyAnnouncement.Listeners()
     let liveBoards: LiveBoards
+    let watchdog: Watchdog
     /// What clients' connections begin with.
     let prepareConnections: @Sendable (any Channel) throws -> Void
 
     init(_ context: StartContext, _ transport: Transport, closing closer: inout Closer) async throws {
         self.context = context
         self.transport = transport
+        watchdog = Watchdog(
+            MultiThreadedEventLoopGroup.singleton, limit: .seconds(context.settings.stuckSeconds),
+            logger: context.logger)
         let engine = try await Engine(context, closing: &closer)
         self.engine = engine
         let checkpoints = try context.directory.openStore()
@@ -85,7 +91,7 @@ struct OpenNode {
             of: service, named: talk == nil ? context.directory.nodeName : "cluster", context.logger,
             isDue: isResponsible)
         let anomalies = control.anomalyWatch(of: service, named: context.directory.nodeName, context.logger)
-        var services = (telemetry.services(probing: probes, context, deadline) + transport.services + engine.services)
+        var services = (telemetry.services(probing: probes, watchdog, context, deadline) + transport.services + engine.services)
             .map(Self.configuration)
         services += engine.mirrors?.services ?? []
         if let orders { services.append(.init(service: orders)) }
@@ -113,7 +119,7 @@ struct OpenNode {
         let servers = [("http", httpServer()), ("redis", redisServer()), ("admin", try await adminServer(anomalies))]
         let announcement = ReadyAnnouncement(
             service: service, listeners: listeners, serverCount: servers.count { $0.1 != nil }, console: context.console
-        )
+        ) { [watchdog, node, context] in watchdog.watch(node, logger: context.logger) }
         services.append(.init(service: announcement))
         for (key, server) in servers {
             guard let server else { continue }

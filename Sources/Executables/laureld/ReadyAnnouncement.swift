@@ -21,6 +21,7 @@ struct ReadyAnnouncement: Service, CustomStringConvertible {
     let listeners: Listeners
     let serverCount: Int
     let console: Console
+    let whenReady: @Sendable () -> Void
 
     /// Appears in the log instead of the properties.
     var description: String { "the announcement of readiness" }
@@ -42,6 +43,7 @@ struct ReadyAnnouncement: Service, CustomStringConvertible {
         {
             console.say("The service manager at \(socket) can't be told that Laurel is ready: \(reason)")
         }
+        whenReady()
         console.say("Laurel is ready.")
     }
 }

@@ -260,6 +260,7 @@ struct ShardEnvironment: Sendable {
     let configuration: NodeConfiguration
     let table: ShardTable
     let homes = MovedHomes()
+    let replays = RunningReplays()
     let overdue = Overdue<OverduePromise>()
     let overdueCrossings = Overdue<[UInt8]>()
     let clock: any NodeClock

@@ -100,13 +100,19 @@ extension GatewayResponder {
 }
 
 extension GatewayResponder {
-    func healthz() -> Response {
+    private func requireProgress() throws {
+        if configuration.isStuck() { throw Problem(.unavailable, "The node is stuck. Its log says where.", retryAfter: 5) }
+    }
+
+    func healthz() throws -> Response {
+        try requireProgress()
         var writer = JSONWriter()
         writer.object { $0.member("status", "ok") }
         return answer(writer)
     }
 
     func readyz() async throws -> Response {
+        try requireProgress()
         switch await service.readiness() {
         case .ready:
             var writer = JSONWriter()

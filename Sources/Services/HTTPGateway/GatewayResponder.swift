@@ -181,7 +181,7 @@ final class GatewayResponder: Sendable {
                         switch match.route {
                         case .readyz: try await self.readyz()
                         case .publicLive: try await self.publicLive(match, query, context)
-                        default: self.healthz()
+                        default: try self.healthz()
                         }
                     response.complete(requestID)
                     return response

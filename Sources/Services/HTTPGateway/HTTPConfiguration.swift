@@ -38,6 +38,8 @@ package struct HTTPConfiguration: Sendable {
     package var bodyWindowSeconds: Int64 = 10
     /// How long a TLS handshake may take, in seconds. Default 10.
     package var handshakeSeconds: Int64 = 10
+    /// Whether a thread of the node is stuck, which fails the health checks.
+    package var isStuck: @Sendable () -> Bool = { false }
     /// Returns the certificate for a new connection. Nil for cleartext.
     package var certificate: (@Sendable () -> NIOSSLContext)?
     /// The shortest answer that is packed with gzip, in bytes, for clients that accept it. Default 2048: packing a

@@ -9,6 +9,7 @@ import NodeCalls
 import OTLPExport
 import ServiceLifecycle
 import Signals
+import StuckThreads
 import Telemetry
 
 /// What a node tells Prometheus and a collector.
@@ -48,10 +49,15 @@ struct NodeTelemetry {
     }
 
     /// They start first and stop last, so that a node is seen while it recovers, and its last lines are sent.
-    func services(probing probes: [Survey.Probe], _ context: StartContext, _ deadline: StopDeadline) -> [any Service] {
+    func services(
+        probing probes: [Survey.Probe], _ watchdog: Watchdog, _ context: StartContext, _ deadline: StopDeadline
+    ) -> [any Service] {
         guard let uptime = Stopwatch() else { return [] }
         let survey = Survey(probes, logger: context.logger)
-        let metrics: @Sendable () -> [MetricFamily] = { Self.process(uptime) + Instrument.families + survey.families }
+        let metrics: @Sendable () -> [MetricFamily] = {
+            let stuck = MetricFamily(.stuckThreads, Double(watchdog.stuckCount))
+            return Self.process(uptime) + [stuck] + Instrument.families + survey.families
+        }
         var services: [any Service] = [survey]
         if exports {
             services.append(

@@ -15,6 +15,8 @@ extension ShardRecovery {
             let entries = try await environment.log.entries(from: start)
             var iterator = entries.makeRecoveryIterator()
             while let batch = try await iterator.next() {
+                environment.replays.begin()
+                defer { environment.replays.end() }
                 for entry in batch {
                     guard let place = places[entry.record.shard], shards[place].damage == nil else { continue }
                     if let position = shards[place].tail.position, entry.position <= position {

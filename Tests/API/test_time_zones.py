@@ -34,7 +34,7 @@ class TimeZones(ConfiguredTest):
 
     def seasons(self, board: str) -> list[Any]:
         """Those with scores, oldest first."""
-        return [each for each in reversed(self.ask("GET", f"/v1/leaderboards/{board}/seasons")["seasons"]) if each["entry_count"]]
+        return [each for each in reversed(self.ask("GET", f"/v1/leaderboards/{board}/seasons")["seasons"]) if each["entries"]]
 
     def enter_test_project(self) -> None:
         self.ask("POST", "/admin/v1/tenants/default/projects", {"id": "lab", "name": "Lab", "environment": "test"})
@@ -90,7 +90,20 @@ class TimeZones(ConfiguredTest):
             for time in times:
                 self.submit(board, f"2024-01-{time}:00Z")
             seasons = self.seasons(board)
-            self.assertEqual([(each["id"], each["entry_count"]) for each in seasons], [(f"2024-01-{day:02}", 2) for day in (9, 10, 11)])
+            self.assertEqual([(each["season"], each["entries"]) for each in seasons], [(f"2024-01-{day:02}", 2) for day in (9, 10, 11)])
             self.assertEqual(seasons[1:2], stored[board])
             for earlier, later in pairwise(seasons):
                 self.assertEqual(earlier["end"], later["begin"], board)
+
+    def test_players_stay_in_an_event_that_they_joined_under_other_rules(self) -> None:
+        self.start_with(Oslo=tzif("AAA5"))
+        self.enter_test_project()
+        window = {"name": "w", "from": "2060-01-10T12:00:00Z", "until": "2060-01-11T12:00:00Z", "timezone": "Europe/Oslo"}
+        self.ask("POST", "/v1/leaderboards", {"id": "cup", "windows": [window], "tournament": {"join_required": True}})
+        joined = self.ask("PUT", "/v1/leaderboards/cup/tournament/players/ann")
+        self.start_with(Oslo=tzif("AAA4"))
+        self.enter_test_project()
+        self.assertEqual(self.ask("PUT", "/v1/leaderboards/cup/tournament/players/ann")["me"], joined["me"])
+        self.ask("POST", "/v1/leaderboards/cup/clock?to=2060-01-10T13:00:00Z")
+        self.assertIn("rank", self.ask("POST", "/v1/scores/update", {"leaderboard": "cup", "user": "ann", "score": 1}))
+        self.assertEqual([each["season"] for each in self.seasons("cup")], [joined["season"]])

@@ -62,6 +62,23 @@ extension Leaderboard {
     func season(of window: WindowDefinition, at instant: Timestamp) -> Season? {
         if let index = index(ofSeasonAt: instant, window: window.name) { return seasons[index].season }
         return window.season(at: instant, beside: seasons.filter { $0.window == window.name }.map(\.season))
+            .map { asJoined($0, of: window) }
+    }
+
+    /// An event is named after its local start time, and players may join it before it is stored. It keeps the name under
+    /// which they joined if the time zone rules change meanwhile.
+    func asJoined(_ season: Season, of window: WindowDefinition) -> Season {
+        guard form.isTournament, case .fixed = window.schedule, let zone = window.calendar?.timeZone, zone != .utc
+        else { return season }
+        let start = zone.local(at: season.start).asUTC
+        for quarters in [0] + Array(-12...12) {
+            let local = CivilTime(start.advanced(by: .seconds(900 * quarters)))
+            let id = "\(local.date)T\(local.timeOfDay)"
+            if self[SeasonNote(window: window.name, season: id).field] != nil {
+                return Season(id: id, start: season.start, end: season.end)
+            }
+        }
+        return season
     }
 
     /// The season at an instant, or the last one if an event is over.

@@ -25,7 +25,8 @@ struct Round {
     init(of leaderboard: Leaderboard, at now: Timestamp) throws(Refusal) {
         guard let rules = leaderboard.form.definition.contest.tournament,
             let window = leaderboard.form.definition.windows.first(where: { $0.name == rules.window }),
-            let season = leaderboard.latestSeason(of: window, at: now) ?? window.upcoming(1, after: now).first
+            let season = leaderboard.latestSeason(of: window, at: now)
+                ?? window.upcoming(1, after: now).first.map({ leaderboard.asJoined($0, of: window) })
         else { throw .objection(.noTournament) }
         self.leaderboard = leaderboard
         self.rules = rules

@@ -48,7 +48,7 @@ struct Import: AsyncParsableCommand {
 
     private func prepare() throws -> PreparedImport {
         if timeZone != "UTC" {
-            for remark in SystemTimeZones.install().remarks { Output.complain(remark) }
+            for remark in SystemTimeZones.install().remarks { Output.remark(remark + "\n") }
         }
         guard let zone = TimeZoneRules(id: timeZone) else {
             throw Failure(.usage, "'\(timeZone)' isn't a time zone such as Europe/Oslo.")

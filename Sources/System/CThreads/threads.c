@@ -31,7 +31,9 @@ static bool describe(int folder, int id, laurel_thread *thread) {
     char state;
     long user, system;
     if (!rest || sscanf(rest, ") %c %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %ld %ld", &state, &user, &system) != 3) return false;
-    *thread = (laurel_thread){id, state, strstr(text, "(DispatchWorker)") != NULL, (user + system) * 1000 / sysconf(_SC_CLK_TCK)};
+    // libdispatch names a worker after the end of its queue's label, such as com.apple.root.default-qos, if it has one.
+    bool is_worker = strstr(text, "-qos)") || strstr(text, "(DispatchWorker)");
+    *thread = (laurel_thread){id, state, is_worker, (user + system) * 1000 / sysconf(_SC_CLK_TCK)};
     return true;
 }
 

@@ -106,6 +106,7 @@ struct SignalTests {
             ("*_PROTOCOL", "http/json"), ("*_LOGS_PROTOCOL", "http/json"), ("PROPAGATORS", "b3"), ("SDK_DISABLED", "1"),
             ("*_METRICS_TEMPORALITY_PREFERENCE", "delta"), ("TRACES_EXPORTER", "zipkin"), ("TRACES_SAMPLER_ARG", "0.5"),
             ("LOGS_EXPORTER", "otlp,console"), ("BSP_MAX_QUEUE_SIZE", "9"), ("MISSPELLED", "secret"),
+            ("*_CLIENT_KEY", "/a.pem"),
         ])
     func ignored(name: String, value: String) {
         let remarks = settings(nil, ["*_ENDPOINT": "http://a.example", name: value]).remarks

@@ -81,6 +81,10 @@ package struct ExportSettings: Sendable {
             return nil
         }
         expect("http/protobuf", in: name("PROTOCOL"))
+        for (one, other) in [("CLIENT_CERTIFICATE", "CLIENT_KEY"), ("CLIENT_KEY", "CLIENT_CERTIFICATE")]
+        where variables[name(one)] != nil && variables[name(other)] == nil {
+            remarks.insert("\(name(one)) is ignored without \(name(other)).")
+        }
         // Only the endpoint of one signal is used as it is.
         let address = url == nil && name("ENDPOINT").contains(word) ? endpoint.text : endpoint.appending("v1/\(signal)")
         return Target(

@@ -202,7 +202,7 @@ package struct DashboardResponder: Sendable {
     /// - Parameter frames: addresses of other sites whose pages it shows
     func page(_ page: HTML, status: Int = 200, frames: [String] = []) -> Response {
         // Scheme and host.
-        let origins = Set(frames.map { $0.split(separator: "/", maxSplits: 2).prefix(2).joined(separator: "//") })
+        let origins = Set(frames.map { $0.split(whereSeparator: "/?#".contains).prefix(2).joined(separator: "//") })
         let policy = Self.policy + (frames.isEmpty ? "" : "; frame-src \(origins.sorted().joined(separator: " "))")
         return Response(
             status: .init(code: status),

@@ -64,6 +64,7 @@ package final class Watchdog: Sendable {
             thread.stack()?.enumerated().map { "\n  #\($0) \($1)" }.joined()
             ?? " no stack, because the thread doesn't respond to signals"
         let seconds = limit.components.seconds
-        logger.critical("\(name) has been stuck for \(seconds) s in thread \(thread.id), state \(thread.state):\(stack)")
+        logger.critical(
+            "\(name) has been stuck for \(seconds) s in thread \(thread.id), state \(thread.state):\(stack)")
     }
 }

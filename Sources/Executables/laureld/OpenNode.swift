@@ -91,7 +91,8 @@ struct OpenNode {
             of: service, named: talk == nil ? context.directory.nodeName : "cluster", context.logger,
             isDue: isResponsible)
         let anomalies = control.anomalyWatch(of: service, named: context.directory.nodeName, context.logger)
-        var services = (telemetry.services(probing: probes, watchdog, context, deadline) + transport.services + engine.services)
+        var services =
+            (telemetry.services(probing: probes, watchdog, context, deadline) + transport.services + engine.services)
             .map(Self.configuration)
         services += engine.mirrors?.services ?? []
         if let orders { services.append(.init(service: orders)) }

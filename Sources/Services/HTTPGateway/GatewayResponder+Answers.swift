@@ -101,7 +101,9 @@ extension GatewayResponder {
 
 extension GatewayResponder {
     private func requireProgress() throws {
-        if configuration.isStuck() { throw Problem(.unavailable, "The node is stuck. Its log says where.", retryAfter: 5) }
+        if configuration.isStuck() {
+            throw Problem(.unavailable, "The node is stuck. Its log says where.", retryAfter: 5)
+        }
     }
 
     func healthz() throws -> Response {

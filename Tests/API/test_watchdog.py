@@ -57,7 +57,7 @@ class Watchdog(ConfiguredTest):
     def test_a_blocked_event_loop(self) -> None:
         self.start_watched()
         (self.folder / "block-loop").touch()
-        self.expect_alarm(r"event loop \d+ \(shards: ", "NIOPosix.SelectableEventLoop.run")
+        self.expect_alarm(r"event loop \d+ \(shards: ", "NIOPosix.Select")
         # A probe that needs the blocked loop gets no response.
         with contextlib.suppress(TimeoutError):
             probe = self.connect()

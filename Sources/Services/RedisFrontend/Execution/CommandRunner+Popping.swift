@@ -60,7 +60,8 @@ extension CommandRunner {
     }
 
     mutating func randomMembers(_ name: Argument, _ count: Int, withScores: Bool) throws(CommandError) {
-        guard let set = set(name), count != 0 else { return reply.arrayHeader(0) }
+        // Unlike a sorted set, a leaderboard exists without visible entries.
+        guard let set = set(name), set.count > 0, count != 0 else { return reply.arrayHeader(0) }
         try requireReplyRoom(entries: count < 0 ? min(-count, Self.drawnMax) : min(count, set.count))
         var places: [Int]
         if count < 0 {

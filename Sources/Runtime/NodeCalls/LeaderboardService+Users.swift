@@ -39,7 +39,7 @@ extension LeaderboardService {
         for region in [nil] + furtherRegions(of: project).map(Optional.some) {
             var keys = LeaderboardKey.besideEach(of: shardCount, project: project, in: region)
             // No shard is divided further than the first.
-            while shardService?.routing != nil, knowsViewers(of: keys[0]),
+            while !keys[0].liesTogether, shardService?.routing != nil, knowsViewers(of: keys[0]),
                 case let count = Int(try await answer(ModulusQuestion(keys[0])).value.number), count > keys.count
             {
                 keys = LeaderboardKey.besideEach(of: count, project: project, in: region)
@@ -71,12 +71,15 @@ extension LeaderboardService {
 }
 
 extension LeaderboardKey {
-    /// A name in each shard that no leaderboard can have.
+    /// A name that no leaderboard can have, in each shard that can hold keys of the project.
     ///
     /// - Parameter region: whose shards; if nil, those of the region that is home to the project
     fileprivate static func besideEach(
         of shardCount: Int, project: String, in region: String? = nil
     ) -> [LeaderboardKey] {
+        let first = LeaderboardKey(besideLeaderboardsOf: project, number: 0, in: region)
+        // All names of such a project map to one shard, so the search for the others would never end.
+        if first.liesTogether { return [first] }
         var keys: [Int: LeaderboardKey] = [:]
         var number = 0
         while keys.count < shardCount {

@@ -193,6 +193,8 @@ let package = Package(
             name: "Telemetry", dependencies: ["Randomness", "Signals"], path: "Sources/Ports/Telemetry",
             swiftSettings: shared),
 
+        .target(name: "TaskGroups", path: "Sources/Ports/TaskGroups", swiftSettings: shared),
+
         // Adapters: the world.
         .target(
             name: "OTLPExport",
@@ -262,7 +264,7 @@ let package = Package(
             path: "Sources/Adapters/NATSClient", swiftSettings: shared),
         .target(
             name: "JetStreamLog",
-            dependencies: ["CommitLogs", "Leaderboards", "LogRecords", "NATSClient", logging, nioCore],
+            dependencies: ["CommitLogs", "Leaderboards", "LogRecords", "NATSClient", "TaskGroups", logging, nioCore],
             path: "Sources/Adapters/JetStreamLog", swiftSettings: shared),
 
         // Events for programs of others.
@@ -279,6 +281,7 @@ let package = Package(
         .target(
             name: "NodeCalls",
             dependencies: [
+                "TaskGroups",
                 "Leaderboards", "Placement", "LogRecords", "Sharding", "Regions", "CommitLogs", "EventDocuments",
                 "Feeds", "HTTPConventions", "Randomness", nioCore,
             ],
@@ -287,6 +290,7 @@ let package = Package(
         .target(
             name: "NodeRuntime",
             dependencies: [
+                "TaskGroups",
                 "Signals", "Telemetry", "Analytics", "NodeCalls", "Outboxes", "Leaderboards", "LogRecords", "Sharding",
                 "Placement",
                 "CommitLogs", "Feeds",
@@ -298,6 +302,7 @@ let package = Package(
         .target(
             name: "Routing",
             dependencies: [
+                "TaskGroups",
                 "Signals", "Telemetry", "NodeCalls", "NodeRuntime", "Leaderboards", "Randomness", "Sharding",
             ],
             path: "Sources/Runtime/Routing", swiftSettings: busy),
@@ -305,6 +310,7 @@ let package = Package(
         .target(
             name: "RegionalServices",
             dependencies: [
+                "TaskGroups",
                 logging, lifecycle, "NodeCalls", "NodeRuntime", "Routing", "Leaderboards", "Regions", "Sharding",
                 "CommitLogs",
             ],
@@ -365,6 +371,7 @@ let package = Package(
         .target(
             name: "RedisFrontend",
             dependencies: [
+                "TaskGroups",
                 "Telemetry", "NodeCalls", "Outboxes", "Tenancy", "Admission", "ControlPlane", "Leaderboards",
                 "Sharding", "RESP", "Randomness", logging, lifecycle, tls,
                 .product(name: "NIOExtras", package: "swift-nio-extras"),
@@ -404,6 +411,7 @@ let package = Package(
         .target(
             name: "Dashboard",
             dependencies: [
+                "TaskGroups",
                 "Invoices", "Charges", "Sheets", "Analytics", "PageFiles", "PageParts", "Tenancy", "ControlPlane",
                 "Cryptography", "EventDocuments", "Feeds", "JSON",
                 "HTTPConventions",
@@ -541,6 +549,7 @@ let package = Package(
         .target(
             name: "TestSupport", dependencies: ["Randomness"], path: "Tests/TestSupport", swiftSettings: shared),
         .target(name: "LoggingSupport", dependencies: [logging], path: "Tests/LoggingSupport", swiftSettings: shared),
+        .testTarget(name: "TaskGroupsTests", dependencies: ["TaskGroups"], swiftSettings: shared),
         .testTarget(name: "RandomnessTests", dependencies: ["Randomness"], swiftSettings: shared),
         // The other side of what the product verifies: tokens of studios, and keys.
         .target(

@@ -25,6 +25,11 @@ extension StreamLog {
     }
 
     private func consumersOrProblem() async -> ([LogConsumer], String?) {
-        do throws(LogReader.Trouble) { return (try await listConsumers(), nil) } catch { return ([], error.reason) }
+        do throws(LogReader.Trouble) {
+            let consumers = try await listConsumers()
+            return (consumers, nil)
+        } catch {
+            return ([], error.reason)
+        }
     }
 }

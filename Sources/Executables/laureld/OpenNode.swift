@@ -117,7 +117,9 @@ struct OpenNode {
             services.append(.init(service: demonstration))
         }
         let addresses = context.settings.listeningAddresses
-        let servers = [("http", httpServer()), ("redis", redisServer()), ("admin", try await adminServer(anomalies))]
+        let (http, redis) = (httpServer(), redisServer())
+        let admin = try await adminServer(anomalies)
+        let servers = [("http", http), ("redis", redis), ("admin", admin)]
         let announcement = ReadyAnnouncement(
             service: service, listeners: listeners, serverCount: servers.count { $0.1 != nil }, console: context.console
         ) { [watchdog, node, context] in watchdog.watch(node, logger: context.logger) }

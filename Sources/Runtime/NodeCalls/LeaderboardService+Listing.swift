@@ -1,5 +1,6 @@
 import Leaderboards
 package import Sharding
+import TaskGroups
 
 // Keys are found first, and then each leaderboard is asked for its description, wherever it is.
 extension LeaderboardService where Self: SortedSetService {
@@ -33,22 +34,6 @@ extension LeaderboardService where Self: SortedSetService {
     private func describe(
         _ keys: ArraySlice<LeaderboardKey>
     ) async -> [Result<LeaderboardDescription, ServiceError>] {
-        await withTaskGroup(of: (key: LeaderboardKey, answer: Result<LeaderboardDescription, ServiceError>).self) {
-            group in
-            for key in keys {
-                group.addTask {
-                    do throws(ServiceError) {
-                        // Awaited first: in a pair, the optimiser of Swift 6.3 loses what stands before an `await`.
-                        let description = try await self.describe(key).value
-                        return (key, .success(description))
-                    } catch {
-                        return (key, .failure(error))
-                    }
-                }
-            }
-            var described: [LeaderboardKey: Result<LeaderboardDescription, ServiceError>] = [:]
-            for await (key, answer) in group { described[key] = answer }
-            return keys.map { described[$0]! }
-        }
+        await keys.concurrentResults { key throws(ServiceError) in try await self.describe(key).value }
     }
 }

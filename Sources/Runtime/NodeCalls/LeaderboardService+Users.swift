@@ -1,5 +1,6 @@
 import Leaderboards
 import Sharding
+import TaskGroups
 
 // What concerns a user in all leaderboards of a project. Every shard has to know, so each is told. All of this can be
 // repeated after an error.
@@ -52,20 +53,10 @@ extension LeaderboardService {
     private func tell(_ keys: [LeaderboardKey], _ user: [UInt8], _ change: UserRequest.Change, isTold: Bool)
         async throws(ServiceError)
     {
-        let problem = await withTaskGroup(of: ServiceError?.self) { group in
-            for key in keys.dropFirst() {
-                group.addTask {
-                    do throws(ServiceError) {
-                        _ = try await self.apply(UserRequest(key, user: user, change, isTold: false))
-                        return nil
-                    } catch {
-                        return error
-                    }
-                }
-            }
-            return await group.reduce(nil) { $0 ?? $1 }
+        let results = await keys.dropFirst().concurrentResults { key throws(ServiceError) in
+            try await self.apply(UserRequest(key, user: user, change, isTold: false))
         }
-        if let problem { throw problem }
+        for result in results { _ = try result.get() }
         _ = try await apply(UserRequest(keys[0], user: user, change, isTold: isTold))
     }
 }
@@ -130,18 +121,8 @@ extension LeaderboardService {
 
     /// Returns how many of the leaderboards had the person.
     private func erase(_ user: [UInt8], from keys: ArraySlice<LeaderboardKey>) async throws(ServiceError) -> Int {
-        let answers = await withTaskGroup(of: Result<Bool, ServiceError>.self) { group in
-            for key in keys {
-                group.addTask {
-                    do throws(ServiceError) {
-                        let answer = try await self.apply(ErasureRequest(key, user: user)).value
-                        return .success(answer.value)
-                    } catch {
-                        return .failure(error)
-                    }
-                }
-            }
-            return await group.reduce(into: []) { $0.append($1) }
+        let answers = await keys.concurrentResults { key throws(ServiceError) in
+            try await self.apply(ErasureRequest(key, user: user)).value.value
         }
         var count = 0
         for answer in answers {

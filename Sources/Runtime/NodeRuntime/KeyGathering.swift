@@ -1,6 +1,7 @@
 package import Leaderboards
 package import NodeCalls
 package import Sharding
+import TaskGroups
 
 /// Gathers the next keys of a project from all shards. Each shard is asked for about as many as it is likely to
 /// contribute, so a page costs what it shows.
@@ -105,21 +106,7 @@ extension Node {
     package func askEach<Question: Sendable, Answer: Sendable>(
         _ questions: [Question], _ body: @escaping @Sendable (Node, Question) async throws(ServiceError) -> Answer
     ) async -> [Result<Answer, ServiceError>] {
-        await withTaskGroup(of: (index: Int, answer: Result<Answer, ServiceError>).self) { group in
-            for (index, question) in questions.enumerated() {
-                group.addTask {
-                    do throws(ServiceError) {
-                        let answer = try await body(self, question)
-                        return (index, .success(answer))
-                    } catch {
-                        return (index, .failure(error))
-                    }
-                }
-            }
-            var answers = [Result<Answer, ServiceError>?](repeating: nil, count: questions.count)
-            for await (index, answer) in group { answers[index] = answer }
-            return answers.map { $0! }
-        }
+        await questions.concurrentResults { question throws(ServiceError) in try await body(self, question) }
     }
 }
 

@@ -1,6 +1,7 @@
 package import Leaderboards
 package import NodeCalls
 package import Sharding
+import TaskGroups
 
 extension Node: LeaderboardService {
     /// Whether no node of the cluster has an older version.
@@ -22,23 +23,12 @@ extension Node: LeaderboardService {
         }
         let unanswered = SubmissionAnswer(.failure(.unavailable("not reached", retryAfter: 1)), at: .start)
         var answers = [SubmissionAnswer](repeating: unanswered, count: batch.count)
-        await withTaskGroup(of: (indices: [Int], answers: [SubmissionAnswer]).self) { group in
-            for part in parts {
-                let shard = shards[part.place.index]
-                group.addTask {
-                    do throws(ServiceError) {
-                        let answer = try await shard.submit(
-                            batch, at: part.indices, project: project, upload: upload, part.place)
-                        return (part.indices, answer.value.map { SubmissionAnswer(.success($0), at: answer.position) })
-                    } catch {
-                        return (part.indices, part.indices.map { _ in SubmissionAnswer(.failure(error), at: .start) })
-                    }
-                }
-            }
-            for await part in group {
-                for (index, answer) in zip(part.indices, part.answers) { answers[index] = answer }
-            }
+        let results = await parts.concurrentResults { part throws(ServiceError) -> [SubmissionAnswer] in
+            let shard = shards[part.place.index]
+            let answer = try await shard.submit(batch, at: part.indices, project: project, upload: upload, part.place)
+            return answer.value.map { SubmissionAnswer(.success($0), at: answer.position) }
         }
+        for (part, result) in zip(parts, results) { answers.fill(part.indices, with: result) }
         return answers
     }
 

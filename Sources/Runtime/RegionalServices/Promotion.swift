@@ -1,6 +1,7 @@
 package import CommitLogs
 import Leaderboards
 package import NodeCalls
+import TaskGroups
 
 /// Promotes the mirrors of a region: all its log groups take that region's place.
 package struct Promotion: Sendable {
@@ -41,17 +42,7 @@ package struct Promotion: Sendable {
     }
 
     private func states() async throws -> [MirrorState] {
-        try await withThrowingTaskGroup(of: (Int, MirrorState).self) { group in
-            for (place, log) in logs.enumerated() {
-                group.addTask {
-                    let state = try await log.mirrorState()
-                    return (place, state)
-                }
-            }
-            var found: [Int: MirrorState] = [:]
-            for try await (place, state) in group { found[place] = state }
-            return logs.indices.map { found[$0]! }
-        }
+        try await logs.concurrentMap { try await $0.mirrorState() }
     }
 
     private func tails() async throws -> [ShardID: LogTail] {

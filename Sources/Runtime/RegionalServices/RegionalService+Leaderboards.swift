@@ -4,6 +4,7 @@ import NodeRuntime
 import Regions
 import Routing
 package import Sharding
+import TaskGroups
 
 extension RegionalService: LeaderboardService {
     package func knowsViewers(of key: LeaderboardKey) -> Bool {
@@ -47,22 +48,10 @@ extension RegionalService: LeaderboardService {
         }
         let unanswered = SubmissionAnswer(.failure(.unavailable("not reached", retryAfter: 1)), at: .start)
         var answers = [SubmissionAnswer](repeating: unanswered, count: batch.count)
-        await withTaskGroup(of: (indices: [Int], answers: [SubmissionAnswer]).self) { group in
-            for (region, indices) in parts {
-                let part = batch.picking(indices)
-                group.addTask {
-                    do throws(ServiceError) {
-                        let answers = try await self.submit(part, project, upload, to: region)
-                        return (indices, answers)
-                    } catch {
-                        return (indices, indices.map { _ in SubmissionAnswer(.failure(error), at: .start) })
-                    }
-                }
-            }
-            for await part in group {
-                for (index, answer) in zip(part.indices, part.answers) { answers[index] = answer }
-            }
+        let results = await parts.concurrentResults { part throws(ServiceError) in
+            try await self.submit(batch.picking(part.value), project, upload, to: part.key)
         }
+        for (part, result) in zip(parts, results) { answers.fill(part.value, with: result) }
         return answers
     }
 

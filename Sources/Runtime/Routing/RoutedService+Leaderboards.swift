@@ -2,6 +2,7 @@ package import Leaderboards
 package import NodeCalls
 import NodeRuntime
 package import Sharding
+import TaskGroups
 
 extension RoutedService: LeaderboardService {
     package func knowsViewers(of key: LeaderboardKey) -> Bool { node.knowsViewers(of: key) }
@@ -31,22 +32,10 @@ extension RoutedService: LeaderboardService {
             let indices = part.indices.filter { answers[$0].error?.isRouted == true }
             return indices.first.flatMap { answers[$0].error }.map { (indices, $0) }
         }
-        await withTaskGroup(of: (indices: [Int], answers: [SubmissionAnswer]).self) { group in
-            for part in elsewhere {
-                let rest = batch.picking(part.indices)
-                group.addTask {
-                    do throws(ServiceError) {
-                        let answers = try await self.submit(rest, project, upload, at: nil, after: part.error)
-                        return (part.indices, answers)
-                    } catch {
-                        return (part.indices, part.indices.map { _ in SubmissionAnswer(.failure(error), at: .start) })
-                    }
-                }
-            }
-            for await part in group {
-                for (index, answer) in zip(part.indices, part.answers) { answers[index] = answer }
-            }
+        let results = await elsewhere.concurrentResults { part throws(ServiceError) in
+            try await self.submit(batch.picking(part.indices), project, upload, at: nil, after: part.error)
         }
+        for (part, result) in zip(elsewhere, results) { answers.fill(part.indices, with: result) }
         return answers
     }
 

@@ -31,7 +31,8 @@ package struct MeterReader: Sendable {
     }
 
     func read(by clock: any NodeClock) async throws -> MeterRound {
-        let (accounts, webhooks) = (try await accounts(), await webhooks())
+        let accounts = try await accounts()
+        let webhooks = await webhooks()
         var keys: [String: [String: Int64]] = [:]
         for (name, usage) in accounts {
             guard case (let project, let key?) = ReportedUsage.owner(ofAccount: name) else { continue }

@@ -54,10 +54,9 @@ extension Demonstration {
 
     private func firstPlaces(_ options: ReadOptions) async throws(ServiceError) -> (quickest: Page, best: Page) {
         let careers = BoardSelector(window: "round")
-        return (
-            try await service.page(Self.reaction, BoardSelector(), .from(offset: 0, limit: 5), options).value,
-            try await service.page(Self.careers, careers, .from(offset: 0, limit: 5), options).value
-        )
+        let fastest = try await service.page(Self.reaction, BoardSelector(), .from(offset: 0, limit: 5), options).value
+        let greatest = try await service.page(Self.careers, careers, .from(offset: 0, limit: 5), options).value
+        return (fastest, greatest)
     }
 
     private func board(_ title: HTML, _ unit: HTML, _ address: String, _ page: Page, live: String) -> HTML {

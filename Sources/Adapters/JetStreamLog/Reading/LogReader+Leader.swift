@@ -1,5 +1,6 @@
 internal import Leaderboards
 internal import NATSClient
+internal import TaskGroups
 
 /// The stream's state according to its leader.
 struct Leadership {
@@ -60,20 +61,15 @@ extension LogReader {
         in domain: String?, than server: ServerAddress
     ) async -> (server: ServerAddress, leadership: Leadership)? {
         let ways = replicas.ways(otherThan: server)
-        return await withTaskGroup(of: (ServerAddress, Leadership?).self) { group in
-            for (address, connection) in ways {
-                group.addTask {
-                    let found = try? await leadership(in: domain, by: connection, within: Self.shortTimeout).get()
-                    return (address, found)
-                }
-            }
-            var best: (server: ServerAddress, leadership: Leadership)?
-            for await (address, found) in group {
-                guard let found, found.age < best?.leadership.age ?? .seconds(3600) else { continue }
-                best = (address, found)
-            }
-            return best
+        let answers = await ways.map(\.1).concurrentMap { connection in
+            await leadership(in: domain, by: connection, within: Self.shortTimeout)
         }
+        var best: (server: ServerAddress, leadership: Leadership)?
+        for case (let address, .success(let found)) in zip(ways.map(\.0), answers)
+        where found.age < best?.leadership.age ?? .seconds(3600) {
+            best = (address, found)
+        }
+        return best
     }
 }
 

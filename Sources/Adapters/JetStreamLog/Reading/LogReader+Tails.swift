@@ -1,6 +1,7 @@
 internal import CommitLogs
 internal import Leaderboards
 internal import NATSClient
+internal import TaskGroups
 
 extension LogReader {
     /// The shard's last record: the newest over many replies of the leader and the replicas, and never one before what
@@ -69,17 +70,7 @@ extension LogReader {
 
     /// The leader's answer, then those of replicas.
     private func answers(_ shard: ShardID) async -> [Answer] {
-        await withTaskGroup(of: (Int, Answer).self) { group in
-            for source in 0...askCount {
-                group.addTask {
-                    let answer = await answer(of: source, shard)
-                    return (source, answer)
-                }
-            }
-            var answers = [Answer](repeating: .empty, count: askCount + 1)
-            for await (source, answer) in group { answers[source] = answer }
-            return answers
-        }
+        await (0...askCount).concurrentMap { await answer(of: $0, shard) }
     }
 
     private func answer(of source: Int, _ shard: ShardID) async -> Answer {

@@ -119,9 +119,8 @@ struct AdminClient {
         let (status, bytes): (Int, Data)
         do {
             let response = try await client.execute(request, timeout: .seconds(seconds))
-            (status, bytes) = (
-                Int(response.status.code), Data(try await response.body.collect(upTo: 64 << 20).readableBytesView)
-            )
+            status = Int(response.status.code)
+            bytes = Data(try await response.body.collect(upTo: 64 << 20).readableBytesView)
         } catch {
             let reason = Self.reason(error, isAdmin: root == "/admin/v1/")
             throw Failure(.unavailable, "\(address) can't be reached: \(reason)")

@@ -106,14 +106,10 @@ struct OpenDesk: Desk {
     func revokeKey(_ id: KeyID) async throws { _ = try await ask { try await $0.revokeKey(id, call) } }
 
     func scores(of project: ProjectID, days: ClosedRange<Int>) async throws -> [Int] {
-        let (project, usage) = try await ask {
-            (
-                try await $0.project(project, call),
-                try await $0.usage(of: project, days: days.lowerBound - 1...days.upperBound, call)
-            )
-        }
+        let record = try await ask { try await $0.project(project, call) }
+        let usage = try await ask { try await $0.usage(of: project, days: days.lowerBound - 1...days.upperBound, call) }
         return DailyCounts.scores(
-            usage.rows, now: usage.now, days: days, isNew: project.createdAt.day >= days.lowerBound)
+            usage.rows, now: usage.now, days: days, isNew: record.createdAt.day >= days.lowerBound)
     }
 
     func changes(before revision: Int64?, limit: Int) async throws -> Listing<AuditEntry> {

@@ -1,5 +1,6 @@
 import Leaderboards
 package import Sharding
+import TaskGroups
 
 // Ends transactions. All of this can be repeated, and by several nodes at once.
 extension LeaderboardService {
@@ -41,18 +42,9 @@ extension LeaderboardService {
     func send(_ step: TransactionStep.Kind, of transaction: Transaction, to keys: [LeaderboardKey]) async
         -> [LeaderboardKey: StepResult]
     {
-        await withTaskGroup(of: (key: LeaderboardKey, result: StepResult).self) { group in
-            for key in keys {
-                group.addTask {
-                    do throws(ServiceError) {
-                        let answer = try await self.apply(TransactionStep(key, transaction, step))
-                        return (key, .success(answer))
-                    } catch {
-                        return (key, .failure(error))
-                    }
-                }
-            }
-            return await group.reduce(into: [:]) { $0[$1.key] = $1.result }
+        let results: [StepResult] = await keys.concurrentResults { key throws(ServiceError) in
+            try await self.apply(TransactionStep(key, transaction, step))
         }
+        return Dictionary(zip(keys, results)) { _, last in last }
     }
 }

@@ -4,6 +4,7 @@ package import LogRecords
 package import NodeCalls
 package import Placement
 package import Sharding
+import TaskGroups
 
 /// Asks a node and, through it, the others of its cluster. Each has a deadline of its own, and one that misses it is
 /// reported as such.
@@ -75,17 +76,7 @@ package struct ClusterInspector: ClusterInspection {
 
     package func logGroups() async -> [LogCondition] {
         guard let logs = node.cluster?.logs else { return [] }
-        return await withTaskGroup(of: (Int, LogCondition).self) { group in
-            for (place, log) in logs.enumerated() {
-                group.addTask {
-                    let condition = await log.condition()
-                    return (place, condition)
-                }
-            }
-            var found: [Int: LogCondition] = [:]
-            for await (place, condition) in group { found[place] = condition }
-            return logs.indices.map { found[$0]! }
-        }
+        return await logs.concurrentMap { await $0.condition() }
     }
 
     package func removeConsumer(_ name: String, ofGroup group: Int) async throws(AppendError) -> Bool {
@@ -173,19 +164,10 @@ package struct ClusterInspector: ClusterInspection {
         _ operation: PeerOperation, _ request: Request, of nodes: [UInt64]? = nil, within time: Duration
     ) async -> [UInt64: Result<Value, ServiceError>] {
         let nodes = nodes ?? members.filter(\.isPresent).map(\.id.number)
-        return await withTaskGroup(of: (UInt64, Result<Value, ServiceError>).self) { group in
-            for node in nodes {
-                group.addTask {
-                    do throws(ServiceError) {
-                        let value: Value = try await self.ask(node, operation, request, within: time)
-                        return (node, .success(value))
-                    } catch {
-                        return (node, .failure(error))
-                    }
-                }
-            }
-            return await group.reduce(into: [:]) { $0[$1.0] = $1.1 }
+        let results = await nodes.concurrentResults { node throws(ServiceError) -> Value in
+            try await self.ask(node, operation, request, within: time)
         }
+        return Dictionary(zip(nodes, results)) { _, last in last }
     }
 
     private func ask<Request: PeerMessage, Value: PeerMessage>(

@@ -35,7 +35,8 @@ extension Node {
     {
         let shard = try shard(of: move.key)
         if homes[move.key]?.isNewer(than: move) != true {
-            let (parcel, label) = (try await shard.pack(move), ParcelLabel(number: clock.randomNumber()))
+            let parcel = try await shard.pack(move)
+            let label = ParcelLabel(number: clock.randomNumber())
             for operation in MoveOperation.delivering(parcel, label, room: configuration.shard.records) {
                 try await deliver(ArrivalRequest(operation, for: move.key))
             }

@@ -53,7 +53,8 @@ extension ShardActor {
     }
 
     private func belongings(_ layout: ShardLayout) async throws(ServiceError) -> Belongings {
-        let (manifest, settings, own) = (try await currentCheckpoint(), environment.configuration.shard, Int(id.number))
+        let manifest = try await currentCheckpoint()
+        let (settings, own) = (environment.configuration.shard, Int(id.number))
         return try await blocking { () throws(LoadError) in
             try Belongings(manifest, settings: settings, heirs: layout.children(of: own)) { key in
                 let child = ShardMap.place(of: key, among: layout.to)

@@ -2,6 +2,7 @@ internal import Leaderboards
 internal import Logging
 import NodeCalls
 internal import Placement
+internal import TaskGroups
 
 // Planned hand-overs of shards: from this node when the heir has nearly everything (`HeirWatch`), and to this node.
 extension ShardKeeper {
@@ -87,16 +88,11 @@ extension ShardKeeper {
 
     private func appliedByOthers(of ids: [ShardID], _ view: ClusterView) async -> [NodeID: [ShardID: UInt64]] {
         if ids.isEmpty { return [:] }
-        return await withTaskGroup(of: (NodeID, [ShardID: UInt64]).self) { group in
-            for node in view.profiles.map(\.id) where node != me && view.standing(of: node) == .alive {
-                group.addTask {
-                    (node, await self.applied(by: node, of: ids, within: Self.lastAnswerTime) ?? [:])
-                }
-            }
-            var found: [NodeID: [ShardID: UInt64]] = [:]
-            for await (node, applied) in group { found[node] = applied }
-            return found
+        let others = view.profiles.map(\.id).filter { $0 != me && view.standing(of: $0) == .alive }
+        let found = await others.concurrentMap { node in
+            await self.applied(by: node, of: ids, within: Self.lastAnswerTime) ?? [:]
         }
+        return Dictionary(zip(others, found)) { _, last in last }
     }
 
     /// Short, since clients wait meanwhile.

@@ -28,7 +28,8 @@ extension Administration {
             guard let delivery = try await store.deliveries(query).first else {
                 throw AdminProblem(.unknownDelivery, "Endpoint \(id) didn't get an event \(event).")
             }
-            return (delivery, try await store.attempts(of: event, to: key))
+            let attempts = try await store.attempts(of: event, to: key)
+            return (delivery, attempts)
         }
     }
 

@@ -7,7 +7,8 @@ import Sharding
 extension Administration {
     /// Has the cluster divide its shards, unless it does or has done so. Returns how far it is.
     func divide(into count: Int, dryRun: Bool, _ call: AdminCall) async throws -> ShardLayout {
-        let (state, inspection) = (try await state(call), try inspection(call))
+        let state = try await state(call)
+        let inspection = try inspection(call)
         let current = inspection.layout
         if current.to == count { return current }
         guard !current.isDividing else {

@@ -80,7 +80,8 @@ extension Administration {
         let endpoint = new.applied(
             to: WebhookEndpoint(id: newID(), url: "", secret: secret.text, createdAt: clock()))
         _ = try await changeProject(id, .configure, call) { try $0.adding(endpoint) }
-        return (try await self.endpoint(endpoint.id, of: id, call), secret.text)
+        let created = try await self.endpoint(endpoint.id, of: id, call)
+        return (created, secret.text)
     }
 
     package func editEndpoint(
@@ -100,7 +101,8 @@ extension Administration {
         _ = try await changeProject(project, .configure, call) { [clock] in
             try $0.rotating(id, to: secret, overlapSeconds: overlapSeconds, at: clock())
         }
-        return (try await endpoint(id, of: project, call), secret.text)
+        let rotated = try await endpoint(id, of: project, call)
+        return (rotated, secret.text)
     }
 
     package func deleteEndpoint(_ id: EndpointID, of project: ProjectID, _ call: AdminCall) async throws {

@@ -30,7 +30,8 @@ extension Administration {
         try call.administrator.check(.operate, in: nil)
         let hooks = try history()
         guard let status = await hooks.status() else { throw Self.noHistory }
-        return (status, try await reading(hooks.history) { history throws(FeedError) in try await history.gaps() })
+        let gaps = try await reading(hooks.history) { history throws(FeedError) in try await history.gaps() }
+        return (status, gaps)
     }
 
     private func history() throws -> HistoryHooks {

@@ -114,14 +114,17 @@ extension Visit {
             guard let name = form.trimmed("name"), let use = Self.uses.first(where: { $0.name == form["can"] }) else {
                 throw DashboardProblem(422, "A key needs a name, so that you know later whose it is.")
             }
-            return try await page(showing: (name, try await desk.makeKey(named: name, use.scopes, in: project.id)))
+            let fresh = try await desk.makeKey(named: name, use.scopes, in: project.id)
+            return try await page(showing: (name, fresh))
         }
         let known = try await desk.keys(of: project.id)
         guard let key = known.first(where: { $0.record.id.text == form["key"] })?.record else {
             throw DashboardProblem.notFound
         }
         switch form["do"] {
-        case "replace": return try await page(showing: (key.name, try await desk.replaceKey(key.id)))
+        case "replace":
+            let fresh = try await desk.replaceKey(key.id)
+            return try await page(showing: (key.name, fresh))
         case "revoke":
             try await desk.revokeKey(key.id)
             return dashboard.redirect(to: "\(home)/connections?done=revoke")

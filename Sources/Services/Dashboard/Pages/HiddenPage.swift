@@ -3,6 +3,7 @@ import Leaderboards
 import NodeCalls
 import PageParts
 import Sharding
+import TaskGroups
 
 /// Who is hidden, and where?
 extension Visit {
@@ -28,7 +29,7 @@ extension Visit {
             }
         }
         let boards = listing.items
-        let lists: [[[UInt8]]] = try await boards.concurrently { board in
+        let lists: [[[UInt8]]] = try await boards.concurrentMap { board in
             let question = HiddenQuestion(board.key, after: after, limit: Self.hiddenCountMax + 1)
             return try await service.answer(question).value.names
         }

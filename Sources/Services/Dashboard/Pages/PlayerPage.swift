@@ -6,6 +6,7 @@ import Leaderboards
 import NodeCalls
 import PageParts
 import Sharding
+import TaskGroups
 
 /// How is this player doing?
 extension Visit {
@@ -80,7 +81,7 @@ extension Visit {
                 (board, nil)
             ]
         }
-        return try await rankings.concurrently { board, window in
+        return try await rankings.concurrentMap { board, window in
             let page = try await page(of: board, BoardSelector(window: window), .around(user: user, radius: 0))
             guard let page, let entry = page.entries.first else { return nil }
             return Standing(board: board, season: page.season, page: page, entry: entry)
@@ -107,7 +108,7 @@ extension Visit {
         var seen: Set<String> = []
         let boards = standings.map(\.board).filter { seen.insert($0.key.id).inserted }
         let before = predecessor(of: user)
-        let answers: [Bool] = try await boards.concurrently { board in
+        let answers: [Bool] = try await boards.concurrentMap { board in
             let found = try await service.answer(HiddenQuestion(board.key, after: before, limit: 1)).value.names
             return found.first == user
         }

@@ -6,6 +6,7 @@ import Leaderboards
 import NodeCalls
 import PageParts
 import Sharding
+import TaskGroups
 
 /// Is this score real?
 extension Visit {
@@ -16,7 +17,7 @@ extension Visit {
     var openReviewCount: String { hasMoreReviews ? "More than \(openReviews.count)" : Words.first(openReviews.count) }
 
     func reviewPage() async throws -> HTML {
-        let cases = try await Array(openReviews.prefix(Self.caseCountMax)).concurrently { try await article($0) }
+        let cases = try await Array(openReviews.prefix(Self.caseCountMax)).concurrentMap { try await article($0) }
         let more: HTML? =
             openReviews.count > cases.count
             ? "<p class=\"small soft\">These are the latest \(cases.count). The others come up as you decide.</p>" : nil

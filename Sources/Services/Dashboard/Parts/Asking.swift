@@ -21,17 +21,3 @@ extension Visit {
         try await service.shownPage(of: description, board, request, ReadOptions())
     }
 }
-
-extension Array where Element: Sendable {
-    /// Does something with all elements at the same time. The results are in their order.
-    func concurrently<Result: Sendable>(
-        _ body: @escaping @Sendable (Element) async throws -> Result
-    ) async throws -> [Result] {
-        try await withThrowingTaskGroup(of: (Int, Result).self) { group in
-            for (index, element) in enumerated() { group.addTask { (index, try await body(element)) } }
-            var results = [Result?](repeating: nil, count: count)
-            for try await (index, result) in group { results[index] = result }
-            return results.compactMap(\.self)
-        }
-    }
-}

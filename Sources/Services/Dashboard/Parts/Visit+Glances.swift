@@ -3,6 +3,7 @@ import Leaderboards
 import NodeCalls
 import PageParts
 import Sharding
+import TaskGroups
 
 extension Visit {
     private func glance(_ description: LeaderboardDescription) async throws -> BoardGlance? {
@@ -23,7 +24,7 @@ extension Visit {
 
     func glances(after id: String? = nil, limit: Int) async throws -> Listing<BoardGlance> {
         let found = try await leaderboards(after: id, limit: limit)
-        let glances = try await found.items.concurrently { try await glance($0) }
+        let glances = try await found.items.concurrentMap { try await glance($0) }
         return Listing(items: glances.compactMap(\.self), next: found.next)
     }
 

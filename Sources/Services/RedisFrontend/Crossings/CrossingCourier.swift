@@ -1,5 +1,6 @@
 internal import Leaderboards
 import NodeCalls
+internal import TaskGroups
 
 /// Brings the steps of crossings to their shards, on this node, another one, or in another region.
 struct CrossingCourier: Sendable {
@@ -30,12 +31,7 @@ struct CrossingCourier: Sendable {
     /// All at once. Returns when all have ended.
     func send(_ steps: [CrossingStep]) async -> [Result<CrossingAnswer, ServiceError>] {
         if steps.count == 1 { return [await result(of: steps[0])] }
-        return await withTaskGroup(of: (index: Int, result: Result<CrossingAnswer, ServiceError>).self) { group in
-            for (index, step) in steps.enumerated() { group.addTask { (index, await result(of: step)) } }
-            var results = [Result<CrossingAnswer, ServiceError>](repeating: .failure(.stopping), count: steps.count)
-            for await (index, result) in group { results[index] = result }
-            return results
-        }
+        return await steps.concurrentMap { await result(of: $0) }
     }
 
     private func result(of step: CrossingStep) async -> Result<CrossingAnswer, ServiceError> {

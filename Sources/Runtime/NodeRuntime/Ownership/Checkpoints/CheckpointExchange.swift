@@ -7,6 +7,7 @@ import NodeCalls
 internal import Placement
 internal import Sharding
 internal import Synchronization
+internal import TaskGroups
 
 /// The calls by which nodes share checkpoints, and what they have of each shard, so that the log can be cut.
 final class CheckpointExchange: Sendable {
@@ -98,19 +99,13 @@ final class CheckpointExchange: Sendable {
 
     /// The other nodes' holdings of some shards, in the order of the question; nil for nodes that didn't answer.
     func holdings(_ question: HoldingsQuestion) async -> [NodeID: [ShardHoldings]?] {
-        await withTaskGroup(of: (NodeID, [ShardHoldings]?).self) { group in
-            for peer in peers {
-                group.addTask {
-                    let answer: PeerList<ShardHoldings>? = try? await self.ask(
-                        peer, .checkpoints, question, within: Self.answerTime)
-                    guard let answer, answer.elements.count == question.shards.count else { return (peer, nil) }
-                    return (peer, answer.elements)
-                }
-            }
-            var holdings: [NodeID: [ShardHoldings]?] = [:]
-            for await (peer, answer) in group { holdings.updateValue(answer, forKey: peer) }
-            return holdings
+        let peers = peers
+        let holdings = await peers.concurrentMap { peer -> [ShardHoldings]? in
+            let answer: PeerList<ShardHoldings>? = try? await self.ask(
+                peer, .checkpoints, question, within: Self.answerTime)
+            return answer?.elements.count == question.shards.count ? answer?.elements : nil
         }
+        return Dictionary(zip(peers, holdings)) { _, last in last }
     }
 
     func requireOrigin() throws(ServiceError) -> CheckpointOrigin {

@@ -4,6 +4,7 @@ internal import Logging
 import NodeCalls
 internal import Placement
 internal import Sharding
+internal import TaskGroups
 
 /// Cuts the shared log of the shards that this node owns when that is safe (`TruncationBound`).
 ///
@@ -147,19 +148,8 @@ actor LogTruncation {
     /// The consumers of each log, read right before the cut, and only where something can be cut.
     private func consumers(of groups: Set<Int>) async -> [Int: Result<[LogConsumer], ReadError>] {
         let logs = ownership.logs
-        return await withTaskGroup(of: (Int, Result<[LogConsumer], ReadError>).self) { tasks in
-            for group in groups {
-                tasks.addTask {
-                    do throws(ReadError) {
-                        let consumers = try await logs[group].consumers()
-                        return (group, .success(consumers))
-                    } catch {
-                        return (group, .failure(error))
-                    }
-                }
-            }
-            return await tasks.reduce(into: [:]) { $0[$1.0] = $1.1 }
-        }
+        let results = await groups.concurrentResults { group throws(ReadError) in try await logs[group].consumers() }
+        return Dictionary(uniqueKeysWithValues: zip(groups, results))
     }
 
     private func warn(_ listed: [Int: Result<[LogConsumer], ReadError>]) {

@@ -9,7 +9,7 @@ extension Shard {
             return nil
         }
         guard answer.fingerprint == operation.fingerprint else { throw .requestKeyReused }
-        return outcome(of: answer)
+        return try outcome(of: answer)
     }
 
     /// The outcome of the submission that had a request key, as long as it is remembered.
@@ -20,12 +20,12 @@ extension Shard {
         let name = requestKey.withUnsafeBytes { requestName($0, project: key.project) }
         // After a replay, the draft is the one that took the score.
         guard let answer = requests.answer(to: name, at: now),
-            [number, numbers[key.draft]].contains(answer.leaderboard), let outcome = outcome(of: answer)
+            [number, numbers[key.draft]].contains(answer.leaderboard), let outcome = try outcome(of: answer)
         else { throw .objection(.unknownReceipt) }
         return outcome
     }
 
-    private func outcome(of answer: RequestTable.Answer) -> SubmissionOutcome? {
+    private func outcome(of answer: RequestTable.Answer) throws(Refusal) -> SubmissionOutcome? {
         guard case .resident(let leaderboard)? = leaderboards[answer.leaderboard] else { return nil }
         let outcome = answer.outcome.withUnsafeBytes { bytes -> SubmissionOutcome? in
             var reader = ByteReader(bytes)
@@ -33,7 +33,8 @@ extension Shard {
                 from: &reader, types: leaderboard.definition.columns.map(\.type),
                 windows: leaderboard.definition.windows)
         }
-        guard var outcome else { return nil }
+        // The submission has counted. Without an outcome, a retry would count again.
+        guard var outcome else { throw .objection(.busy) }
         outcome.isReplay = true
         return outcome
     }

@@ -87,8 +87,11 @@ package struct LeaderboardLoader: Sendable {
 
     private func restoreNotes(of leaderboard: Leaderboard, _ manifest: LeaderboardManifest) throws(LoadError) {
         for serial in manifest.noteChunks {
-            leaderboard.members.notes.restore(
-                try bytes(of: StoredPiece(kind: .entryChunk, serial: serial)), serial: serial)
+            let piece = StoredPiece(kind: .entryChunk, serial: serial)
+            let page = try bytes(of: piece)
+            let problem = page.withUnsafeBytes { NotePage.problem(in: $0, isOfShelf: leaderboard.isShelf) }
+            if let problem { throw .malformed(piece, problem) }
+            leaderboard.members.notes.restore(page, serial: serial)
         }
         guard leaderboard.members.notes.content == manifest.noteContent else { throw .contentDiffers("notes") }
         leaderboard.findNextSettling()

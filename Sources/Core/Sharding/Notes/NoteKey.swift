@@ -1,6 +1,6 @@
 import Leaderboards
 
-/// The key of a note: a letter and runs. Stored, so never reuse a letter.
+/// The key of a note: a letter and runs. Stored, so never reuse a letter. `Note.validate` lists them too.
 struct NoteKey<Value: ByteCoded> {
     let bytes: [UInt8]
 

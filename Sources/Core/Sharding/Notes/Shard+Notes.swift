@@ -42,7 +42,7 @@ extension Shard {
 }
 
 extension Leaderboard {
-    subscript<Value>(key: NoteKey<Value>) -> Value? { members.notes[key.bytes].flatMap { try? Value.decode($0) } }
+    subscript<Value>(key: NoteKey<Value>) -> Value? { members.notes[key.bytes].map { Note.value(validated: $0) } }
 
     /// Notes count as stored bytes.
     func changeNotes(_ change: (inout Notes) -> Void) {

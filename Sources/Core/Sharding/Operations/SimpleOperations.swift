@@ -32,6 +32,7 @@ extension NoteOperation {
         leaderboard = try reader.read()
         key = try reader.readArray()
         value = try reader.readOptionalArray()
+        if let value { try Note.validate(value, forKey: key) }
     }
 }
 

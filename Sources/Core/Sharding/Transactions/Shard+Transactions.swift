@@ -107,7 +107,7 @@ extension Shard {
 
 extension Leaderboard {
     var promises: [Promise] {
-        hasNotes ? members.notes.values(withPrefix: Note.promises.bytes).compactMap { try? Promise.decode($0) } : []
+        hasNotes ? members.notes.values(withPrefix: Note.promises.bytes).map { Note.value(validated: $0) } : []
     }
 
     func findNextSettling() { members.nextSettling = promises.map(\.dueAt).min() }

@@ -138,7 +138,8 @@ extension OpenNode {
         // If it fails, the change is read a quarter of a second later.
         hooks.didChange = { try? await control.directory.refresh() }
         hooks.filtered = { control.gatekeeper.filterCounts(of: $0) }
-        hooks.use = { project in (try? await service.usage(of: project.text))?.value.metrics ?? [:] }
+        hooks.use = { project in try await service.usage(of: project.text).value.metrics }
+        hooks.logger = context.logger
         hooks.anomalies = { project, tenant, limit in
             anomalies.recent(project: project, tenant: tenant, limit: limit).map(AnomalyReport.init)
         }

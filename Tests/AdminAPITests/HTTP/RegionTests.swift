@@ -4,7 +4,9 @@ import ControlPlane
 import HTTPConventions
 import JSON
 import Leaderboards
+import LoggingSupport
 import NodeCalls
+import PortConformance
 import Regions
 import Sharding
 import Synchronization
@@ -124,6 +126,18 @@ import Testing
                 "the current regions file isn't in force: epoch: is 3, and 2 is in force",
                 "the mirror of region us is starting: recovering",
             ])
+    }
+
+    @Test("A promotion continues without the control database, and logs the missing audit line")
+    func promotionWithoutAudit() async throws {
+        let site = try await AdminSite()
+        site.regions.change { $0.progress = .success(PromotionProgress(step: .seal(["log"]), logs: [], tails: [:])) }
+        site.office.database.isReachable = false
+        try await site.run { client in
+            let done = try await client.post("regions/us/promote", "{}")
+            #expect(done.json["step"] == "seal")
+        }
+        #expect(site.office.log.text.contains("the audit log lacks a step of promoting region us"))
     }
 
     @Test("A mirror is promoted step by step; changes are in the audit log, and refusals have reasons")

@@ -6,6 +6,7 @@ import Feeds
 import HTTPConventions
 import JSON
 import Leaderboards
+import LoggingSupport
 import NodeCalls
 import PortConformance
 import Sharding
@@ -20,6 +21,7 @@ struct Office: Sendable {
     let store: InMemoryControlStore
     let administration: Administration
     let history = InMemoryHistory()
+    let log = KeptLog(.error)
     private let state: State
 
     static let start = Timestamp(rfc3339: "2026-11-23T12:00:00Z")!
@@ -36,7 +38,7 @@ struct Office: Sendable {
 
     /// With the plans that every node has.
     init(
-        seed: UInt64 = 7, use: [String: Int64] = [:], anomalies: [AnomalyReport] = [],
+        seed: UInt64 = 7, use: [String: Int64]? = [:], anomalies: [AnomalyReport] = [],
         filtered: [FilterRule: FilterCounts] = [:], cluster: FakeCluster? = nil, regions: FakeRegions? = nil
     ) async throws {
         let state = State(seed: seed)
@@ -44,7 +46,11 @@ struct Office: Sendable {
         store = InMemoryControlStore(database: database)
         var hooks = Administration.Hooks()
         hooks.didChange = { state.changes.withLock { $0 += 1 } }
-        hooks.use = { _ in use }
+        hooks.use = { _ in
+            guard let use else { throw ServiceError.stopping }
+            return use
+        }
+        hooks.logger = log.logger
         hooks.anomalies = { project, tenant, limit in
             Array(
                 anomalies.filter { report in

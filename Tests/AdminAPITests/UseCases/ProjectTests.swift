@@ -74,6 +74,20 @@ import Testing
         #expect(limits.project.settings.keyRate?.requests == 5)
     }
 
+    @Test("Usage that can't be read is an error, not zero")
+    func unknownUse() async throws {
+        let office = try await Office(use: nil)
+        _ = try await office.tenant()
+        _ = try await office.project()
+        let limits = await #expect(throws: AdminProblem.self) {
+            _ = try await office.administration.limits(of: ProjectID("game")!, Office.chief)
+        }
+        let usage = await #expect(throws: AdminProblem.self) {
+            _ = try await office.administration.usage(of: ProjectID("game")!, days: 0...1, Office.chief)
+        }
+        #expect(limits?.code == .unavailable && usage?.code == .unavailable)
+    }
+
     @Test("The filter's report has all rules, their settings and their findings")
     func filter() async throws {
         let office = try await Office(filtered: [.sqlBreakout: FilterCounts(reported: 3, refused: 1)])

@@ -6,12 +6,13 @@ enum JSONFile {
     /// - Parameter path: `-` for standard input
     static func read(_ path: String) throws -> JSONValue {
         let source = path == "-" ? "Standard input" : path
+        let input: Data?
+        do { input = path == "-" ? try FileHandle.standardInput.readToEnd() : nil } catch {
+            throw Failure(.usage, "Standard input can't be read: \(error.localizedDescription)")
+        }
         let text: String
         do throws(TextFileError) {
-            text =
-                path == "-"
-                ? try TextFile.text(of: Array((try? FileHandle.standardInput.readToEnd()) ?? Data()), from: source)
-                : try TextFile.read(path)
+            text = path == "-" ? try TextFile.text(of: Array(input ?? Data()), from: source) : try TextFile.read(path)
         } catch {
             throw Failure(.usage, error.description)
         }

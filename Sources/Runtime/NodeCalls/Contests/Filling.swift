@@ -1,6 +1,7 @@
 package import Leaderboards
 import Randomness
 package import Sharding
+import TaskGroups
 
 /// Sends a score for each of many made-up players, for test projects.
 package struct Filling: Sendable {
@@ -32,7 +33,7 @@ package struct Filling: Sendable {
                 batch.invent(player: number, for: described.value, scores, &chance)
             }
             if described.value.definition.contest.tournament?.needsJoining == true {
-                await join(batch, key, service)
+                try await join(batch, key, service)
             }
             for answer in try await service.submit(batch, project: key.project, upload: nil) {
                 if let refusal = try answer.outcome.get().refusal {
@@ -47,15 +48,16 @@ package struct Filling: Sendable {
     }
 
     /// The score of a player who couldn't join is refused.
-    private func join(_ batch: SubmissionBatch, _ key: LeaderboardKey, _ service: any LeaderboardService) async {
-        await withDiscardingTaskGroup { group in
-            for submission in batch.submissions {
-                group.addTask {
-                    var request = TournamentRequest(key, user: Array(batch.text(submission.user)))
-                    request.joins = true
-                    _ = try? await service.apply(request)
-                }
-            }
+    private func join(_ batch: SubmissionBatch, _ key: LeaderboardKey, _ service: any LeaderboardService)
+        async throws(ServiceError)
+    {
+        let results = await batch.submissions.concurrentResults { submission throws(ServiceError) in
+            var request = TournamentRequest(key, user: Array(batch.text(submission.user)))
+            request.joins = true
+            return try await service.apply(request)
+        }
+        for case .failure(let error) in results {
+            guard case .refused = error else { throw error }
         }
     }
 }

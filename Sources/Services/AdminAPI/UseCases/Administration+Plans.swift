@@ -1,6 +1,8 @@
 package import ControlPlane
+import HTTPConventions
 package import JSON
 import Leaderboards
+import NodeCalls
 
 extension Administration {
     package func plans(_ call: AdminCall) async throws -> [Plan] {
@@ -63,8 +65,16 @@ extension Administration {
         try await reading {
             try call.administrator.check(.look, in: try await existingProject(id, call).tenant)
             let rows = try await store.usage(of: id, days: days)
-            let now = await hooks.use(id)
+            let now = try await currentUse(of: id)
             return (rows, now)
+        }
+    }
+
+    func currentUse(of id: ProjectID) async throws -> [String: Int64] {
+        do {
+            return try await hooks.use(id)
+        } catch let error as ServiceError {
+            throw AdminProblem(.unavailable, "The current usage can't be read: \(error.text)", retryAfter: 1)
         }
     }
 

@@ -88,7 +88,7 @@ extension Administration {
             try call.administrator.check(.look, in: project.tenant)
             let plan = try await existingPlan(try await existingTenant(project.tenant, call).plan)
             let now = clock()
-            var use = await hooks.use(id)
+            var use = try await currentUse(of: id)
             use["keys"] = Int64(try await allKeys(of: id).count { $0.isValid(at: now) && $0.replacedBy == nil })
             use["projects"] = Int64(try await allProjects(of: project.tenant).count { !$0.isDeleted })
             return ProjectLimits(project: project, plan: plan, use: use)

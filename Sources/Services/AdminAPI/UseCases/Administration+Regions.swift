@@ -2,6 +2,7 @@ import CommitLogs
 import ControlPlane
 import HTTPConventions
 import Leaderboards
+import Logging
 import NodeCalls
 import Regions
 import Sharding
@@ -70,7 +71,11 @@ extension Administration {
         if !dryRun, let detail = progress.step.changeText {
             let note = note(call, "region.promote", region, detail: detail)
             // The database may have been lost with the region, and must not hold up the promotion.
-            _ = try? await store.commit([], note, at: clock())
+            do {
+                _ = try await store.commit([], note, at: clock())
+            } catch {
+                hooks.logger.error("the audit log lacks a step of promoting region \(region) (\(detail)): \(error)")
+            }
         }
         return progress
     }

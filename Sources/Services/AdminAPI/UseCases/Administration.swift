@@ -2,6 +2,7 @@ package import Admission
 package import ControlPlane
 import HTTPConventions
 package import Leaderboards
+package import Logging
 package import NodeCalls
 
 /// The operations on tenants, projects, members, keys and plans.
@@ -22,7 +23,7 @@ package struct Administration: Sendable {
         /// Called after each change, so that it takes effect at once.
         package var didChange: @Sendable () async -> Void = {}
         /// The current usage of a project by metric, such as `leaderboards`.
-        package var use: @Sendable (ProjectID) async -> [String: Int64] = { _ in [:] }
+        package var use: @Sendable (ProjectID) async throws -> [String: Int64] = { _ in [:] }
         /// The anomalies found on this node, the newest first: of a project, of a tenant, or of all.
         package var anomalies: @Sendable (ProjectID?, TenantID?, _ limit: Int) async -> [AnomalyReport] = { _, _, _ in
             []
@@ -43,6 +44,8 @@ package struct Administration: Sendable {
         package var cluster: (any ClusterInspection)?
         /// The regions; nil if the node isn't in one.
         package var regions: (any RegionInspection)?
+        /// For failures that don't fail a request.
+        package var logger = Logger(label: "admin")
 
         package init() {}
     }

@@ -236,13 +236,20 @@ extension EventDecoder {
 
 // Scores.
 extension EventDecoder {
+    private static let plainSetTypes = LeaderboardDefinition.plainSet.columns.map(\.type)
+
     private mutating func readSubmission(
         from reader: inout ByteReader, _ boards: FeedBoards, goesByTime: Bool
     ) throws {
         let submission = try SubmissionOperation(from: &reader) { number throws(ReplayError) in
-            try required(number, boards).types
+            try boards.board(number)?.types ?? Self.plainSetTypes
         }
-        let board = try required(submission.leaderboard, boards)
+        guard let board = try boards.board(submission.leaderboard) else {
+            // A score that was sent to a plain sorted set over HTTP. Such a set is never ordered by time.
+            if goesByTime { throw ReplayError.unknownLeaderboard(submission.leaderboard) }
+            _ = try SubmissionOutcome(from: &reader, types: Self.plainSetTypes, windows: [])
+            return
+        }
         let outcome = try SubmissionOutcome(from: &reader, types: board.types, windows: board.definition.windows)
         var values: [UnsafeRawBufferPointer] = []
         if goesByTime { for _ in board.definition.dimensions { values.append(try reader.readRun()) } }

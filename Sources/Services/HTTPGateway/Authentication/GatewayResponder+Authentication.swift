@@ -28,9 +28,9 @@ extension GatewayResponder {
         return AccessRequest(
             credential: credential, project: project,
             address: context.client, scope: scope,
-            // An invalid id is reported later, by the route.
-            leaderboard: match.id.isEmpty ? nil : (try? match.leaderboardID()), country: context.country,
-            known: context.knownKey)
+            // An invalid id is reported later, by the route. The id of a review doesn't name a leaderboard.
+            leaderboard: match.id.isEmpty || match.route == .decide ? nil : (try? match.leaderboardID()),
+            country: context.country, known: context.knownKey)
     }
 
     /// Admits a request, or throws the reason why not.

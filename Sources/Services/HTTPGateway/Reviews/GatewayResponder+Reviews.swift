@@ -111,6 +111,7 @@ extension GatewayResponder {
         let caller = inquiry.access.caller
         let known = try await reading { [query] in try await $0.reviews(query).first }
         guard let review = known, caller.mayUse(leaderboard: review.key.id.utf8) else {
+            if !caller.seesAllLeaderboards { throw Problem(Denial.foreignLeaderboard) }
             throw Problem(.unknownReview, "Nothing has this id: \(query.id!).")
         }
         let decision = Review.Decision(

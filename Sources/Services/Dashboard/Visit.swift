@@ -1,4 +1,5 @@
 import ControlPlane
+import EventDocuments
 import Feeds
 import HummingbirdCore
 import Leaderboards
@@ -133,6 +134,6 @@ struct Visit: Sendable {
     /// A player whom a field names, as `EventDocument` and links write it.
     func player(_ form: Form, _ field: String = "user") throws -> (text: String, name: [UInt8]) {
         guard let text = form[field], let name = playerName(text) else { throw DashboardProblem.notFound }
-        return (text, name)
+        return (EventDocument.text(of: name), name)
     }
 }

@@ -142,6 +142,8 @@ struct OpenDesk: Desk {
     }
 
     func note(_ action: String, _ target: String, in project: Project) async throws {
+        // The key of a sorted set may contain a zero byte, which no database stores.
+        let target = target.replacing("\0", with: "\u{1A}00")
         try await ask { try await $0.note(action, "\(project.id)/\(target)", in: project.tenant, call) }
     }
 

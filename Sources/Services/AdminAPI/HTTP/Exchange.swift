@@ -35,6 +35,9 @@ struct Exchange: Sendable {
                 throw AdminProblem(
                     .unknownParameter, "This path has \(known.isEmpty ? "no parameters" : "the parameters \(known)").")
             }
+            guard !value.utf8.contains(0) else {
+                throw AdminProblem(.invalidParameter, at: String(name), "It must not contain a zero byte.")
+            }
             guard query.updateValue(String(value), forKey: String(name)) == nil else {
                 throw AdminProblem(.invalidParameter, at: String(name), "The parameter is given twice.")
             }

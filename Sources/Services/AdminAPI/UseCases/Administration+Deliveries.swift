@@ -25,7 +25,7 @@ extension Administration {
         return try await asking { store in
             var query = DeliveryQuery(key)
             query.event = event
-            guard let delivery = try await store.deliveries(query).first else {
+            guard !event.utf8.contains(0), let delivery = try await store.deliveries(query).first else {
                 throw AdminProblem(.unknownDelivery, "Endpoint \(id) didn't get an event \(event).")
             }
             let attempts = try await store.attempts(of: event, to: key)
@@ -58,7 +58,8 @@ extension Administration {
         }
         var delivery = Delivery(
             of: "evt_test_\(newID() as EndpointID)".replacing("end_", with: ""), event.type.name,
-            about: event.leaderboard, to: EndpointKey(project: project.text, id: id.text), at: nil, queuedAt: clock())
+            about: EventDocument.text(of: Array(event.leaderboard.utf8)),
+            to: EndpointKey(project: project.text, id: id.text), at: nil, queuedAt: clock())
         delivery.details = "\"test\":true,\(EventMessage.data(of: event))"
         try await changeStanding(of: id, in: project, "endpoint.test", call) { [delivery] store, _ in
             try await store.restart([delivery])

@@ -111,9 +111,10 @@ extension Visit {
     func changeKey() async throws -> Response {
         guard let project else { throw DashboardProblem.notFound }
         if form["do"] == "make" {
-            guard let name = form.trimmed("name"), let use = Self.uses.first(where: { $0.name == form["can"] }) else {
+            guard form.trimmed("name") != nil, let use = Self.uses.first(where: { $0.name == form["can"] }) else {
                 throw DashboardProblem(422, "A key needs a name, so that you know later whose it is.")
             }
+            let name = try typedName()
             let fresh = try await desk.makeKey(named: name, use.scopes, in: project.id)
             return try await page(showing: (name, fresh))
         }

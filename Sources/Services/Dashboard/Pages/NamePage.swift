@@ -32,15 +32,20 @@ extension Visit {
             """)
     }
 
-    func rename() async throws -> Response {
-        guard let project else { throw DashboardProblem.notFound }
+    /// The name for a project or a key in the form.
+    func typedName() throws -> String {
         // The admin API has the same rule where it reads a request.
         guard let name = form.trimmed("name"), name.utf8.count <= Self.nameByteCountMax,
             !name.unicodeScalars.contains(where: { [.control, .format].contains($0.properties.generalCategory) })
         else {
             throw DashboardProblem(422, "A name has 1 to \(Self.nameByteCountMax) bytes, and no invisible characters.")
         }
-        try await desk.rename(project.id, to: name)
+        return name
+    }
+
+    func rename() async throws -> Response {
+        guard let project else { throw DashboardProblem.notFound }
+        try await desk.rename(project.id, to: typedName())
         return dashboard.redirect(to: "\(home)/name?was=\(Form.encoded(project.name))")
     }
 

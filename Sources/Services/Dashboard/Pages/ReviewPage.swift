@@ -156,7 +156,7 @@ extension Visit {
     private static let decisions: [String: Review.State] = ["keep": .kept, "hide": .hidden, "reopen": .open]
 
     func decide() async throws -> Response {
-        guard let project, let history = dashboard.history, let id = form["case"],
+        guard let project, let history = dashboard.history, let id = form["case"], !id.utf8.contains(0),
             let action = form["do"], let state = Self.decisions[action]
         else { throw DashboardProblem.notFound }
         var query = ReviewQuery(project: project.id.text)

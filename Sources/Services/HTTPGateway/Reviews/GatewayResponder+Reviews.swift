@@ -83,7 +83,7 @@ extension GatewayResponder {
         }
         if let text = query[.cursor] {
             guard case .after(let place) = try Cursor(text, for: list).place, let space = place.firstIndex(of: " "),
-                let at = Int64(place[..<space])
+                let at = Int64(place[..<space]), !place.utf8.contains(0)
             else { throw Problem(.invalidCursor, at: "cursor", "The cursor doesn't belong to this list.") }
             wanted.after = (Timestamp(milliseconds: at), String(place[place.index(after: space)...]))
         }
@@ -128,7 +128,10 @@ extension GatewayResponder {
         let document = try await document(of: inquiry, type: "application/json")
         var reader = DefinitionReader()
         let rules = reader.rules(document)
-        if reader.problems.isEmpty, try await service.describe(key).value.definition.isPlainSet, !rules.isEmpty {
+        // The history can't be asked about a key with a zero byte, even without rules.
+        if reader.problems.isEmpty, try await service.describe(key).value.definition.isPlainSet,
+            !rules.isEmpty || key.id.utf8.contains(0)
+        {
             reader.problem("rules", .invalidValue, ReviewRule.notForPlainSets)
         }
         guard reader.problems.isEmpty else { throw Problem(Refusal.invalidDefinition(reader.problems)) }

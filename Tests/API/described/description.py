@@ -6,7 +6,7 @@ from dataclasses import dataclass
 import yaml
 from stage import REPOSITORY, Document
 
-API: Document = yaml.safe_load((REPOSITORY / "docs/openapi.yaml").read_text())
+API: Document = yaml.load((REPOSITORY / "docs/openapi.yaml").read_text(), yaml.CSafeLoader)
 STATUSES = {code: int(status) for code, status in re.findall(r"### (\w+)\n\n\*\*(\d+)\*\*", (REPOSITORY / "docs/errors.md").read_text())}
 
 
@@ -37,10 +37,14 @@ class Operation:
     responses: Document
 
 
-OPERATIONS = {
-    operation["operationId"]: Operation(
-        operation["operationId"], method.upper(), path,
-        [resolved(each) for each in methods.get("parameters", []) + operation.get("parameters", [])],
-        {kind: medium["schema"] for kind, medium in operation.get("requestBody", {}).get("content", {}).items()},
-        {status: resolved(response) for status, response in operation["responses"].items()})
-    for path, methods in API["paths"].items() for method, operation in methods.items() if method != "parameters"}
+def operations(paths: Document) -> dict[str, Operation]:
+    return {
+        operation["operationId"]: Operation(
+            operation["operationId"], method.upper(), path,
+            [resolved(each) for each in methods.get("parameters", []) + operation.get("parameters", [])],
+            {kind: medium["schema"] for kind, medium in operation.get("requestBody", {}).get("content", {}).items()},
+            {status: resolved(response) for status, response in operation["responses"].items()})
+        for path, methods in paths.items() for method, operation in methods.items() if method != "parameters"}
+
+
+OPERATIONS = operations(API["paths"])

@@ -1,0 +1,95 @@
+"""The kinds of leaderboards. Each has its kind as its id, and is rebuilt after requests have changed it."""
+
+from typing import Any
+
+from stage import Document, eventually
+
+from sweep.projects import Project
+
+KINDS = ["contest", "empty", "all-hidden", "sorted-set", "recreated", "replaying", "extreme", "missing"]
+PLAYER = "ann"
+# No request names this user, so a response that does has read the project's data.
+RESIDENT = "resident"
+SCORES = {PLAYER: 30, "bob": 20, RESIDENT: 20}
+DEFINITION: Document = {"windows": [{"name": "weekly", "every": "week"}], "dimensions": ["clan"]}
+CONTEST: Document = DEFINITION | {
+    "columns": [{"type": "integer", "operator": "sum"}], "tournament": {"attempts": 1000}, "groups": [{"dimension": "clan"}],
+    "rewards": [{"name": "gold", "rank": 1}]}
+
+
+class Board:
+    def __init__(self, project: Project, kind: str) -> None:
+        self.project, self.id, self.path = project, kind, f"/v1/leaderboards/{kind}"
+        self.slug, self.index = f"{project.tenant}-{kind}", KINDS.index(kind)
+        self.build()
+
+    def __str__(self) -> str:
+        return f"{self.project.id}/{self.id}"
+
+    def state(self) -> tuple[object, ...]:
+        top = self.project.ask("GET", f"{self.path}/top").json()
+        return (self.project.redis.ask("PEXPIRETIME", self.id), self.project.ask("GET", self.path).json().get("version"),
+                [(entry["user"], entry["score"]) for entry in top.get("entries", [])], self.replay().get("id"))
+
+    def restore(self) -> None:
+        if self.state() != self.built:
+            self.build()
+
+    def replay(self) -> Any:
+        """Its replay, once that is at rest. Empty if it has none."""
+        def find() -> Any:
+            replays = self.project.ask("GET", f"{self.path}/replays").json().get("replays") or [{}]
+            return replays[0].get("state") not in ("filling", "adopting", "undoing") and replays
+
+        return eventually(find)[0]
+
+    def build(self) -> None:
+        self.delete()
+        match self.id:
+            case "contest":
+                self.create(CONTEST)
+                self.play()
+                season = self.project.require("GET", f"{self.path}/tournament")["season"]
+                self.project.require("POST", f"{self.path}/seasons/end?window=weekly&season={season}")
+                eventually(lambda: self.project.require("GET", f"{self.path}/tournament")["season"] != season)
+                self.play()
+            case "empty":
+                self.create(CONTEST)
+            case "all-hidden":
+                self.create(CONTEST)
+                self.play()
+                for user in SCORES:
+                    self.project.require("PUT", f"{self.path}/hidden/{user}")
+            case "sorted-set":
+                assert self.project.redis.ask("ZADD", self.id, "inf", PLAYER, "2", RESIDENT, "2", "", "-inf", "long" * 80) == 4
+            case "extreme":
+                self.create(CONTEST)
+                self.play({PLAYER: 2**63 - 1, RESIDENT: 2**63 - 1, "é" * 127: -(2**63)})
+            case "recreated":
+                self.create(CONTEST)
+                self.play()
+                self.delete()
+                self.create(DEFINITION | {"columns": [{"order": "asc"}], "windows": [{"name": "weekly", "every": "week", "snapshots": 2}]})
+                self.play()
+            case "replaying":
+                self.create(DEFINITION)
+                self.play()
+                self.project.require("POST", f"{self.path}/replays", {"tie": "last"})
+                assert self.replay()["state"] == "ready", self.replay()
+        self.built = self.state()
+
+    def delete(self) -> None:
+        self.project.ask("DELETE", self.path)
+        self.project.redis.ask("DEL", self.id)
+
+    def create(self, definition: Document) -> None:
+        self.project.require("POST", "/v1/leaderboards", {"id": self.id, **definition})
+
+    def play(self, scores: dict[str, int] = SCORES) -> None:
+        updates = [{"leaderboard": self.id, "user": user, "score": score, "dimensions": {"clan": "owls"}} for user, score in scores.items()]
+        results = self.project.require("POST", "/v1/scores/update", {"updates": updates})["results"]
+        assert all("code" not in result for result in results), results
+
+
+def make_boards(project: Project) -> list[Board]:
+    return [Board(project, kind) for kind in KINDS]

@@ -1,0 +1,117 @@
+"""Persistent HTTP and Redis connections. A request that gets no response in time ends the sweep."""
+
+import http.client
+import json
+import select
+import socket
+from dataclasses import dataclass
+from typing import Any
+
+from described.requests import Request
+from stage import PATIENCE
+
+
+class NoResponseError(AssertionError):
+    """The node has crashed or hangs."""
+
+
+@dataclass
+class Response:
+    status: int
+    headers: dict[str, str]  # Names in lower case.
+    text: str
+
+    def json(self) -> Any:
+        return json.loads(self.text) if self.headers.get("content-type", "").endswith(("/json", "+json")) else {}
+
+    @property
+    def code(self) -> str:
+        return str(self.json().get("code", "")) if self.status >= 400 else ""
+
+    def __str__(self) -> str:
+        return f"{self.status} {self.text:.400}"
+
+
+def bearer(credential: str) -> dict[str, str]:
+    return {"Authorization": f"Bearer {credential}"} if credential else {}
+
+
+class HTTPClient:
+    def __init__(self, port: int, patience: float = PATIENCE) -> None:
+        self.connection = http.client.HTTPConnection("127.0.0.1", port, timeout=patience)
+
+    def close(self) -> None:
+        self.connection.close()
+
+    def send(self, request: Request, headers: dict[str, str]) -> Response:
+        # The node closes idle connections.
+        if self.connection.sock and select.select([self.connection.sock], [], [], 0)[0]:
+            self.close()
+        try:
+            self.connection.request(request.method, request.target, request.body, request.headers | headers)
+            with self.connection.getresponse() as response:
+                fields = {name.lower(): value for name, value in response.getheaders()}
+                is_endless = fields.get("content-type", "").startswith("text/event-stream")
+                body = response.read1() if is_endless else response.read()
+        except (OSError, http.client.HTTPException) as error:
+            self.close()
+            raise NoResponseError(f"No response ({error!r}) to {request!s:.1000}") from None
+        if is_endless:
+            self.close()
+        return Response(response.status, fields, body.decode(errors="replace"))
+
+    def ask(self, credential: str, method: str, path: str, body: object = None) -> Response:
+        data = None if body is None else json.dumps(body).encode()
+        return self.send(Request(method, path, {"Content-Type": "application/json"}, data), bearer(credential))
+
+    def require(self, credential: str, method: str, path: str, body: object = None) -> Any:
+        response = self.ask(credential, method, path, body)
+        assert response.status < 300, f"{method} {path} {body}: {response}"
+        return response.json()
+
+
+@dataclass
+class ErrorReply:
+    text: str
+
+
+class RedisClient:
+    """Returns error replies as they are, which client libraries don't."""
+
+    def __init__(self, port: int, credential: str) -> None:
+        self.socket = socket.create_connection(("127.0.0.1", port), PATIENCE)
+        self.replies = self.socket.makefile("rb")
+        if credential:
+            self.ask("AUTH", credential)
+
+    def close(self) -> None:
+        self.replies.close()
+        self.socket.close()
+
+    def ask(self, *command: str) -> Any:
+        return self.pipeline([list(command)])[0]
+
+    def pipeline(self, commands: list[list[str]]) -> list[Any]:
+        text = "".join(f"*{len(words)}\r\n" + "".join(f"${len(word.encode())}\r\n{word}\r\n" for word in words) for words in commands)
+        try:
+            self.socket.sendall(text.encode())
+            return [self.read() for _ in commands]
+        except OSError as error:
+            raise NoResponseError(f"No reply ({error!r}) to {commands!s:.1000}") from None
+
+    def read(self) -> Any:
+        line = self.replies.readline().decode(errors="replace")
+        match line[:1], line[1:-2]:
+            case "", _:
+                raise ConnectionError("closed by the node")
+            case "-", text:
+                return ErrorReply(text)
+            case ":", number:
+                return int(number)
+            case ("$" | "*", "-1") | ("_", _):
+                return None
+            case "$", length:
+                return self.replies.read(int(length) + 2)[:-2].decode(errors="replace")
+            case ("*" | "%") as kind, count:
+                return [self.read() for _ in range(int(count) * (2 if kind == "%" else 1))]
+        return line[1:-2]

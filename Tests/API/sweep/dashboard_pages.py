@@ -1,0 +1,167 @@
+"""Sweeps the dashboard: opens the pages of its routing table, follows their links and submits their forms."""
+
+from described.values import ODD_NUMBERS, ODD_TEXTS
+from stage import token
+
+from sweep.boards import PLAYER, Board, make_boards
+from sweep.checks import GRANTED, Checks
+from sweep.clients import Response
+from sweep.dashboard_routes import ACTIONS, PAGES, PARAMETERS, TARGETS, route_of
+from sweep.html_forms import Form, Page, link
+from sweep.projects import ROLES, Project, unique_name
+from sweep.sampling import Sampling
+
+RANKS = [*ROLES, "operator"]
+EDGES = [*ODD_TEXTS, *map(str, ODD_NUMBERS)]
+# Only a node of a cluster offers it.
+CLUSTER_ACTIONS = {"drain"}
+
+
+def least_role(form: Form) -> str:
+    """See "Members" in docs/admin-api.md."""
+    section = [*form.path.split("/"), "", ""][3]
+    if form.path == "/service":
+        return "operator"
+    if form.method == "GET":
+        return "viewer"
+    return "admin" if section in ("members", "name") or {"budget", "key", "can"} & set(form.fields) else "developer"
+
+
+def found_access(form: Form, response: Response) -> str:
+    if response.headers.get("location", "").startswith("/sign-in"):
+        return "signed out"
+    return "forbidden" if response.status == 403 or (response.status, form.path) == (404, "/service") else GRANTED
+
+
+class DashboardPages:
+    def __init__(self, project: Project, outsider: Project, checks: Checks, sampling: Sampling) -> None:
+        self.project, self.node, self.checks, self.sampling = project, project.node, checks, sampling
+        self.home, self.boards = f"/p/{project.id}", make_boards(project)
+        self.seen: set[tuple[object, ...]] = set()
+        self.strangers = {"no credential": "", "an API key": project.key, "a player's token": token(PLAYER, project=project.id)}
+        secrets = project.tokens | self.strangers | {"operator": self.node.operator, "outsider": outsider.tokens["owner"]}
+        self.cookies = {who: self.sign_in(secret) for who, secret in secrets.items()}
+        project.make_review()
+        self.endpoint = project.make_endpoint()
+        project.make_delivery(self.endpoint)
+
+    def sign_in(self, secret: str) -> str:
+        response = self.node.admin.send(Form("POST", "/sign-in", {"token": secret}).request(), {})
+        return response.headers.get("set-cookie", "").partition(";")[0]
+
+    def run(self) -> list[str]:
+        pages = [link(self.home + route.replace("*", board.id)) for route in PAGES for board in self.boards]
+        forms = self.crawl([*pages, link("/service"), link("/p"), link(f"{self.home}/plan/current")])
+        # Pages offer these only after deliveries have failed, or on a node of a cluster.
+        forms += [Form("POST", f"{self.home}/connections/{self.endpoint}", {"do": action, "event": ""})
+                  for action in ("retry", "retry-failed", "skip")]
+        forms += [Form("POST", "/service", {"do": action, "node": "1"}) for action in CLUSTER_ACTIONS]
+        # A page may be out of date, so each leaderboard also gets the forms of the others.
+        forms += [Form("POST", form.path.replace(own.id, board.id), form.fields)
+                  for form in forms if (own := self.board_of(form)) for board in self.sampling.share(self.boards, 0)]
+        for form in sorted(forms, key=lambda form: form.fields.get("do") == "delete"):
+            if self.is_new(form):
+                self.restore(form)
+                self.submit(form)
+        return [*(f"GET /p/*{route}" for route in PAGES), *(f"POST /p/*{route}" for route in TARGETS),
+                *(f"do={action}" for action in ACTIONS if action not in CLUSTER_ACTIONS)]
+
+    def board_of(self, form: Form) -> Board | None:
+        return next((board for board in self.boards if board.id in form.path.split("/")[4:]), None)
+
+    def share(self, items: list[str], form: Form) -> list[str]:
+        board = self.board_of(form)
+        return self.sampling.share(items, board.index) if board else items
+
+    def is_new(self, form: Form) -> bool:
+        """Whether it belongs to the sweep, and differs from those so far in more than its values."""
+        route = route_of(form.path, PAGES) if form.method == "POST" or "/new-" in form.path else form.path
+        shape = (form.method, route, self.board_of(form), form.fields.get("do"), *sorted(form.fields))
+        is_new = shape not in self.seen and (form.path.startswith(self.home) or form.path in ("/service", "/p"))
+        self.seen.add(shape)
+        return is_new
+
+    def restore(self, form: Form) -> None:
+        self.project.lift_bans()
+        if board := self.board_of(form):
+            board.restore()
+
+    def crawl(self, targets: list[Form]) -> list[Form]:
+        """Sweeps the new pages among the targets and behind their links. Returns the forms that change something."""
+        for page in targets:
+            if page.method == "GET" and self.is_new(page):
+                with self.checks.case(f"GET {route_of(page.path, PAGES)}", self.project, self.board_of(page), may_change=False):
+                    response = self.try_credentials(page)
+                    self.try_edges(page, [*page.fields, self.sampling.chance.choice(PARAMETERS)])
+                if "html" in response.headers.get("content-type", ""):
+                    targets += Page(page.path, response.text).targets()
+        return [form for form in targets if form.method == "POST"]
+
+    def submit(self, form: Form) -> None:
+        name, board = f"POST {route_of(form.path, TARGETS)}", self.board_of(form)
+        with self.checks.case(name, self.project, board):
+            response = self.try_credentials(form)
+        for following in self.forms_after(response):
+            if following.fields.get("do") != "delete" and self.is_new(following):
+                self.submit(following)
+        with self.checks.case(name, self.project, board):
+            self.try_edges(form, [name for name in form.fields if name != "do"])
+
+    def forms_after(self, response: Response) -> list[Form]:
+        """The page after a form may have further forms, such as one that undoes it."""
+        if "location" not in response.headers:
+            return []
+        page = link(response.headers["location"])
+        if board := self.board_of(page):
+            board.replay()
+        self.try_edges(page, list(page.fields))
+        return [form for form in Page(page.path, self.send(page, "operator").text).targets() if form.method == "POST"]
+
+    def filled(self, form: Form) -> Form:
+        """Types into empty fields. Keys and members are made for the form, so that it doesn't end those of the sweep."""
+        name = unique_name()
+        typed = {"id": name, "name": name, "email": f"{name}@example.com", "url": self.node.webhook_url, "user": PLAYER, "build": "0.9",
+                 "budget": "5", "highest": "1000", "sure": form.fields.get("user", form.path.rpartition("/")[2])}
+        fields = {field: value or typed.get(field, "") for field, value in form.fields.items()}
+        if "key" in fields:
+            fields["key"] = self.project.make_key("read")["id"]
+        if "member" in fields:
+            fields["member"] = self.project.make_member("viewer")["id"]
+        if fields.get("do") == "retry":
+            fields["event"] = self.project.make_delivery(form.path.rpartition("/")[2])
+        if "role" in fields:
+            fields["role"] = "developer"
+        return form.having(fields)
+
+    def send(self, form: Form, who: str) -> Response:
+        response = self.checks.response(form, self.node.admin.send(form.request(), {"Cookie": self.cookies[who]}))
+        if form.method == "POST" and response.status < 400 and found_access(form, response) == GRANTED:
+            self.checks.succeeded |= {self.checks.operation, f"do={form.fields.get('do')}"}
+        return response
+
+    def try_credentials(self, blank: Form) -> Response:
+        """Returns the first response to a form that is allowed, or the operator's view of a page."""
+        def attempt(who: str, expected: str) -> Response:
+            response = self.send(form, who)
+            self.checks.access(who, expected, found_access(form, response), (form, response.status))
+            return response
+
+        form, least = self.filled(blank), RANKS.index(least_role(blank))
+        with self.checks.unchanged(self.board_of(form) if form.method == "POST" else None):
+            for who in self.share(list(self.strangers), form):
+                attempt(who, "signed out")
+            if form.path.startswith(self.home):
+                self.checks.access("another tenant's owner", "404", str(self.send(form, "outsider").status), form)
+            for role in RANKS[:least]:
+                attempt(role, "forbidden")
+        first = RANKS[least] if form.method == "POST" else "operator"
+        response = attempt(first, GRANTED)
+        for role in self.share([role for role in RANKS[least:] if role != first], form):
+            attempt(role, GRANTED)
+        return response
+
+    def try_edges(self, blank: Form, names: list[str]) -> None:
+        form = self.filled(blank)
+        for name in names:
+            for edge in self.share(["a\0", *self.sampling.chance.sample(EDGES, 2)], form):
+                self.send(form.having({name: edge}), "operator")

@@ -1,0 +1,77 @@
+"""The kinds of projects, each in a tenant of its own, with the records that requests name."""
+
+import base64
+import itertools
+from typing import Any
+from urllib.parse import quote
+
+from stage import SECRET, eventually
+
+from sweep.clients import Response
+from sweep.node import PLAN, Node
+
+# Environments by project id.
+PROJECTS = {"default": "live", "shop~redis": "live", "lab": "test"}
+# Each may do what those before it may.
+ROLES = ["viewer", "developer", "admin", "owner"]
+SCOPES = ("read", "write", "admin")
+SERIALS = itertools.count(1000)
+
+
+def unique_name() -> str:
+    return f"new-{next(SERIALS)}"
+
+
+class Project:
+    def __init__(self, node: Node, name: str) -> None:
+        self.node, self.id, self.tenant = node, name, name.partition("~")[0]
+        self.environment = PROJECTS.get(name, "live")
+        if name != "default":
+            node.administer("POST", "/tenants", {"id": self.tenant, "name": name, "plan": PLAN})
+            node.administer("POST", f"/tenants/{self.tenant}/projects", {"id": name, "name": name, "environment": self.environment})
+        node.administer("PUT", f"/tenants/{self.tenant}/plan", {"plan": PLAN})
+        signer = {"id": "k", "algorithm": "HS256", "material": base64.b64encode(SECRET.encode()).decode()}
+        self.administer("PATCH", "/settings", {"player_tokens": {"keys": [signer]}, "history": "all"})
+        self.key: str = self.make_key(*SCOPES)["key"]
+        self.tokens: dict[str, str] = {role: self.make_token(role)["token"] for role in reversed(ROLES)}
+        self.redis = node.stage.enterContext(node.redis(self.key))
+
+    def ask(self, method: str, path: str, body: object = None) -> Response:
+        return self.node.public.ask(self.key, method, path, body)
+
+    def require(self, method: str, path: str, body: object = None) -> Any:
+        return self.node.public.require(self.key, method, path, body)
+
+    def administer(self, method: str, path: str, body: object = None) -> Any:
+        return self.node.administer(method, f"/projects/{self.id}{path}", body)
+
+    def make_key(self, *scopes: str, **more: object) -> Any:
+        return self.administer("POST", "/keys", {"name": "sweep", "scopes": scopes, **more})
+
+    def make_member(self, role: str) -> Any:
+        return self.node.administer("POST", f"/tenants/{self.tenant}/members", {"email": f"{unique_name()}@example.com", "role": role})
+
+    def make_token(self, role: str) -> Any:
+        return self.node.administer("POST", f"/members/{self.make_member(role)['id']}/tokens", {"name": "sweep"})
+
+    def make_endpoint(self) -> str:
+        """Replaces the project's webhook endpoints, whose number is limited."""
+        for endpoint in self.administer("GET", "/endpoints")["items"]:
+            self.administer("DELETE", f"/endpoints/{endpoint['id']}")
+        return str(self.administer("POST", "/endpoints", {"url": self.node.webhook_url, "types": ["season.closed"]})["id"])
+
+    def make_delivery(self, endpoint: str) -> str:
+        return str(self.administer("POST", f"/endpoints/{endpoint}/test", {"leaderboard": "contest"})["event"])
+
+    def make_review(self) -> str:
+        def find() -> Any:
+            self.require("POST", "/v1/scores/update", {"leaderboard": "watched", "user": "cheat", "score": next(SERIALS)})
+            return self.require("GET", "/v1/reviews?state=open")["reviews"]
+
+        self.require("POST", "/v1/leaderboards", {"id": "watched"})
+        self.require("PUT", "/v1/leaderboards/watched/rules", {"rules": [{"rule": "beyond", "score": 100}]})
+        return str(eventually(find)[0]["id"])
+
+    def lift_bans(self) -> None:
+        for user in self.require("GET", "/v1/hidden?limit=1000")["users"]:
+            self.require("DELETE", f"/v1/hidden/{quote(user, safe='')}")

@@ -1,0 +1,138 @@
+"""Sweeps the operations of docs/openapi.yaml, which a test of the gateway keeps equal to its table of routes."""
+
+import json
+
+from described.description import OPERATIONS, Operation
+from described.requests import Request
+from stage import Document, eventually
+
+from sweep.arguments import BODY, Arguments
+from sweep.boards import PLAYER, Board, make_boards
+from sweep.checks import GRANTED, Checks
+from sweep.clients import Response, bearer
+from sweep.credentials import Credential, make_credentials
+from sweep.projects import Project, unique_name
+from sweep.sampling import Sampling
+
+# "Who may do what" in docs/http-api.md. Any other GET needs `read`, and any other method `admin`.
+SCOPES = {
+    "": {"health", "readiness", "watchPublicBoard"},
+    "read": {"ranks", "makeTicket"},
+    "write": {"submitScores", "submitAtomically", "uploadScores", "getReceipt", "joinTournament", "claimReward", "joinGroup", "leaveGroup"},
+    "admin": {"listHidden", "listHiddenEverywhere", "getRules", "listReviews", "listReplays", "getReplay"}}
+# A key for some leaderboards gets a filtered response from the first group, and is refused by the second.
+FILTERED = {"listLeaderboards", "listEvents", "exportEvents", "listReviews", "makeTicket"}
+PROJECT_WIDE = {"listHiddenEverywhere", "hideUserEverywhere", "showUserEverywhere", "eraseUser"}
+FOR_TEST_PROJECTS = {"setClock", "fill"}
+
+
+def expected_access(operation: Operation, credential: Credential, board: Board) -> str:
+    name = operation.name
+    scope = next((scope for scope, names in SCOPES.items() if name in names), "read" if operation.method == "GET" else "admin")
+    if not scope:
+        return GRANTED
+    if not credential.scopes:
+        return "unauthenticated"
+    if scope not in credential.scopes:
+        return "missing_scope"
+    if credential.boards and name not in FILTERED and (board.id not in credential.boards or name in PROJECT_WIDE):
+        return "foreign_leaderboard"
+    if scope == "write" and credential.player not in (None, PLAYER) and name != "getReceipt":
+        return "foreign_user"
+    if name in FOR_TEST_PROJECTS and (board.project.environment != "test" or credential.is_foreign):
+        return "live_project"
+    return GRANTED
+
+
+def found_access(operation: Operation, response: Response) -> str:
+    if operation.name == "uploadScores" and response.status == 200:
+        # An upload refuses line by line.
+        errors = json.loads(response.text.splitlines()[-1])["errors"]
+        return next((error["code"] for error in errors if error["code"].startswith("foreign_")), GRANTED)
+    return {401: "unauthenticated", 403: response.code}.get(response.status, GRANTED)
+
+
+class PublicRoutes:
+    def __init__(self, project: Project, outsider: Project, checks: Checks, sampling: Sampling) -> None:
+        self.project, self.checks, self.sampling = project, checks, sampling
+        self.boards, self.credentials, self.review = make_boards(project), make_credentials(project, outsider), project.make_review()
+        project.administer("PATCH", "/settings", {"public_boards": [{"slug": each.slug, "leaderboard": each.id} for each in self.boards]})
+
+    def run(self) -> list[str]:
+        for board in self.boards:
+            for operation in OPERATIONS.values():
+                self.sweep(operation, board)
+            with self.checks.case("public page", self.project, board):
+                for rest in ("", f"?user={PLAYER}", "/colours.css"):
+                    self.send(Request("GET", f"/b/{board.slug}{rest}", {}, None), "")
+        return [*OPERATIONS, "public page"]
+
+    def sweep(self, operation: Operation, board: Board) -> None:
+        may_change = operation.method != "GET"
+        with self.checks.case(operation.name, self.project, board, may_change):
+            arguments = self.prepare(operation, board)
+            self.try_credentials(operation, arguments.plain(), board)
+            for change in self.sampling.share(arguments.changes(), board.index):
+                self.send(arguments.request(*change), self.project.key)
+        if operation.name in PROJECT_WIDE:
+            self.project.lift_bans()
+        if may_change:
+            board.restore()
+
+    def send(self, request: Request, secret: str) -> Response:
+        return self.checks.response(request, self.project.node.public.send(request, bearer(secret)))
+
+    def try_credentials(self, operation: Operation, request: Request, board: Board) -> None:
+        def attempt(credential: Credential) -> str:
+            response = self.send(request, credential.secret)
+            self.checks.access(credential.name, expected[credential], found_access(operation, response), (request, str(response)))
+            return response.text
+
+        credentials = [self.credentials[0], *self.sampling.share(self.credentials[1:], board.index)]
+        expected = {credential: expected_access(operation, credential, board) for credential in credentials}
+        excluded = [each for each in credentials if operation.name not in SCOPES[""]
+                    and (expected[each] != GRANTED or each.is_foreign or board.id not in (each.boards or [board.id]))]
+        with self.checks.unchanged(None if operation.method == "GET" else board):
+            for credential in excluded:
+                self.checks.reveals_nothing(credential.name, attempt(credential))
+        for credential in credentials:
+            if credential not in excluded:
+                attempt(credential)
+
+    def prepare(self, operation: Operation, board: Board) -> Arguments:
+        """Adds what the operation needs to succeed."""
+        score = {"leaderboard": board.id, "user": PLAYER, "score": 25}
+        known: Document = {
+            "id": board.id, "leaderboard": board.id, "board": board.id, "slug": board.slug, "user": PLAYER, "users": [PLAYER, "nobody"],
+            "group": "owls", "score": "25", "updates": [score], "rules": [], "key": unique_name(), "season": "previous",
+            "replay": lambda: board.replay().get("id", "none")}
+        extra: Document = {}
+        match operation.name:
+            case "submitScores" | "uploadScores":
+                extra = {BODY: score}
+            case "createLeaderboard":
+                known["id"] = unique_name
+            case "decideReview":
+                known["id"] = self.review
+            case "getReceipt":
+                headers = {"Content-Type": "application/json", "Idempotency-Key": known["key"]}
+                request = Request("POST", "/v1/scores/update", headers, json.dumps(score).encode())
+                self.project.node.public.send(request, bearer(self.project.key))
+            case "undoReplay":
+                self.project.ask("POST", f"{board.path}/replays/{known['replay']()}/adopt")
+            case "endSeason":
+                extra = {"window": "weekly", "season": self.season(board, "current")}
+            case "listRewards" | "listResets":
+                extra = {"window": "weekly"}
+            case "claimReward":
+                extra = {"window": "weekly", "season": self.season(board, "previous")}
+                if board.id == "contest":
+                    eventually(lambda: self.project.require("GET", f"{board.path}/rewards?window=weekly")["final"])
+            case "tiers":
+                extra = {"ranks": "1,2"}
+            case "setClock" | "fill":
+                extra = {"seconds": 604800, "players": 5}
+        return Arguments(operation, known, extra, self.sampling.chance)
+
+    def season(self, board: Board, which: str) -> str:
+        return str(self.project.ask("GET", f"{board.path}/top?window=weekly&season={which}").json().get("season", "2026-W01"))

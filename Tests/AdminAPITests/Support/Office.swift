@@ -6,6 +6,7 @@ import Feeds
 import HTTPConventions
 import JSON
 import Leaderboards
+import Logging
 import LoggingSupport
 import NodeCalls
 import PortConformance

@@ -48,7 +48,7 @@ GENERATED = [
     # Without the underscore, since the order of events matters.
     (re.compile(r"\bevt_\w+"), "evt…"),
     # The hash of a season covers the times of its scores.
-    (re.compile(r"^[0-9a-f]{16}-[0-9a-f]{16}$"), "a hash"),
+    (re.compile(r"^[0-9a-f]{8,16}-[0-9a-f]{8,16}$"), "a hash"),
 ]
 """Secrets and ids that a server makes up."""
 

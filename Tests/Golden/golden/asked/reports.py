@@ -24,9 +24,11 @@ def billing() -> Iterator[Step]:
     yield admin("POST /plans/own/prices/preview", json=PRICES, loose=True)
     yield admin("PUT /plans/own/prices", json=PRICES)
     yield admin("GET /plans/own/prices")
+    # A new tenant has a statement only after the next round of bookkeeping.
+    yield admin("GET /tenants/acme/statements/current", until={"status": 200}, loose=True)
     yield admin("PUT /tenants/acme/budgets", json={"budgets": [{"amount": "500"}]}, loose=True)
     for request in ("GET /tenants/acme/budgets", "GET /statements/current", "GET /tenants/acme/statements",
-                    "GET /tenants/acme/statements/current", "POST /tenants/acme/statements/last/verify"):  # fmt: skip
+                    "POST /tenants/acme/statements/last/verify"):  # fmt: skip
         yield admin(request, loose=True)
 
 

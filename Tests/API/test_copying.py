@@ -132,6 +132,11 @@ class Copying(Stage):
                 self.assertNotIn(value, complaint)
         self.assertEqual(contents(self.target), {b"old": b"1"})
 
+    def test_the_source_needs_only_a_user_who_may_read(self) -> None:
+        self.fill(b"")
+        self.source.execute_command("ACL", "SETUSER", "default", "-@all", "+@read")
+        self.assertIn("4 keys copied", self.copy("--prune").stdout)
+
     def test_the_key_can_come_from_a_file(self) -> None:
         self.fill(b"")
         (self.folder / "shop.key").write_text(self.key + "\n")

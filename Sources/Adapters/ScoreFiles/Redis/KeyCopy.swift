@@ -13,7 +13,7 @@ package final class KeyCopy {
     package private(set) var skipped: [[UInt8]: String] = [:]
     package var copiedCount: Int { seen.count - skipped.count }
 
-    private let source: RedisSocket
+    private let source: RedisSource
     private let target: RedisSocket
     private let pattern: String
     private var seen: Set<[UInt8]> = []
@@ -31,11 +31,11 @@ package final class KeyCopy {
     package init(from source: String, password: String?, to target: String, key: String, matching pattern: String)
         throws
     {
-        self.source = try RedisSocket(source, password: password)
+        self.source = try RedisSource(source, password: password)
         self.target = try RedisSocket(target, password: key, passwordOrigin: "--key or LAUREL_KEY")
         self.pattern = pattern
         // With the two mixed up, the copy would delete what it is to save.
-        guard Self.isLaurel(try self.target.ask(words("INFO", "persistence"))) else {
+        guard try self.target.ask(words("INFO", "persistence")).isInfoOfLaurel else {
             throw ImportProblem("--to must be the Redis port of a Laurel node.")
         }
         if try isOneProject() {
@@ -47,16 +47,24 @@ package final class KeyCopy {
 
     /// - Parameter progress: gets the number of keys so far
     package func run(progress: (Int) -> Void) throws {
-        try source.scan(words("SCAN"), words("MATCH", pattern)) { keys in
-            let new = keys.filter { seen.insert($0).inserted }
-            for first in stride(from: 0, to: new.count, by: 100) { try copy(Array(new[first...].prefix(100))) }
-            progress(seen.count)
+        try source.read { servers in
+            for server in servers {
+                try server.scan(words("SCAN"), words("MATCH", pattern)) { keys in
+                    let new = keys.filter { seen.insert($0).inserted }
+                    for first in stride(from: 0, to: new.count, by: 100) {
+                        try copy(Array(new[first...].prefix(100)), from: server)
+                    }
+                    progress(seen.count)
+                }
+            }
         }
         // Usually the address lacks its database, and `prune` would then delete the whole copy.
         if seen.isEmpty {
+            let name = source.entry.name
+            let advice = " A database other than 0 goes into the address, as in redis://\(name)/3."
             throw ImportProblem(
-                "No key at \(source.name) matches '\(pattern)', so nothing was copied or pruned. "
-                    + "A database other than 0 goes into the address, as in redis://\(source.name)/3.")
+                "No key at \(name) matches '\(pattern)', so nothing was copied or pruned."
+                    + (source.isCluster ? "" : advice))
         }
     }
 
@@ -69,22 +77,18 @@ package final class KeyCopy {
         }
     }
 
-    private static func isLaurel(_ info: Reply) -> Bool {
-        String(decoding: info.bytes ?? [], as: UTF8.self).contains("durability:")
-    }
-
     /// Whether the source sees a key that is written to the target. A copy onto itself would delete each key before it
     /// reads it. Comparing addresses or API keys isn't enough, since a project has several of both.
     private func isOneProject() throws -> Bool {
-        guard Self.isLaurel(try source.ask(each: [words("INFO", "persistence")])[0]) else { return false }
+        guard source.isLaurel else { return false }
         let marker = "laurel-copy-\(UUID().uuidString)"
         _ = try target.ask(words("SET", marker, "1", "EX", "3600"))
         defer { _ = try? target.ask(words("DEL", marker)) }
-        if case .integer(0) = try source.ask(words("EXISTS", marker)) { return false }
+        if case .integer(0) = try source.entry.ask(words("EXISTS", marker)) { return false }
         return true
     }
 
-    private func copy(_ keys: Words) throws {
+    private func copy(_ keys: Words, from source: RedisSocket) throws {
         var found: [(key: [UInt8], read: String, write: String)] = []
         for (key, reply) in zip(keys, try source.ask(each: keys.map { words("TYPE") + [$0] })) {
             guard case .simpleString(let type) = reply else { throw source.problem("\(reply)") }
@@ -96,18 +100,18 @@ package final class KeyCopy {
                 skipped[key] = "Laurel doesn't have the type \(type)."
             }
         }
-        // A leaderboard with a definition refuses this, and must not get the scores.
-        for one in found { try write(words("DEL") + [one.key]) }
-        try flush()
-        found.removeAll { skipped[$0.key] != nil }
         let reads = found.flatMap { one in
             [
                 words(one.read) + [one.key] + (one.read == "GET" ? [] : words("0", "COUNT", "100")),
                 words("PTTL") + [one.key],
             ]
         }
+        // Read first, so that the earlier copy stays if the source fails.
         let replies = try source.ask(each: reads)
-        for (index, one) in found.enumerated() {
+        // A leaderboard with a definition refuses this, and must not get the scores.
+        for one in found { try write(words("DEL") + [one.key]) }
+        try flush()
+        for (index, one) in found.enumerated() where skipped[one.key] == nil {
             if let string = replies[2 * index].bytes {
                 try write(words(one.write) + [one.key, string])
             } else if let (cursor, items) = replies[2 * index].scanned {

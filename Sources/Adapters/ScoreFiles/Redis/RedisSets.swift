@@ -7,18 +7,26 @@ package final class RedisSets: ScoreSource {
     package let names = ["leaderboard", "user", "score"]
     package let hasTexts = false
     private let pattern: String
-    private let server: RedisSocket
+    private let source: RedisSource
 
     package init(_ address: String, password: String?, matching pattern: String) throws {
         self.pattern = pattern
-        server = try RedisSocket(address, password: password)
+        source = try RedisSource(address, password: password)
     }
 
     package func forEachRow(_ body: (Int, [Cell]) throws -> Void) throws {
-        var keys: Set<[UInt8]> = []
-        try server.scan(words("SCAN"), words("MATCH", pattern, "TYPE", "zset")) { keys.formUnion($0) }
+        try source.read { try forEachRow(on: $0, body) }
+    }
+
+    private func forEachRow(on servers: [RedisSocket], _ body: (Int, [Cell]) throws -> Void) throws {
+        var owners: [[UInt8]: RedisSocket] = [:]
+        for server in servers {
+            try server.scan(words("SCAN"), words("MATCH", pattern, "TYPE", "zset")) { keys in
+                for key in keys { owners[key] = server }
+            }
+        }
         var number = 0
-        for key in keys.sorted(by: { $0.lexicographicallyPrecedes($1) }) {
+        for (key, server) in owners.sorted(by: { $0.key.lexicographicallyPrecedes($1.key) }) {
             try server.scan(words("ZSCAN") + [key]) { items in
                 for index in stride(from: 1, to: items.count, by: 2) {
                     number += 1

@@ -8,6 +8,7 @@ final class RedisSocket {
 
     /// Host and port.
     let name: String
+    let user: String
     /// The variable or option that the password comes from.
     private let passwordOrigin: String
     private let socket: Int32
@@ -17,18 +18,25 @@ final class RedisSocket {
     /// Each stall takes a tenth of a second.
     private static let stallCountMax = 600
 
-    init(_ address: String, password: String?, passwordOrigin: String = "REDISCLI_AUTH") throws {
+    convenience init(_ address: String, password: String?, passwordOrigin: String = "REDISCLI_AUTH") throws {
         guard let url = URLComponents(string: address), url.scheme == "redis", let host = url.host, url.password == nil
         else {
             throw ImportProblem(
                 "An address is redis://[user@]host[:port][/database], with the password in REDISCLI_AUTH. TLS needs a tunnel."
             )
         }
-        name = "\(host):\(url.port ?? 6379)"
-        self.passwordOrigin = passwordOrigin
-        socket = try Self.connect(to: host.trimmingCharacters(in: ["[", "]"]), port: url.port ?? 6379)
-        if let password { _ = try ask(words("AUTH", url.user ?? "default", password)) }
+        try self.init(
+            host: host, port: url.port ?? 6379, user: url.user ?? "default", password: password,
+            passwordOrigin: passwordOrigin)
         if url.path.count > 1 { _ = try ask(words("SELECT", String(url.path.dropFirst()))) }
+    }
+
+    init(host: String, port: Int, user: String, password: String?, passwordOrigin: String = "REDISCLI_AUTH") throws {
+        name = "\(host):\(port)"
+        self.user = user
+        self.passwordOrigin = passwordOrigin
+        socket = try Self.connect(to: host.trimmingCharacters(in: ["[", "]"]), port: port)
+        if let password { _ = try ask(words("AUTH", user, password)) }
     }
 
     deinit { close(socket) }
@@ -40,7 +48,8 @@ final class RedisSocket {
         return reply
     }
 
-    /// Waits while Laurel's rate limit refuses commands, and throws if none passes for a minute.
+    /// Waits while Laurel's rate limit refuses commands, and throws if none passes for a minute. Also throws if a node of
+    /// a Redis Cluster no longer serves a key.
     ///
     /// Precondition: the commands or their replies are short, and it is harmless to repeat the commands from any one on.
     func ask(each commands: [Words]) throws -> [Reply] {
@@ -49,6 +58,10 @@ final class RedisSocket {
         while true {
             // Also those that passed after a refused one: an expiry has no effect before its key is written.
             let latest = try exchange(Array(commands[replies.count...]))
+            for case .error(let text) in latest {
+                if text.hasPrefix("MOVED ") || text.hasPrefix("ASK ") { throw movingSlots }
+                if text.hasPrefix("CLUSTERDOWN ") { throw problem(text) }
+            }
             let passedCount = latest.firstIndex(where: { $0.rateRefusal != nil }) ?? latest.count
             replies.append(contentsOf: latest[..<passedCount])
             guard passedCount < latest.count, let refusal = latest[passedCount].rateRefusal else { return replies }
@@ -73,6 +86,12 @@ final class RedisSocket {
         let isAboutPassword = text.hasPrefix("NOAUTH") || text.hasPrefix("WRONGPASS")
         let advice = isAboutPassword ? " The password comes from \(passwordOrigin)." : ""
         return ImportProblem("The server at \(name) says: \(text)\(advice)")
+    }
+
+    var movingSlots: ImportProblem {
+        ImportProblem(
+            "Hash slots are moving to or from \(name), so keys could be missed. "
+                + "Run the command again when the resharding or failover has finished.")
     }
 
     private var foreign: ImportProblem {
@@ -123,6 +142,10 @@ func words(_ texts: String...) -> RedisSocket.Words { texts.map { Array($0.utf8)
 
 extension Reply {
     var bytes: [UInt8]? { if case .bulk(let bytes) = self { Array(buffer: bytes) } else { nil } }
+    var text: String? { bytes.map { String(decoding: $0, as: UTF8.self) } }
+
+    /// Of a reply to INFO persistence.
+    var isInfoOfLaurel: Bool { text?.contains("durability:") == true }
 
     /// The error's text, if a rate limit has refused the command.
     var rateRefusal: String? {

@@ -8,7 +8,7 @@ struct CopyRedis: ParsableCommand {
         discussion:
             "Keys that are there are replaced, so it can be repeated. The source's password is in REDISCLI_AUTH.")
 
-    @Argument(help: "redis://HOST:PORT/DATABASE") var source: String
+    @Argument(help: "redis://HOST:PORT/DATABASE. For a Redis Cluster, any of its nodes.") var source: String
     @Option(help: "The Redis port of a Laurel node, as redis://HOST:PORT.") var to: String
     @Option(help: "The pattern of the keys.") var match = "*"
     @Flag(help: "Also delete matching keys that the source doesn't have.") var prune = false

@@ -532,7 +532,9 @@ let package = Package(
             path: "loadtest/LoadHarness", swiftSettings: busy),
         .executableTarget(
             name: "laurel-load",
-            dependencies: ["LoadHarness", .product(name: "ArgumentParser", package: "swift-argument-parser")],
+            dependencies: [
+                "HostProcess", "LoadHarness", .product(name: "ArgumentParser", package: "swift-argument-parser"),
+            ],
             path: "loadtest/laurel-load", swiftSettings: shared),
 
         // Whole clusters of gossiping nodes in virtual time, from one seed.

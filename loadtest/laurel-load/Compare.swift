@@ -1,4 +1,5 @@
 import ArgumentParser
+import HostProcess
 import LoadHarness
 
 /// `laurel-load compare`
@@ -27,7 +28,7 @@ struct Compare: ParsableCommand {
     var duration: Double?
     @Option(name: .customLong("scenarios"), help: "The folder of the scenarios.")
     var folder = ScenarioCatalogue.usualFolder
-    @Option(help: "The folder for the servers' data. Its disk matters for durable rows.")
+    @Option(help: "The folder for the servers' data. Its disk matters for durable rows.", transform: LocalPath.checked)
     var directory = "/tmp"
     @Option(help: "The core for the started servers.")
     var serverCore = 0
@@ -35,7 +36,7 @@ struct Compare: ParsableCommand {
     var clientCore = 1
     @Flag(help: "Use all cores.")
     var noPinning = false
-    @Option(help: "Write PATH.json and PATH.md as well.")
+    @Option(help: "Write PATH.json and PATH.md as well.", transform: LocalPath.checked)
     var report: String?
     @Flag(help: "Allow servers on other machines. Only use it with permission.")
     var allowRemote = false

@@ -1,4 +1,5 @@
 import ArgumentParser
+import HostProcess
 import LoadHarness
 
 /// `laurel-load run`
@@ -7,7 +8,7 @@ struct Run: ParsableCommand {
 
     @OptionGroup var scenarioOptions: ScenarioOptions
     @OptionGroup var targetOptions: TargetOptions
-    @Option(help: "Write PATH.json, PATH.md and PATH.html as well.")
+    @Option(help: "Write PATH.json, PATH.md and PATH.html as well.", transform: LocalPath.checked)
     var report: String?
     @Option(help: "Report what the server saw, from the address of its metrics: http://127.0.0.1:9464.")
     var metrics: String?

@@ -1,4 +1,5 @@
 import ArgumentParser
+import HostProcess
 import Glibc
 import LoadHarness
 
@@ -14,7 +15,7 @@ struct Verify: ParsableCommand {
     enum Part: String, ExpressibleByArgument, CaseIterable { case write, check }
 
     @OptionGroup var targetOptions: TargetOptions
-    @Option(help: "The ledger's file.")
+    @Option(help: "The ledger's file.", transform: LocalPath.checked)
     var ledger: String
     @Option(help: "Run only one part: write or check.")
     var only: Part?

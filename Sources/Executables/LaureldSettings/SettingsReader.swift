@@ -58,7 +58,7 @@ package struct SettingsReader {
         let text = setting.trimmed(text)
         settings.sources[key] = file ?? source
         settings.texts[key] = text
-        if let problem = setting.quoteProblem(text) ?? setting.apply(text, &settings) {
+        if let problem = setting.quoteProblem(text) ?? setting.pathProblem(text) ?? setting.apply(text, &settings) {
             let words = text.isEmpty ? "is set, but empty: give it a value, or unset it" : problem
             problems.append(setting.isSecret || text.isEmpty ? "\(source): \(words)" : "\(source): '\(text)' \(words)")
         }
@@ -88,6 +88,13 @@ extension Setting {
     fileprivate func trimmed(_ text: String) -> String {
         let mayHaveSpaces = [.path, .text, .secret].contains(kind)
         return text.trimmingCharacters(in: mayHaveSpaces ? .newlines : .whitespacesAndNewlines)
+    }
+
+    /// Refuses a URL in place of a path, including that of an SQLite file.
+    fileprivate func pathProblem(_ text: String) -> String? {
+        if kind == .path { return LocalPath.problem(text) }
+        guard ["control", "history"].contains(key), text.hasPrefix("sqlite:") else { return nil }
+        return LocalPath.problem(String(text.trimmingPrefix("sqlite:")))
     }
 
     /// Word processors and web pages replace quotes by typographic ones, which YAML and shells take for letters.

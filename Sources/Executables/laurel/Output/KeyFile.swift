@@ -1,4 +1,5 @@
 import Foundation
+import HostProcess
 
 /// A new file that only its owner can read, for a key or a token that is shown only once.
 ///
@@ -8,6 +9,7 @@ struct KeyFile {
     private let descriptor: Int32
 
     init(_ path: String) throws {
+        if let problem = LocalPath.problem(path) { throw Failure(.usage, "\(path) \(problem)") }
         self.path = path
         descriptor = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
         guard descriptor >= 0 else {

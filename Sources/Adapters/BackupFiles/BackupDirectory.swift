@@ -1,19 +1,22 @@
+internal import Glibc
 package import Leaderboards
 
 /// A backup on disk:
 ///
 ///     manifest.json                    lists all other files; written last, and replaced atomically
-///     control.jsonl                    tenants, projects, keys: a dump of the control database
+///     control-9f31ab02c4d5e6f7.jsonl   a dump of the control database, named after its SHA-256
 ///     shards/0007/checkpoint-81        shard 7 after its record 81 (PieceStream)
 ///     shards/0007/log-82-97            the records after that (RecordStream)
 ///
 /// Unfinished files are named `….partial`. Files that the manifest doesn't list are ignored.
+/// Invariant: a file that matches the manifest is neither changed nor removed, so a run can stop at any point.
 package struct BackupDirectory: Sendable {
     package let path: String
 
     package init(_ path: String) { self.path = path }
 
     static let manifestName = "manifest.json"
+    /// Name of the dump in older backups, and with `partial` while it is being fetched.
     static let controlName = "control.jsonl"
     static let partial = ".partial"
 
@@ -33,24 +36,45 @@ package struct BackupDirectory: Sendable {
         return manifest
     }
 
-    /// Replaces the manifest, which completes the backup.
+    /// Replaces the manifest, which completes the backup, and then removes the dumps of other runs.
     package func commit(_ manifest: BackupManifest) throws(BackupError) {
         let temporary = path + "/" + Self.manifestName + Self.partial
         try Disk.remove(temporary)
         try Disk.append(manifest.encoded(), to: temporary)
         try Disk.sync(temporary)
         try Disk.rename(temporary, to: path + "/" + Self.manifestName)
+        for name in try Disk.contents(of: path) ?? [] where Self.isControl(name) && name != manifest.control?.path {
+            try Disk.remove(path + "/" + name)
+        }
+    }
+
+    /// Keeps other runs out until `body` has committed. They would take its files for leftovers, and remove them.
+    package func whileLocked(_ body: () async throws -> Void) async throws {
+        try make()
+        let directory = try Disk.open(path, O_RDONLY | O_DIRECTORY)
+        defer { close(directory) }
+        // Other errors come from network file systems without locks, which must still be able to hold a backup.
+        if flock(directory, LOCK_EX | LOCK_NB) != 0, errno == EWOULDBLOCK {
+            throw BackupError.unavailable("another backup is being written to \(path); try again when it has ended")
+        }
+        try await body()
     }
 
     /// Creates the directory if necessary. Refuses one with other files.
     func make() throws(BackupError) {
-        let names = try Disk.contents(of: path) ?? []
+        let names = try (Disk.contents(of: path) ?? []).filter { !Self.isControl($0) }
         let own = [Self.manifestName, Self.controlName, "shards"]
         if let other = names.first(where: { name in !own.contains { name == $0 || name == $0 + Self.partial } }) {
             throw .refused("\(path) contains '\(other)', so it isn't the directory of a backup")
         }
         try Disk.makeDirectory(path)
         try Disk.makeDirectory(path + "/shards")
+    }
+
+    static func controlName(sha256: String) -> String { "control-\(sha256.prefix(16)).jsonl" }
+
+    private static func isControl(_ name: String) -> Bool {
+        name.wholeMatch(of: /control(-[0-9a-f]{16})?\.jsonl/) != nil
     }
 
     static func folder(of shard: ShardID) -> String {
@@ -73,6 +97,12 @@ package struct BackupDirectory: Sendable {
         guard let file = manifest.control else { return nil }
         try check(file)
         return try Disk.read(path(of: file))
+    }
+
+    /// Whether a file exists and matches the manifest.
+    func isIntact(_ file: FileSeal) throws(BackupError) -> Bool {
+        if access(path(of: file), F_OK) != 0, errno == ENOENT { return false }
+        return try Disk.seal(path(of: file)).sha256 == file.sha256
     }
 
     /// Compares a file with the manifest.

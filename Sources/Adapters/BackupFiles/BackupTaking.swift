@@ -198,8 +198,9 @@ package struct BackupTaking {
             try file.write(part)
         }
         guard byteCount > 0 else { return nil }
-        let (count, sha256) = try file.finish(as: path)
-        return FileSeal(path: BackupDirectory.controlName, bytes: count, sha256: sha256)
+        let name = BackupDirectory.controlName(sha256: try file.sha256())
+        let (count, sha256) = try file.finish(as: directory.path + "/" + name)
+        return FileSeal(path: name, bytes: count, sha256: sha256)
     }
 }
 

@@ -47,13 +47,19 @@ final class FileInTheMaking {
         buffer.removeAll(keepingCapacity: true)
     }
 
+    /// Of what has been written so far.
+    func sha256() throws(BackupError) -> String {
+        try flush()
+        return hash.digest.bytes.hexadecimal
+    }
+
     /// Makes the file durable under its final name.
     func finish(as path: String) throws(BackupError) -> (byteCount: Int, sha256: String) {
         try flush()
         if byteCount == 0 { try Disk.append([], to: temporary) }
         try Disk.sync(temporary)
         try Disk.rename(temporary, to: path)
-        return (byteCount, hash.digest.bytes.hexadecimal)
+        return (byteCount, try sha256())
     }
 }
 

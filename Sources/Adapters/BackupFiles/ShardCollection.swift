@@ -69,6 +69,13 @@ final class ShardCollection {
         guard let manifest = try? newest.withUnsafeBytes({ try ShardManifest($0) }) else {
             throw BackupError.damaged("the manifest of shard \(shard) can't be read")
         }
+        if let known = backup.checkpoints.first(where: { $0.number == manifest.number }) {
+            guard known.hash == manifest.hash.description else {
+                throw BackupError.damaged("record \(known.number) of shard \(shard) isn't the one that the backup has")
+            }
+            // The same state can have other bytes, such as on another node.
+            if try directory.isIntact(known.file) { return try Disk.remove(file.temporary) }
+        }
         let path = BackupDirectory.folder(of: shard) + "/checkpoint-\(manifest.number)"
         let (byteCount, sha256) = try file.finish(as: directory.path + "/" + path)
         add(manifest, FileSeal(path: path, bytes: byteCount, sha256: sha256))

@@ -1,4 +1,5 @@
 import ArgumentParser
+import HostProcess
 import BackupFiles
 import Foundation
 import Leaderboards
@@ -17,7 +18,8 @@ struct Backup: ParsableCommand {
 
     struct Take: AsyncParsableCommand {
         static let configuration = CommandConfiguration(abstract: "Take a backup, or add to it.")
-        @Argument(help: "The directory of the backup.") var directory: String
+        @Argument(help: "The directory of the backup.", transform: LocalPath.checked)
+        var directory: String
         @OptionGroup var taking: TakingOptions
         @OptionGroup var options: AdminOptions
 
@@ -27,7 +29,8 @@ struct Backup: ParsableCommand {
     struct Verify: ParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Read a backup completely, and build its content as a node would.")
-        @Argument(help: "The directory of the backup.") var directory: String
+        @Argument(help: "The directory of the backup.", transform: LocalPath.checked)
+        var directory: String
 
         func run() throws {
             try explained {
@@ -47,7 +50,9 @@ struct TakingOptions: ParsableArguments {
     @Option(help: "The largest number of bytes per second.") var rate: Int?
     @Flag(help: "Don't verify the backup afterwards.") var noVerify = false
     @Flag(help: "Leave out tenants, projects and keys.") var withoutControl = false
-    @Option(help: "Back up this data directory, whose node isn't running, instead of a running node.")
+    @Option(
+        help: "Back up this data directory, whose node isn't running, instead of a running node.",
+        transform: LocalPath.checked)
     var dataDir: String?
 
     func validate() throws {
@@ -58,21 +63,22 @@ struct TakingOptions: ParsableArguments {
         try createParents(of: path)
         let directory = BackupDirectory(path)
         try await explained {
-            var manifest: BackupManifest
             if let dataDir {
                 try Server.run(
                     ["backup", path, "--data-dir", dataDir] + (full ? ["--full"] : [])
                         + (withoutControl ? ["--without-control"] : []))
-                manifest = try directory.existingManifest()
-            } else {
-                manifest = try await fetch(to: directory, options)
             }
-            // The backup is committed only after it was verified.
-            if !noVerify { manifest = try BackupVerification(directory: directory, say: Progress.say).run(manifest) }
-            try directory.commit(manifest)
-            Output.say(
-                "\(path) has all of \(manifest.source.name) that was acknowledged until \(manifest.begun)"
-                    + (noVerify ? "." : ", and was read again."))
+            try await directory.whileLocked {
+                var manifest = try await dataDir == nil ? fetch(to: directory, options) : directory.existingManifest()
+                // The backup is committed only after it was verified.
+                if !noVerify {
+                    manifest = try BackupVerification(directory: directory, say: Progress.say).run(manifest)
+                }
+                try directory.commit(manifest)
+                Output.say(
+                    "\(path) has all of \(manifest.source.name) that was acknowledged until \(manifest.begun)"
+                        + (noVerify ? "." : ", and was read again."))
+            }
         }
     }
 
@@ -123,14 +129,19 @@ struct Migrate: AsyncParsableCommand {
 
             Both take a backup and restore it. The backup and the original data stay.
             """)
-    @Option(help: "From: the data directory of a standalone node that isn't running.") var dataDir: String?
+    @Option(help: "From: the data directory of a standalone node that isn't running.", transform: LocalPath.checked)
+    var dataDir: String?
     @Flag(help: "From: a cluster, through the node at --admin.") var fromCluster = false
-    @Option(help: "To: a new cluster, with the YAML file of settings of one of its nodes.") var toCluster: String?
     @Option(
-        help: "To: this new data directory. With --to-cluster that of a node; repeat it for more nodes.")
+        help: "To: a new cluster, with the YAML file of settings of one of its nodes.", transform: LocalPath.checked)
+    var toCluster: String?
+    @Option(
+        help: "To: this new data directory. With --to-cluster that of a node; repeat it for more nodes.",
+        transform: LocalPath.checked)
     var toDirectory: [String] = []
     @Option(
-        help: "The directory of the backup in between. Default: the first --to-directory followed by .backup.")
+        help: "The directory of the backup in between. Default: the first --to-directory followed by .backup.",
+        transform: LocalPath.checked)
     var through: String?
     @Flag(help: "Leave out tenants, projects and keys.") var withoutControl = false
     @OptionGroup var options: AdminOptions

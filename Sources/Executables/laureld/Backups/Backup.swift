@@ -1,4 +1,5 @@
 import ArgumentParser
+import HostProcess
 import BackupFiles
 import Foundation
 import LaureldSettings
@@ -14,7 +15,8 @@ struct Backup: ParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Back up the data directory of a standalone node that isn't running. See docs/operating/backup.md.")
 
-    @Argument(help: "Directory of the backup, created or added to.") var backup: String
+    @Argument(help: "Directory of the backup, created or added to.", transform: LocalPath.checked)
+    var backup: String
     @Flag(help: "Take a checkpoint of every shard, even where the records since the last backup are enough.")
     var full = false
     @Flag(help: "Leave out tenants, projects and keys.") var withoutControl = false
@@ -48,9 +50,11 @@ struct Backup: ParsableCommand {
         taking.isFull = full
         taking.hasControl = hasControl
         let target = BackupDirectory(backup)
-        let manifest = try await BackupTaking(
-            origin, to: target, taking, now: { SystemClock().now() }, say: { console.say($0) }
-        ).run()
-        try target.commit(manifest)
+        try await target.whileLocked {
+            let manifest = try await BackupTaking(
+                origin, to: target, taking, now: { SystemClock().now() }, say: { console.say($0) }
+            ).run()
+            try target.commit(manifest)
+        }
     }
 }

@@ -1,4 +1,5 @@
 import ArgumentParser
+import HostProcess
 import BackupFiles
 import ControlPlane
 import Feeds
@@ -12,7 +13,8 @@ struct Refill: ParsableCommand {
         abstract: "Add the events that the history lacks, from a backup. See docs/events.md.",
         discussion: "With the settings of a node, which may be running.")
 
-    @Option(name: .customLong("from"), help: "Directory of the backup.") var backup: String
+    @Option(name: .customLong("from"), help: "Directory of the backup.", transform: LocalPath.checked)
+    var backup: String
     @OptionGroup var options: CommonOptions
 
     func run() throws {

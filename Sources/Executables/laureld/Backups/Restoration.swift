@@ -45,7 +45,9 @@ struct Restoration: Sendable {
     func run(isDry: Bool) async throws {
         try check()
         let histories = try manifest.shards.map { try ShardHistory($0, to: point(of: $0), in: backup) }
-        if isDry { return describe(histories) }
+        if hasControl, let control = manifest.control { try backup.check(control) }
+        for file in histories.flatMap(\.files) { try backup.check(file) }
+        if isDry { return try describe(histories) }
         try await Closer.closing { closer in
             let logs = try await openSharedLogs(closing: &closer)
             try await make(histories, logs)
@@ -86,10 +88,12 @@ struct Restoration: Sendable {
         }
     }
 
-    private func describe(_ histories: [ShardHistory]) {
+    private func describe(_ histories: [ShardHistory]) throws {
         for history in histories {
             let start = history.checkpoint.map { "checkpoint at record \($0.number)" } ?? "first record"
             console.say("shard \(history.shard): from its \(start), \(history.files.count) files")
+            // Throws if records before the point are missing.
+            while try history.next() != nil {}
         }
         let what = isCluster ? "the new cluster \(settings.cluster.name!)" : "a data directory"
         console.say(
@@ -155,7 +159,6 @@ struct Restoration: Sendable {
     private func settle(
         _ history: ShardHistory, into stores: [RocksDBCheckpointStore], _ heir: ShardSettling.Heir, epochMax: UInt64
     ) throws -> ShardSettling? {
-        for file in history.files { try backup.check(file) }
         let source = try history.checkpoint.map { try backup.checkpoint($0, of: history.shard) }
         let folding = try ShardFolding(history.shard, from: source)
         if let checkpoint = history.checkpoint {

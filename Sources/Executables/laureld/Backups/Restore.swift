@@ -1,4 +1,5 @@
 import ArgumentParser
+import HostProcess
 import BackupFiles
 import Foundation
 import LaureldSettings
@@ -9,11 +10,12 @@ struct Restore: ParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Create a data directory or a new cluster from a backup. See docs/operating/backup.md.")
 
-    @Argument(help: "Directory of the backup.") var backup: String
+    @Argument(help: "Directory of the backup.", transform: LocalPath.checked)
+    var backup: String
     @Option(
         help: ArgumentHelp(
             "The data directory to create: it must be missing or empty. With --to-cluster that of a node; repeat it for more nodes.",
-            valueName: "directory"))
+            valueName: "directory"), transform: LocalPath.checked)
     var toDirectory: [String] = []
     @Option(
         help: ArgumentHelp(
@@ -32,7 +34,7 @@ struct Restore: ParsableCommand {
     @Option(help: "Divide the leaderboards among this many shards. Default: as many as the backup has.")
     var shards: Int?
     @Flag(help: "Leave out tenants, projects and keys.") var withoutControl = false
-    @Flag(help: "Print what would be done, and do nothing.") var dryRun = false
+    @Flag(help: "Check the files that are needed and print what would be done, without doing it.") var dryRun = false
     @Option(help: "A YAML file of settings for a standalone node, such as control and log-segment-bytes.")
     var config: String?
     @Option(name: .customLong("set"), help: "Any other setting, as key=value. Can be repeated.")

@@ -48,7 +48,7 @@ struct RecordDump {
             definitions[number] = try LeaderboardDefinition(from: &reader)
             return "redefine \(names[number]!), version \(definitions[number]!.version)"
         case 3: return "delete \(names[number]!)"
-        case 4:
+        case 4, 36:
             let place = "\(try reader.readString()) \(try reader.readString())"
             let times = try (0..<3).map { _ in Timestamp(milliseconds: try reader.read()) }
             return "open \(names[number]!) \(place), \(times[0]) to \(times[1]), closes at \(times[2])"
@@ -68,12 +68,12 @@ struct RecordDump {
             return "\(try reader.read(UInt8.self) == 0 ? "show" : "hide") \(user) on \(names[number]!)"
         case 21: return "order \(names[number]!) by time"
         case 6: return "remove \(text(try reader.readRun())) from \(names[number]!)"
-        case 7, 24:
+        case 7, 24, 37:
             let place = "\(try reader.readString()) \(try reader.readString())"
             let count = try reader.readVarint()
             _ = try (reader.read(UInt64.self), reader.read(UInt64.self))
             let line = "close \(names[number]!) \(place) with \(count) entries"
-            guard tag == 24 else { return line }
+            guard tag != 7 else { return line }
             let first = try (0..<(try reader.readVarint())).map { _ in
                 let user = text(try reader.readRun())
                 return "\(try rank(&reader)) \(user) \(try score(definitions[number]!, &reader))"

@@ -5,11 +5,51 @@ import Foundation
 import Leaderboards
 import LogRecords
 import NodeCalls
-import NodeRuntime
 import Placement
 import Sharding
+import Synchronization
 import TestSupport
 import Testing
+
+@testable import NodeRuntime
+
+/// Never takes shard 0, so the feed asks for places in every round: after noting the ends, and before reading.
+private final class InterruptingReader: FeedReader {
+    let history = InMemoryHistory()
+    let interruption = Mutex<(@Sendable () async throws -> Void)?>(nil)
+    let roundCount = Counter()
+
+    func places() async throws(FeedError) -> FeedPlaces {
+        do { try await interruption.withLock { $0 }?() } catch { throw .unavailable("\(error)") }
+        return try await history.places()
+    }
+
+    func board(_ number: UInt32, of shard: ShardID) async throws(FeedError) -> FeedBoard? {
+        try await history.board(number, of: shard)
+    }
+
+    func take(_ parts: [FeedPart], upTo end: LogPosition?, at now: Timestamp) async throws(FeedError) -> Set<ShardID> {
+        roundCount.value += 1
+        return try await history.take(parts.filter { $0.shard.number != 0 }, upTo: end, at: now)
+    }
+}
+
+/// Can't read the leaderboards of shard 0 until it is mended.
+private struct DamagedReader: FeedReader {
+    let history = InMemoryHistory()
+    let isMended = Flag()
+
+    func places() async throws(FeedError) -> FeedPlaces { try await history.places() }
+
+    func board(_ number: UInt32, of shard: ShardID) async throws(FeedError) -> FeedBoard? {
+        if shard.number == 0, !isMended.isRaised { throw .failed("damaged") }
+        return try await history.board(number, of: shard)
+    }
+
+    func take(_ parts: [FeedPart], upTo end: LogPosition?, at now: Timestamp) async throws(FeedError) -> Set<ShardID> {
+        try await history.take(parts, upTo: end, at: now)
+    }
+}
 
 /// How the events of a cluster reach the history that its nodes share. Runs 6 seeds, or as many as `LAUREL_SEEDS` says.
 @Suite("Feed of a cluster", .timeLimit(.minutes(20)))
@@ -69,6 +109,62 @@ struct SharedFeedTests {
             try await place.pass { try await told(history) == expected(place) }
         }
         #expect(try await history.gaps() == [])
+    }
+
+    @Test("Writes that never pause cause no duplicate and no gap")
+    func constantWrites() async throws {
+        let reader = InterruptingReader()
+        let place = ClusterPlace(shardCount: 2, lease: .seconds(600))
+        let member = place.member(1, feed: NodeFeed(reader: reader))
+        let (keys, id) = (LeaderboardKey.spread(over: 2), ShardID(1))
+        try await place.run(member) {
+            for key in keys { try await place.pass { await holder(of: key, among: [member]) != nil } }
+            _ = try await member.node.create(keys[1], .points())
+            try await place.pass { !reader.history.all.isEmpty }
+            reader.interruption.withLock {
+                $0 = {
+                    try await member.node.add("ann", to: keys[1])
+                    // The node does the same, but maybe a moment later.
+                    let entries = try await place.entries().filter { $0.record.shard == id }
+                    member.node.feed?.inbox.put(entries, of: id)
+                }
+            }
+            // At least 15 s.
+            let last = reader.roundCount.value + 60
+            try await place.pass { reader.roundCount.value >= last }
+            reader.interruption.withLock { $0 = nil }
+            try #require(try await reader.history.gaps() == [])
+            try await place.pass { try await told(reader.history) == expected(place) }
+            #expect(reader.history.all.count >= 60)
+        }
+    }
+
+    @Test("A shard whose events can't be read holds up no other, and loses none")
+    func damagedShard() async throws {
+        let reader = DamagedReader()
+        let place = ClusterPlace(shardCount: 2, lease: .seconds(600))
+        let member = place.member(1, feed: NodeFeed(reader: reader))
+        let keys = LeaderboardKey.spread(over: 2)
+        try await place.run(member) {
+            for key in keys {
+                try await place.pass { await holder(of: key, among: [member]) != nil }
+                _ = try await member.node.create(key, .points())
+            }
+            try await place.pass { reader.history.all.count == 2 }
+            // After an outage the feed asks for the leaderboards again.
+            reader.history.fail(with: .unavailable("away"))
+            try await member.node.add("ann", to: keys[0])
+            try await place.pass { await member.node.feedStatus()?.problem == "away" }
+            reader.history.fail(with: nil)
+            try await place.pass {
+                await member.node.feedStatus()?.problem == "the events of shard 0 can't be read: damaged"
+            }
+            try await member.node.add("bob", to: keys[1])
+            try await place.pass { reader.history.all.last?.user == "bob" }
+            reader.isMended.raise()
+            try await place.pass { try await told(reader.history) == expected(place) }
+            try await place.pass { await member.node.feedStatus()?.problem == nil }
+        }
     }
 
     @Test("The log is kept for a history that is away, until there is no room for it")

@@ -44,8 +44,8 @@ final class FeedKeeper: Sendable {
                 while !Task.isCancelled {
                     let begun = environment.clock.uptime()
                     try await reading.readToEnd()
-                    caughtUp.withLock { $0 = begun }
-                    note(nil)
+                    if reading.problem == nil { caughtUp.withLock { $0 = begun } }
+                    note(reading.problem)
                     backoff.reset()
                     try? await environment.clock.sleep(for: Self.pause)
                 }

@@ -10,6 +10,9 @@ internal import Sharding
 protocol FeedReading: Sendable {
     /// Takes everything that is durable now.
     mutating func readToEnd() async throws(FeedError)
+
+    /// Why a shard was left out.
+    var problem: String? { get }
 }
 
 /// How much the reader takes at once.
@@ -63,6 +66,9 @@ struct OwnFeedReading: FeedReading {
         try await leaveOtherHistories()
         keeper.hold.move(to: position)
     }
+
+    /// All shards share one position, so none is left out.
+    var problem: String? { nil }
 
     mutating func readToEnd() async throws(FeedError) {
         workSince = environment.clock.uptime()

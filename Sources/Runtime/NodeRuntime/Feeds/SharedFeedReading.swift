@@ -16,9 +16,9 @@ struct SharedFeedReading: FeedReading {
     /// mostly waits for its database.
     private static let restFactor = 4
     private static let restMax = Duration.seconds(2)
-    /// How long a shard's log may end before the reader's place. After that, the log counts as replaced, as by a
-    /// restore.
+    /// How long the reader may be ahead of a shard before it checks whether the log was replaced, as by a restore.
     private static let doubtMax = Duration.seconds(10)
+    private static let retryPause = Duration.seconds(5)
 
     private let keeper: FeedKeeper
     private let ownership: SharedOwnership
@@ -26,6 +26,10 @@ struct SharedFeedReading: FeedReading {
     /// The last record of each shard in the last round.
     private var ends: [ShardID: LastWord] = [:]
     private var doubtedSince: [ShardID: Duration] = [:]
+    /// Shards whose records can't be read. They don't hold up the others.
+    private var failures: [ShardID: (reason: String, retryAt: Duration)] = [:]
+    /// Whether events were taken from the shards and aren't stored. An error then ends the whole reading.
+    private var isStoring = false
     private var eventCount = 0
     private var lastStored: Duration
     private var workSince: Duration
@@ -40,17 +44,21 @@ struct SharedFeedReading: FeedReading {
         workSince = lastStored
     }
 
+    var problem: String? { failures.min { $0.key < $1.key }?.value.reason }
+
     mutating func readToEnd() async throws(FeedError) {
         workSince = now
         var owned: [ShardID: LastWord] = [:]
         for actor in environment.table.all { owned[actor.id] = await actor.lastWord() }
+        failures = failures.filter { owned[$0.key] != nil }
+        for (id, failure) in failures where now < failure.retryAt { owned[id] = nil }
         for id in shards.keys where owned[id] == nil { forget(id) }
         keeper.inbox.want(Set(owned.keys))
         try await begin(Set(owned.keys).subtracting(shards.keys))
         try await endWaitsForParents()
         for (id, end) in owned.sorted(by: { $0.key < $1.key }) {
             if Task.isCancelled { return }
-            try await read(id, through: end)
+            do throws(FeedError) { try await read(id, through: end) } catch { try postpone(id, after: error) }
         }
         let isDue = now - lastStored >= FeedBatch.placesInterval
         if isDue || shards.values.contains(where: \.hasNews) { try await store() }
@@ -63,6 +71,13 @@ struct SharedFeedReading: FeedReading {
         for (id, shard) in shards {
             if let parent = shard.parent, places[parent.id]?.number ?? 0 >= parent.number { shards[id]?.parent = nil }
         }
+    }
+
+    /// Leaves a shard out for a while. It then continues at its stored place.
+    private mutating func postpone(_ id: ShardID, after error: FeedError) throws(FeedError) {
+        if isStoring || Task.isCancelled { throw error }
+        forget(id)
+        failures[id] = ("the events of shard \(id) can't be read: \(error.reason)", now + Self.retryPause)
     }
 
     private mutating func forget(_ id: ShardID) {
@@ -83,8 +98,12 @@ struct SharedFeedReading: FeedReading {
                 // A child: the reader is older than its first record.
                 shards[id] = FeedShard(beginningAt: FeedFoundation())
             } else {
-                shards[id] = FeedShard(beginningAt: try await .newest(of: id, environment))
-                if shards[id]!.changedBoardCount >= FeedBatch.boardCountMax { try await store() }
+                do throws(FeedError) {
+                    shards[id] = FeedShard(beginningAt: try await .newest(of: id, environment))
+                } catch {
+                    try postpone(id, after: error)
+                }
+                if shards[id]?.changedBoardCount ?? 0 >= FeedBatch.boardCountMax { try await store() }
             }
         }
     }
@@ -102,11 +121,12 @@ struct SharedFeedReading: FeedReading {
         if ownership.losses(of: id).voids(number: latest.number, epoch: latest.epoch) {
             return try await beginAgain(id)
         }
-        guard end.number >= latest.number else { return try await doubt(id) }
+        if latest.number >= end.number { failures[id] = nil }
+        guard end.number >= latest.number else { return try await doubt(id, having: latest.number) }
         doubtedSince[id] = nil
         // Records that the log had in the last round should be in the inbox by now.
         if let due = ends[id], due.number > latest.number { try await readLog(of: id, through: due.position) }
-        ends[id] = end
+        if ends.updateValue(end, forKey: id) != nil { failures[id] = nil }
     }
 
     /// Reads records that this node has missed.
@@ -172,11 +192,18 @@ struct SharedFeedReading: FeedReading {
         eventCount += try await shard.take(entry, for: keeper.feed)
     }
 
-    /// The reader is ahead of what this node has seen of the log. The shard's last owner may have been faster.
-    private mutating func doubt(_ id: ShardID) async throws(FeedError) {
+    /// The reader is ahead of the shard's end as of the start of this round.
+    ///
+    /// That proves nothing, however long it lasts: under constant writes the inbox always has newer records, and another
+    /// owner may have been faster. Only the log can say that it lacks the reader's last record.
+    private mutating func doubt(_ id: ShardID, having number: UInt64) async throws(FeedError) {
         let since = doubtedSince[id] ?? now
         doubtedSince[id] = since
-        if now - since >= Self.doubtMax { try await beginAgain(id) }
+        guard now - since >= Self.doubtMax else { return }
+        let tail: LogTail?
+        do throws(ReadError) { tail = try await ownership.log(of: id).tail(of: id) } catch { throw error.forReaders }
+        doubtedSince[id] = nil
+        if tail?.number ?? 0 < number { try await beginAgain(id) }
     }
 
     /// Goes on behind the newest checkpoint, because the log doesn't continue what the reader has.
@@ -198,7 +225,9 @@ struct SharedFeedReading: FeedReading {
         (eventCount, lastStored) = (0, now)
         if parts.isEmpty { return }
         let hasEvents = parts.contains { !$0.events.isEmpty }
+        isStoring = true
         let taken = try await keeper.store(parts, upTo: nil)
+        isStoring = false
         for part in parts where !taken.contains(part.shard) { forget(part.shard) }
         let work = now - workSince
         if hasEvents { try? await environment.clock.sleep(for: min(work * Self.restFactor, Self.restMax)) }

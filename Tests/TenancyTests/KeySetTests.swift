@@ -1,6 +1,8 @@
 import AccessSupport
 import ControlPlane
 import Leaderboards
+import Logging
+import LoggingSupport
 import SigningSupport
 import Synchronization
 import Testing
@@ -21,6 +23,17 @@ final class HandFetcher: KeySetFetcher {
         }
         guard let body else { throw CancellationError() }
         return body
+    }
+}
+
+/// Fails every fetch. After the first two, it does so only when two are under way.
+private final class StalledFetcher: KeySetFetcher {
+    private let count = Atomic(0)
+
+    func fetch(_ url: KeySetURL, byteCountMax: Int) async throws -> [UInt8] {
+        count.add(1, ordering: .relaxed)
+        while count.load(ordering: .relaxed) == 3, !Task.isCancelled { await Task.yield() }
+        throw CancellationError()
     }
 }
 
@@ -56,6 +69,16 @@ final class HandFetcher: KeySetFetcher {
         #expect(await studio.denial(newer) == nil)
         #expect(await studio.denial(token) == nil)
         #expect(fetcher.count == 2)
+    }
+
+    @Test(
+        "A server that doesn't answer delays no other refresh, and the log names its project", .timeLimit(.minutes(20)))
+    func stalled() async {
+        let log = KeptLog(.notice)
+        let sets = KeySets(.init(), fetcher: StalledFetcher(), clock: ManualClock().access, logger: log.logger)
+        for project in ["a", "b"] { _ = await sets.key("k", from: "https://\(project).example/keys", for: project) }
+        await sets.fetchAgain()
+        #expect(log.lines.sorted() == ["a", "a", "b", "b"].map { "can't fetch the key set of project \($0)" })
     }
 
     @Test("Many tokens with an unknown key cause a single fetch")

@@ -1,5 +1,6 @@
 package import ControlPlane
 internal import Leaderboards
+internal import Logging
 
 // The monthly requests of projects whose plan limits them. This node counts its own in memory; `UsageWriter` stores the
 // totals from the log, which include other nodes and earlier starts.
@@ -14,8 +15,15 @@ extension AccessDirectory {
     package func readMonths() async {
         let month = clock.now().month
         for project in projects where project.requestsPerMonth != nil {
-            guard let total = try? await monthlyRequests(project.project.id, month) else { continue }
-            project.state.month.note(total, in: month)
+            let id = project.project.id
+            do {
+                let total = try await monthlyRequests(id, month)
+                project.state.month.note(total, in: month)
+            } catch {
+                // `keepFresh` reports an outage once for all projects.
+                if case ControlError.unavailable = error { continue }
+                logger.warning("can't read the monthly requests of project \(id.text); trying again: \(error)")
+            }
         }
     }
 

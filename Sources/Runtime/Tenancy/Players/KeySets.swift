@@ -27,6 +27,8 @@ final class KeySets: Sendable {
     static let keyCountMax = 64
     /// The maximum of sets. The one with the oldest fetch is dropped for another one.
     static let setCountMax = 10_000
+    /// How many sets are refreshed at the same time.
+    static let fetchCountMax = 16
 
     enum Answer: Sendable {
         case found(VerifyingKey, version: UInt64)
@@ -45,6 +47,8 @@ final class KeySets: Sendable {
         var isFetched = false
         /// The time of the last attempt; nil if there was none.
         var triedAt: UInt64?
+        /// The project that first asked for it, for the log.
+        var project: String
     }
 
     private let sets = Mutex<[String: KeySet]>([:])
@@ -63,17 +67,17 @@ final class KeySets: Sendable {
 
     func version(of url: String) -> UInt64? { sets.withLock { $0[url]?.version } }
 
-    func key(_ id: String, from url: String) async -> Answer {
+    func key(_ id: String, from url: String, for project: String) async -> Answer {
         if let answer = known(id, url) { return answer }
         guard let address = KeySetURL(url) else { return .none }
-        let turn = turn(of: url)
+        let turn = turn(of: url, for: project)
         await turn.begin()
         defer { turn.end() }
-        if mayTry(url) { await fetch(address) }
+        if mayTry(url) { await fetch(address, for: project) }
         return known(id, url) ?? (isFetched(url) ? .none : .unavailable)
     }
 
-    private func turn(of url: String) -> RefreshTurn {
+    private func turn(of url: String, for project: String) -> RefreshTurn {
         sets.withLock { sets in
             if let set = sets[url] { return set.turn }
             if sets.count >= Self.setCountMax,
@@ -81,7 +85,7 @@ final class KeySets: Sendable {
             {
                 sets[oldest.key] = nil
             }
-            let set = KeySet()
+            let set = KeySet(project: project)
             sets[url] = set
             return set.turn
         }
@@ -106,7 +110,7 @@ final class KeySets: Sendable {
         }
     }
 
-    private func fetch(_ url: KeySetURL) async {
+    private func fetch(_ url: KeySetURL, for project: String) async {
         let tried = clock.uptime().nanoseconds
         let result: Result<[UInt8], any Error>
         do {
@@ -116,11 +120,14 @@ final class KeySets: Sendable {
             result = .failure(error)
         }
         sets.withLock { sets in
-            var set = sets[url.text] ?? KeySet()
+            var set = sets[url.text] ?? KeySet(project: project)
             set.triedAt = tried
             switch result {
             case .success(let body):
-                guard let keys = Self.keys(in: body) else { break }
+                guard let keys = Self.keys(in: body) else {
+                    logger.notice("the key set of project \(project) isn't valid", metadata: ["host": "\(url.host)"])
+                    break
+                }
                 if !set.isFetched || body != set.body {
                     set.keys = keys
                     set.body = body
@@ -130,7 +137,8 @@ final class KeySets: Sendable {
             case .failure(let error):
                 // The response isn't logged: it may come from a server that only this machine can reach.
                 logger.notice(
-                    "can't fetch a key set", metadata: ["host": "\(url.host)", "kind": "\(type(of: error))"])
+                    "can't fetch the key set of project \(project)",
+                    metadata: ["host": "\(url.host)", "kind": "\(type(of: error))"])
             }
             sets[url.text] = set
         }
@@ -161,10 +169,14 @@ final class KeySets: Sendable {
         }
     }
 
-    /// Fetches all sets again, one after the other.
+    /// Fetches all sets again, several at a time, so that a server that doesn't answer doesn't delay the others.
     func fetchAgain() async {
-        for text in sets.withLock({ Array($0.keys) }) {
-            if let url = KeySetURL(text) { await fetch(url) }
+        let projects = sets.withLock { $0.mapValues(\.project) }
+        await withTaskGroup(of: Void.self) { group in
+            for (index, (text, project)) in projects.enumerated() {
+                if index >= Self.fetchCountMax { await group.next() }
+                group.addTask { if let url = KeySetURL(text) { await self.fetch(url, for: project) } }
+            }
         }
     }
 }

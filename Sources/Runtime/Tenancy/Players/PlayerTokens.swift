@@ -75,7 +75,7 @@ package final class PlayerTokens: Sendable {
         var basis = PlayerAccess.Basis(version: project.project.version, keySet: nil)
         var claims = parsed.claims(by: Self.keys(settings, parsed))
         if claims == nil, parsed.algorithm == .es256, let url = settings.keySetURL, let id = parsed.keyID {
-            switch await keySets.key(id, from: url) {
+            switch await keySets.key(id, from: url, for: project.project.id.text) {
             case .unavailable: return .unavailable
             case .none: break
             case .found(let key, let version):

@@ -114,12 +114,17 @@ package actor UsageWriter: Service {
         for (name, metrics) in usage {
             guard let project = ProjectID(name), let total = metrics[UsageRow.requests], total > 0 else { continue }
             if requests[project] == nil {
-                // Not known at the moment; the next write tries again.
-                guard
-                    let known = try? await store.usage(
+                do throws(ControlError) {
+                    let known = try await store.usage(
                         of: project, metric: UsageRow.requests, source: configuration.source)
-                else { continue }
-                requests[project] = DailyCount(written: known, from: day)
+                    requests[project] = DailyCount(written: known, from: day)
+                } catch {
+                    // `write` reports an outage once for all projects.
+                    if case .failed(let reason) = error {
+                        logger.warning("can't read the usage of project \(name); trying again: \(reason)")
+                    }
+                    continue
+                }
             }
             requests[project]!.note(total, on: day)
             requests[project]!.limit(to: configuration.unwrittenDayCountMax + 1)

@@ -220,7 +220,7 @@ let package = Package(
                 "Signals", "Telemetry", "Charges", "Analytics", "ControlPlane", "Cryptography", "EventDocuments",
                 "Feeds", "Leaderboards",
                 "LogRecords", "Randomness",
-                "Sharding", "CPostgres", "CSQLite", deque,
+                "JSON", "Sharding", "CPostgres", "CSQLite", deque,
             ],
             path: "Sources/Adapters/SQLDatabases", swiftSettings: rawMemory),
 
@@ -323,6 +323,11 @@ let package = Package(
                 nioCore,
             ],
             path: "Sources/Runtime/Tenancy", swiftSettings: shared),
+
+        // What background jobs share.
+        .target(
+            name: "Jobs", dependencies: ["ControlPlane", "Feeds", "Leaderboards", "NodeCalls", "Sharding", logging],
+            path: "Sources/Runtime/Jobs", swiftSettings: shared),
 
         // Connections that follow boards.
         .target(
@@ -427,28 +432,33 @@ let package = Package(
             dependencies: [
                 "Signals", "Telemetry", "Admission", "ControlPlane", "EventDocuments", "Feeds", "HTTPConventions",
                 "JSON", "Leaderboards",
-                "NodeCalls", "Sharding", logging, lifecycle, tls, deque, heap,
+                "Jobs", "NodeCalls", "Sharding", logging, lifecycle, tls, deque, heap,
                 .product(name: "AsyncHTTPClient", package: "async-http-client"),
                 .product(name: "NIOHTTP1", package: "swift-nio"),
             ] + nio,
             path: "Sources/Services/Webhooks", swiftSettings: shared),
         .target(
-            name: "Publishing", dependencies: ["Feeds"], path: "Sources/Services/Publishing", swiftSettings: shared),
+            name: "Publishing", dependencies: ["Feeds", "Jobs", logging], path: "Sources/Services/Publishing",
+            swiftSettings: shared),
         .target(
             name: "Reviewing",
-            dependencies: ["JSON", "NodeCalls", "Feeds", "EventDocuments", "Leaderboards", "Sharding", logging],
+            dependencies: [
+                "JSON", "Jobs", "NodeCalls", "Feeds", "EventDocuments", "Leaderboards", "Sharding", logging,
+            ],
             path: "Sources/Services/Reviewing", swiftSettings: shared),
         .target(
             name: "Replaying",
-            dependencies: ["NodeCalls", "Feeds", "EventDocuments", "Leaderboards", "Sharding", logging],
+            dependencies: ["Jobs", "NodeCalls", "Feeds", "EventDocuments", "Leaderboards", "Sharding", logging],
             path: "Sources/Services/Replaying", swiftSettings: shared),
         .target(
-            name: "Sampling", dependencies: ["Analytics", "Feeds", "Leaderboards", "NodeCalls", "Sharding"],
+            name: "Sampling",
+            dependencies: ["Analytics", "Feeds", "Jobs", "Leaderboards", "NodeCalls", "Sharding", logging],
             path: "Sources/Services/Sampling", swiftSettings: shared),
         .target(
             name: "Billing",
             dependencies: [
-                "Charges", "ControlPlane", "Feeds", "JSON", "Leaderboards", "NodeCalls", "Sharding", logging, lifecycle,
+                "Charges", "ControlPlane", "Feeds", "JSON", "Jobs", "Leaderboards", "NodeCalls", "Sharding", logging,
+                lifecycle,
             ],
             path: "Sources/Services/Billing", swiftSettings: shared),
         .target(
@@ -482,7 +492,7 @@ let package = Package(
                 "Monitoring", "OTLPExport", "Signals", "Telemetry", "Billing", "Charges", "Analytics", "Sampling",
                 "HTTPGateway", "RedisFrontend", "AdminAPI", "Dashboard",
                 "PublicPages", "KeyFetching", "Publishing",
-                "Reviewing", "Replaying", "Webhooks",
+                "Reviewing", "Replaying", "Webhooks", "Jobs",
                 "NodeCalls",
                 "NodeRuntime",
                 "Routing", "RegionalServices", "Tenancy", "Watching",
@@ -671,7 +681,8 @@ let package = Package(
         .testTarget(
             name: "SQLDatabasesTests",
             dependencies: [
-                "Charges", "EventDocuments", "Feeds", "LogRecords", "Sharding", "SQLDatabases", "PostgresSupport",
+                "Analytics", "Charges", "EventDocuments", "Feeds", "LogRecords", "Sharding", "SQLDatabases",
+                "PostgresSupport",
                 "ControlPlane",
                 "PortConformance",
                 "Leaderboards", "Randomness",
@@ -733,6 +744,13 @@ let package = Package(
             name: "WatchingTests",
             dependencies: ["Watching", "NodeCalls", "Leaderboards", "Sharding", nioCore, logging], swiftSettings: shared
         ),
+        .testTarget(
+            name: "JobsTests",
+            dependencies: [
+                "Analytics", "EventDocuments", "Feeds", "Jobs", "Leaderboards", "LogRecords", "LoggingSupport",
+                "NodeCalls", "Publishing", "Replaying", "Reviewing", "Sampling", "Sharding", logging,
+            ],
+            swiftSettings: shared),
         .testTarget(
             name: "WebhooksTests",
             dependencies: [

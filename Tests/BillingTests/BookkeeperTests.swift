@@ -42,6 +42,7 @@ final class BookkeeperTests: NodeClock {
             source: "log", start: tenant.createdAt,
             customers: { [(self.tenant, project, Quota(requestsPerMonth: 10_000))] },
             accounts: { [usage] in ["game": usage] }, webhooks: { [:] })
+        posted.withLock { $0 = [] }
         let keeper = Bookkeeper(
             control, store, reading: meters,
             post: { notices in
@@ -67,6 +68,21 @@ final class BookkeeperTests: NodeClock {
                 "evt_budget_acme_2026-11_amount_10000_100", "evt_limit_game_2026-11_requests_10000_80",
             ])
         #expect(try await step("12-01T10:00", requests: 10_110) == ["evt_budget_acme_2026-12_amount_10000_50"])
+    }
+
+    @Test("A tenant whose data can't be read holds up no other's statements or warnings, and is closed later")
+    func damagedTenant() async throws {
+        let other = Tenant(id: TenantID("abel")!, name: "Abel", plan: Plan.unlimited.id, createdAt: tenant.createdAt)
+        _ = try await control.commit([.insert(.tenant(other))], note, at: now())
+        let month = ExampleCharges.november
+        try await step("11-30T23:59", requests: 50)
+        store.damageBudgets(of: "abel")
+        #expect(try await step("12-03T00:00", requests: 8050) == ["evt_limit_game_2026-12_requests_10000_80"])
+        #expect(store.statements(of: ["acme"], in: month...month).count == 1)
+        #expect(store.firstOpenMonth() == month)
+        store.damageBudgets(of: nil)
+        try await step("12-03T00:01", requests: 8050)
+        #expect(store.firstOpenMonth() == month.next)
     }
 
     @Test("A month closes 48 hours after its end")

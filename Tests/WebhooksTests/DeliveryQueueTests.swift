@@ -76,6 +76,23 @@ struct DeliveryQueueTests {
         #expect(send(&queue, 200, at: soon).sorted() == ["evt_1", "evt_2", "evt_3"])
     }
 
+    @Test("Successes of other events bring a refused one forward once for each wait, and don't end a rest")
+    func refusedEvent() {
+        var queue = DeliveryQueue(isOrdered: false)
+        queue.add(delivery(1))
+        for now in [start, start.advanced(by: .seconds(5))] {
+            #expect(send(&queue, 500, at: now) == ["evt_1"])
+            for expected in [["evt_1"], [], []] {
+                queue.recover()
+                #expect(send(&queue, 500, at: now) == expected)
+            }
+        }
+        queue.add(delivery(2))
+        queue.rest(until: start.advanced(by: .seconds(60)))
+        queue.recover()
+        #expect(send(&queue, 200, at: start.advanced(by: .seconds(59))) == [])
+    }
+
     @Test("Whatever isn't wanted any more is dropped, but for what is under way")
     func dropping() {
         var queue = DeliveryQueue(isOrdered: true)

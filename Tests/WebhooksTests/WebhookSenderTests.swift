@@ -17,6 +17,7 @@ private final class Receiver: Messenger {
         var messages: [Message] = []
         var status: Int? = 204
         var others: [String: Int] = [:]
+        var retryAfter: Timestamp?
     }
 
     let state = Mutex(State())
@@ -24,7 +25,9 @@ private final class Receiver: Messenger {
     func send(_ message: Message) async throws(CancellationError) -> Answer {
         state.withLock { state in
             state.messages.append(message)
-            return Answer(result: .init(status: state.others[message.url] ?? state.status, milliseconds: 1))
+            return Answer(
+                result: .init(status: state.others[message.url] ?? state.status, milliseconds: 1),
+                retryAfter: state.retryAfter)
         }
     }
 
@@ -196,6 +199,43 @@ final class WebhookSenderTests: Sendable {
         try await work(sender(), &round)
         #expect(receiver.take(from: "https://end_a") == ["evt_p"])
         #expect(receiver.take() == [])
+    }
+
+    @Test("Notices shorten neither the schedule nor Retry-After", arguments: [false, true])
+    func noticesDontHurry(hasRetryAfter: Bool) async throws {
+        _ = makeEndpoint()
+        try await happen(1...1)
+        receiver.answer(503)
+        if hasRetryAfter { receiver.state.withLock { $0.retryAfter = clock.now().advanced(by: .seconds(3600)) } }
+        var round = WebhookSender.Round()
+        let sender = sender()
+        try await work(sender, &round)
+        let notices = (10...21).map { "evt_\($0)" }
+        for id in notices + notices {
+            try await sender.post([Notice(.budgetReached, id: id, project: "p", at: clock.now(), data: [:])])
+            try await work(sender, &round)
+        }
+        #expect(receiver.take() == ids(1...1) + (hasRetryAfter ? [] : notices))
+        receiver.answer(200)
+        clock.advance(3600)
+        try await work(sender, &round)
+        #expect(receiver.take().sorted() == (ids(1...1) + notices).sorted())
+    }
+
+    @Test("Attempts that a person brings forward don't use up the schedule")
+    func earlyAttempts() async throws {
+        let key = makeEndpoint()
+        try await happen(1...1)
+        receiver.answer(500)
+        var round = WebhookSender.Round()
+        let sender = sender()
+        for _ in 0..<12 {
+            try await history.setPause(nil, of: key, skipsWaiting: false)
+            try await work(sender, &round)
+        }
+        #expect(receiver.take().count == 12)
+        let waiting = try #require(try await history.waiting(for: key, limit: 1).first)
+        #expect(waiting.attemptCount == 1 && waiting.nextAttempt == clock.now().advanced(by: .seconds(5)))
     }
 
     @Test("410 pauses an endpoint, others hear of it, and nothing is lost")

@@ -1,4 +1,4 @@
-import Feeds
+import Jobs
 import Logging
 import ServiceLifecycle
 
@@ -24,7 +24,7 @@ struct Duty<State: Sendable>: Service {
                     if await isResponsible() { try await step(&state) } else { state = start }
                     problem = nil
                 } catch {
-                    let reason = (error as? FeedError)?.reason ?? "\(error)"
+                    let reason = error.plainText
                     if reason != problem { logger.warning("\(complaint): \(reason)") }
                     problem = reason
                     state = start

@@ -32,7 +32,11 @@ extension OpenNode {
         let replayer = Replayer(
             history.store, of: service, choosing: { ProjectID($0).map(directory.historyChoice) ?? .changes },
             now: { SystemClock().now() }, logger: context.logger)
+        let repairer = HistoryRepairer(history.store, logger: context.logger) { directory.timeZone(of: $0) }
         var duties: [any Service] = [
+            duty("duplicate events are removed later", every: .seconds(5), from: HistoryRepairer.Progress()) {
+                try await repairer.advance(&$0)
+            },
             duty("scores are checked later", every: .seconds(1), from: [:]) { try await reviewer.check(&$0) },
             duty("scores are ranked again later", every: .milliseconds(250), from: ()) { _ in
                 try await replayer.advance()
@@ -41,12 +45,12 @@ extension OpenNode {
         ]
         if let sampler {
             duties.append(
-                duty("distributions are written down later", every: .seconds(5), from: Timestamp?.none) {
-                    try await sampler.sample(after: &$0, at: SystemClock().now())
+                duty("distributions are written down later", every: .seconds(5), from: SpreadSampler.Progress()) {
+                    try await sampler.sample(&$0, at: SystemClock().now())
                 })
         }
         if let stream = history.stream {
-            let publisher = EventPublisher(history.store, to: stream)
+            let publisher = EventPublisher(history.store, to: stream, logger: context.logger)
             duties.append(
                 duty("events are published later", every: .milliseconds(250), from: [:]) {
                     try await publisher.publish(&$0)
@@ -88,7 +92,9 @@ extension OpenNode {
     /// Nil without a history.
     var sampler: SpreadSampler? {
         let directory = control.directory
-        return history.map { SpreadSampler($0.store, of: service) { directory.timeZone(of: $0) } }
+        return history.map {
+            SpreadSampler($0.store, of: service, logger: context.logger) { directory.timeZone(of: $0) }
+        }
     }
 
     /// Nil without a history.

@@ -43,6 +43,17 @@ extension InMemoryHistory: DeliveryStore {
         }
     }
 
+    package func enqueue(_ new: [Delivery]) async throws(FeedError) {
+        try withDeliveries { deliveries, _ in
+            for delivery in new where deliveries.all[delivery.endpoint]?[delivery.event] == nil {
+                deliveries.all[delivery.endpoint, default: [:]][delivery.event] = delivery
+            }
+            for endpoint in Set(new.map(\.endpoint)) {
+                deliveries.overview[endpoint, default: EndpointStanding()].noticeRevision += 1
+            }
+        }
+    }
+
     package func restart(_ restarted: [Delivery]) async throws(FeedError) {
         try withDeliveries { deliveries, _ in
             for delivery in restarted {

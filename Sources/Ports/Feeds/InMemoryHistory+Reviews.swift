@@ -9,8 +9,12 @@ extension InMemoryHistory: ReviewStore {
         var all: [Review] = []
     }
 
-    package func reviewRules() async throws(FeedError) -> [LeaderboardKey: [ReviewRule]] {
-        try withReviews { reviews, _ in reviews.rules }
+    package func reviewedProjects() async throws(FeedError) -> [String] {
+        try withReviews { reviews, _ in Set(reviews.rules.keys.map(\.project)).sorted() }
+    }
+
+    package func reviewRules(of project: String) async throws(FeedError) -> [LeaderboardKey: [ReviewRule]] {
+        try withReviews { reviews, _ in reviews.rules.filter { $0.key.project == project } }
     }
 
     package func setReviewRules(_ rules: [ReviewRule], of key: LeaderboardKey) async throws(FeedError) {

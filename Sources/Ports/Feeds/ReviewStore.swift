@@ -6,8 +6,11 @@ package import Leaderboards
 /// It is part of a history: without events there is nothing to check. `HistoryConformance` has what every version must
 /// do.
 package protocol ReviewStore: Sendable {
-    /// The rules of all leaderboards that have some.
-    func reviewRules() async throws(FeedError) -> [LeaderboardKey: [ReviewRule]]
+    /// The projects that have rules, in order.
+    func reviewedProjects() async throws(FeedError) -> [String]
+
+    /// The rules of one project. It doesn't matter whether those of others can be read.
+    func reviewRules(of project: String) async throws(FeedError) -> [LeaderboardKey: [ReviewRule]]
 
     /// Replaces the rules of a leaderboard. None ends its checks. The first rules of a project count for scores from now
     /// on.

@@ -22,7 +22,15 @@ extension ScoreJudge {
         from service: any LeaderboardService, _ key: LeaderboardKey
     ) async throws(ServiceError) {
         guard rules.contains(where: { $0.kind == .outlier }) else { return }
-        let distribution = try await service.answer(DistributionQuestion(key, BoardSelector(), ReadOptions())).value
+        let distribution: DistributionQuestion.Answer
+        do throws(ServiceError) {
+            distribution = try await service.answer(DistributionQuestion(key, BoardSelector(), ReadOptions())).value
+        } catch {
+            // The leaderboard was deleted, or a sorted set has its name now.
+            guard case .refused = error else { throw error }
+            bestTenth = nil
+            return
+        }
         let mark = distribution.marks.first { $0.percent == 10 }
         switch distribution.total >= Self.entryCountMin ? mark?.score.value(0) : nil {
         case .integer(let number)?: bestTenth = Double(number)
@@ -63,7 +71,9 @@ extension LeaderboardService {
     package func setHidden(_ isHidden: Bool, _ review: Review) async throws(ServiceError) {
         guard let user = UserName.decoded(Array(review.finding.user.utf8)) else { return }
         do throws(ServiceError) { _ = try await setHidden(isHidden, review.key, user: user) } catch {
-            guard error == .refused(.unknownUser) || error == .refused(.unknownLeaderboard) else { throw error }
+            if error == .refused(.unknownUser) || error == .refused(.unknownLeaderboard) { return }
+            // A sorted set may have taken the name of the deleted leaderboard.
+            guard case .refused = error, try await describe(review.key).value.definition.isPlainSet else { throw error }
         }
     }
 }

@@ -1,6 +1,7 @@
 import Charges
 package import ControlPlane
 package import Feeds
+import Jobs
 import Leaderboards
 package import Logging
 package import NodeCalls
@@ -21,6 +22,8 @@ package struct Bookkeeper: Service {
     private let isResponsible: @Sendable () async -> Bool
     private let clock: any NodeClock
     private let logger: Logger
+    private let closing: Bulkhead
+    private let warning: Bulkhead
 
     package init(
         _ control: any ControlStore, _ store: any BillingStore, reading meters: MeterReader,
@@ -34,6 +37,8 @@ package struct Bookkeeper: Service {
         self.isResponsible = isResponsible
         self.clock = clock
         self.logger = logger
+        closing = Bulkhead("closing a statement", logger: logger)
+        warning = Bulkhead("checking budgets", logger: logger)
     }
 
     /// What is remembered from one step to the next.
@@ -57,7 +62,7 @@ package struct Bookkeeper: Service {
                 } catch {
                     // Shards don't answer while the node starts.
                     if Task.isCancelled || error is ServiceError && !memory.hasRead { continue }
-                    if problem != "\(error)" { logger.warning("billing waits: \(error)") }
+                    if problem != "\(error)" { logger.warning("billing waits: \(error.plainText)") }
                     problem = "\(error)"
                 }
             }
@@ -77,35 +82,57 @@ package struct Bookkeeper: Service {
         try await warn(&memory, at: round.at)
     }
 
+    /// A month stays open until every tenant has its statement. The others get theirs on time, also for later months.
     private func closeMonths(at now: Timestamp) async throws {
-        while let month = try await store.firstOpenMonth(), month.closesAt <= now {
+        var next = try await store.firstOpenMonth()
+        var isComplete = true
+        while let month = next, month.closesAt <= now {
             var count = 0
-            try await control.forAllTenants { tenants in
-                let statements = try await store.accounts(of: tenants, in: month).compactMap(\.statement)
-                try await store.add(statements.filter { $0.closedAt == nil }.map { $0.closed(at: now) })
-                count += statements.count
+            try await control.forAllTenants { page in
+                let failed = try await closing.run(batch: page, subject: { "tenant \($0.id.text) in \(month)" }) {
+                    tenants in
+                    let statements = try await store.accounts(of: tenants, in: month).compactMap(\.statement)
+                    try await store.add(statements.filter { $0.closedAt == nil }.map { $0.closed(at: now) })
+                    count += statements.count
+                }
+                if !failed.isEmpty { isComplete = false }
+            }
+            guard isComplete else {
+                next = month.next
+                continue
             }
             try await store.noteClosed(month)
             if count > 0 { logger.notice("\(month) is closed, with \(count) statements") }
+            next = try await store.firstOpenMonth()
         }
     }
 
     private func warn(_ memory: inout Memory, at now: Timestamp) async throws {
         let customers = Dictionary(grouping: meters.customers().filter { !$0.project.isDeleted }, by: \.tenant.id.text)
-        let budgets = try await store.budgets(of: Array(customers.keys))
-        let due = customers.filter { memory.unchecked.contains($0.key) || budgets[$0.key] != memory.budgets[$0.key] }
-        let month = Month(day: now.day)
-        var rest = due.values.map { $0[0].tenant }[...]
-        while !rest.isEmpty {
-            let accounts = try await store.accounts(of: Array(rest.prefix(512)), in: month)
-            rest = rest.dropFirst(accounts.count)
-            let notices = accounts.flatMap { $0.warnings(for: customers[$0.tenant] ?? [], at: now) }
-            let given = try await store.givenWarnings(among: notices.map(\.id))
-            let new = notices.filter { !given.contains($0.id) }
-            // Before they are noted: after a crash in between they are sent again, with the same ids.
-            try await post(new)
-            try await store.noteWarnings(Set(new.map(\.id)), in: month)
+        memory.unchecked.formIntersection(customers.keys)
+        memory.budgets = memory.budgets.filter { customers[$0.key] != nil }
+        let ids = customers.keys.sorted()
+        for start in stride(from: 0, to: ids.count, by: 512) {
+            _ = try await warning.run(batch: Array(ids[start...].prefix(512)), subject: { "tenant \($0)" }) { ids in
+                let budgets = try await store.budgets(of: ids)
+                let due = ids.filter { memory.unchecked.contains($0) || budgets[$0] != memory.budgets[$0] }
+                if !due.isEmpty { try await warn(due, of: customers, at: now) }
+                memory.unchecked.subtract(due)
+                for id in due { memory.budgets[id] = budgets[id] }
+            }
         }
-        (memory.unchecked, memory.budgets) = ([], budgets)
+    }
+
+    private func warn(_ tenants: [String], of customers: [String: [MeterReader.Customer]], at now: Timestamp)
+        async throws
+    {
+        let month = Month(day: now.day)
+        let accounts = try await store.accounts(of: tenants.map { customers[$0]![0].tenant }, in: month)
+        let notices = accounts.flatMap { $0.warnings(for: customers[$0.tenant] ?? [], at: now) }
+        let given = try await store.givenWarnings(among: notices.map(\.id))
+        let new = notices.filter { !given.contains($0.id) }
+        // Before they are noted: after a crash in between they are posted again, with the same ids.
+        try await post(new)
+        try await store.noteWarnings(Set(new.map(\.id)), in: month)
     }
 }

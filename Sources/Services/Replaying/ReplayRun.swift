@@ -43,6 +43,12 @@ struct ReplayRun {
                 try await replayer.service.dropReplay(replay, in: replayer.history)
                 return false
             }
+            // The repair of the history may not have reached this leaderboard yet.
+            if replay.progress.isExchanging, replay.mayHaveDuplicates(from: .start),
+                try await replayer.history.gaps().contains(where: { $0.gap.reason == .otherHistory })
+            {
+                _ = replay.rebuild()
+            }
             switch replay.progress.stage {
             case .failed: return false
             case .new: try await makeDraft()
@@ -54,7 +60,7 @@ struct ReplayRun {
             return true
         } catch is Overtaken {
             return false
-        } catch ServiceError.refused(let refusal) {
+        } catch ServiceError.refused(let refusal) where refusal != .objection(.busy) {
             replay.progress.stage = .failed
             replay.progress.problem =
                 refusal == .unknownLeaderboard ? "The leaderboard was deleted." : ServiceError.refused(refusal).text
@@ -90,6 +96,7 @@ struct ReplayRun {
         replay.progress.exchangedVersion = nil
         replay.progress.followedVersion = try await carryOut(.follow(filter)).version
         replay.progress.isEnteringNews = false
+        replay.progress.skipsDuplicates = true
         replay.progress.keepsAllScores = choice == .all
         replay.progress.stage = .filling
         try await save()

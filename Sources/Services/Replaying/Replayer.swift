@@ -1,5 +1,6 @@
 import EventDocuments
 package import Feeds
+import Jobs
 package import Leaderboards
 package import Logging
 package import NodeCalls
@@ -17,6 +18,7 @@ package struct Replayer: Sendable {
     let choice: @Sendable (_ project: String) -> HistoryChoice
     let now: @Sendable () -> Timestamp
     let logger: Logger
+    private let bulkhead: Bulkhead
 
     package init(
         _ history: any History, of service: any LeaderboardService,
@@ -28,6 +30,7 @@ package struct Replayer: Sendable {
         self.choice = choice
         self.now = now
         self.logger = logger
+        bulkhead = Bulkhead("replaying scores", logger: logger)
     }
 
     /// Goes on with all replays until each has what happened up to now.
@@ -35,9 +38,12 @@ package struct Replayer: Sendable {
         var hasMore = true
         while hasMore, !Task.isCancelled {
             hasMore = false
-            for replay in try await history.replays() {
-                var run = ReplayRun(replay, self)
-                if try await run.advance() { hasMore = true }
+            for key in try await history.replayedLeaderboards() {
+                await bulkhead.run(for: "leaderboard \(key.id) of project \(key.project)") {
+                    guard let replay = try await history.replay(of: key) else { return }
+                    var run = ReplayRun(replay, self)
+                    if try await run.advance() { hasMore = true }
+                }
             }
         }
     }

@@ -1,6 +1,7 @@
 package import EventDocuments
 package import Feeds
 import JSON
+import Jobs
 package import Leaderboards
 package import Logging
 package import NodeCalls
@@ -18,6 +19,7 @@ package struct Reviewer: Sendable {
     private let service: any LeaderboardService
     private let post: Notice.Post
     private let logger: Logger
+    private let bulkhead: Bulkhead
 
     package init(
         _ history: any History, of service: any LeaderboardService, post: @escaping Notice.Post, logger: Logger
@@ -26,23 +28,30 @@ package struct Reviewer: Sendable {
         self.service = service
         self.post = post
         self.logger = logger
+        bulkhead = Bulkhead("checking scores", logger: logger)
     }
 
-    /// Checks what is new in every project with rules.
+    /// Checks what is new in every project with rules. Projects take turns, a page of events at a time.
     ///
-    /// - Parameter judges: those of the last call
-    package func check(_ judges: inout [LeaderboardKey: ScoreJudge]) async throws {
-        let rules = try await history.reviewRules()
-        judges = judges.filter { rules[$0.key] == $0.value.rules }
-        for project in Set(rules.keys.map(\.project)).sorted() {
-            var hasMore = true
-            while hasMore, !Task.isCancelled { hasMore = try await check(project, rules, &judges) }
+    /// - Parameter judges: those of the last call, by project
+    package func check(_ judges: inout [String: [LeaderboardKey: ScoreJudge]]) async throws {
+        var hasMore = true
+        while hasMore, !Task.isCancelled {
+            let last = exchange(&judges, with: [:])
+            hasMore = false
+            for project in try await history.reviewedProjects() {
+                await bulkhead.run(for: "project \(project)") {
+                    var own = last[project] ?? [:]
+                    if try await check(project, &own) { hasMore = true }
+                    // Not after an error: they would see the same scores twice.
+                    judges[project] = own
+                }
+            }
         }
     }
 
-    private func check(
-        _ project: String, _ rules: [LeaderboardKey: [ReviewRule]], _ judges: inout [LeaderboardKey: ScoreJudge]
-    ) async throws -> Bool {
+    /// Returns whether there are more events.
+    private func check(_ project: String, _ judges: inout [LeaderboardKey: ScoreJudge]) async throws -> Bool {
         let start = try await history.reviewPlace(of: project)
         var query = EventQuery(project: project)
         query.after = start
@@ -50,6 +59,8 @@ package struct Reviewer: Sendable {
         query.limit = 1000
         let page = try await history.events(query)
         if page.end == start { return false }
+        let rules = try await history.reviewRules(of: project)
+        judges = judges.filter { rules[$0.key] == $0.value.rules }
         var reviews: [Review] = []
         var updated: Set<LeaderboardKey> = []
         for event in page.events {
@@ -62,7 +73,7 @@ package struct Reviewer: Sendable {
         let found = reviews
         reviews = try await new(found)
         // Before they are stored: after a crash in between they are found again.
-        for review in reviews where review.hides { try await service.setHidden(true, review) }
+        for index in reviews.indices where reviews[index].hides { try await hide(&reviews[index]) }
         try await post(reviews.map(\.notice))
         guard try await history.store(reviews, of: project, from: start, to: page.end) else {
             judges = [:]
@@ -71,6 +82,21 @@ package struct Reviewer: Sendable {
         for review in found { judges[review.key]?.settle(review.finding) }
         for review in reviews { logger.notice("a score of \(review.key) is to be reviewed: \(review.id)") }
         return page.hasMore
+    }
+
+    /// Hides the player. If the leaderboard refuses that for good, the review goes to a person as a note.
+    private func hide(_ review: inout Review) async throws {
+        do throws(ServiceError) { try await service.setHidden(true, review) } catch {
+            switch error {
+            // These pass when a transaction or an upgrade ends.
+            case .refused(.objection(.busy)), .refused(.objection(.olderNodes)), .refused(.invalidDefinition):
+                throw error
+            case .refused:
+                review.finding.rule.reaction = .note
+                logger.warning("review \(review.id) of \(review.key) can't hide its player: \(error.plainText)")
+            default: throw error
+            }
+        }
     }
 
     /// Leaves out players who have been reviewed for the same rule, whatever the result.

@@ -1,6 +1,8 @@
 package import Analytics
 package import Feeds
+import Jobs
 package import Leaderboards
+package import Logging
 package import NodeCalls
 import Sharding
 
@@ -12,33 +14,52 @@ package struct SpreadSampler: Sendable {
     private let store: any PlayStore
     private let service: any LeaderboardService
     private let zone: @Sendable (_ project: String) -> TimeZoneRules
+    private let bulkhead: Bulkhead
 
     package init(
-        _ store: any PlayStore, of service: any LeaderboardService,
+        _ store: any PlayStore, of service: any LeaderboardService, logger: Logger,
         zone: @escaping @Sendable (_ project: String) -> TimeZoneRules
     ) {
         self.store = store
         self.service = service
         self.zone = zone
+        bulkhead = Bulkhead("sampling distributions", logger: logger)
     }
 
-    /// Takes samples if they are due.
-    ///
-    /// - Parameter last: when that was done last
-    package func sample(after last: inout Timestamp?, at now: Timestamp) async throws {
-        if let last, now < last.advanced(by: Self.interval) { return }
-        // Counting may have been behind the last time.
-        for project in try await store.projects(playedSince: now.advanced(by: Self.interval * -2)) {
-            var spreads: [LeaderboardKey: ScoreSpread] = [:]
-            for trend in try await store.trends(
-                of: project, today: zone(project).day(at: now), limit: Self.boardCountMax)
-            {
-                let key = LeaderboardKey(project: project, id: trend.leaderboard)
-                spreads[key] = try await spread(of: key, at: now)
-            }
-            try await store.setSpreads(spreads)
+    package struct Progress: Sendable {
+        fileprivate var lastRound: Timestamp?
+        /// Projects that are owed a sample.
+        fileprivate var due: Set<String> = []
+
+        package init() {}
+    }
+
+    /// Takes the samples that are due.
+    package func sample(_ progress: inout Progress, at now: Timestamp) async throws {
+        if progress.lastRound.map({ now >= $0.advanced(by: Self.interval) }) ?? true {
+            // Counting may have been behind the last time.
+            progress.due.formUnion(try await store.projects(playedSince: now.advanced(by: Self.interval * -2)))
+            progress.lastRound = now
         }
-        last = now
+        for project in progress.due.sorted() {
+            await bulkhead.run(for: "project \(project)") {
+                try await sample(project, at: now)
+                progress.due.remove(project)
+            }
+        }
+    }
+
+    /// If a leaderboard fails, the others are stored nevertheless.
+    private func sample(_ project: String, at now: Timestamp) async throws {
+        var spreads: [LeaderboardKey: ScoreSpread] = [:]
+        var failure: (any Error)?
+        let today = zone(project).day(at: now)
+        for trend in try await store.trends(of: project, today: today, limit: Self.boardCountMax) {
+            let key = LeaderboardKey(project: project, id: trend.leaderboard)
+            do { spreads[key] = try await spread(of: key, at: now) } catch { failure = error }
+        }
+        try await store.setSpreads(spreads)
+        if let failure { throw failure }
     }
 
     /// Nil if the leaderboard is empty or gone.

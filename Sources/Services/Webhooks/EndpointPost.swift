@@ -1,6 +1,7 @@
 import ControlPlane
 import EventDocuments
 import Feeds
+import Jobs
 import Leaderboards
 import NodeCalls
 import Sharding
@@ -21,6 +22,7 @@ final class EndpointPost: Sendable {
         /// Nil until the history was asked what waits.
         var place: EventPlace?
         var revision: Int64 = -1
+        var noticeRevision: Int64 = 0
         /// The end of the project's events, as far as it is known.
         var end = EventPlace.start
         var isFetching = false
@@ -33,6 +35,10 @@ final class EndpointPost: Sendable {
         /// Sent, and not noted yet.
         var results: [Result] = []
         var unnoted: Set<String> = []
+
+        func hasLoaded(_ standing: EndpointStanding) -> Bool {
+            revision == standing.revision && noticeRevision == standing.noticeRevision
+        }
     }
 
     let key: EndpointKey
@@ -42,6 +48,9 @@ final class EndpointPost: Sendable {
         self.key = key
         state = Mutex(State(endpoint: endpoint, secrets: [], queue: DeliveryQueue(isOrdered: endpoint.isOrdered)))
     }
+
+    /// The name in the log.
+    var subject: String { "endpoint \(key.id) of project \(key.project)" }
 
     /// What there is to do after a look at the history.
     struct Need {
@@ -64,7 +73,7 @@ final class EndpointPost: Sendable {
             let hasNews =
                 state.place.map { $0 < end && state.queue.count < Self.waitingMax && !endpoint.eventTypes.isEmpty }
                 ?? true
-            if !state.isFetching, hasNews || state.revision != standing.revision {
+            if !state.isFetching, hasNews || !state.hasLoaded(standing) {
                 state.isFetching = true
                 need.fetches = true
             }
@@ -78,9 +87,18 @@ final class EndpointPost: Sendable {
     // MARK: Fetching
 
     /// Brings new events from the history into the queue.
-    func fetch(from history: any WebhookSender.History, _ standing: EndpointStanding, at now: Timestamp) async throws {
-        defer { state.withLock { $0.isFetching = false } }
-        if state.withLock({ $0.revision != standing.revision }) {
+    func fetch(
+        from history: any WebhookSender.History, _ standing: EndpointStanding, at now: Timestamp,
+        within bulkhead: Bulkhead
+    ) async {
+        await bulkhead.run(for: subject) { try await fetch(from: history, standing, at: now) }
+        state.withLock { $0.isFetching = false }
+    }
+
+    private func fetch(from history: any WebhookSender.History, _ standing: EndpointStanding, at now: Timestamp)
+        async throws
+    {
+        if state.withLock({ !$0.hasLoaded(standing) }) {
             try await load(from: history, standing)
         }
         while let (query, place, endpoint) = nextQuery(), !Task.isCancelled {
@@ -119,7 +137,7 @@ final class EndpointPost: Sendable {
         }
     }
 
-    /// Reads what waits: at the start, and after somebody wanted something sent again.
+    /// Reads what waits: at the start, after a notice, and after somebody wanted something sent again.
     private func load(from history: any WebhookSender.History, _ standing: EndpointStanding) async throws {
         let waiting = try await history.waiting(for: key, limit: 2 * Self.waitingMax)
         state.withLock { state in
@@ -127,21 +145,24 @@ final class EndpointPost: Sendable {
             if !isFirst, waiting.count < 2 * Self.waitingMax { state.queue.keep(Set(waiting.map(\.event))) }
             for delivery in waiting where !state.unnoted.contains(delivery.event) { state.queue.add(delivery) }
             // Somebody wants it, and doesn't want to wait.
-            if !isFirst { state.queue.hurry() }
+            if !isFirst, state.revision != standing.revision { state.queue.hurry() }
             state.place = isFirst ? standing.place : max(state.place ?? .start, standing.place)
-            state.revision = standing.revision
+            (state.revision, state.noticeRevision) = (standing.revision, standing.noticeRevision)
         }
     }
 
     // MARK: Sending
 
     /// Sends what is due, one message after another.
-    func send(with messenger: any Messenger, from history: any WebhookSender.History, clock: any NodeClock) async {
+    func send(
+        with messenger: any Messenger, from history: any WebhookSender.History, clock: any NodeClock,
+        within bulkhead: Bulkhead
+    ) async {
         while let (sending, endpoint, secrets) = next(at: clock.now()) {
-            let answer: Answer
-            do {
-                answer = try await send(sending, to: endpoint, secrets, messenger, history, clock)
-            } catch {
+            let answer = await bulkhead.run(for: subject) {
+                try await send(sending, to: endpoint, secrets, messenger, history, clock)
+            }
+            guard let answer else {
                 // Stopped, or without a history. The delivery stands as it did.
                 state.withLock { state in
                     state.queue.finish(sending, sending.delivery)
@@ -196,7 +217,7 @@ final class EndpointPost: Sendable {
                 guard state.failingSince != nil else { return }
                 (state.failingSince, state.isFailingNoted) = (nil, false)
                 // What has waited for this endpoint needn't wait for its time.
-                state.queue.hurry()
+                state.queue.recover()
                 return
             }
             if answer.isFinal { return }
@@ -212,6 +233,8 @@ final class EndpointPost: Sendable {
 
     // MARK: Noting
 
+    var hasResults: Bool { state.withLock { !$0.results.isEmpty } }
+
     /// What has come of requests and isn't stored yet.
     func takeResults() -> [Result] {
         state.withLock { state in
@@ -226,8 +249,12 @@ final class EndpointPost: Sendable {
     /// They are stored.
     func settle() { state.withLock { $0.unnoted = Set($0.results.map(\.delivery.event)) } }
 
-    /// Stores how the endpoint stands, if that has changed. Returns a pause that began since the last time.
-    func noteStanding(in history: any DeliveryStore) async throws(FeedError) -> EndpointStanding.Pause? {
+    /// Stores how the endpoint stands, if that has changed.
+    ///
+    /// - Parameter announce: called with a pause that has begun, until it succeeds
+    func noteStanding(in history: any DeliveryStore, announce: (EndpointStanding.Pause) async throws -> Void)
+        async throws
+    {
         let (failing, pause) = state.withLock { state in
             (state.isFailingNoted ? nil : Optional(state.failingSince), state.isPauseNoted ? nil : state.pause)
         }
@@ -237,9 +264,9 @@ final class EndpointPost: Sendable {
         }
         if let pause {
             try await history.setPause(pause, of: key, skipsWaiting: false)
+            try await announce(pause)
             state.withLock { $0.isPauseNoted = true }
         }
-        return pause
     }
 
     /// Sends nothing more.

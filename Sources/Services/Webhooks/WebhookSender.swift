@@ -2,6 +2,7 @@ package import Admission
 package import ControlPlane
 package import Feeds
 import JSON
+import Jobs
 import Leaderboards
 package import Logging
 package import NodeCalls
@@ -28,6 +29,7 @@ package struct WebhookSender: Service {
     private let messenger: any Messenger
     private let clock: any NodeClock
     private let logger: Logger
+    private let bulkheads: (fetching: Bulkhead, sending: Bulkhead, results: Bulkhead, standings: Bulkhead)
 
     package init(
         _ history: any History, endpoints: @escaping @Sendable () -> [(project: String, endpoint: WebhookEndpoint)],
@@ -51,6 +53,10 @@ package struct WebhookSender: Service {
         self.messenger = messenger
         self.clock = clock
         self.logger = logger
+        bulkheads = (
+            Bulkhead("queueing webhooks", logger: logger), Bulkhead("sending webhooks", logger: logger),
+            Bulkhead("storing webhook attempts", logger: logger), Bulkhead("storing the webhook status", logger: logger)
+        )
     }
 
     package func run() async {
@@ -80,7 +86,7 @@ package struct WebhookSender: Service {
             try await look(&round) { work in group.addTask { await work() } }
             round.problem = nil
         } catch {
-            let reason = (error as? FeedError)?.reason ?? "\(error)"
+            let reason = error.plainText
             if reason != round.problem { logger.warning("webhooks wait: \(reason)") }
             round.problem = reason
         }
@@ -112,14 +118,10 @@ package struct WebhookSender: Service {
             let standing = overview.endpoints[key] ?? EndpointStanding()
             let need = post.update(endpoint, standing, end: overview.ends[key.project] ?? .start, at: now)
             if need.fetches {
-                begin { [history, logger] in
-                    do { try await post.fetch(from: history, standing, at: now) } catch {
-                        logger.debug("events for \(key.id) can't be read now: \(error)")
-                    }
-                }
+                begin { await post.fetch(from: history, standing, at: now, within: bulkheads.fetching) }
             }
             for _ in 0..<need.senderCount {
-                begin { [history, messenger, clock] in await post.send(with: messenger, from: history, clock: clock) }
+                begin { await post.send(with: messenger, from: history, clock: clock, within: bulkheads.sending) }
             }
         }
         try await clean(&round)
@@ -137,18 +139,21 @@ package struct WebhookSender: Service {
 
     /// Stores what came of requests, all together, and pauses that have begun.
     private func note(_ posts: [EndpointKey: EndpointPost]) async throws {
-        let results = posts.values.map { ($0, $0.takeResults()) }.filter { !$1.isEmpty }
-        if !results.isEmpty {
+        _ = try await bulkheads.results.run(batch: posts.values.filter(\.hasResults), subject: \.subject) { posts in
+            let results = posts.map { ($0, $0.takeResults()) }
             do { try await history.note(results.flatMap(\.1)) } catch {
                 for (post, own) in results { post.putBack(own) }
                 throw error
             }
-            for (post, _) in results { post.settle() }
+            for post in posts { post.settle() }
         }
         for post in posts.values {
-            guard let pause = try await post.noteStanding(in: history) else { continue }
-            logger.notice("endpoint \(post.key.id) of \(post.key.project) is paused: \(pause.reason.rawValue)")
-            try await tell(of: pause, of: post.key)
+            await bulkheads.standings.run(for: post.subject) {
+                try await post.noteStanding(in: history) { pause in
+                    try await tell(of: pause, of: post.key)
+                    logger.notice("endpoint \(post.key.id) of \(post.key.project) is paused: \(pause.reason.rawValue)")
+                }
+            }
         }
     }
 
@@ -178,6 +183,6 @@ package struct WebhookSender: Service {
                 if endpoint.includes(leaderboard: delivery.leaderboard) { deliveries.append(delivery) }
             }
         }
-        if !deliveries.isEmpty { try await history.restart(deliveries) }
+        if !deliveries.isEmpty { try await history.enqueue(deliveries) }
     }
 }

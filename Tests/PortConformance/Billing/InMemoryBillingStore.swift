@@ -14,6 +14,7 @@ package final class InMemoryBillingStore: BillingStore {
         var closed = Month(day: 0)
         var budgets: [String: [MonthlyBudget]] = [:]
         var warnings: [String: Month] = [:]
+        var damaged: String?
     }
 
     private let state = Mutex(State())
@@ -78,8 +79,12 @@ package final class InMemoryBillingStore: BillingStore {
         state.withLock { $0.statements }.filter { months ~= $0.month && tenants.contains($0.tenant) }
     }
 
-    package func budgets(of tenants: [String]) -> [String: [MonthlyBudget]] {
-        state.withLock { $0.budgets }.filter { tenants.contains($0.key) && !$0.value.isEmpty }
+    /// Makes the budgets of one tenant unreadable, or of none.
+    package func damageBudgets(of tenant: String?) { state.withLock { $0.damaged = tenant } }
+
+    package func budgets(of tenants: [String]) throws(ControlError) -> [String: [MonthlyBudget]] {
+        if let damaged = state.withLock({ $0.damaged }), tenants.contains(damaged) { throw .failed("damaged") }
+        return state.withLock { $0.budgets }.filter { tenants.contains($0.key) && !$0.value.isEmpty }
     }
 
     package func setBudgets(_ budgets: [MonthlyBudget], of tenant: String, _ note: AuditNote, at now: Timestamp)

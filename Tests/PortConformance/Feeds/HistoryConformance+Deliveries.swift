@@ -55,6 +55,15 @@ extension HistoryConformance {
             try expect(waiting == [fresh, delivery(2), delivery(8)], "\(waiting)")
             try expect(try await history.deliveryOverview().endpoints[endpoint]?.revision == 1, "and it is noticed")
         },
+        Check("A notice is added once, and isn't taken for a person's request") { history in
+            var tried = delivery(1)
+            (tried.attemptCount, tried.nextAttempt) = (3, time(10))
+            try await history.enqueue([tried])
+            try await history.enqueue([delivery(1), delivery(2)])
+            try expect(try await history.waiting(for: endpoint, limit: 9) == [tried, delivery(2)], "it stays as it is")
+            let standing = try await history.deliveryOverview().endpoints[endpoint]
+            try expect(standing?.revision == 0 && standing?.noticeRevision == 2, "\(String(describing: standing))")
+        },
         Check("A pause keeps what waits, or has it forgotten") { history in
             _ = try await history.take([delivery(1)], for: endpoint, from: .start, to: .start)
             try await history.setFailing(endpoint, since: time(3))

@@ -9,7 +9,9 @@ extension HistoryConformance {
             var first = replay("r1", of: race)
             try await history.start(replay("r3", of: team))
             try await history.start(first)
-            try expect(try await history.replays() == [first, replay("r3", of: team)], "both are there")
+            try expect(try await history.replayedLeaderboards() == [race, team], "both are there")
+            try expect(try await history.replay(of: race) == first, "the first as it was stored")
+            try expect(try await history.replay(of: team) == replay("r3", of: team), "and the second")
             var slower = first
             (first.progress.place, first.progress.stage) = (EventPlace(turn: 3, number: 4), .ready)
             first.current = first.draft
@@ -23,7 +25,7 @@ extension HistoryConformance {
             try await history.remove(first)
             try expect(try await history.replay(of: race)?.id == "r2", "the newer one stays")
             try await history.remove(replay("r2", of: race))
-            try expect(try await history.replays().map(\.id) == ["r3"], "gone")
+            try expect(try await history.replayedLeaderboards() == [team], "gone")
         },
         Check("A wish for other rules is noted once, and can be taken back until it is carried out") { history in
             let key = LeaderboardKey(project: "p", id: "race")

@@ -13,9 +13,11 @@ extension HistoryConformance {
             let start = try await history.reviewPlace(of: "p")
             try await history.setReviewRules([rules[0]], of: race)
             try await history.setReviewRules(rules, of: team)
-            try expect(try await history.reviewRules() == [race: [rules[0]], team: rules], "they are replaced")
+            try expect(try await history.reviewRules(of: "p") == [race: [rules[0]], team: rules], "they are replaced")
+            try expect(try await history.reviewedProjects() == ["p"], "their project is listed once")
+            try expect(try await history.reviewRules(of: "q").isEmpty, "and no other has them")
             try await history.setReviewRules([], of: team)
-            try expect(try await history.reviewRules().keys.sorted() == [race], "and removed")
+            try expect(try await history.reviewRules(of: "p").keys.sorted() == [race], "and removed")
             try expect(try await history.reviewPlace(of: "p") == start, "the place stays")
         },
         Check("A review is stored once for each player and rule, with the place") { history in

@@ -13,7 +13,8 @@ enum HistorySchema {
         ], notedIn: "history_schema_version")
 
     private static let tables = [
-        // One row. Each transaction of a reader first increments it, so they run one after another.
+        // Each transaction of a reader first increments row 1, so they run one after another. Row 2, if there is one,
+        // has the turn up to which gaps were checked by a `HistoryRepair`.
         "CREATE TABLE history_turn (id BIGINT NOT NULL PRIMARY KEY, value BIGINT NOT NULL, log_end BIGINT)",
         "INSERT INTO history_turn (id, value) VALUES (1, 0)",
         // The last record taken of each shard. Unsigned numbers are stored with the same bits.

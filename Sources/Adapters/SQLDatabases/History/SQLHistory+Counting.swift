@@ -78,7 +78,7 @@ extension DaySums {
 }
 
 extension ScoreSpan {
-    fileprivate var values: [SQLValue] { [.number(step.rawValue), .number(start), .text(project), .text(leaderboard)] }
+    var values: [SQLValue] { [.number(step.rawValue), .number(start), .text(project), .text(leaderboard)] }
 }
 
 extension ScoreSums {

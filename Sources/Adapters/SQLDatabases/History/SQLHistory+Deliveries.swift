@@ -30,12 +30,15 @@ extension SQLHistory: DeliveryStore {
                 [.integer(end.turn), .integer(end.number)] + endpoint.values
                     + [.integer(start.turn), .integer(start.number)])
             if moved.isEmpty { return false }
-            for delivery in deliveries {
-                try connection.run(
-                    "INSERT INTO history_deliveries (\(Delivery.columns)) VALUES (\(Delivery.parameters))"
-                        + " ON CONFLICT DO NOTHING", delivery.values)
-            }
+            try connection.addMissing(deliveries)
             return true
+        }
+    }
+
+    package func enqueue(_ deliveries: [Delivery]) async throws(FeedError) {
+        try await write { (connection) throws(SQLError) in
+            try connection.addMissing(deliveries)
+            try connection.raiseRevisions(for: deliveries, by: EndpointStanding.noticeStep)
         }
     }
 
@@ -51,12 +54,7 @@ extension SQLHistory: DeliveryStore {
                         + " state = excluded.state, attempts = 0, first_attempt = NULL, next_attempt = NULL",
                     fresh.values)
             }
-            for endpoint in Set(deliveries.map(\.endpoint)).sorted() {
-                try connection.makeStanding(of: endpoint)
-                try connection.run(
-                    "UPDATE history_endpoints SET revision = revision + 1 WHERE project = $1 AND id = $2",
-                    endpoint.values)
-            }
+            try connection.raiseRevisions(for: deliveries, by: 1)
         }
     }
 
@@ -232,6 +230,23 @@ extension SQLHistory {
 }
 
 extension SQLConnection {
+    fileprivate func addMissing(_ deliveries: [Delivery]) throws(SQLError) {
+        for delivery in deliveries {
+            try run(
+                "INSERT INTO history_deliveries (\(Delivery.columns)) VALUES (\(Delivery.parameters))"
+                    + " ON CONFLICT DO NOTHING", delivery.values)
+        }
+    }
+
+    fileprivate func raiseRevisions(for deliveries: [Delivery], by step: Int64) throws(SQLError) {
+        for endpoint in Set(deliveries.map(\.endpoint)).sorted() {
+            try makeStanding(of: endpoint)
+            try run(
+                "UPDATE history_endpoints SET revision = revision + $1 WHERE project = $2 AND id = $3",
+                [.integer(step)] + endpoint.values)
+        }
+    }
+
     fileprivate func makeStanding(of endpoint: EndpointKey) throws(SQLError) {
         try run(
             "INSERT INTO history_endpoints (project, id, turn, number, revision) VALUES ($1, $2, 0, 0, 0)"
@@ -255,6 +270,9 @@ extension EndpointKey {
 }
 
 extension EndpointStanding {
+    /// Both revisions share one column, so that a node of an older version sees every change.
+    fileprivate static let noticeStep: Int64 = 1 << 24
+
     fileprivate init(_ row: inout SQLRow) throws(SQLError) {
         self.init()
         place = EventPlace(turn: try row.integer(), number: try row.integer())
@@ -264,7 +282,7 @@ extension EndpointStanding {
         if let pausedAt {
             pause = Pause(Pause.Reason(rawValue: reason ?? "") ?? .asked, at: .init(milliseconds: pausedAt))
         }
-        revision = try row.integer()
+        (noticeRevision, revision) = try row.integer().quotientAndRemainder(dividingBy: Self.noticeStep)
     }
 }
 

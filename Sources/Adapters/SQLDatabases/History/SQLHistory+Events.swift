@@ -6,26 +6,11 @@ internal import Sharding
 extension SQLHistory: EventHistory {
     package func events(_ query: EventQuery) async throws(FeedError) -> EventPage {
         try await read { (connection) throws(SQLError) in
-            let start = try connection.start(of: query)
-            var page = EventPage(end: start, hasMore: false)
-            for volume in try connection.volumes(from: start) {
-                let wanted = query.limit - page.events.count
-                let (found, cut) = try connection.search(query, behind: page.end, in: volume, limit: wanted + 1)
-                page.events += found.prefix(wanted).map(\.event)
-                page.places += found.prefix(wanted).map(\.place)
-                if found.count > wanted {
-                    if wanted > 0 { page.end = found[wanted - 1].place }
-                    page.hasMore = true
-                    return page
-                }
-                // Everything up to here has been seen, whether it matched or not.
-                if let cut {
-                    (page.end, page.hasMore) = (cut, true)
-                    return page
-                }
-                page.end = try connection.last(query, behind: page.end, in: volume)
-            }
-            return page
+            let page = try connection.storedEvents(query)
+            let duplicates = Set(try connection.duplicates(in: page, of: query.project).map(\.place))
+            if duplicates.isEmpty { return page }
+            let kept = zip(page.events, page.places).filter { !duplicates.contains($1) }
+            return EventPage(events: kept.map(\.0), places: kept.map(\.1), end: page.end, hasMore: page.hasMore)
         }
     }
 
@@ -65,8 +50,32 @@ extension SQLHistory: EventHistory {
 }
 
 extension SQLConnection {
+    /// A page that may have duplicates.
+    func storedEvents(_ query: EventQuery) throws(SQLError) -> EventPage {
+        let start = try self.start(of: query)
+        var page = EventPage(end: start, hasMore: false)
+        for volume in try volumes(from: start) {
+            let wanted = query.limit - page.events.count
+            let (found, cut) = try search(query, behind: page.end, in: volume, limit: wanted + 1)
+            page.events += found.prefix(wanted).map(\.event)
+            page.places += found.prefix(wanted).map(\.place)
+            if found.count > wanted {
+                if wanted > 0 { page.end = found[wanted - 1].place }
+                page.hasMore = true
+                return page
+            }
+            // Everything up to here has been seen, whether it matched or not.
+            if let cut {
+                (page.end, page.hasMore) = (cut, true)
+                return page
+            }
+            page.end = try last(query, behind: page.end, in: volume)
+        }
+        return page
+    }
+
     /// Where the search begins: behind the caller's place, and not before the hour of `since`.
-    fileprivate func start(of query: EventQuery) throws(SQLError) -> EventPlace {
+    func start(of query: EventQuery) throws(SQLError) -> EventPlace {
         guard let since = query.since else { return query.after }
         // Taken later than it happened, so the hour in which it happened is early enough.
         guard
@@ -79,13 +88,13 @@ extension SQLConnection {
     }
 
     /// The volumes that have events behind a place, in order.
-    fileprivate func volumes(from place: EventPlace) throws(SQLError) -> [Int64] {
+    func volumes(from place: EventPlace, through turn: Int64 = .max) throws(SQLError) -> [Int64] {
         var volumes: [(number: Int64, firstTurn: Int64)] = []
         for var row in try run("SELECT number, first_turn FROM history_volumes ORDER BY number") {
             volumes.append((try row.integer(), try row.integer()))
         }
         let first = volumes.lastIndex { $0.firstTurn <= place.turn } ?? 0
-        return volumes.dropFirst(first).map(\.number)
+        return volumes.dropFirst(first).filter { $0.firstTurn <= turn }.map(\.number)
     }
 
     private func events(

@@ -1,11 +1,34 @@
 import Cryptography
 package import Feeds
-import Leaderboards
+package import Leaderboards
 import Sharding
 
 extension SQLHistory: ReplayStore {
-    package func replays() async throws(FeedError) -> [Replay] {
-        try await read { (connection) throws(SQLError) in try connection.replays() }
+    package func replayedLeaderboards() async throws(FeedError) -> [LeaderboardKey] {
+        try await read { (connection) throws(SQLError) in
+            var keys: [LeaderboardKey] = []
+            for var row in try connection.run("SELECT project, leaderboard FROM history_replays ORDER BY 1, 2") {
+                keys.append(LeaderboardKey(project: try row.text(), id: try row.text()))
+            }
+            return keys
+        }
+    }
+
+    package func replay(of key: LeaderboardKey) async throws(FeedError) -> Replay? {
+        try await read { (connection) throws(SQLError) in
+            let rows = try connection.run(
+                "SELECT id, revision, definition, current, progress FROM history_replays"
+                    + " WHERE project = $1 AND leaderboard = $2", .text(key.project), .text(key.id))
+            guard var row = rows.first else { return nil }
+            let (id, revision) = (try row.text(), try row.integer())
+            let draft = try LeaderboardDefinition(stored: try row.text(), for: key)
+            let current = try row.optionalText()
+            let progress = try StoredDocument.value(Replay.Progress.self, try row.text())
+            var replay = Replay(key, id: id, by: draft, progress)
+            replay.revision = Int(revision)
+            if let current { replay.current = try LeaderboardDefinition(stored: current, for: key) }
+            return replay
+        }
     }
 
     package func start(_ replay: Replay) async throws(FeedError) {
@@ -53,33 +76,16 @@ extension SQLHistory: ReplayStore {
 }
 
 extension SQLConnection {
-    fileprivate func replays() throws(SQLError) -> [Replay] {
-        var replays: [Replay] = []
-        let rows = try run(
-            "SELECT project, leaderboard, id, revision, definition, current, progress FROM history_replays"
-                + " ORDER BY project, leaderboard")
-        for var row in rows {
-            let key = LeaderboardKey(project: try row.text(), id: try row.text())
-            let (id, revision) = (try row.text(), try row.integer())
-            let draft = try LeaderboardDefinition(stored: try row.text(), for: key)
-            let current = try row.optionalText()
-            let progress = try StoredDocument.value(Replay.Progress.self, try row.text())
-            var replay = Replay(key, id: id, by: draft, progress)
-            replay.revision = Int(revision)
-            if let current { replay.current = try LeaderboardDefinition(stored: current, for: key) }
-            replays.append(replay)
-        }
-        return replays
-    }
-
     /// Removes a person from what replays leave out.
     func forgetInReplays(_ user: String, of project: String) throws(SQLError) {
-        for var replay in try replays() where replay.key.project == project {
-            guard replay.progress.withoutUsers.contains(user) else { continue }
-            replay.progress.withoutUsers.removeAll { $0 == user }
+        for var row in try run("SELECT leaderboard, progress FROM history_replays WHERE project = $1", .text(project)) {
+            let leaderboard = try row.text()
+            var progress = try StoredDocument.value(Replay.Progress.self, try row.text())
+            guard progress.withoutUsers.contains(user) else { continue }
+            progress.withoutUsers.removeAll { $0 == user }
             try run(
                 "UPDATE history_replays SET progress = $1 WHERE project = $2 AND leaderboard = $3",
-                .text(StoredDocument.text(replay.progress)), .text(project), .text(replay.key.id))
+                .text(StoredDocument.text(progress)), .text(project), .text(leaderboard))
         }
     }
 }

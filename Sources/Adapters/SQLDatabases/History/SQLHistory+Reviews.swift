@@ -3,11 +3,23 @@ package import Feeds
 package import Leaderboards
 
 extension SQLHistory: ReviewStore {
-    package func reviewRules() async throws(FeedError) -> [LeaderboardKey: [ReviewRule]] {
+    package func reviewedProjects() async throws(FeedError) -> [String] {
+        try await read { (connection) throws(SQLError) in
+            var projects: [String] = []
+            for var row in try connection.run("SELECT DISTINCT project FROM history_rules ORDER BY project") {
+                projects.append(try row.text())
+            }
+            return projects
+        }
+    }
+
+    package func reviewRules(of project: String) async throws(FeedError) -> [LeaderboardKey: [ReviewRule]] {
         try await read { (connection) throws(SQLError) in
             var rules: [LeaderboardKey: [ReviewRule]] = [:]
-            for var row in try connection.run("SELECT project, leaderboard, rules FROM history_rules") {
-                let key = LeaderboardKey(project: try row.text(), id: try row.text())
+            for var row in try connection.run(
+                "SELECT leaderboard, rules FROM history_rules WHERE project = $1", .text(project))
+            {
+                let key = LeaderboardKey(project: project, id: try row.text())
                 rules[key] = try ReviewRule.all(in: try row.text())
             }
             return rules

@@ -99,7 +99,8 @@ extension Timestamp {
 
 extension SQLConnection {
     /// Waits for other readers' transactions.
-    fileprivate func beginTurn() throws(SQLError) -> Int64 {
+    @discardableResult
+    func beginTurn() throws(SQLError) -> Int64 {
         guard
             var row = try run("UPDATE history_turn SET value = value + 1 WHERE id = 1 RETURNING value").first
         else { throw .failed("the history has no counter of its transactions") }

@@ -136,8 +136,10 @@ package struct EndpointStanding: Hashable, Sendable {
     /// No request has succeeded since.
     package var failingSince: Timestamp?
     package var pause: Pause?
-    /// Changes whenever something is to be sent that isn't behind the place, or the pause.
+    /// Changes when a person wants something sent, and with the pause.
     package var revision: Int64 = 0
+    /// Changes when notices are added.
+    package var noticeRevision: Int64 = 0
 
     package init() {}
 }

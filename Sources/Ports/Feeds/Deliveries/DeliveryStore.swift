@@ -15,7 +15,10 @@ package protocol DeliveryStore: Sendable {
         _ deliveries: [Delivery], for endpoint: EndpointKey, from start: EventPlace, to end: EventPlace
     ) async throws(FeedError) -> Bool
 
-    /// Restarts deliveries, whatever became of them before, and adds those that are missing.
+    /// Adds deliveries of notices. Leaves those that it has already as they are.
+    func enqueue(_ deliveries: [Delivery]) async throws(FeedError)
+
+    /// Restarts deliveries at a person's request, whatever became of them before, and adds those that are missing.
     func restart(_ deliveries: [Delivery]) async throws(FeedError)
 
     /// Stores what came of requests: how their deliveries stand now, and the attempts.

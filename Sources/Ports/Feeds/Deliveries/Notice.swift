@@ -10,7 +10,7 @@ package struct Notice: Hashable, Sendable {
         case limitReached = "limit.reached"
     }
 
-    /// Stores notices for the endpoints that want them. A notice that is posted again is sent again, with its id.
+    /// Stores notices for the endpoints that want them. Posting a notice again changes nothing.
     package typealias Post = @Sendable ([Notice]) async throws -> Void
 
     package var kind: Kind

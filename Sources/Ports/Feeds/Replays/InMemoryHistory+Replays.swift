@@ -1,7 +1,11 @@
+package import Leaderboards
+
 extension InMemoryHistory: ReplayStore {
-    package func replays() async throws(FeedError) -> [Replay] {
-        try withReplays { replays in replays.values.sorted { $0.key < $1.key } }
+    package func replayedLeaderboards() async throws(FeedError) -> [LeaderboardKey] {
+        try withReplays { $0.keys.sorted() }
     }
+
+    package func replay(of key: LeaderboardKey) async throws(FeedError) -> Replay? { try withReplays { $0[key] } }
 
     package func start(_ replay: Replay) async throws(FeedError) {
         try withReplays { replays in replays[replay.key] = replay }

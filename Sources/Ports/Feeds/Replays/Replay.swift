@@ -66,6 +66,8 @@ package struct Replay: Hashable, Sendable {
         /// The version with which both have changed places. The draft has everything before.
         package var exchangedVersion: UInt32?
         package var problem: String?
+        /// Whether only nodes that skip duplicate events have filled the draft. Other nodes drop the field.
+        package var skipsDuplicates: Bool?
 
         package init(at now: Timestamp) {
             startedAt = now.milliseconds
@@ -101,6 +103,18 @@ extension Replay {
             gaps.append("Scores that changed no entry weren't kept, since the project's setting history isn't all.")
         }
         return gaps
+    }
+
+    /// Whether the draft may have counted a duplicate event at or after a place.
+    package func mayHaveDuplicates(from place: EventPlace) -> Bool {
+        progress.skipsDuplicates != true && [.filling, .ready].contains(progress.stage) && progress.place >= place
+    }
+
+    /// Has the draft filled again from the start. Returns false if it has been adopted, or may have been.
+    package mutating func rebuild() -> Bool {
+        if progress.isAdopted || progress.isEnteringNews { return false }
+        progress.stage = .new
+        return true
     }
 
     /// In one word.

@@ -2,8 +2,10 @@ package import Leaderboards
 
 /// Keeps how far rankings by other rules are. It is part of a history, from which they are made.
 package protocol ReplayStore: Sendable {
-    /// Those of all projects, in the order of their leaderboards.
-    func replays() async throws(FeedError) -> [Replay]
+    /// The leaderboards of all projects that have a replay, in order.
+    func replayedLeaderboards() async throws(FeedError) -> [LeaderboardKey]
+
+    func replay(of key: LeaderboardKey) async throws(FeedError) -> Replay?
 
     /// Begins a replay. One of the same leaderboard is forgotten.
     func start(_ replay: Replay) async throws(FeedError)
@@ -15,10 +17,6 @@ package protocol ReplayStore: Sendable {
 }
 
 extension ReplayStore {
-    package func replay(of key: LeaderboardKey) async throws(FeedError) -> Replay? {
-        try await replays().first { $0.key == key }
-    }
-
     /// Asks for the new rules, or for the former ones. Nothing happens if the leaderboard has them.
     ///
     /// Returns nil if the replay is gone.

@@ -47,8 +47,8 @@ extension Visit {
     /// Whether a leaderboard of the project has a rule. The rules of a deleted one don't count.
     func hasReviewRules() async throws -> Bool {
         guard let history = dashboard.history, let project else { return false }
-        let all = try await history.reviewRules()
-        for (board, rules) in all where board.project == project.id.text && !rules.isEmpty {
+        let all = try await history.reviewRules(of: project.id.text)
+        for (board, rules) in all where !rules.isEmpty {
             do throws(ServiceError) {
                 _ = try await service.describe(board)
                 return true

@@ -17,7 +17,7 @@ extension Visit {
 
     /// The rules of each leaderboard. With `after`, the rest of the list.
     func reviewRulesPage() async throws -> HTML {
-        let all = try await reviewStore().reviewRules()
+        let all = try await reviewStore().reviewRules(of: project?.id.text ?? "")
         let listing = try await leaderboards(after: query["after"], limit: Self.checkedBoardCountMax)
         let rows: [HTML] = listing.items.map { board in
             if board.definition.isPlainSet {
@@ -49,7 +49,7 @@ extension Visit {
 
     func reviewRulesPage(_ id: String) async throws -> HTML {
         let definition = try await checkedDefinition(of: id)
-        let rules = try await reviewStore().reviewRules()[key(id)] ?? []
+        let rules = try await reviewStore().reviewRules(of: key(id).project)[key(id)] ?? []
         let main: HTML =
             mayChange
             ? rulesForm(rules, of: id, definition)
@@ -119,7 +119,7 @@ extension Visit {
         do throws(WrongField) { rules = try ReviewRule.all(in: form) } catch {
             throw DashboardProblem(422, error.words)
         }
-        let old = try await store.reviewRules()[key(id)] ?? []
+        let old = try await store.reviewRules(of: key(id).project)[key(id)] ?? []
         try await store.setReviewRules(rules, of: key(id))
         try await desk.note("review.rules", id, in: project)
         return dashboard.redirect(to: "\(reviewRulesAddress(of: id))?done=change&\(encoded(old))")

@@ -19,7 +19,7 @@ extension GatewayResponder {
     func rules(_ inquiry: Inquiry, _ match: Route.Match) async throws -> Response {
         let key = try inquiry.key(match)
         _ = try await service.describe(key)
-        return answer(try await reading { try await $0.reviewRules()[key] ?? [] })
+        return answer(try await reading { try await $0.reviewRules(of: key.project)[key] ?? [] })
     }
 
     /// `PUT /v1/leaderboards/{id}/rules`

@@ -16,6 +16,8 @@ struct DeliveryQueue {
     private(set) var events: Set<String> = []
     /// Those that aren't sent any more when it is their turn.
     private var unwanted: Set<String> = []
+    /// Those that `recover` has brought forward since their last scheduled attempt.
+    private var advanced: Set<String> = []
     /// Nothing is sent before: the endpoint wants a rest.
     private var restsUntil = Timestamp(milliseconds: .min)
     var isOrdered: Bool
@@ -87,8 +89,10 @@ struct DeliveryQueue {
     mutating func finish(_ sending: Sending, _ delivery: Delivery) {
         let lane = sending.lane
         lanes[lane]!.removeFirst()
+        if delivery.attemptCount != sending.delivery.attemptCount { advanced.remove(delivery.event) }
         if unwanted.remove(delivery.event) != nil || delivery.state != .waiting {
             events.remove(delivery.event)
+            advanced.remove(delivery.event)
         } else if delivery.isLate, case .leaderboard = lane {
             add(delivery, to: .alone(delivery.event))
         } else {
@@ -100,15 +104,31 @@ struct DeliveryQueue {
     /// Drops all others but those that are under way.
     mutating func keep(_ wanted: Set<String>) {
         unwanted = events.subtracting(wanted)
-        hurry()
+        bringForward(unwanted)
     }
 
     mutating func rest(until time: Timestamp) { restsUntil = max(restsUntil, time) }
 
-    /// Lets everything be sent now, since the endpoint takes messages again.
+    /// Lets everything be sent now, because a person wants it.
     mutating func hurry() {
         restsUntil = Timestamp(milliseconds: .min)
-        turns = Heap(turns.unordered.map { Turn(at: restsUntil, number: $0.number, lane: $0.lane) })
+        bringForward(events)
+    }
+
+    /// Lets deliveries be sent ahead of their time, since the endpoint takes messages again. Each gets one such attempt
+    /// for each wait, because the endpoint may refuse just that one. A rest still holds.
+    mutating func recover() {
+        let waiting = turns.unordered.map { lanes[$0.lane]!.first!.event }
+        bringForward(Set(waiting).subtracting(advanced))
+        advanced.formUnion(waiting)
+    }
+
+    private mutating func bringForward(_ chosen: Set<String>) {
+        var all = turns.unordered
+        for index in all.indices where chosen.contains(lanes[all[index].lane]!.first!.event) {
+            all[index].at = Timestamp(milliseconds: .min)
+        }
+        turns = Heap(all)
     }
 }
 

@@ -29,12 +29,16 @@ enum DeliverySchedule {
 }
 
 extension Delivery {
-    /// How it stands after an attempt.
+    /// How it stands after an attempt. One that fails ahead of its time doesn't advance the schedule.
     func after(_ answer: Answer, at time: Timestamp, jitter: Double) -> Delivery {
         var next = self
+        next.last = answer.result
+        if let due = nextAttempt, time < due, !answer.isSuccess, !answer.isFinal {
+            next.nextAttempt = max(due, DeliverySchedule.rest(answer, at: time) ?? due)
+            return next
+        }
         next.attemptCount += 1
         next.firstAttempt = firstAttempt ?? time
-        next.last = answer.result
         next.nextAttempt = nil
         if answer.isSuccess {
             next.state = .delivered

@@ -1,0 +1,165 @@
+internal import EventDocuments
+package import Feeds
+package import Leaderboards
+internal import Sharding
+
+extension SQLHistory {
+    /// How many events one step looks at.
+    private static let repairCountMax = 500
+
+    /// Returns nil unless a gap is unchecked and has changed since the previous pass.
+    package func beginRepair(after previous: HistoryRepair?) async throws(FeedError) -> HistoryRepair? {
+        let known = Set((previous?.gaps ?? [:]).values.joined())
+        return try await read { (connection) throws(SQLError) -> HistoryRepair? in
+            let gaps = try connection.uncheckedGaps()
+            if known.isSuperset(of: gaps) { return nil }
+            var projects: [String] = []
+            for var row in try connection.run("SELECT project FROM history_projects") {
+                projects.append(try row.text())
+            }
+            var turn = try connection.run("SELECT value FROM history_turn WHERE id = 1")
+            return HistoryRepair(gaps, lastTurn: try turn[0].integer(), projects: projects)
+        }
+    }
+
+    /// Repairs the next events of a project.
+    package func advance(_ repair: inout HistoryRepair, in project: String, zone: TimeZoneRules) async throws(FeedError)
+    {
+        guard var scan = repair.scans[project] else { return }
+        var query = EventQuery(project: project)
+        (query.after, query.limit) = (scan.place, Self.repairCountMax)
+        let (page, duplicates) = try await read { [query] (connection) throws(SQLError) in
+            let page = try connection.storedEvents(query)
+            return (page, try connection.duplicates(in: page, of: project))
+        }
+        // First: once the duplicates are gone, nothing says that a draft has them.
+        for (id, own) in Dictionary(grouping: duplicates, by: \.event.leaderboard) {
+            let key = LeaderboardKey(project: project, id: id)
+            if try await !rebuildDraft(of: key, ifPast: own[0].place) { repair.doubtful.insert(key) }
+        }
+        if !duplicates.isEmpty {
+            repair.removedCount += try await write { (connection) throws(SQLError) in
+                try connection.remove(duplicates, of: project, zone: zone)
+            }
+        }
+        let removed = Set(duplicates.map(\.place))
+        for (event, place) in zip(page.events, page.places) where !removed.contains(place) {
+            do throws(SQLError) { repair.note(try EventOrigin(event.id), at: place) } catch { throw error.forReaders }
+            if event.type.isScore { scan.minutes[Int(event.at.milliseconds / 60_000), default: 0] += 1 }
+        }
+        scan.place = page.end
+        let isDone = !page.hasMore || page.end.turn > repair.lastTurn
+        if isDone {
+            try await write { [minutes = scan.minutes] (connection) throws(SQLError) in
+                try connection.beginTurn()
+                try connection.lowerPeaks(of: project, counted: minutes, zone: zone)
+            }
+        }
+        repair.scans[project] = isDone ? nil : scan
+    }
+
+    /// Removes the gaps that are left without any event of another log. Precondition: no project is left.
+    package func finish(_ repair: HistoryRepair) async throws(FeedError) {
+        precondition(repair.scans.isEmpty)
+        try await write { (connection) throws(SQLError) in
+            for (gap, record) in repair.passedGaps {
+                try connection.run(
+                    "DELETE FROM history_gaps WHERE shard = $1 AND turn = $2 AND first_record > $3",
+                    .integer(gap.shard), .integer(gap.turn), .integer(record))
+            }
+            try MergedTable("history_turn", key: ["id"], ["value": .greatest])
+                .merge([[.integer(2), .integer(repair.checkedTurn)]], connection)
+        }
+    }
+
+    /// Lets a replay start again if it may have counted a duplicate. Returns false if it is too late for that.
+    private func rebuildDraft(of key: LeaderboardKey, ifPast place: EventPlace) async throws(FeedError) -> Bool {
+        while var replay = try await replay(of: key), replay.mayHaveDuplicates(from: place) {
+            guard replay.rebuild() else { return false }
+            if try await update(&replay) { break }
+        }
+        return true
+    }
+}
+
+extension SQLConnection {
+    fileprivate func uncheckedGaps() throws(SQLError) -> [HistoryRepair.Gap] {
+        var gaps: [HistoryRepair.Gap] = []
+        for var row in try run(
+            "SELECT shard, turn, last_record, record - last_record FROM history_gaps JOIN history_places USING (shard)"
+                + " WHERE \(HistorySchema.isUncheckedGap) ORDER BY turn")
+        {
+            gaps.append(
+                HistoryRepair.Gap(
+                    shard: try row.integer(), turn: try row.integer(), lastRecord: try row.integer(),
+                    isPassed: try row.integer() >= 0))
+        }
+        return gaps
+    }
+
+    /// Returns how many were still there. Precondition: there is at least one, and they are in order.
+    fileprivate func remove(
+        _ duplicates: [DuplicateEvent], of project: String, zone: TimeZoneRules
+    ) throws(SQLError) -> Int {
+        try beginTurn()
+        var removed: [EventDocument] = []
+        for volume in try volumes(from: duplicates[0].place, through: duplicates.last!.place.turn) {
+            for duplicate in duplicates {
+                let found = try run(
+                    "DELETE FROM history_events_\(volume) WHERE project = $1 AND turn = $2 AND number = $3 RETURNING id",
+                    [.text(project)] + duplicate.place.values)
+                if !found.isEmpty { removed.append(duplicate.event) }
+            }
+        }
+        try uncount(removed, of: project, zone: zone)
+        try narrowGaps(by: duplicates)
+        try moveDeliveries(from: duplicates, of: project)
+        try correctEnd(of: project)
+        return removed.count
+    }
+
+    /// An id has the hash of all records up to its own. So a duplicate proves that both readings agree up to there.
+    private func narrowGaps(by duplicates: [DuplicateEvent]) throws(SQLError) {
+        let lasts = Dictionary(duplicates.map { ([$0.origin.shard, $0.place.turn], $0) }) { $1 }
+        for last in lasts.values {
+            try run(
+                "UPDATE history_gaps SET first_record = $1 WHERE shard = $2 AND turn >= $3 AND turn <= $4"
+                    + " AND first_record < $1 AND \(HistorySchema.isUncheckedGap)",
+                [last.origin.record + 1, last.origin.shard, last.original.turn, last.place.turn].map(SQLValue.integer))
+        }
+    }
+
+    /// A delivery finds its event by the place.
+    private func moveDeliveries(from duplicates: [DuplicateEvent], of project: String) throws(SQLError) {
+        let originals = Dictionary(uniqueKeysWithValues: duplicates.map { ($0.place, $0.original) })
+        for var row in try run(
+            "SELECT turn, number, endpoint, event FROM history_deliveries WHERE project = $1 AND turn >= $2 AND turn <= $3",
+            .text(project), .integer(duplicates[0].place.turn), .integer(duplicates.last!.place.turn))
+        {
+            let place = EventPlace(turn: try row.integer(), number: try row.integer())
+            guard let original = originals[place] else { continue }
+            let key: [SQLValue] = [.text(project), .text(try row.text()), .text(try row.text())]
+            try run(
+                "UPDATE history_deliveries SET turn = $1, number = $2 WHERE project = $3 AND endpoint = $4 AND event = $5",
+                original.values + key)
+        }
+    }
+
+    /// Webhooks and the publisher would keep looking for a last event that is gone.
+    private func correctEnd(of project: String) throws(SQLError) {
+        for volume in try volumes(from: .start).reversed() {
+            let rows = try run(
+                "SELECT turn, number FROM history_events_\(volume) WHERE project = $1"
+                    + " ORDER BY turn DESC, number DESC LIMIT 1", .text(project))
+            guard var last = rows.first else { continue }
+            try run(
+                "UPDATE history_projects SET turn = $1, number = $2 WHERE project = $3", .integer(try last.integer()),
+                .integer(try last.integer()), .text(project))
+            return
+        }
+    }
+}
+
+extension EventPlace {
+    fileprivate var values: [SQLValue] { [.integer(turn), .integer(number)] }
+}

@@ -1,0 +1,121 @@
+import Analytics
+import EventDocuments
+import Feeds
+import Leaderboards
+import LogRecords
+import Logging
+import LoggingSupport
+import NodeCalls
+import Publishing
+import Replaying
+import Reviewing
+import Sampling
+import Sharding
+import Testing
+
+struct JobIsolationTests {
+    private let log = KeptLog(.warning)
+    private let stage: TwoProjects
+    private var history: InMemoryHistory { stage.history }
+
+    init() async throws {
+        stage = try await TwoProjects()
+        let rules = [ReviewRule(.beyond, 30, .hide), ReviewRule(.pace, 1), ReviewRule(.outlier, 10)]
+        for key in stage.keys { try await stage.history.setReviewRules(rules, of: key) }
+        try await stage.score("eve")
+    }
+
+    private var reviewer: Reviewer { Reviewer(history, of: stage, post: { _ in }, logger: log.logger) }
+    private var replayer: Replayer {
+        Replayer(history, of: stage, choosing: { _ in .all }, now: { [stage] in stage.now }, logger: log.logger)
+    }
+
+    /// For each review, whether it hides its player.
+    private func reviews(of project: String) async throws -> [Bool] {
+        try await history.reviews(ReviewQuery(project: project)).map(\.hides)
+    }
+
+    @Test func `Reviews continue with other projects, and catch up without counting a score twice`() async throws {
+        var judges: [String: [LeaderboardKey: ScoreJudge]] = [:]
+        stage.fail(writes: .noSpace)
+        try await reviewer.check(&judges)
+        #expect(try await reviews(of: "a") == [])
+        #expect(try await reviews(of: "b") == [true])
+        #expect(log.lines == ["checking scores failed for project a and will be retried: the disk is full"])
+        stage.fail()
+        try await reviewer.check(&judges)
+        #expect(try await reviews(of: "a") == [true])
+        #expect(try stage.shard.hiddenMembers(of: stage.keys[0], after: nil, limit: 9, now: stage.now).count == 1)
+    }
+
+    @Test func `A player who can't be hidden is noted instead`() async throws {
+        var judges: [String: [LeaderboardKey: ScoreJudge]] = [:]
+        stage.fail(writes: .refused(.limitReached(what: "hidden users", limit: 5)))
+        try await reviewer.check(&judges)
+        #expect(try await reviews(of: "a") == [false])
+        #expect(log.text.contains("of a/race can't hide its player: at most 5 hidden users are allowed"))
+    }
+
+    @Test func `A sorted set under a deleted leaderboard's name blocks neither checks nor decisions`() async throws {
+        var judges: [String: [LeaderboardKey: ScoreJudge]] = [:]
+        try await reviewer.check(&judges)
+        try await stage.score("bob")
+        try stage.replaceWithSortedSet(stage.keys[0])
+        try await reviewer.check(&judges)
+        let found = try await history.reviews(ReviewQuery(project: "a"))
+        try #require(found.count == 2 && log.lines == [])
+        #expect(try await stage.decide(found[0], .kept, nil, in: history)?.state == .kept)
+    }
+
+    @Test(arguments: [ServiceError.noSpace, .refused(.objection(.busy))])
+    func `Replays continue with other projects, and catch up`(error: ServiceError) async throws {
+        for key in stage.keys {
+            try await history.start(Replay(key, id: "r", by: stage.definition, .init(at: stage.now)))
+        }
+        stage.fail(writes: error)
+        try await replayer.advance()
+        #expect(try await history.replay(of: stage.keys[0])?.progress.stage == .new)
+        #expect(try await history.replay(of: stage.keys[1])?.progress.stage == .filling)
+        #expect(log.lines.count == 1 && log.text.contains("leaderboard race of project a"))
+        stage.fail()
+        try await replayer.advance()
+        #expect(try await history.replay(of: stage.keys[0])?.progress.stage == .filling)
+    }
+
+    @Test func `A draft that may have duplicates is rebuilt once before it is adopted`() async throws {
+        var part = FeedPart(
+            shard: ShardID(1), after: nil, place: ShardPoint(position: .start, number: 2, hash: .zero, epoch: 1))
+        part.gap = FeedGap(records: 1...2, reason: .otherHistory)
+        _ = try await history.take([part], upTo: nil, at: stage.now)
+        var progress = Replay.Progress(at: stage.now)
+        (progress.stage, progress.isExchanging) = (.ready, true)
+        try await history.start(Replay(stage.keys[0], id: "r", by: stage.definition, progress))
+        try await replayer.advance()
+        progress = try #require(try await history.replay(of: stage.keys[0])).progress
+        #expect(progress.stage == .filling && progress.attempt == 1 && progress.isExchanging)
+    }
+
+    @Test func `Sampling continues with other projects, and catches up`() async throws {
+        let sampler = SpreadSampler(history, of: stage, logger: log.logger) { _ in .utc }
+        var progress = SpreadSampler.Progress()
+        let today = stage.now.day...stage.now.day
+        stage.fail(reads: .corrupted("damaged"))
+        try await sampler.sample(&progress, at: stage.now)
+        #expect(try await history.spreads(of: stage.keys[1], days: today).count == 1)
+        #expect(log.lines == ["sampling distributions failed for project a and will be retried: damaged"])
+        stage.fail()
+        try await sampler.sample(&progress, at: stage.now)
+        #expect(try await history.spreads(of: stage.keys[0], days: today).count == 1)
+    }
+
+    @Test func `Publishing continues with other projects, and catches up`() async throws {
+        let publisher = EventPublisher(history, to: stage, logger: log.logger)
+        var places: [String: EventPlace] = [:]
+        stage.fail(writes: .noSpace)
+        try await publisher.publish(&places)
+        #expect(stage.published == ["b"] && log.text.contains("project a"))
+        stage.fail()
+        try await publisher.publish(&places)
+        #expect(stage.published == ["b", "a"])
+    }
+}

@@ -54,7 +54,7 @@ extension ShardActor {
     func read(_ work: any ShardWork) {
         var record = makeRecord()
         work.run(ShardStep(shard: shard, seed: nextSeed(), waiting: nil), into: &record)
-        assert(record.isEmpty)
+        precondition(record.isEmpty)
     }
 
     /// Waits in a background task of the node.

@@ -198,7 +198,7 @@ extension Board {
         ranking.representAll(in: self)
         for slice in slices { slice.representAll(in: self) }
         content = try ContentHash(from: &reader)
-        assert(content == countedContent, "the folded entries are incomplete")
+        precondition(content == countedContent, "the folded entries are incomplete")
     }
 
     private var countedContent: ContentHash {

@@ -17,14 +17,17 @@ let language: [SwiftSetting] = [
     .enableUpcomingFeature("InferIsolatedConformances"),
 ]
 
-/// Overlapping accesses to memory are looked for in debug builds, which all tests run on. In release builds the looking took
+/// Overlapping accesses to memory are looked for in debug builds, which `make check` tests. In release builds the looking took
 /// a twentieth of a command's time (docs/decisions/0010).
 let unchecked: [SwiftSetting] = [
     .unsafeFlags(["-enforce-exclusivity=unchecked"], .when(configuration: .release))
 ]
 
+/// Tests link the same optimised modules as the programs that ship, so everything is compiled once.
+let testable: [SwiftSetting] = [.unsafeFlags(["-enable-testing"], .when(configuration: .release))]
+
 /// What every Swift target of the package is compiled with.
-let shared: [SwiftSetting] = language + strict + unchecked
+let shared: [SwiftSetting] = language + strict + unchecked + testable
 
 /// For what simulations and models run millions of times: optimized for `make check` as well, with all checks of a debug build.
 let optimized = [
@@ -754,7 +757,8 @@ let package = Package(
         .testTarget(
             name: "WebhooksTests",
             dependencies: [
-                "JSON", "Webhooks", "Admission", "ControlPlane", "EventDocuments", "Feeds", "Leaderboards",
+                "TestSupport", "JSON", "Webhooks", "Admission", "ControlPlane", "EventDocuments", "Feeds",
+                "Leaderboards",
                 "LogRecords", "NodeCalls", "Sharding", logging,
             ],
             swiftSettings: shared),
@@ -810,9 +814,27 @@ let package = Package(
                 "Webhooks/requirements.txt",
             ],
             swiftSettings: shared),
-        .testTarget(name: "ArchitectureTests", dependencies: ["LaureldSettings"], swiftSettings: shared),
+        .testTarget(
+            name: "ArchitectureTests", dependencies: ["LaureldSettings", "TestSupport"], swiftSettings: shared),
     ]
 )
+
+for target in package.targets {
+    if target.type == .executable {
+        // With Swift's libraries in the program, calls to them are shorter, and it runs where Swift isn't installed.
+        // `--static-swift-stdlib` would also apply to the tests, and Swift Testing has no static library.
+        target.swiftSettings?.append(.unsafeFlags(["-static-stdlib"], .when(configuration: .release)))
+        target.linkerSettings = [.unsafeFlags(["-static-stdlib"], .when(configuration: .release))]
+    } else if target.isTest || target.name.hasSuffix("Support") || target.name == "PortConformance" {
+        // Optimising test code takes longer than running it.
+        target.swiftSettings?.append(.unsafeFlags(["-Onone", "-Xfrontend", "-gnone"], .when(configuration: .release)))
+    }
+}
+
+// No test runs the benchmarks, so `make test` leaves them to `make check`.
+if Context.environment["LAUREL_BENCHMARKS"] == "0" {
+    package.targets.removeAll { ["laurel-bench", "laurel-gossip", "laurel-bare-handler"].contains($0.name) }
+}
 
 // `make fuzz` sets it, and what the fuzzer needs of the compiler: nothing else can be built that way.
 if Context.environment["LAUREL_FUZZ"] == "1" {

@@ -24,7 +24,6 @@ import argparse
 import http.client
 import json
 import os
-import random
 import secrets
 import shlex
 import shutil
@@ -36,26 +35,13 @@ import time
 from collections.abc import Callable, Iterable
 from typing import Any, TypeVar
 
+from ports import free_ports
+
 HERE = os.path.dirname(os.path.abspath(__file__))
 SERVERS = 3
 
 Document = dict[str, Any]
 Found = TypeVar("Found")
-
-
-def free_ports(count: int) -> list[int]:
-    """Free ports, below those that the kernel uses for outgoing connections, which could be taken before the server starts."""
-    ports = []
-    for port in random.sample(range(10_240, 32_768), 4096):
-        with socket.socket() as probe:
-            try:
-                probe.bind(("127.0.0.1", port))
-            except OSError:
-                continue
-        ports.append(port)
-        if len(ports) == count:
-            return ports
-    sys.exit("no ports are free")
 
 
 def status(port: int, path: str) -> int | None:

@@ -1,3 +1,4 @@
+import TestSupport
 import Foundation
 import Testing
 
@@ -7,19 +8,9 @@ struct ScriptTests {
     private let directory = FileManager.default.temporaryDirectory.appending(path: "laurel-scripts-\(UUID())").path()
 
     /// Runs a script of `.ci` in an empty directory. Returns its exit code, and its output with its errors.
-    private func run(_ script: String, _ arguments: String...) throws -> (status: Int32, text: String) {
+    private func run(_ script: String, _ arguments: String...) throws -> (status: ChildProcess.Status, text: String) {
         try FileManager.default.createDirectory(atPath: directory, withIntermediateDirectories: true)
-        let process = Process()
-        process.executableURL = URL(filePath: Repository.root.path() + ".ci/" + script)
-        process.arguments = arguments
-        process.currentDirectoryURL = URL(filePath: directory)
-        let pipe = Pipe()
-        process.standardOutput = pipe
-        process.standardError = pipe
-        try process.run()
-        let text = String(decoding: pipe.fileHandleForReading.readDataToEndOfFile(), as: UTF8.self)
-        process.waitUntilExit()
-        return (process.terminationStatus, text)
+        return try ChildProcess.run([Repository.root.path() + ".ci/" + script] + arguments, directory: directory)
     }
 
     /// A build that fails the first time, for this reason.
@@ -32,7 +23,7 @@ struct ScriptTests {
         defer { try? FileManager.default.removeItem(atPath: directory) }
         let build = build(failingWith: "input file '/a/.build/checkouts/b/Package.swift' was modified during the build")
         let (status, text) = try run("retry", "/bin/bash", "-c", build)
-        #expect(status == 0)
+        #expect(status == .exited(0))
         #expect(text.split(separator: "\n").count { $0 == "building" } == 2, "\(text)")
     }
 
@@ -40,23 +31,19 @@ struct ScriptTests {
     func otherFailure() throws {
         defer { try? FileManager.default.removeItem(atPath: directory) }
         let (status, text) = try run("retry", "/bin/bash", "-c", build(failingWith: "cannot find 'a' in scope"))
-        #expect(status == 1)
+        #expect(status == .exited(1))
         #expect(text.split(separator: "\n").count { $0 == "building" } == 1, "\(text)")
     }
 
     @Test("A stripped program keeps the names of its functions, and names the file with its debug information")
     func strip() throws {
-        let tools = ["/usr/bin/gcc", "/usr/bin/objcopy"]
-        guard tools.allSatisfy(FileManager.default.isExecutableFile(atPath:)) else {
-            return print("SKIPPED: gcc or objcopy is missing")
-        }
         defer { try? FileManager.default.removeItem(atPath: directory) }
         let source = "int answer(void) { return 42; } int main(void) { return answer(); }"
-        #expect(try run("retry", "/bin/bash", "-c", "echo '\(source)' | gcc -g -x c - -o program").status == 0)
+        #expect(try run("retry", "/bin/bash", "-c", "echo '\(source)' | gcc -g -x c - -o program").status == .exited(0))
         // The second time it is up to date.
         for _ in 0..<2 {
             let (status, text) = try run("strip", "program", "bin")
-            #expect(status == 0 && text == "", "\(text)")
+            #expect(status == .exited(0) && text == "", "\(text)")
         }
         func has(_ text: String, in file: String) throws -> Bool {
             try Data(contentsOf: URL(filePath: directory + file)).range(of: Data(text.utf8)) != nil
@@ -65,6 +52,6 @@ struct ScriptTests {
         #expect(try has("answer", in: "/bin/program"))
         #expect(try !has("debug_info", in: "/bin/program"))
         #expect(try has("debug_info", in: "/bin/program.debug"))
-        #expect(try run("retry", directory + "/bin/program").status == 42)
+        #expect(try run("retry", directory + "/bin/program").status == .exited(42))
     }
 }

@@ -32,12 +32,7 @@ struct ConformanceTests {
 
     @Test("in files, written through a ring", arguments: CommitLogConformance.checks)
     func ring(_ check: CommitLogConformance.Check) async throws {
-        do throws(SystemError) {
-            _ = try PosixFileSystem().makeRing()
-        } catch {
-            print("skipped: no io_uring here (\(error))")
-            return
-        }
+        try skip(unless: (try? PosixFileSystem().makeRing()) != nil, needs: "io_uring")
         try await run(check, .ring)
     }
 

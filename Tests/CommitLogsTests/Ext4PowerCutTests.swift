@@ -14,7 +14,7 @@ struct Ext4PowerCutTests {
         "under load keeps every acknowledged record",
         arguments: [SegmentedLogOptions.WriteMethod.plain, .ring, .automatic])
     func underLoad(_ method: SegmentedLogOptions.WriteMethod) async throws {
-        guard let image = try DiskImage(.ext4, megabytes: 96) else { return }
+        let image = try DiskImage(.ext4, megabytes: 96)
         defer { image.remove() }
         var options = SegmentedLogOptions()
         options.segmentByteCount = 1 << 20

@@ -123,7 +123,7 @@ struct FullDiskTests {
 
     @Test("on a real file system", arguments: [DiskImage.Kind.ext4, .btrfs], [WriteMethod.plain, .ring])
     func real(_ kind: DiskImage.Kind, _ method: WriteMethod) async throws {
-        guard let image = try DiskImage(kind, megabytes: 160) else { return }
+        let image = try DiskImage(kind, megabytes: 160)
         defer { image.remove() }
         var options = SegmentedLogOptions()
         options.segmentByteCount = 4 << 20
@@ -166,7 +166,7 @@ struct FullDiskTests {
     @Test("a start on a full file system says what to do, changes nothing, and works once there is space")
     func start() async throws {
         for kind in [DiskImage.Kind.ext4, .btrfs] {
-            guard let image = try DiskImage(kind, megabytes: 160) else { continue }
+            let image = try DiskImage(kind, megabytes: 160)
             defer { image.remove() }
             var options = SegmentedLogOptions()
             options.segmentByteCount = 4 << 20

@@ -9,7 +9,7 @@ the old one must have everything, and go on. FOLDER/logs has what the nodes said
 """
 
 import argparse
-import importlib.util
+import importlib
 import itertools
 import re
 import shutil
@@ -32,12 +32,8 @@ SHARDS = 16
 
 def launcher() -> Any:
     """cluster/launch.py, which is a program."""
-    path = Path(__file__).resolve().parents[2] / "cluster" / "launch.py"
-    spec = importlib.util.spec_from_file_location("launch", path)
-    assert spec is not None and spec.loader is not None
-    module = importlib.util.module_from_spec(spec)
-    spec.loader.exec_module(module)
-    return module
+    sys.path.append(str(Path(__file__).resolve().parents[2] / "cluster"))
+    return importlib.import_module("launch")
 
 
 def leave_out_newer_settings(cluster: Any) -> None:
@@ -196,7 +192,7 @@ def main() -> int:
     options = parser.parse_args()
     launch = launcher()
     directory = options.directory or tempfile.mkdtemp(prefix="laurel-upgrade-")
-    base = launch.free_ports(1)[0]
+    base = importlib.import_module("ports").free_port(range(21))
     cluster = launch.Cluster(
         argparse.Namespace(
             laureld=options.old_laureld, nats_server=options.nats_server, nodes=3, directory=directory, http=base, redis=base + 10,

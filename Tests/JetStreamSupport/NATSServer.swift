@@ -10,7 +10,7 @@ package final class NATSServer: Sendable {
     package let directory: String
     package let configuration: String
     private let environment: [String: String]
-    private let process = Mutex<ServerProcess?>(nil)
+    private let process = Mutex<ChildProcess?>(nil)
 
     package static let program = repository + "/.build-nats/nats-server"
     package static let repository = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
@@ -37,21 +37,21 @@ package final class NATSServer: Sendable {
     }
 
     package var address: ServerAddress { ServerAddress(host: "127.0.0.1", port: port) }
-    package var log: String {
-        (try? String(contentsOfFile: "\(directory)/\(name).log", encoding: .utf8)) ?? ""
-    }
-    package var isRunning: Bool { process.withLock { $0?.isRunning ?? false } }
+    /// What it has printed since its last start.
+    package var log: String { process.withLock { $0 }?.output.text ?? "" }
+    package var isRunning: Bool { process.withLock { $0 }?.output.waitForEnd(seconds: 0) == false }
 
     /// Starts it again after its end. It takes connections a moment later.
     package func start() throws {
-        let new = try ServerProcess(
-            [Self.program, "-c", configuration], environment: environment, output: "\(directory)/\(name).log",
-            directory: directory)
+        kill()
+        let new = try ChildProcess([Self.program, "-c", configuration], environment: environment)
         process.withLock { $0 = new }
     }
 
-    package func kill() { process.withLock { $0.take() }?.kill() }
-    package func terminate() { process.withLock { $0.take() }?.terminate() }
-    package func pause() { process.withLock { $0?.pause() } }
-    package func resume() { process.withLock { $0?.resume() } }
+    deinit { kill() }
+
+    package func kill() { process.withLock { $0.take() }?.end() }
+    package func terminate() { process.withLock { $0.take() }?.end(with: SIGTERM) }
+    package func pause() { process.withLock { $0?.signal(SIGSTOP) } }
+    package func resume() { process.withLock { $0?.signal(SIGCONT) } }
 }

@@ -214,7 +214,7 @@ extension RealProcess {
         func pepper() async throws {
             try await TemporaryDirectory.with { directory in
                 let data = directory.path + "/data"
-                let first = try Laureld(data: data, settings: Laureld.busySettings + ["log-level=trace"])
+                let first = try Laureld(data: data, settings: Laureld.quietSettings + ["log-level=trace"])
                 let pepper = try String(contentsOfFile: data + "/pepper", encoding: .utf8).prefix(64)
                 #expect(pepper.wholeMatch(of: /[0-9a-f]{64}/) != nil)
                 var status = stat()
@@ -279,7 +279,7 @@ extension RealProcess {
                 try first.kill()
 
                 let shards = try Laureld.refusal(
-                    data: directory.path + "/first", settings: Laureld.busySettings + ["shards=8"])
+                    data: directory.path + "/first", settings: Laureld.quietSettings + ["shards=8"])
                 let refusal = try #require(shards)
                 #expect(refusal.status == .exited(1))
                 #expect(refusal.text.contains("was made with 256 shards, and 8 are configured"), "\(refusal)")

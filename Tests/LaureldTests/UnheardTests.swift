@@ -50,7 +50,7 @@ extension RealProcess {
                 guard mkfifo(pipe, 0o600) == 0 else { throw Failure(systemError()) }
                 // Opened for both, a pipe has a reader for as long as the process lives: itself, and it never reads.
                 let process = try Laureld.launch(
-                    data: data, settings: Laureld.busySettings + ["log-level=trace", "access-log=-"],
+                    data: data, settings: Laureld.quietSettings + ["log-level=trace", "access-log=-"],
                     command: ["/bin/bash", "-c", #"pipe=$1; shift; exec "$@" <>"$pipe" >&0 2>&1"#, "bash", pipe])
                 defer { process.signal(SIGKILL) }
                 let reader = try #require(FileHandle(forReadingAtPath: pipe))

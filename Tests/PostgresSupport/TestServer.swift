@@ -8,25 +8,20 @@ import TestSupport
 /// A Postgres of the tests' own: made in a temporary directory, on a port of its own, with TLS and without mercy for
 /// connections that lack it.
 ///
-/// It runs below a shell that reads from us: if this process ends in whatever way, so does the server.
+/// If this process ends in whatever way, so does the server.
 package final class TestServer: Sendable {
     /// For tests that leave it as it is. Each has a database of its own.
     package static let shared = Task { try TestServer() }
 
     package let directory: String
     package let port: Int
-    private let run = Mutex<Run?>(nil)
+    private let process = Mutex<ChildProcess?>(nil)
 
     package static let user = "laurel"
     package static let password = "s3cret'\\ &%/word"
 
-    private struct Run: Sendable {
-        let shell: Process
-        let input: FileHandle
-    }
-
     package init() throws {
-        directory = try Self.command(["mktemp", "-d", "/tmp/laurel-postgres-XXXXXX"])
+        directory = try TemporaryDirectory().path
         port = try freePort()
         let owner = Self.isRoot ? "postgres" : NSUserName()
         try Self.command(["chown", owner, directory])
@@ -112,19 +107,8 @@ package final class TestServer: Sendable {
 
     /// Returns its log if it failed.
     private func startOnce() throws -> String? {
-        let (shell, input, output) = (Process(), Pipe(), Pipe())
-        // Not dash, which waits for a signal that our threads block, and with them what they start.
-        shell.executableURL = URL(fileURLWithPath: "/bin/bash")
-        // Told "keep", it leaves the directory to the next one.
-        let script = """
-            directory=$1; shift
-            "$@" & server=$!
-            read -r word
-            kill -QUIT $server 2>/dev/null; wait $server
-            [ "$word" = keep ] || rm -rf "$directory"
-            """
-        shell.arguments =
-            ["-c", script, "bash", directory] + Self.asOwner + [
+        let arguments =
+            Self.asOwner + [
                 "\(Self.programs)/postgres", "-D", data, "-p", "\(port)", "-h", "127.0.0.1", "-k", directory,
                 "-c", "hba_file=\(directory)/access.conf", "-c", "ssl=on",
                 "-c", "ssl_cert_file=\(directory)/server.crt", "-c", "ssl_key_file=\(directory)/server.key",
@@ -132,40 +116,24 @@ package final class TestServer: Sendable {
                 "-c", "fsync=off", "-c", "max_connections=500",
             ]
         // Its user may have no access to the clone, as in root's home.
-        shell.currentDirectoryURL = URL(fileURLWithPath: "/tmp")
-        shell.standardInput = input
-        shell.standardError = output
-        shell.standardOutput = output
-        try shell.run()
-        var log = ""
-        while !log.contains("ready to accept connections") {
-            let bytes = output.fileHandleForReading.availableData
-            log += String(decoding: bytes, as: UTF8.self)
-            if bytes.isEmpty || log.contains("FATAL") || log.contains("could not") {
-                input.fileHandleForWriting.write(Data("keep\n".utf8))
-                shell.waitForEnd()
-                return log
-            }
+        let server = try ChildProcess(arguments, directory: "/", lastSignal: SIGQUIT)
+        guard server.output.line(containing: "ready to accept connections") != nil else {
+            server.end(with: SIGQUIT)
+            return server.output.text
         }
-        output.fileHandleForReading.readabilityHandler = { _ = $0.availableData }
-        run.withLock { $0 = Run(shell: shell, input: input.fileHandleForWriting) }
+        process.withLock { $0 = server }
         return nil
     }
 
     /// As a power cut ends it.
     package func kill() throws {
-        let text = try String(contentsOfFile: "\(data)/postmaster.pid", encoding: .utf8)
-        let id = try #require(text.split(separator: "\n").first.flatMap { Int32($0) })
-        #expect(Foundation.kill(id, SIGKILL) == 0)
-        end(saying: "keep")
+        guard let server = process.withLock({ $0.take() }) else { throw Failure("Postgres isn't running") }
+        server.end()
     }
 
-    package func stop() { end(saying: "") }
-
-    private func end(saying word: String) {
-        guard let run = run.withLock({ $0.take() }) else { return }
-        try? run.input.write(contentsOf: Data("\(word)\n".utf8))
-        run.shell.waitForEnd()
+    package func stop() {
+        process.withLock { $0.take() }?.end(with: SIGQUIT)
+        try? FileManager.default.removeItem(atPath: directory)
     }
 
     // MARK: Programs
@@ -191,24 +159,5 @@ package final class TestServer: Sendable {
         try Self.command(["chmod", "600", "\(directory)/\(name).key"])
     }
 
-    /// Runs a program to its end, and answers the last line that it wrote.
-    @discardableResult
-    private static func command(_ arguments: [String]) throws -> String {
-        // Not a pipe: a process that another thread starts at the same time may inherit its end, and keep it open.
-        let place = try HeldDirectory()
-        let path = place.subpath("output")
-        try Data().write(to: URL(fileURLWithPath: path))
-        let output = try FileHandle(forWritingTo: URL(fileURLWithPath: path))
-        let process = Process()
-        process.executableURL = URL(fileURLWithPath: "/usr/bin/env")
-        process.arguments = arguments
-        process.currentDirectoryURL = URL(fileURLWithPath: "/tmp")
-        process.standardOutput = output
-        process.standardError = output
-        try process.run()
-        let status = process.waitForEnd()
-        let text = try String(contentsOfFile: path, encoding: .utf8)
-        try #require(status == 0, "\(arguments): \(text)")
-        return String(text.split(separator: "\n").last ?? "")
-    }
+    private static func command(_ arguments: [String]) throws { try ChildProcess.check(arguments, directory: "/") }
 }

@@ -1,4 +1,4 @@
-"""Processes, and a real node behind the proxy. LAUREL_PROGRAMS is the folder with laureld and laurel."""
+"""Processes, and a real node behind the proxy. TEST_PROGRAMS is the folder with laureld and laurel."""
 
 import base64
 import contextlib
@@ -21,7 +21,7 @@ from proxy import Proxy
 
 Document = dict[str, Any]
 REPOSITORY = Path(__file__).resolve().parents[2]
-PROGRAMS = Path(os.environ.pop("LAUREL_PROGRAMS", REPOSITORY / ".build/debug"))
+PROGRAMS = Path(os.environ.get("TEST_PROGRAMS", REPOSITORY / ".build-release/bin"))
 PATIENCE = int(os.environ.get("SDK_PATIENCE", "120"))
 SECRET = "a-secret-of-at-least-32-characters"
 SUM = {"columns": [{"type": "integer", "operator": "sum"}]}

@@ -42,7 +42,7 @@ struct FullDiskTests {
 
     /// The database has the number 1, which nobody has read yet. So the next transaction has to change the index.
     private func withDatabase(_ body: (SQLiteDatabase, DiskImage) async throws -> Void) async throws {
-        guard let disk = try DiskImage(.btrfs, megabytes: 160) else { return }
+        let disk = try DiskImage(.btrfs, megabytes: 160)
         defer { disk.remove() }
         let database = try await SQLiteDatabase.open(path: disk.path + "/numbers.sqlite")
         try await database.write { (connection) throws(SQLError) in

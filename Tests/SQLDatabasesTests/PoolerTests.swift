@@ -32,7 +32,6 @@ struct PoolerTests {
     {
         let name = try server.makeDatabase().parameters["dbname"]!
         let pooler = try isPooled ? Pooler(server, .session) : nil
-        if isPooled, pooler == nil { return }
         let administrator = try PostgresConnection(try server.configuration(database: "postgres"))
         try administrator.define("ALTER DATABASE \(name) SET synchronous_commit = off")
         let database = PostgresDatabase(
@@ -44,7 +43,7 @@ struct PoolerTests {
     }
 
     @Test func `A store works through a pooler in session mode`() async throws {
-        guard let pooler = try Pooler(server, .session) else { return }
+        let pooler = try Pooler(server, .session)
         let name = try server.makeDatabase().parameters["dbname"]!
         let store = try await SQLControlStore.postgres(try PostgresConfiguration(url: pooler.url(database: name)))
         #expect(try await store.commit([plan("plan_a")], .example, at: .example) == 1)
@@ -54,7 +53,7 @@ struct PoolerTests {
     }
 
     @Test func `A pooler in transaction mode is refused with the reason`() async throws {
-        guard let pooler = try Pooler(server, .transaction) else { return }
+        let pooler = try Pooler(server, .transaction)
         let name = try server.makeDatabase().parameters["dbname"]!
         let configuration = try PostgresConfiguration(url: pooler.url(database: name))
         await #expect { _ = try await SQLControlStore.postgres(configuration) } throws: { error in

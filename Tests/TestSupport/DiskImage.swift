@@ -15,39 +15,41 @@ package struct DiskImage {
     package var path: String { directory.path + "/mount" }
     private var image: String { directory.path + "/image" }
 
-    /// Nil where file systems can't be mounted, which is then said.
-    package init?(_ kind: Kind, megabytes: Int) throws {
+    /// Skips the test if the machine can't mount this kind. Any other problem fails it.
+    package init(_ kind: Kind, megabytes: Int) throws {
+        let mayMount = try ChildProcess.run(["unshare", "--mount", "true"]).status != .exited(1)
+        try skip(unless: mayMount, needs: "the right to mount file systems")
+        try skip(unless: kind == .tmpfs || access("/dev/loop-control", W_OK) == 0, needs: "loop devices")
         self.kind = kind
         self.megabytes = megabytes
         directory = try TemporaryDirectory()
         do {
-            guard getuid() == 0 else { throw Failure("not root") }
             try FileManager.default.createDirectory(atPath: path, withIntermediateDirectories: false)
-            if kind != .tmpfs { try Self.run(["truncate", "-s", "\(megabytes)M", image]) }
+            if kind != .tmpfs { try ChildProcess.check(["truncate", "-s", "\(megabytes)M", image]) }
             switch kind {
-            case .ext4: try Self.run(["/sbin/mkfs.ext4", "-q", "-F", "-m", "0", image])
-            case .btrfs: try Self.run(["/sbin/mkfs.btrfs", "-q", "-f", image])
+            case .ext4: try ChildProcess.check(["/sbin/mkfs.ext4", "-q", "-F", "-m", "0", image])
+            case .btrfs: try ChildProcess.check(["/sbin/mkfs.btrfs", "-q", "-f", image])
             case .tmpfs: break
             }
             try mount()
         } catch {
             directory.remove()
-            print("SKIPPED: this test mounts a small \(kind.rawValue), which needs root and loop devices: \(error)")
-            return nil
+            try skip(unless: !"\(error)".contains("unknown filesystem type"), needs: "a kernel with \(kind)")
+            throw error
         }
     }
 
     package func mount() throws {
         switch kind {
-        case .ext4, .btrfs: try Self.run(["mount", "-o", "loop", image, path])
-        case .tmpfs: try Self.run(["mount", "-t", "tmpfs", "-o", "size=\(megabytes)m", "tmpfs", path])
+        case .ext4, .btrfs: try ChildProcess.check(["mount", "-o", "loop", image, path])
+        case .tmpfs: try ChildProcess.check(["mount", "-t", "tmpfs", "-o", "size=\(megabytes)m", "tmpfs", path])
         }
     }
 
-    package func unmount() throws { try Self.run(["umount", path]) }
+    package func unmount() throws { try ChildProcess.check(["umount", path]) }
 
     /// Writes everything that has changed to the disk.
-    package func sync() throws { try Self.run(["sync", "-f", path]) }
+    package func sync() throws { try ChildProcess.check(["sync", "-f", path]) }
 
     /// EXT4_IOC_SHUTDOWN without flushing the journal: nothing reaches the disk after it. A sync that is under way can
     /// still report success for data that is lost, so only what was reported before the cut can be trusted.
@@ -70,7 +72,7 @@ package struct DiskImage {
         let free = Int(statistics.f_bavail) * Int(statistics.f_frsize)
         guard free > sparing else { return }
         let old = (try? FileManager.default.attributesOfItem(atPath: ballast)[.size] as? Int) ?? 0
-        try Self.run(["fallocate", "-l", "\(old + free - sparing)", ballast])
+        try ChildProcess.check(["fallocate", "-l", "\(old + free - sparing)", ballast])
     }
 
     /// Leaves no room at all, whatever the file system says is free.
@@ -97,23 +99,7 @@ package struct DiskImage {
 
     /// Whatever happened, nothing stays mounted.
     package func remove() {
-        if (try? unmount()) == nil { _ = try? Self.run(["umount", "-l", path]) }
+        if (try? unmount()) == nil { _ = try? ChildProcess.check(["umount", "-l", path]) }
         directory.remove()
-    }
-
-    private static func run(_ arguments: [String]) throws {
-        let process = Process()
-        process.executableURL = URL(fileURLWithPath: "/usr/bin/env")
-        process.arguments = arguments
-        process.standardOutput = FileHandle.nullDevice
-        try process.run()
-        let status = process.waitForEnd()
-        guard status == 0 else { throw Failure("\(arguments.joined(separator: " ")): status \(status)") }
-    }
-
-    private struct Failure: Error, CustomStringConvertible {
-        let description: String
-
-        init(_ description: String) { self.description = description }
     }
 }

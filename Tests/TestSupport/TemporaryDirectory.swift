@@ -5,7 +5,8 @@ package struct TemporaryDirectory: Sendable {
     package let path: String
 
     package init() throws {
-        var template = Array("/tmp/laurel-tests-XXXXXX".utf8CString)
+        let parent = ProcessInfo.processInfo.environment["TMPDIR"] ?? "/tmp"
+        var template = Array("\(parent)/laurel-tests-XXXXXX".utf8CString)
         guard mkdtemp(&template) != nil else { throw CocoaError(.fileWriteUnknown) }
         path = String(decoding: template.dropLast().map { UInt8(bitPattern: $0) }, as: UTF8.self)
     }

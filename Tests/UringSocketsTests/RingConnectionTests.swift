@@ -5,8 +5,8 @@ import UringSockets
 
 @Suite("Connections on a ring", .timeLimit(.minutes(5)))
 struct RingConnectionTests {
-    private func expectRings(_ server: EchoServer, _ count: Int = 1) {
-        if server.rings.areForbidden { return print("skipped: no io_uring here") }
+    private func expectRings(_ server: EchoServer, _ count: Int = 1) throws {
+        try skip(unless: !server.rings.areForbidden, needs: "io_uring")
         #expect(server.rings.joinedCount >= count)
     }
 
@@ -34,7 +34,7 @@ struct RingConnectionTests {
                 }
                 try await group.waitForAll()
             }
-            expectRings(server, 12)
+            try expectRings(server, 12)
         }
     }
 
@@ -79,7 +79,7 @@ struct RingConnectionTests {
                     #expect(isSame, "part \(number)")
                 }
             }
-            expectRings(server)
+            try expectRings(server)
         }
     }
 
@@ -134,7 +134,7 @@ struct RingConnectionTests {
                 try await sent
                 #expect(isSame)
             }
-            expectRings(server)
+            try expectRings(server)
         }
     }
 
@@ -155,7 +155,7 @@ struct RingConnectionTests {
                 try await sent
                 #expect(isSame)
             }
-            expectRings(server)
+            try expectRings(server)
         }
     }
 
@@ -185,7 +185,7 @@ struct RingConnectionTests {
                     #expect(try await reader.read(1) == [])
                 }
             }
-            expectRings(server, 200)
+            try expectRings(server, 200)
         }
     }
 }

@@ -1,3 +1,4 @@
+import TestSupport
 import NIOCore
 import Feeds
 import Admission
@@ -74,18 +75,9 @@ struct HTTPMessengerTests {
 
     @Test("The request goes to the address that was checked, whatever the name means a moment later")
     func pinning() async throws {
-        let (server, output) = (Process(), Pipe())
-        server.executableURL = URL(filePath: "/usr/bin/python3")
-        server.arguments = ["-u", "-c", Self.program]
-        server.standardOutput = output
-        try server.run()
-        // It inherits that other signals are blocked.
-        defer { kill(server.processIdentifier, SIGKILL) }
-        var line = ""
-        while !line.hasSuffix("\n") {
-            line += String(decoding: output.fileHandleForReading.availableData, as: UTF8.self)
-        }
-        let port = line.dropLast()
+        let server = try ChildProcess(["/usr/bin/python3", "-u", "-c", Self.program])
+        defer { server.end() }
+        let port = try #require(server.output.line(containing: "port ")?.split(separator: " ").last)
         // The second answer of the name server would be a private address that isn't allowed.
         let messenger = try messenger(allowing: ["127.0.0.1"], ["127.0.0.1"], ["10.0.0.7"])
         for path in ["long", "cut", "redirect", "busy", "gone"] {
@@ -129,7 +121,7 @@ struct HTTPMessengerTests {
                 pass
 
         server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Receiver)
-        print(server.server_port)
+        print("port", server.server_port)
         server.serve_forever()
         """#
 }

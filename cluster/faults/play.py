@@ -26,7 +26,7 @@ sys.path[:0] = [HERE, os.path.dirname(HERE)]
 
 import accounts  # noqa: E402
 import faulty  # noqa: E402
-import launch  # noqa: E402
+from ports import free_ports  # noqa: E402
 
 # The name and the parameters of the fault of each round.
 Plan = list[tuple[str, dict[str, int]]]
@@ -141,7 +141,7 @@ def main() -> None:
     if os.path.exists(os.path.join(directory, "cluster.json")):
         sys.exit(f"{directory} has a cluster already")
     options.directory = directory
-    ports = launch.free_ports(2 * options.nodes + 1)
+    ports = free_ports(2 * options.nodes + 1)
     options.ports = ports
     options.http, options.redis, options.admin = None, None, ports[-1]
     options.keep_going, options.weights = True, None

@@ -10,7 +10,7 @@ final class AdminNode {
     init(_ directory: TemporaryDirectory, settings: [String] = [], environment: [String: String] = [:]) throws {
         self.directory = directory.path
         laureld = try Laureld(
-            data: directory.path + "/laurel-data", settings: Laureld.busySettings + ["admin=127.0.0.1:0"] + settings,
+            data: directory.path + "/laurel-data", settings: Laureld.quietSettings + ["admin=127.0.0.1:0"] + settings,
             environment: environment)
         address = try Self.address(of: laureld.process)
     }

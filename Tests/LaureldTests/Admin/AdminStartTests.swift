@@ -82,7 +82,7 @@ extension RealProcess {
             try await TemporaryDirectory.with { directory in
                 let data = directory.path + "/laurel-data"
                 try AdminNode(directory).laureld.kill()
-                let settings = Laureld.busySettings + ["admin=127.0.0.1:0"]
+                let settings = Laureld.quietSettings + ["admin=127.0.0.1:0"]
                 for (file, words) in [
                     ("operator.key", "operator.key holds no valid token"),
                     ("pepper", "pepper is not 64 hexadecimal digits"),

@@ -8,7 +8,7 @@ extension RealProcess {
         @Test("It shows its log and its checkpoints, and says that it has no cluster")
         func alone() async throws {
             try await TemporaryDirectory.with { directory in
-                let node = try AdminNode(directory, settings: ["shards=4"])
+                let node = try AdminNode(directory, settings: Laureld.timedCheckpoints + ["shards=4"])
                 let client = Client(port: node.laureld.port, key: node.laureld.key)
                 for board in 0..<8 {
                     let body = Client.points("b\(board)")

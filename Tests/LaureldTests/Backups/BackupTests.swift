@@ -10,7 +10,7 @@ extension RealProcess {
         /// Runs `body` with a node that has a leaderboard "b".
         private func withBoard(_ body: (AdminNode, Client, TemporaryDirectory) async throws -> Void) async throws {
             try await TemporaryDirectory.with { directory in
-                let node = try AdminNode(directory, settings: ["shards=8"])
+                let node = try AdminNode(directory, settings: Laureld.timedCheckpoints + ["shards=8"])
                 let client = node.laureld.client()
                 try client.createLeaderboard(Client.points("b"))
                 try await body(node, client, directory)
@@ -184,7 +184,7 @@ extension RealProcess {
         @Test("A shard that got its first record after a backup doesn't keep the next from reaching back")
         func newShard() async throws {
             try await TemporaryDirectory.with { directory in
-                let node = try AdminNode(directory, settings: ["shards=8"])
+                let node = try AdminNode(directory, settings: Laureld.timedCheckpoints + ["shards=8"])
                 let client = node.laureld.client()
                 #expect(try backUp(node).code == 0)
                 let boards = ["b"] + (0..<8).map { "b\($0)" }
@@ -284,7 +284,7 @@ extension RealProcess {
                 }
                 #expect(try ranking(of: "backup", in: directory) == table)
 
-                guard let disk = try DiskImage(.tmpfs, megabytes: 8) else { return }
+                let disk = try DiskImage(.tmpfs, megabytes: 8)
                 defer { disk.remove() }
                 let full = try AdminNode.run(
                     ["restore", "backup", "--to-directory", disk.path + "/data"], directory: directory.path)
@@ -296,7 +296,7 @@ extension RealProcess {
         @Test("A backup that meets a full disk is none, and says so")
         func fullDisk() async throws {
             try await withBoard { node, client, _ in
-                guard let disk = try DiskImage(.tmpfs, megabytes: 2) else { return }
+                let disk = try DiskImage(.tmpfs, megabytes: 2)
                 defer { disk.remove() }
                 let ballast = String(repeating: "x", count: 900)
                 let lines = (0..<4000).map {
@@ -372,7 +372,7 @@ extension RealProcess {
                 #expect(try node.laureld.stop() == .exited(0))
                 try FileManager.default.moveItem(
                     atPath: directory.path + "/laurel-data", toPath: directory.path + "/old")
-                let other = try AdminNode(directory, settings: ["shards=8"])
+                let other = try AdminNode(directory, settings: Laureld.timedCheckpoints + ["shards=8"])
                 let mixed = try backUp(other)
                 #expect(mixed.code == 1 && mixed.complaint.contains("is a backup of node"), "\(mixed)")
                 #expect(try other.laureld.stop() == .exited(0))

@@ -31,7 +31,7 @@ final class LaureldCluster {
 
     /// - Parameters:
     ///   - log: its NATS servers
-    ///   - starting: false to start each with `add`
+    ///   - starting: whether to start the nodes and wait until all are ready; if not, start each with `add`
     ///   - settings: of the node of that index
     init(
         nodes count: Int, log: JetStreamCluster? = nil, surroundings: Surroundings = Surroundings(),
@@ -45,7 +45,12 @@ final class LaureldCluster {
         try "1 \(String(repeating: "5a", count: 32))\n".write(toFile: keys, atomically: true, encoding: .utf8)
         gossipPorts = try (0..<count).map { _ in try freePort() }
         linkPorts = try (0..<count).map { _ in try freePort() }
-        if starting { for index in 0..<count { try add(index) } }
+        guard starting else { return }
+        for index in 0..<count { try add(index) }
+        // Only now, since a node may need the others to become ready.
+        for node in nodes where node.process.output.line(containing: "Laurel is ready.") == nil {
+            throw Failure("a node didn't become ready\n\(story)")
+        }
     }
 
     /// The node of that index, from the start or again.

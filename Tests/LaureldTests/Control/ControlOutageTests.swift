@@ -16,7 +16,7 @@ extension RealProcess {
                 defer { server.stop() }
                 // The password comes by the environment: the process list has no secrets.
                 let laureld = try Laureld(
-                    data: directory.path + "/laurel-data", settings: Laureld.busySettings + ["admin=127.0.0.1:0"],
+                    data: directory.path + "/laurel-data", settings: Laureld.quietSettings + ["admin=127.0.0.1:0"],
                     environment: ["LAUREL_CONTROL": try server.makeDatabaseURL()])
                 let client = laureld.client()
                 try client.createLeaderboard(Self.definition)

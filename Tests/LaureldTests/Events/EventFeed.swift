@@ -1,3 +1,4 @@
+import TestSupport
 import Foundation
 
 /// All events that a node has told, read page by page over HTTP.

@@ -18,7 +18,7 @@ extension RealProcess {
                 var feed = EventFeed()
                 let users = (0..<5).map { "user\($0)" }
                 for round in 0..<Self.rounds {
-                    let laureld = try Laureld(data: data)
+                    let laureld = try Laureld(data: data, settings: Laureld.busySettings)
                     let client = laureld.client()
                     if round == 0 { try client.createLeaderboard(Client.points("race")) }
                     for _ in 0..<(20 + random.below(400)) { try client.submit("race", random.pick(users), 1) }
@@ -26,7 +26,7 @@ extension RealProcess {
                     if random.chance(2) { try feed.read(client) }
                     try laureld.kill()
                 }
-                let laureld = try Laureld(data: data)
+                let laureld = try Laureld(data: data, settings: Laureld.busySettings)
                 let client = laureld.client()
                 let ranking = try client.ranking("race")
                 try eventually("all scores are told") {
@@ -79,7 +79,7 @@ extension RealProcess {
         func refill() async throws {
             try await TemporaryDirectory.with { directory in
                 // A first backup has only the records after a checkpoint, and this one needs all.
-                let node = try AdminNode(directory, settings: ["shards=4", "checkpoint-seconds=3600"])
+                let node = try AdminNode(directory, settings: ["shards=4"])
                 let client = node.laureld.client()
                 for board in ["race", "cup", "day"] {
                     try client.createLeaderboard(Client.points(board))

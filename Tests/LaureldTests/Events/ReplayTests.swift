@@ -46,7 +46,7 @@ extension RealProcess {
             try await TemporaryDirectory.with { directory in
                 let data = directory.path + "/data"
                 var random = SplitMix64(seed: 21)
-                var laureld = try Laureld(data: data)
+                var laureld = try Laureld(data: data, settings: Laureld.busySettings)
                 try laureld.client().createLeaderboard(Client.points("race"))
                 var totals: [String: Int] = [:]
                 var count = 0
@@ -70,7 +70,7 @@ extension RealProcess {
                     }
                     try submit(random.below(60))
                     try laureld.kill()
-                    laureld = try Laureld(data: data)
+                    laureld = try Laureld(data: data, settings: Laureld.busySettings)
                 }
                 let client = laureld.client()
                 _ = try wait(for: "ready", of: replay, client)
@@ -90,7 +90,7 @@ extension RealProcess {
         @Test("While both change places, every answer is wholly of one or the other")
         func exchange() async throws {
             try await TemporaryDirectory.with { directory in
-                var laureld = try Laureld(data: directory.path + "/data")
+                var laureld = try Laureld(data: directory.path + "/data", settings: Laureld.busySettings)
                 var client = laureld.client()
                 try client.createLeaderboard(Client.points("race"))
                 // By the sum 1, 2, … lead; by the best score the last ones do.
@@ -122,7 +122,7 @@ extension RealProcess {
                 #expect(try await seen.value.isSubset(of: [sums, bests]))
                 // Both rankings are only on disk then.
                 #expect(try laureld.stop() == .exited(0))
-                laureld = try Laureld(data: directory.path + "/data")
+                laureld = try Laureld(data: directory.path + "/data", settings: Laureld.busySettings)
                 client = laureld.client()
                 #expect(try wait(for: "adopted", of: replay, client).comparison?.compared == 20)
                 #expect(try client.send("DELETE", "\(Self.path)/\(replay.id)").status == 204)

@@ -95,7 +95,7 @@ extension RealProcess {
                 #expect(refusal.text.contains("log"), "\(refusal)")
                 #expect(try Laureld.verify(data).status == .exited(1))
                 try FileManager.default.moveItem(atPath: directory.path + "/" + first, toPath: data + "/log/" + first)
-                try expectTotals(Laureld(data: data))
+                try expectTotals(Laureld(data: data, settings: Laureld.busySettings))
             }
         }
 
@@ -106,7 +106,7 @@ extension RealProcess {
 
         /// A stopped node whose log has been cut, so that its checkpoints are needed.
         private func prepareCheckpoints(_ data: String) throws {
-            let laureld = try Laureld(data: data)
+            let laureld = try Laureld(data: data, settings: Laureld.busySettings)
             try enterScores(laureld.client())
             let oldest = data + "/log/00000001.log"
             _ = try eventually("the log is cut") { FileManager.default.fileExists(atPath: oldest) ? nil : true }
@@ -167,7 +167,7 @@ extension RealProcess {
                     let (status, text) = try Laureld.verify(data)
                     if status == .exited(1) { found += 1 }
                     do {
-                        let laureld = try Laureld(data: data)
+                        let laureld = try Laureld(data: data, settings: Laureld.busySettings)
                         let refused = try expectTotals(laureld, place)
                         // A bit may lie in bytes that nothing uses any more; then nothing may be missing either.
                         #expect(status == .exited(1) || refused == 0, "\(place): verify found nothing: \(text)")

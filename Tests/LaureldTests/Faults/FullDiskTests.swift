@@ -9,14 +9,14 @@ extension RealProcess {
             "refuses writes with 507, serves reads, and takes writes again once there is space",
             arguments: [(DiskImage.Kind.ext4, 160), (.btrfs, 256)])
         func fullDisk(_ kind: DiskImage.Kind, megabytes: Int) async throws {
-            guard let disk = try DiskImage(kind, megabytes: megabytes) else { return }
+            let disk = try DiskImage(kind, megabytes: megabytes)
             defer { disk.remove() }
             let data = disk.path + "/data"
             // Room for two files of the log and little more.
             try disk.fill(sparing: 56 << 20)
             _ = try Torture(data: data, seed: 1)
             var ledger = Ledger()
-            let laureld = try Laureld(data: data)
+            let laureld = try Laureld(data: data, settings: Laureld.busySettings)
             let client = laureld.client()
             disk.fill()
 
@@ -43,7 +43,7 @@ extension RealProcess {
                 return Set(answer.fates) == [.acknowledged] ? () : nil
             }
             try laureld.kill()
-            let again = try Laureld(data: data)
+            let again = try Laureld(data: data, settings: Laureld.busySettings)
             #expect(try ledger.problems(in: TortureState(again.client())).prefix(5) == [])
             #expect(try again.stop() == .exited(0))
             let (status, text) = try Laureld.verify(data)
@@ -53,10 +53,10 @@ extension RealProcess {
         @Test(
             "keeps a node from starting, which says what to do", arguments: [(DiskImage.Kind.ext4, 160), (.btrfs, 256)])
         func start(_ kind: DiskImage.Kind, megabytes: Int) async throws {
-            guard let disk = try DiskImage(kind, megabytes: megabytes) else { return }
+            let disk = try DiskImage(kind, megabytes: megabytes)
             defer { disk.remove() }
             let data = disk.path + "/data"
-            let laureld = try Laureld(data: data)
+            let laureld = try Laureld(data: data, settings: Laureld.busySettings)
             let client = laureld.client()
             for board in TortureBoard.all { try client.createLeaderboard(board.definition) }
             var random = SplitMix64(seed: 22)
@@ -71,14 +71,14 @@ extension RealProcess {
                 #expect(refusal.text.contains("make room") || refusal.text.contains("are free, but"), "\(refusal)")
             }
             disk.empty()
-            let again = try eventually("there is room") { try? Laureld(data: data) }
+            let again = try eventually("there is room") { try? Laureld(data: data, settings: Laureld.busySettings) }
             #expect(try ledger.problems(in: TortureState(again.client())).prefix(5) == [])
             #expect(try again.stop() == .exited(0))
         }
 
         @Test("that has no room for SQLite's index ends neither a node nor its reads", arguments: [true, false])
         func index(getsRoom: Bool) async throws {
-            guard let disk = try DiskImage(.btrfs, megabytes: 256) else { return }
+            let disk = try DiskImage(.btrfs, megabytes: 256)
             defer { disk.remove() }
             let laureld = try Laureld(data: disk.path + "/data", settings: Laureld.logOnly)
             let (client, output) = (laureld.client(), laureld.process.output)

@@ -10,10 +10,6 @@ extension RealProcess {
 
         @Test("systemd finds nothing wrong with the unit")
         func unit() async throws {
-            guard FileManager.default.isExecutableFile(atPath: "/usr/bin/systemd-analyze") else {
-                print("SKIPPED: there is no systemd-analyze")
-                return
-            }
             try await TemporaryDirectory.with { directory in
                 let copy = directory.path + "/laurel.service"
                 try String(contentsOfFile: Self.unit, encoding: .utf8)
@@ -32,10 +28,7 @@ extension RealProcess {
 
         @Test("the unit's command starts for a user who has nothing but the state directory")
         func command() async throws {
-            guard getuid() == 0 else {
-                print("SKIPPED: only root can be somebody else")
-                return
-            }
+            try skip(unless: getuid() == 0, needs: "root")
             let text = try String(contentsOfFile: Self.unit, encoding: .utf8)
             let command = try #require(text.firstMatch(of: /ExecStart=(\S+) (.*)/))
             #expect(command.1 == Self.program)
@@ -65,10 +58,6 @@ extension RealProcess {
         @Test("every directory that a first start makes is synced in the one above it")
         func names() async throws {
             let tracer = "/usr/bin/strace"
-            guard FileManager.default.isExecutableFile(atPath: tracer) else {
-                print("SKIPPED: there is no strace")
-                return
-            }
             try await TemporaryDirectory.with { directory in
                 let data = directory.path + "/new/data"
                 let trace = directory.path + "/trace"

@@ -14,7 +14,7 @@ extension RealProcess {
         func interrupted(killAfterLines: Int) async throws {
             try await TemporaryDirectory.with { directory in
                 let data = directory.path + "/data"
-                let laureld = try Laureld(data: data)
+                let laureld = try Laureld(data: data, settings: Laureld.busySettings)
                 let client = laureld.client()
                 try client.createLeaderboard(#"{"id":"a","columns":[{"name":"p","type":"integer","operator":"sum"}]}"#)
                 let lines = (0..<Self.lineCount).map {
@@ -24,7 +24,7 @@ extension RealProcess {
                 #expect(settled >= killAfterLines)
                 #expect(settled < Self.lineCount)
 
-                let again = try Laureld(data: data)
+                let again = try Laureld(data: data, settings: Laureld.busySettings)
                 try expectSums(again.client(), atLeast: settled)
                 for attempt in 0..<2 {
                     let answer = try again.client().upload(lines, headers: [("Idempotency-Key", "once")])

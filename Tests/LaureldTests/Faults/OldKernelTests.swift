@@ -26,12 +26,8 @@ extension RealProcess {
                 let process = try Laureld.launch(
                     data: data, command: ["/usr/bin/env", "python3", "-c", Self.disguise])
                 defer { process.signal(SIGKILL) }
-                if process.output.line(containing: "Laurel listens on") == nil,
-                    process.output.text.contains("no seccomp")
-                {
-                    print("SKIPPED: this kernel takes no seccomp filters")
-                    return
-                }
+                let listens = process.output.line(containing: "Laurel listens on") != nil
+                try skip(unless: listens || !process.output.text.contains("no seccomp"), needs: "seccomp filters")
                 let port = try Laureld.port(of: process)
                 let key = try String(contentsOfFile: data + "/admin.key", encoding: .utf8)
                 let client = Client(port: port, key: key.trimmingCharacters(in: .newlines))

@@ -1,3 +1,4 @@
+import TestSupport
 import Foundation
 
 /// Server-sent events as they come.

@@ -177,7 +177,7 @@ extension RealProcess {
 
         @Test("A visitor plays the demonstration, and gets their place", .timeLimit(.minutes(10)))
         func demonstration() throws {
-            let laureld = try Laureld(data: directory.path + "/data", settings: Laureld.busySettings + ["demo=on"])
+            let laureld = try Laureld(data: directory.path + "/data", settings: Laureld.quietSettings + ["demo=on"])
             try visit(laureld, "demo.py")
         }
 

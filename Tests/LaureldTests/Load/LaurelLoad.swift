@@ -1,3 +1,4 @@
+import TestSupport
 import Foundation
 
 /// The load harness as a process.

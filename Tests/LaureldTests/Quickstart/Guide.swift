@@ -1,3 +1,4 @@
+import TestSupport
 import Foundation
 
 /// The commands of a guide, each with what the guide says it prints.

@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 /// The sources in `Programs`, which are no Swift.

@@ -1,3 +1,5 @@
+import TestSupport
+
 /// What several clients say to a server that speaks Redis, and what they hear.
 final class Conversation {
     private let port: Int

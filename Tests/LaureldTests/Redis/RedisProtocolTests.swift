@@ -165,6 +165,6 @@ extension RealProcess {
             #expect(try laureld.stop() == .exited(0))
         }
 
-        static let settings = Laureld.busySettings + ["redis=127.0.0.1:0"]
+        static let settings = Laureld.quietSettings + ["redis=127.0.0.1:0"]
     }
 }

@@ -12,14 +12,10 @@ extension RealProcess {
             for _ in 0..<100 {
                 let first = try ChildProcess(["/bin/true"])
                 try first.wait()
-                do {
-                    // The next process gets the id behind this one, if nobody is faster.
-                    try "\(first.id - 1)".write(
-                        toFile: "/proc/sys/kernel/ns_last_pid", atomically: false, encoding: .utf8)
-                } catch {
-                    print("SKIPPED: this test chooses the id of a process, which needs root")
-                    return
-                }
+                // The next process gets the id behind this one, if nobody is faster.
+                let chosen: Void? = try? "\(first.id - 1)".write(
+                    toFile: "/proc/sys/kernel/ns_last_pid", atomically: false, encoding: .utf8)
+                try skip(unless: chosen != nil, needs: "the right to choose process ids")
                 // It ends by itself once it may.
                 let file = directory.path + "/go"
                 let second = try ChildProcess([

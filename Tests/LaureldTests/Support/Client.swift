@@ -1,3 +1,4 @@
+import TestSupport
 import Foundation
 
 /// Laurel's API for tests, over one kept-alive connection.

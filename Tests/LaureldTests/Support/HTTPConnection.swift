@@ -1,3 +1,4 @@
+import TestSupport
 import Foundation
 
 /// A kept-alive HTTP/1.1 connection in blocking calls, small enough to know what was sent and what was not.

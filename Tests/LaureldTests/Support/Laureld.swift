@@ -1,3 +1,4 @@
+import TestSupport
 import Foundation
 import Synchronization
 
@@ -8,17 +9,20 @@ final class Laureld: Sendable {
     let dataDirectory: String
     let key: String
 
-    /// Files and times so small that checkpoints are taken and the log is cut while a test runs. A stop waits for
-    /// requests that never become whole, so it does not wait long.
-    static let busySettings = [
-        "checkpoint-bytes=1048576", "checkpoint-seconds=1", "log-segment-bytes=16777216", "shutdown-seconds=2",
+    /// Small files, and no timer that would take a checkpoint between two steps of a test. A stop waits for requests that never
+    /// become whole, so it does not wait long.
+    static let quietSettings = [
+        "checkpoint-bytes=1048576", "checkpoint-seconds=3600", "log-segment-bytes=16777216", "shutdown-seconds=2",
     ]
+    /// For tests of recovery: checkpoints are taken and the log is truncated while they run.
+    static let timedCheckpoints = ["checkpoint-seconds=1"]
+    static let busySettings = quietSettings + timedCheckpoints
     /// All is in the log, and only there, until the node is asked to stop.
     static let logOnly = ["log-segment-bytes=16777216"]
 
     /// Starts a node and waits until it serves.
     init(
-        data: String, settings: [String] = busySettings, environment: [String: String] = [:], directory: String? = nil
+        data: String, settings: [String] = quietSettings, environment: [String: String] = [:], directory: String? = nil
     ) throws {
         process = try Self.launch(data: data, settings: settings, environment: environment, directory: directory)
         dataDirectory = data
@@ -46,7 +50,7 @@ final class Laureld: Sendable {
     ///
     /// - Parameter command: a program that becomes the node, such as `unshare`
     static func launch(
-        data: String, settings: [String] = busySettings, environment: [String: String] = [:], directory: String? = nil,
+        data: String, settings: [String] = quietSettings, environment: [String: String] = [:], directory: String? = nil,
         command: [String] = []
     ) throws -> ChildProcess {
         try ChildProcess(
@@ -77,7 +81,7 @@ final class Laureld: Sendable {
 
     /// Starts a node that is expected not to start, and answers what it says; nil if it starts all the same.
     static func refusal(
-        data: String, settings: [String] = busySettings, environment: [String: String] = [:]
+        data: String, settings: [String] = quietSettings, environment: [String: String] = [:]
     ) throws -> Refusal? {
         do {
             let laureld = try Laureld(data: data, settings: settings, environment: environment)
@@ -89,7 +93,7 @@ final class Laureld: Sendable {
     }
 
     static func verify(_ data: String) throws -> (status: ChildProcess.Status, text: String) {
-        let settings = busySettings.flatMap { ["--set", $0] }
+        let settings = quietSettings.flatMap { ["--set", $0] }
         return try ChildProcess.run([binary(), "verify", "--data-dir", data] + settings)
     }
 
@@ -116,25 +120,16 @@ final class Laureld: Sendable {
 
     private let hasEnded = Once()
 
-    /// The `laureld` of the same build as the tests, or `LAURELD_BINARY`.
-    static func binary() throws -> String {
-        try ProcessInfo.processInfo.environment["LAURELD_BINARY"] ?? builtProduct("laureld")
-    }
+    static func binary() throws -> String { try builtProduct("laureld") }
 }
 
-/// An executable of the same build as the tests.
+/// A program under test. `.ci/test` names their folder in `TEST_PROGRAMS`.
 func builtProduct(_ name: String) throws -> String {
-    let running = try FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/exe")
-    var folder = (running as NSString).deletingLastPathComponent
-    while folder.count > 1 {
-        let candidate = folder + "/" + name
-        var isFolder: ObjCBool = false
-        if FileManager.default.fileExists(atPath: candidate, isDirectory: &isFolder), !isFolder.boolValue {
-            return candidate
-        }
-        folder = (folder as NSString).deletingLastPathComponent
+    let folder = ProcessInfo.processInfo.environment["TEST_PROGRAMS"] ?? Repository.path + "/.build-release/bin"
+    guard FileManager.default.isExecutableFile(atPath: "\(folder)/\(name)") else {
+        throw Failure("there is no \(name) in \(folder): run make test")
     }
-    throw Failure("\(name) is not built: run swift build")
+    return "\(folder)/\(name)"
 }
 
 /// Something that must not be done twice, such as ending a process whose id may since belong to another.

@@ -1,3 +1,4 @@
+import TestSupport
 import Foundation
 
 /// The bytes of a stopped node's first log file, as far as a test has to know them to damage them.

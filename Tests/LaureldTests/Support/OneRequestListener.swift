@@ -1,3 +1,4 @@
+import TestSupport
 import Foundation
 
 /// A socket that stands in for a node, for one request.

@@ -27,11 +27,10 @@ extension Trait where Self == OwnThreads {
     static var ownThreads: Self { Self() }
 }
 
-/// The parent of the suites here that start single nodes. One after the other, since each uses the whole machine.
+/// The parent of the suites here that start single nodes. `.ci/test` gives each suite a process, and decides how many run at once.
 @Suite("The real process", .serialized, .ownThreads)
 enum RealProcess {}
 
-/// The parent of those that start several nodes and servers. They wait for elections and leases more than they work, so they run beside
-/// the others, one after the other.
+/// The parent of those that start several nodes and servers.
 @Suite("Real clusters", .serialized, .ownThreads)
 enum RealClusters {}

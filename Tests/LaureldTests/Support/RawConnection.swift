@@ -1,3 +1,4 @@
+import TestSupport
 import Foundation
 
 /// A connection that says what it is told to.

@@ -47,7 +47,7 @@ extension RealProcess {
             try await TemporaryDirectory.with { directory in
                 let path = [
                     Programs.newer + "/python", Repository.path + "/loadtest/leaderboards",
-                    Repository.path + "/deploy/grafana",
+                    Repository.path + "/deploy/grafana", Repository.path + "/cluster",
                 ]
                 let outcome = try ChildProcess.run(
                     [

@@ -11,7 +11,8 @@ import sys
 import threading
 import urllib.request
 
-from watching import ROOT, fetch, free_port, until
+from ports import free_port
+from watching import ROOT, fetch, until
 
 BOARDS = [f"race-{number}" for number in range(24)]
 
@@ -20,7 +21,7 @@ class Stage:
     def __init__(self, programs: pathlib.Path, nats: str, directory: pathlib.Path, stack: contextlib.ExitStack) -> None:
         self.programs, self.directory = programs, directory
         self.targets = [f"127.0.0.1:{free_port()}" for _ in range(3)]
-        self.admin, self.database, self.http = free_port(), free_port(), random.randrange(9100, 9400)
+        self.admin, self.database, self.http = free_port(), free_port(), free_port(range(6))
         directory.chmod(0o777)
         self.postgres("init", "-o", "--auth=trust --encoding=UTF8")
         self.start_database()

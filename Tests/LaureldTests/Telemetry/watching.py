@@ -3,7 +3,6 @@
 import json
 import pathlib
 import re
-import socket
 import subprocess
 import time
 import urllib.parse
@@ -11,13 +10,10 @@ import urllib.request
 from collections.abc import Callable
 from typing import Any
 
+from ports import free_port
+
 ROOT = pathlib.Path(__file__).resolve().parents[3]
 FILES = ROOT / "deploy/prometheus"
-
-
-def free_port() -> int:
-    with socket.create_server(("127.0.0.1", 0)) as probe:
-        return int(probe.getsockname()[1])
 
 
 def fetch(url: str | urllib.request.Request) -> str:

@@ -1,3 +1,4 @@
+import TestSupport
 import Foundation
 
 /// What is known of each submission of a request after its answer, or after the lack of one.

@@ -7,7 +7,7 @@ extension RealProcess {
     struct PowerCutTests {
         @Test("under load loses nothing acknowledged, enters nothing twice, and leaves sound files")
         func powerCut() async throws {
-            guard let disk = try DiskImage(.ext4, megabytes: 256) else { return }
+            let disk = try DiskImage(.ext4, megabytes: 256)
             defer { disk.remove() }
             var torture = try Torture(data: disk.path + "/data", seed: 5)
             for _ in 0..<4 {

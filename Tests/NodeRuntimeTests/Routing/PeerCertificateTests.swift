@@ -127,12 +127,6 @@ private struct CertificateDirectory {
     }
 
     private func openssl(_ arguments: [String]) throws {
-        let process = Process()
-        process.executableURL = URL(fileURLWithPath: "/usr/bin/env")
-        process.arguments = ["openssl"] + arguments
-        process.standardError = Pipe()
-        process.standardOutput = Pipe()
-        try process.run()
-        guard process.waitForEnd() == 0 else { throw LinkTestProblem("openssl failed: \(arguments)") }
+        try ChildProcess.check(["openssl"] + arguments)
     }
 }

@@ -1,3 +1,4 @@
+import TestSupport
 import Foundation
 import JetStreamSupport
 import Testing
@@ -14,6 +15,7 @@ extension RealClusters {
         func check() throws {
             let (status, text) = try python("-m", "unittest", "discover", "-s", "cluster/faults")
             #expect(status == .exited(0), "\(text)")
+            try skip(unless: !text.contains("skipped="), needs: "root")
         }
 
         @Test(
@@ -26,6 +28,7 @@ extension RealClusters {
             print(text)
             #expect(status == .exited(0), "\(text)")
             #expect(text.contains("lost 0, twice 0, refused and there 0, stale reads 0"))
+            try skip(unless: !text.contains("SKIPPED"), needs: "root")
         }
     }
 }

@@ -1,3 +1,4 @@
+import TestSupport
 import Foundation
 import JetStreamSupport
 import Testing
@@ -133,11 +134,8 @@ extension RealClusters {
 
         @Test("Scenario 27: nodes whose clocks are an hour and a day ahead take over from each other as any do")
         func clocksApart() async throws {
-            let mayShift = (try? ChildProcess.run(["unshare", "--time", "true"]))?.status == .exited(0)
-            guard mayShift else {
-                print("SKIPPED: this test gives nodes clocks of their own, which needs root")
-                return
-            }
+            let mayShift = try ChildProcess.run(["unshare", "--time", "true"]).status != .exited(1)
+            try skip(unless: mayShift, needs: "time namespaces")
             func ahead(_ seconds: Int) -> [String] {
                 ["unshare", "--time", "--boottime", "\(seconds)", "--monotonic", "\(seconds)"]
             }

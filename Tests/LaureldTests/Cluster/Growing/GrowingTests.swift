@@ -15,7 +15,7 @@ extension RealClusters {
                     "/usr/bin/python3", "-B", "Tests/LaureldTests/Cluster/Growing/growing.py", programs,
                     NATSServer.program, directory.path, story,
                 ],
-                directory: NATSServer.repository, seconds: 2 * patience)
+                environment: ["PYTHONPATH": "cluster"], directory: NATSServer.repository, seconds: 2 * patience)
             #expect(outcome.status == .exited(0), "\(outcome.text)")
         }
 

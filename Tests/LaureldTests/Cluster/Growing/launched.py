@@ -3,8 +3,6 @@
 import contextlib
 import json
 import pathlib
-import random
-import socket
 import subprocess
 import sys
 import time
@@ -13,6 +11,8 @@ import urllib.request
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
+
+from ports import free_port
 
 LAUNCH = pathlib.Path(__file__).parents[4] / "cluster/launch.py"
 POINTS = [{"name": "points", "type": "integer", "operator": "sum"}]
@@ -23,16 +23,6 @@ def until(what: str, holds: Callable[[], object]) -> None:
     while not holds():
         assert time.monotonic() < end, f"never: {what}"
         time.sleep(0.1)
-
-
-def free_ports() -> int:
-    """The first of ten free ports. Those 100 above are free, too."""
-    while True:
-        first = random.randrange(9500, 10_100)
-        with contextlib.suppress(OSError):
-            for port in [*range(first, first + 10), *range(first + 100, first + 110)]:
-                socket.create_server(("127.0.0.1", port)).close()
-            return first
 
 
 def ask(port: int, key: str, method: str, path: str, body: object = None, request_key: str = "") -> Any:
@@ -53,7 +43,7 @@ def ask(port: int, key: str, method: str, path: str, body: object = None, reques
 class Launched:
     def __init__(self, programs: pathlib.Path, nats: str, directory: pathlib.Path) -> None:
         self.programs, self.nats, self.directory = programs, nats, directory
-        self.http = free_ports()
+        self.http = free_port([*range(10), *range(100, 110)])
         self.redis, self.admin = self.http + 4, self.http + 8
         self.laureld = programs / "laureld"
         self.launch = [sys.executable, str(LAUNCH), f"--directory={directory}"]

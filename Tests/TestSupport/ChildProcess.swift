@@ -1,39 +1,52 @@
-import Foundation
+package import Foundation
 import Synchronization
 
 /// A process that a test started: what it prints is kept, and it is ended by its id.
-final class ChildProcess: Sendable {
-    let id: pid_t
-    let output = ProcessOutput()
+///
+/// Tests start processes in no other way. The children of Foundation's `Process` inherit blocked signals and the pipes of other
+/// tests, and outlive a test run that is killed.
+package final class ChildProcess: Sendable {
+    package let id: pid_t
+    package let output = ProcessOutput()
     /// Once it was waited for, its id may belong to anybody's process.
     private let isGone = Mutex(false)
 
     /// Starts `arguments[0]` with nothing inherited but the environment, without Laurel's own variables.
-    init(_ arguments: [String], environment more: [String: String] = [:], directory: String? = nil) throws {
+    ///
+    /// - Parameter lastSignal: ends it if the test run ends first
+    package init(
+        _ arguments: [String], environment more: [String: String] = [:], directory: String? = nil,
+        lastSignal: Int32 = SIGKILL
+    ) throws {
         let ends = try Self.channel()
         defer { close(ends[1]) }
-        // A file of another test that runs in this process, such as a lock, is not the child's: bash closes what it
-        // inherited and becomes the child.
-        let closing = #"for f in /proc/$$/fd/*; do n=${f##*/}; [ "$n" -le 2 ] || eval "exec $n>&-"; done; "#
         let starting = #"cd -- "$1" && shift && exec "$@""#
         id = try Self.spawn(
-            ["/bin/bash", "-c", closing + starting, "bash", directory ?? "."] + arguments,
+            ["/bin/bash", "-c", Self.closing + starting, "bash", directory ?? "."] + arguments,
             environment: Self.environment(adding: more), input: nil, output: ends[1])
-        Undertaker.shared.watch(id)
+        Undertaker.shared.watch(id, lastSignal: lastSignal)
         let (output, readEnd) = (output, ends[0])
         Thread.detachNewThread { output.fill(from: readEnd) }
     }
 
     /// Does nothing if it was waited for.
-    func signal(_ number: Int32) {
+    package func signal(_ number: Int32) {
         isGone.withLock { isGone in
             if !isGone { kill(id, number) }
         }
     }
 
+    /// Sends a signal, and returns once the process is gone.
+    package func end(with number: Int32 = SIGKILL) {
+        signal(number)
+        signal(SIGCONT)
+        // It fails only after it has killed the process.
+        _ = try? wait()
+    }
+
     /// Waits for the end of the process, kills it if that takes too long, and answers its status.
     @discardableResult
-    func wait(seconds: Double = patience) throws -> Status {
+    package func wait(seconds: Double = patience) throws -> Status {
         let ended = output.waitForEnd(seconds: seconds)
         if !ended { signal(SIGKILL) }
         // Its end comes first, and then its id is given back in one step with the note of it.
@@ -49,13 +62,13 @@ final class ChildProcess: Sendable {
         return status & 0x7F == 0 ? .exited((status >> 8) & 0xFF) : .killed(status & 0x7F)
     }
 
-    enum Status: Hashable {
+    package enum Status: Hashable, Sendable {
         case exited(Int32)
         case killed(Int32)
     }
 
     /// Runs a command to its end.
-    static func run(
+    package static func run(
         _ arguments: [String], environment: [String: String] = [:], directory: String? = nil, seconds: Double = patience
     ) throws -> (status: Status, text: String) {
         let process = try ChildProcess(arguments, environment: environment, directory: directory)
@@ -63,13 +76,25 @@ final class ChildProcess: Sendable {
         return (status, process.output.text)
     }
 
+    /// Runs a command that must succeed, and returns its output.
+    @discardableResult
+    package static func check(_ arguments: [String], directory: String? = nil) throws -> String {
+        let (status, text) = try run(arguments, directory: directory)
+        guard status == .exited(0) else { throw Failure("\(arguments.joined(separator: " ")): \(status)\n\(text)") }
+        return text
+    }
+
+    /// A file of another test that runs in this process, such as a lock, is not the child's: bash closes what it
+    /// inherited and becomes the child.
+    static let closing = #"for f in /proc/$$/fd/*; do n=${f##*/}; [ "$n" -le 2 ] || eval "exec $n>&-"; done; "#
+
     private static func environment(adding more: [String: String]) -> [String] {
         ProcessInfo.processInfo.environment.filter { !$0.key.hasPrefix("LAUREL_") }
             .merging(more) { $1 }.map { "\($0)=\($1)" }
     }
 
     /// Two connected ends that no child inherits.
-    fileprivate static func channel() throws -> [Int32] {
+    static func channel() throws -> [Int32] {
         var ends: [Int32] = [-1, -1]
         // Not a pipe, which can't be made so in one step from here: another test may start a process in between.
         let type = Int32(SOCK_STREAM.rawValue) | Int32(SOCK_CLOEXEC.rawValue)
@@ -77,7 +102,7 @@ final class ChildProcess: Sendable {
         return ends
     }
 
-    fileprivate static func spawn(
+    static func spawn(
         _ arguments: [String], environment: [String], input: Int32?, output: Int32?, group: Bool = false
     ) throws -> pid_t {
         var actions = posix_spawn_file_actions_t()
@@ -108,92 +133,5 @@ final class ChildProcess: Sendable {
         let error = posix_spawn(&id, arguments[0], &actions, &attributes, argumentPointers, environmentPointers)
         guard error == 0 else { throw Failure("\(arguments[0]) can't be started: \(systemError(error))") }
         return id
-    }
-}
-
-/// What a process has printed so far, on both of its outputs.
-///
-/// Unchecked: everything mutable is touched only while `condition` is held.
-final class ProcessOutput: @unchecked Sendable {
-    private let condition = NSCondition()
-    private var bytes: [UInt8] = []
-    private var isAtEnd = false
-
-    var text: String { condition.withLock { String(decoding: bytes, as: UTF8.self) } }
-
-    /// Waits until `words` was printed, and answers the line that has it; nil if the process ended without.
-    func line(containing words: String, seconds: Double = patience) -> String? {
-        wait(seconds: seconds) {
-            let lines = String(decoding: bytes, as: UTF8.self).split(separator: "\n", omittingEmptySubsequences: false)
-            // The last one may not be complete.
-            return lines.dropLast().first { $0.contains(words) }.map(String.init)
-        }
-    }
-
-    /// Waits until at least so many bytes were printed.
-    func waitForBytes(_ count: Int, seconds: Double = patience) {
-        let _: Bool? = wait(seconds: seconds) { bytes.count >= count ? true : nil }
-    }
-
-    func waitForEnd(seconds: Double) -> Bool { wait(seconds: seconds) { isAtEnd ? true : nil } ?? false }
-
-    private func wait<Value>(seconds: Double, _ find: () -> Value?) -> Value? {
-        condition.withLock {
-            let deadline = Date(timeIntervalSinceNow: seconds)
-            while true {
-                if let value = find() { return value }
-                if isAtEnd || !condition.wait(until: deadline) { return find() }
-            }
-        }
-    }
-
-    fileprivate func fill(from descriptor: Int32) {
-        defer { close(descriptor) }
-        var buffer = [UInt8](repeating: 0, count: 4096)
-        while true {
-            let count = read(descriptor, &buffer, buffer.count)
-            if count == -1, errno == EINTR { continue }
-            condition.withLock {
-                if count > 0 { bytes += buffer[..<count] } else { isAtEnd = true }
-                condition.broadcast()
-            }
-            if count <= 0 { return }
-        }
-    }
-}
-
-/// Kills what the tests started if they are themselves killed: a shell that outlives them by a moment.
-private final class Undertaker: Sendable {
-    static let shared = Undertaker()
-    private let input: Int32
-
-    private init() {
-        // Reads "+ id" and "- id" until the tests are gone, however they went.
-        let script = """
-            ids=' '
-            while read -r sign id; do
-                if [ "$sign" = + ]; then ids="$ids$id "; else ids="${ids%% $id *} ${ids#* $id }"; fi
-            done
-            for id in $ids; do kill -9 "$id" 2>/dev/null; done
-            """
-        do {
-            let ends = try ChildProcess.channel()
-            // In a group of its own, so that what ends the group of the tests leaves it alive.
-            _ = try ChildProcess.spawn(
-                ["/bin/bash", "-c", script], environment: ["PATH=/usr/bin:/bin"], input: ends[0], output: nil,
-                group: true)
-            close(ends[0])
-            input = ends[1]
-        } catch {
-            fatalError("\(error)")
-        }
-    }
-
-    func watch(_ id: pid_t) { tell("+ \(id)\n") }
-    func forget(_ id: pid_t) { tell("- \(id)\n") }
-
-    private func tell(_ line: String) {
-        let bytes = Array(line.utf8)
-        _ = write(input, bytes, bytes.count)
     }
 }

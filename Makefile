@@ -8,14 +8,15 @@ packages := binutils ca-certificates curl libc6-dev libpq-dev librocksdb-dev lib
 sdk_packages := libmono-system-net-http4.0-cil mono-mcs node-typescript python3-pip python3-setuptools python3-wheel python3-yaml
 test_packages := $(packages) btrfs-progs chromium e2fsprogs fonts-noto-core gcc gzip iproute2 libhiredis-dev mount \
 	libnss-wrapper nftables nginx-light openssl pgbouncer poppler-utils postgresql prometheus python3 python3-hiredis python3-pip python3-redis \
-	python3-jsonschema python3-openpyxl redis-server redis-tools systemd util-linux $(sdk_packages) \
+	python3-jsonschema python3-openpyxl redis-server redis-tools strace systemd util-linux $(sdk_packages) \
 	golang-github-mna-redisc-dev golang-go node-redis
 deploy_packages := iproute2 lintian mmdebstrap nginx-light openssl postgresql procps prometheus python3-yaml systemd-container util-linux
 
 # Also affects the code that Swift generates: without AVX2, counting and comparing in a tree's nodes takes twice as long.
 cpu := $(shell [ "$$(uname -m)" = x86_64 ] && grep -qm1 avx2 /proc/cpuinfo && echo -Xcc -march=x86-64-v3)
-# With Swift's libraries in the program, calls to them are shorter, and it runs where Swift isn't installed.
-release := --configuration release --scratch-path .build-release --static-swift-stdlib $(cpu)
+# `none` builds the same code faster, and leaves backtraces without line numbers.
+DEBUG_INFO ?= dwarf
+release := --configuration release --scratch-path .build-release -debug-info-format $(DEBUG_INFO) $(cpu)
 strict := --scratch-path .build-check --explicit-target-dependency-import-check error
 lint := --configuration .swift-format --recursive --parallel Sources Tests loadtest sdks/swift Package.swift
 
@@ -23,6 +24,7 @@ lint := --configuration .swift-format --recursive --parallel Sources Tests loadt
 build := .ci/retry swift build
 # Programs as people run them: their debug information is beside them. Measurements use those in .build-release/release.
 bin := .build-release/bin
+steps := .build-release/steps
 # Timeout for all tests, in seconds.
 TEST_SECONDS ?= 5400
 ROUNDS ?= 1000
@@ -41,7 +43,7 @@ dashboard = $(if $(LAUREL_ADMIN)$(LAUREL_CONFIG)$(findstring --admin,$(ARGS))$(f
 
 .PHONY: help run demo cli settings cluster test lint check format bench bench-http bench-tenants bench-leaderboards bench-redis
 .PHONY: bench-all bench-tenfold bench-cluster gossip-curves load torture tree package install image chart test-deploy sdks reference
-.PHONY: torture-analytics torture-webhooks torture-cluster drill fuzz walkthrough sheets clean
+.PHONY: torture-analytics torture-webhooks torture-cluster drill fuzz walkthrough sheets clean quick test-tools test-build
 
 help: ## List these targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-18s  %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -95,21 +97,36 @@ test-deploy: package image chart sdks ## Install, run, upgrade and remove all of
 
 settings: ## Renew the generated parts of docs/configuration.md
 	.ci/install $(packages)
-	$(build) --product laureld
-	.build/debug/laureld settings --page docs/configuration.md >.build/configuration.md
-	cp .build/configuration.md docs/configuration.md
+	$(build) $(release) --product laureld
+	page=$$(.build-release/release/laureld settings --page docs/configuration.md) && echo "$$page" >docs/configuration.md
 
 reference: ## Renew docs/api.md from docs/openapi.yaml
 	.ci/install python3-yaml
 	page=$$(/usr/bin/python3 -B sdks/reference/generate.py) && echo "$$page" >docs/api.md
 
-test: ## Install missing packages, build everything, run all tests (ARGS="--filter RankTrees")
+test-tools:
 	.ci/install $(test_packages)
 	command -v npm >/dev/null || .ci/install npm
 	.ci/install-clients
 	.ci/install-nats
-	$(build) --build-tests
-	.ci/contain $(TEST_SECONDS) .ci/test $(ARGS)
+
+# The tools are installed while the compiler works. LINT=lint adds the lint to that.
+test-build:
+	mkdir -p $(bin) && rm -f $(steps)
+	.ci/timed $(steps) "install libraries" .ci/install $(packages)
+	(for step in test-tools $(LINT); do .ci/timed $(steps) "make $$step" $(MAKE) $$step; done) >.build-release/tools.log 2>&1 & \
+	status=0; \
+	LAUREL_BENCHMARKS=0 .ci/timed $(steps) build $(build) $(release) --build-tests || status=1; \
+	wait $$! || { cat .build-release/tools.log; status=1; }; \
+	exit $$status
+	for program in laureld laurel laurel-load; do .ci/strip .build-release/release/$$program $(bin); done
+
+test: test-build ## Install missing packages, build as `make run` does, run all tests (ARGS="--filter RankTrees")
+	.ci/contain $(TEST_SECONDS) .ci/test --steps $(steps) $(ARGS)
+
+quick: test-tools ## Build and run only the unit tests of one module (MODULE=RankTrees)
+	tests=$$(.ci/tests-of "$(MODULE)") && LAUREL_TESTS=$$tests $(build) $(release) --product laurelPackageTests
+	.ci/test --swift-only $(ARGS)
 
 walkthrough: ## Film a studio's first day in a browser, and take the pictures of live boards (docs/)
 	.ci/install $(packages) chromium ffmpeg fonts-noto-cjk fonts-noto-core python3 python3-pip
@@ -132,10 +149,9 @@ lint: ## Formatting of the Swift files; ruff and mypy for the Python programs; t
 	.ci/lint-python
 	tsc --project Tests/SDKs
 
-check: lint ## Formatting, warnings as errors, explicit imports, layering, links, documented settings
-	.ci/install $(packages)
+check: lint test-tools ## Lint, warnings as errors, explicit imports, and the unit tests with a debug build's checks
 	LAUREL_STRICT=1 $(build) $(strict) --build-tests
-	LAUREL_STRICT=1 .ci/contain 600 swift test $(strict) --skip-build --disable-xctest --filter ArchitectureTests
+	.ci/test --build .build-check/debug --swift-only --skip '^LaureldTests' $(ARGS)
 
 format: ## Format every Swift file in place
 	swift format --in-place $(lint)
@@ -232,21 +248,14 @@ load: ## Load a running server (ARGS="run steady-game --target http://127.0.0.1:
 	$(build) $(release) --product laurel-load
 	.build-release/release/laurel-load $(if $(ARGS),$(ARGS),scenarios)
 
-torture: ## Run kill -9 on laureld under load ROUNDS times, and compare its data with a separate ledger
-	.ci/install $(test_packages)
-	$(build) --build-tests
-	LAUREL_TORTURE_ROUNDS=$(ROUNDS) swift test --skip-build --disable-xctest --filter Torture
+torture: test-build ## Run kill -9 on laureld under load ROUNDS times, and compare its data with a separate ledger
+	LAUREL_TORTURE_ROUNDS=$(ROUNDS) .ci/test --timeout 86400 --filter Torture
 
-torture-webhooks: ## Deliver 100,000 events while receiver and node are killed ten times each
-	.ci/install $(test_packages)
-	.ci/install-clients
-	$(build) --build-tests
-	LAUREL_TORTURE_ROUNDS=10 LAUREL_TORTURE_EVENTS=5000 .ci/test --filter WebhookTests/kills
+torture-webhooks: test-build ## Deliver 100,000 events while receiver and node are killed ten times each
+	LAUREL_TORTURE_ROUNDS=10 LAUREL_TORTURE_EVENTS=5000 .ci/test --timeout 86400 --filter WebhookTests/kills
 
-torture-analytics: ## Compare analytics with a plain count of ten million generated scores
-	.ci/install $(test_packages)
-	$(build) --build-tests
-	LAUREL_PLAYS=10000000 .ci/test --filter AnalyticsTests
+torture-analytics: test-build ## Compare analytics with a plain count of ten million generated scores
+	LAUREL_PLAYS=10000000 .ci/test --timeout 86400 --filter AnalyticsTests
 
 torture-cluster: ## Inject faults into a cluster under load: ROUNDS=100 kills of owners, LOG_ROUNDS=20 of log leaders, POWER_CUTS=5 (root)
 	.ci/install $(packages) e2fsprogs iproute2 mount nftables python3 python3-pip python3-yaml util-linux
@@ -263,7 +272,7 @@ drill: ## Play a fault for each alert on three nodes that Prometheus watches, an
 	.ci/install-nats
 	$(build) $(release) --product laureld
 	$(build) $(release) --product laurel
-	python3 -B Tests/LaureldTests/Telemetry/drill.py .build-release/release .build-nats/nats-server
+	PYTHONPATH=cluster python3 -B Tests/LaureldTests/Telemetry/drill.py .build-release/release .build-nats/nats-server
 
 fuzz: ## Feed random bytes to the parsers of the Redis protocol (SECONDS=3600)
 	.ci/install $(packages)

@@ -1,0 +1,74 @@
+"""Runs the tests, which must be built: one queue of suites, the longest first, and several workers. No failed test is retried."""
+
+import argparse
+import json
+import math
+import os
+import re
+import signal
+import sys
+from concurrent.futures import ThreadPoolExecutor, as_completed
+from pathlib import Path
+
+from outcome import Outcome, run
+from suites import HERE, PYTHON_FOLDERS, ROOT, Suite, python_suites, swift_suites
+from summary import summary
+
+# Decides only the order. A suite that isn't listed starts first.
+DURATIONS = HERE / "seconds.json"
+
+
+def arguments() -> argparse.Namespace:
+    parser = argparse.ArgumentParser(prog=".ci/test", description=__doc__)
+    parser.add_argument("--filter", action="append", default=[], type=re.compile, metavar="REGEX", help="run the tests that match")
+    parser.add_argument("--skip", action="append", default=[], type=re.compile, metavar="REGEX", help="leave out the tests that match")
+    parser.add_argument("--swift-only", action="store_true", help="leave out the tests in Python")
+    parser.add_argument("--build", type=Path, default=ROOT / ".build-release/release", help="folder of the Swift test program")
+    parser.add_argument("--programs", type=Path, default=ROOT / ".build-release/bin", help="folder of laureld, laurel and laurel-load")
+    parser.add_argument("--workers", type=int, default=min(2 * len(os.sched_getaffinity(0)), 12), help="suites that run at once")
+    parser.add_argument("--timeout", type=float, default=1800, metavar="SECONDS", help="time limit for each suite")
+    parser.add_argument("--steps", type=Path, help="file of .ci/timed, whose steps join the list of the slowest")
+    parser.add_argument("--record", action="store_true", help=f"update {DURATIONS.name}")
+    return parser.parse_args()
+
+
+def chosen_suites(options: argparse.Namespace) -> list[Suite]:
+    def is_chosen(test: str) -> bool:
+        is_wanted = not options.filter or any(pattern.search(test) for pattern in options.filter)
+        return is_wanted and not any(pattern.search(test) for pattern in options.skip)
+
+    suites = list(swift_suites(options.build.resolve(), is_chosen))
+    if not options.swift_only:
+        for target, folder in PYTHON_FOLDERS.items():
+            suites += python_suites(target, ROOT / folder, is_chosen)
+    return suites
+
+
+def main() -> int:
+    # .ci/contain ends each suite when this process is gone.
+    signal.signal(signal.SIGINT, signal.SIG_DFL)
+    options = arguments()
+    os.environ["TEST_PROGRAMS"] = str(options.programs.resolve())
+    durations: dict[str, float] = json.loads(DURATIONS.read_text())
+    suites = sorted(chosen_suites(options), key=lambda suite: -durations.get(suite.name, math.inf))
+    if not suites:
+        sys.exit("No test matches.")
+    logs = options.build.parent / "test-logs"
+    logs.mkdir(exist_ok=True)
+    print(f"Running {sum(len(suite.tests) for suite in suites)} tests in {len(suites)} suites. Their output is in {logs}", flush=True)
+    outcomes: list[Outcome] = []
+    with ThreadPoolExecutor(options.workers) as pool:
+        for future in as_completed([pool.submit(run, suite, logs, options.timeout) for suite in suites]):
+            outcomes.append(done := future.result())
+            times = f"{done.seconds:.0f} s, {done.processor_seconds:.0f} s of CPU"
+            print(f"[{len(outcomes)}/{len(suites)}] {'✘' if done.failed else '✔'} {done.name}: {times}", flush=True)
+    if options.record:
+        durations |= {outcome.name: round(outcome.seconds) for outcome in outcomes}
+        DURATIONS.write_text(json.dumps(durations, indent=2, sort_keys=True) + "\n")
+    steps = [line.split(" ", 1) for line in options.steps.read_text().splitlines()] if options.steps else []
+    print(*summary(outcomes, {name: float(seconds) for seconds, name in steps}), sep="\n")
+    return any(outcome.failed for outcome in outcomes)
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,11 +1,11 @@
 """laurel copy-redis, from a real redis-server to a real node."""
 
 import random
-import socket
 import subprocess
 from typing import Any
 
 import redis
+from ports import free_port
 from stage import PATIENCE, PROGRAMS, Child, Stage
 
 PASSWORD = "word"
@@ -23,8 +23,7 @@ def contents(server: Any) -> dict[bytes, object]:
 class Copying(Stage):
     def setUp(self) -> None:
         super().setUp()
-        with socket.create_server(("127.0.0.1", 0)) as free:
-            self.source_port = free.getsockname()[1]
+        self.source_port = free_port()
         options = ["--port", str(self.source_port), "--bind", "127.0.0.1", "--save", "", "--requirepass", PASSWORD]
         self.enterContext(Child("redis-server", *options, cwd=self.folder)).line("Ready")
         self.project = self.administer("POST", "/tenants/default/projects", {"id": "shop~redis", "name": "Shop"})["id"]

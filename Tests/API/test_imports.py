@@ -7,12 +7,12 @@ import json
 import os
 import random
 import re
-import socket
 import subprocess
 from datetime import datetime
 from typing import Any
 
 import openpyxl
+from ports import free_port
 from stage import PATIENCE, PROGRAMS, REPOSITORY, SUM, Child, Stage, eventually, run
 
 ROWS = [("Zoë & Co", 1234.5, "2024-02-01T19:30:00Z"), ("007", 1000, "2024-03-25T00:00:00Z"), ("a,b", -0.125, "2024-01-02T00:05:00Z")]
@@ -193,8 +193,7 @@ class Imports(Stage):
         self.assertEqual(self.in_plain_set("120 ann", "import", "small.csv", "--leaderboard", "race").stderr, "")
 
     def test_a_running_redis(self) -> None:
-        with socket.create_server(("127.0.0.1", 0)) as free:
-            port = free.getsockname()[1]
+        port = free_port()
         self.enterContext(Child("redis-server", "--port", str(port), "--bind", "127.0.0.1", "--save", "", cwd=self.folder)).line("Ready")
         self.follow("leaving-redis", port)
         members = " ".join(f"{number} m{number}" for number in range(3000))

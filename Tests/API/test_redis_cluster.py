@@ -9,6 +9,7 @@ from collections.abc import Callable
 from typing import Any
 
 import redis
+from ports import free_ports
 from stage import PATIENCE, PROGRAMS, Child, Stage, eventually
 
 PASSWORD = "word"
@@ -19,8 +20,7 @@ class Member:
     """A redis-server in cluster mode."""
 
     def __init__(self, test: Stage) -> None:
-        with socket.create_server(("127.0.0.1", 0)) as one, socket.create_server(("127.0.0.1", 0)) as other:
-            self.port, self.bus = one.getsockname()[1], other.getsockname()[1]
+        self.port, self.bus = free_ports(2)
         options = (
             f"--bind 127.0.0.1 --port {self.port} --cluster-enabled yes --cluster-port {self.bus} --cluster-require-full-coverage no "
             f"--requirepass {PASSWORD} --masterauth {PASSWORD}")

@@ -411,6 +411,9 @@ static const embedded_document documents[] = {
     {"", "docs/decisions/0050-crossings.md", (const char[]){
 #embed "../../../docs/decisions/0050-crossings.md" suffix(,)
     0}},
+    {"", "docs/decisions/0051-tests-run-the-optimised-build.md", (const char[]){
+#embed "../../../docs/decisions/0051-tests-run-the-optimised-build.md" suffix(,)
+    0}},
     {"", "cluster/jetstream/server.conf", (const char[]){
 #embed "../../../cluster/jetstream/server.conf" suffix(,)
     0}},

@@ -86,3 +86,12 @@ class Streams(PlayerTest):
         self.assertEqual({page[0] for page in pages(early) + pages(late)}, {"bob"})
         self.assertEqual(pages(other)[-1], ["cid"])
         self.assertIsNone(next(event["me"] for event in curious if "me" in event))
+
+    def test_a_public_stream_does_not_find_a_hidden_user(self) -> None:
+        self.create("open")
+        self.submit("open", "ann", 5)
+        self.submit("open", "bob", 9)
+        self.node.on("open", "PUT /hidden/bob")
+        self.configure(public_boards=[{"slug": "open", "leaderboard": "open"}])
+        ann, bob = (next(event["me"] for event in self.watch(f"/b/open/live?user={user}") if "me" in event) for user in ("ann", "bob"))
+        self.assertEqual((ann["rank"], bob), (1, None))

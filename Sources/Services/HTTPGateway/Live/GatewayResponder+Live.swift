@@ -83,7 +83,9 @@ extension GatewayResponder {
     }
 
     /// What a query for `top` shows, to be watched.
-    func source(_ key: LeaderboardKey, _ query: Query) throws(Problem) -> LiveSource {
+    ///
+    /// - Parameter findsHidden: whether a hidden user who is followed has an entry
+    func source(_ key: LeaderboardKey, _ query: Query, findsHidden: Bool = true) throws(Problem) -> LiveSource {
         let board = try query.board()
         var options = try query.readOptions()
         if options.ageMax == nil { options.ageMax = Self.liveAge }
@@ -92,7 +94,8 @@ extension GatewayResponder {
         let list = listName(key, board, query)
         let (reader, service) = (options, service)
         return LiveSource(
-            name: "\(list)\n\(rows)\n\(options.metadata)\(options.relaxed)\(String(describing: options.ageMax))",
+            name:
+                "\(list)\n\(rows)\n\(options.metadata)\(options.relaxed)\(String(describing: options.ageMax))\(findsHidden)",
             page: {
                 try await self.isReversed(key, query)
                     ? try await service.reversedPage(key, board, rows, reader)
@@ -105,7 +108,8 @@ extension GatewayResponder {
                     isOver: self.isOver(page.value), nil)
                 return writer.buffer
             },
-            entries: { users in try await self.entries(of: users, key, board, reader, query) },
+            entries: { users in try await self.entries(of: users, key, board, reader, query, findsHidden: findsHidden)
+            },
             hidden: { users in try await service.hidden(among: users, in: key, reader) },
             writeOwn: { entry in
                 var writer = JSONWriter()
@@ -128,11 +132,12 @@ extension GatewayResponder {
     }
 
     private func entries(
-        of users: [[UInt8]], _ key: LeaderboardKey, _ board: BoardSelector, _ options: ReadOptions, _ query: Query
+        of users: [[UInt8]], _ key: LeaderboardKey, _ board: BoardSelector, _ options: ReadOptions, _ query: Query,
+        findsHidden: Bool
     ) async throws -> [Entry?] {
         let answer = try await service.entries(key, board, users: users, options).value
         var entries = answer.entries
-        for index in entries.indices.filter({ entries[$0] == nil }).prefix(Self.hiddenCountMax) {
+        for index in entries.indices.filter({ entries[$0] == nil }).prefix(Self.hiddenCountMax) where findsHidden {
             do throws(ServiceError) {
                 let own = try await service.page(key, board, .around(user: users[index], radius: 0), options)
                 entries[index] = own.value.entries.first

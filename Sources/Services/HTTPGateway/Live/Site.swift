@@ -76,6 +76,6 @@ extension GatewayResponder {
             })
         let wanted = query.replacing(.window, by: ranking.window.map { [(.window, $0)] } ?? [])
             .replacing(.order, by: ranking.isPlainSet ? [(.order, "desc")] : [])
-        return try await watch([try source(ranking.key, wanted)], visitor)
+        return try await watch([try source(ranking.key, wanted, findsHidden: false)], visitor)
     }
 }

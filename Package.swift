@@ -819,12 +819,22 @@ let package = Package(
     ]
 )
 
+/// What the static Foundation needs. The compiler names these only for a program whose own module imports Foundation.
+let staticLibraries = [
+    "CoreFoundation", "Foundation", "FoundationEssentials", "FoundationInternationalization", "_FoundationCShims",
+    "_FoundationCollections", "_FoundationICU", "BlocksRuntime", "dispatch", "swiftSynchronization", "swiftCore",
+    "stdc++", "m",
+]
+let staticLinking = (["--start-group"] + staticLibraries.map { "-l" + $0 } + ["--end-group"]).flatMap {
+    ["-Xlinker", $0]
+}
+
 for target in package.targets {
     if target.type == .executable {
         // With Swift's libraries in the program, calls to them are shorter, and it runs where Swift isn't installed.
         // `--static-swift-stdlib` would also apply to the tests, and Swift Testing has no static library.
         target.swiftSettings?.append(.unsafeFlags(["-static-stdlib"], .when(configuration: .release)))
-        target.linkerSettings = [.unsafeFlags(["-static-stdlib"], .when(configuration: .release))]
+        target.linkerSettings = [.unsafeFlags(["-static-stdlib"] + staticLinking, .when(configuration: .release))]
     } else if target.isTest || target.name.hasSuffix("Support") || target.name == "PortConformance" {
         // Optimising test code takes longer than running it.
         target.swiftSettings?.append(.unsafeFlags(["-Onone", "-Xfrontend", "-gnone"], .when(configuration: .release)))

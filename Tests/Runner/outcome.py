@@ -10,7 +10,7 @@ import time
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from suites import ROOT, Suite
+from suites import ROOT, SOURCE_LOCATION, Suite
 
 # These test what reaches a disk. The others keep their files in memory, so that no suite waits for another's fsync.
 ON_DISK = re.compile("CommitLogs|CheckpointStores|BackupFiles|Torture|PowerCut|FullDisk|DamagedFiles|Golden|Quickstart|StartUp|Container")
@@ -66,7 +66,7 @@ def judge(suite: Suite, events: str, output: str, status: int) -> Outcome:
     # A crash may leave the last line incomplete.
     for line in events.split("\n")[:-1]:
         event = json.loads(line)["payload"]
-        test = re.sub(r"/[^/]+\.swift:\d+:\d+$", "", event.get("testID", suite.name))
+        test = SOURCE_LOCATION.sub("", event.get("testID", suite.name))
         text = "\n".join(message["text"] for message in event.get("messages", []))
         match event["kind"]:
             case "testStarted":

@@ -13,6 +13,8 @@ HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
 PYTHON_FOLDERS = {"APITests": "Tests/API", "SDKTests": "Tests/SDKs", "RunnerTests": "Tests/Runner"}
 PYTHON_PATH = [".build-clients/python", "Tests/SDKs", "Tests/LaureldTests/Dashboard", "cluster"]
+# Swift Testing appends it to a test's name in events, and in the listing if another target has the same name.
+SOURCE_LOCATION = re.compile(r"/[^/\n]+\.swift:\d+:\d+$", re.MULTILINE)
 
 Choice = Callable[[str], bool]
 
@@ -45,7 +47,7 @@ def swift_suites(build: Path, is_chosen: Choice) -> Iterator[Suite]:
     """One for each test target. LaureldTests starts real nodes one test at a time, so each of its suites is separate."""
     # Not through `swift test`, which locks the build folder.
     program = [str(build / "laurelPackageTests.xctest"), "--testing-library", "swift-testing"]
-    listing = subprocess.check_output([*program, "--list-tests"], text=True)
+    listing = SOURCE_LOCATION.sub("", subprocess.check_output([*program, "--list-tests"], text=True))
     # A test's time limit begins when it starts. If more ran at once, they would use it up waiting for the processor.
     environment = {"SWT_EXPERIMENTAL_MAXIMUM_PARALLELIZATION_WIDTH": "8", **os.environ}
     for name, tests, is_whole in grouped(listing, is_chosen, r"LaureldTests\.(Real(Process|Clusters)/)?\w+|\w+"):

@@ -28,14 +28,19 @@ private struct Stripper {
 
     mutating func run() -> String {
         while index < characters.count {
-            if starts("//") {
+            let character = characters[index]
+            // Spares nearly all characters the comparisons below.
+            if character != "/", character != "#", character != "\"" {
+                output.append(character)
+                index += 1
+            } else if starts("//") {
                 skip { $0.isNewline }
             } else if starts("/*") {
                 skipBlockComment()
             } else if let hashes = stringStart() {
                 skipString(hashes: hashes)
             } else {
-                output.append(characters[index])
+                output.append(character)
                 index += 1
             }
         }
@@ -44,6 +49,7 @@ private struct Stripper {
 
     private func starts(_ word: String, at offset: Int = 0) -> Bool {
         let start = index + offset
+        guard start < characters.count, characters[start] == word.first else { return false }
         return start + word.count <= characters.count && characters[start..<start + word.count].elementsEqual(word)
     }
 

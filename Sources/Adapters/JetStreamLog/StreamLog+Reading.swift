@@ -75,9 +75,10 @@ extension StreamLog {
 
     package func fill() async throws(ReadError) -> LogFill {
         do throws(LogReader.Trouble) {
-            let state = try await reader.leadership().state
+            let leadership = try await reader.leadership()
+            let state = leadership.state
             return LogFill(
-                byteCount: Int(clamping: state.bytes), byteCountMax: options.byteCountMax,
+                byteCount: Int(clamping: state.bytes), byteCountMax: leadership.byteCountMax,
                 end: LogPosition(state.last_seq + 1))
         } catch {
             throw .failed(error.reason)

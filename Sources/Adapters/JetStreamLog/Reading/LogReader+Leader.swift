@@ -7,6 +7,8 @@ struct Leadership {
     var state: JetStreamAPI.StreamInfo.State
     /// Time since it was last certain that this server was the leader.
     var age: Duration
+    /// The stream's size, which an operator may change at any time.
+    var byteCountMax: Int?
 }
 
 // A server that is cut off from the others keeps its clients and goes on answering them. Asked about the stream, it
@@ -45,15 +47,18 @@ extension LogReader {
             return .failure(error)
         }
         guard let state = info.state else { return .failure(Trouble(reason: "the reply has no state")) }
+        let size = info.config?.max_bytes.flatMap { $0 > 0 ? Int($0) : nil }
         // A single server reports no cluster and is the leader.
-        guard let cluster = info.cluster else { return .success(Leadership(state: state, age: .zero)) }
+        guard let cluster = info.cluster else {
+            return .success(Leadership(state: state, age: .zero, byteCountMax: size))
+        }
         guard cluster.leader?.isEmpty == false else {
             return .failure(Trouble(reason: "the server knows no leader of the stream"))
         }
         guard let age = cluster.leaderAge(ofReplicas: options.replicas.rawValue) else {
             return .failure(Trouble(reason: "the stream's leader has no contact with a majority"))
         }
-        return .success(Leadership(state: state, age: age))
+        return .success(Leadership(state: state, age: age, byteCountMax: size))
     }
 
     /// The most recent answer of the other servers.

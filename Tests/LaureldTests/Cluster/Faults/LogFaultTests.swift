@@ -100,6 +100,8 @@ extension RealClusters {
                     let answer = try fill(cluster)
                     return answer.status == 507 || answer.text.contains("no_space") ? true : nil
                 }
+                // Until the owner has noticed, it keeps trying to write anyway.
+                try eventually("the log is known to be full") { cluster.story.contains("nearly full") ? () : nil }
                 try await LogOperator.with(cluster.log, cluster: "test") { try await $0.resize(0, to: 64 << 20) }
                 try load.progress(20)
             }

@@ -3,6 +3,7 @@
 import http.client
 import json
 import time
+import urllib.request
 from collections.abc import Iterator
 
 from players import SIGNER, PlayerTest, player
@@ -87,7 +88,7 @@ class Streams(PlayerTest):
         self.assertEqual(pages(other)[-1], ["cid"])
         self.assertIsNone(next(event["me"] for event in curious if "me" in event))
 
-    def test_a_public_stream_does_not_find_a_hidden_user(self) -> None:
+    def test_a_public_page_and_its_stream_do_not_find_a_hidden_user(self) -> None:
         self.create("open")
         self.submit("open", "ann", 5)
         self.submit("open", "bob", 9)
@@ -95,3 +96,5 @@ class Streams(PlayerTest):
         self.configure(public_boards=[{"slug": "open", "leaderboard": "open"}])
         ann, bob = (next(event["me"] for event in self.watch(f"/b/open/live?user={user}") if "me" in event) for user in ("ann", "bob"))
         self.assertEqual((ann["rank"], bob), (1, None))
+        with urllib.request.urlopen(f"http://127.0.0.1:{self.node.port}/b/open?user=bob", timeout=PATIENCE) as page:
+            self.assertRegex(page.read().decode(), "bob</bdi> isn.t on it")

@@ -30,7 +30,9 @@ extension BoardPages {
         let glance = BoardGlance(description: description, page: first)
         let wanted = query["user"]
         var own: Entry?
-        if let wanted, let name = UserName.decoded(Array(wanted.utf8)) {
+        if let wanted, let name = UserName.decoded(Array(wanted.utf8)),
+            try await service.hidden(among: [name], in: key, ReadOptions(ageMax: .seconds(1))).isEmpty
+        {
             own = try await page(of: description, selector, .around(user: name, radius: 0))?.entries.first
         }
         let title = board.title ?? board.leaderboard

@@ -33,6 +33,22 @@ class Connections(ConfiguredTest):
                     self.assertEqual(self.exchange(client, f"{path} {last}"), "close")
                     self.assertEqual(client.recv(1), b"")
 
+    def test_an_incomplete_response_without_a_length_ends_with_a_reset(self) -> None:
+        def begin(path: str) -> http.client.HTTPResponse:
+            client = self.open("http")
+            client.sendall(f"GET {path} HTTP/1.0\r\nX-Api-Key: {self.key}\r\n\r\n".encode())
+            response = self.enterContext(http.client.HTTPResponse(client))
+            response.begin()
+            self.assertEqual((response.status, response.length), (200, None))
+            return response
+
+        self.start()
+        self.ask("POST", "/v1/leaderboards", {"id": "race"})
+        self.assertIn(b"id,type", begin("/v1/events/export?format=csv").read())
+        unfinished = begin("/v1/leaderboards/race/live")
+        self.running.close()
+        self.assertRaises(ConnectionResetError, unfinished.read)
+
     def test_idle_time_counts_from_the_last_request(self) -> None:
         self.start("http-idle-seconds=6")
         clients = {listener: self.open(listener) for listener in PATHS}

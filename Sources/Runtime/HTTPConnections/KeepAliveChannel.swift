@@ -1,3 +1,4 @@
+import Glibc
 package import HummingbirdCore
 package import Logging
 package import NIOCore
@@ -44,6 +45,7 @@ private final class KeepAliveHandler: ChannelDuplexHandler {
         switch unwrapOutboundIn(data) {
         case .head(var head) where head.status.code >= 200:
             keepAlive.send(&head)
+            if keepAlive.endsByClosing { context.resetOnClose(true) }
             context.write(wrapOutboundOut(.head(head)), promise: promise)
         case .end where keepAlive.endsByClosing: context.writeAndClose(data, promise: promise)
         default: context.write(data, promise: promise)
@@ -52,8 +54,14 @@ private final class KeepAliveHandler: ChannelDuplexHandler {
 }
 
 extension ChannelHandlerContext {
+    /// If closing marks the end of a response, only a TCP reset can tell the client that it is incomplete.
+    package func resetOnClose(_ isOn: Bool) {
+        _ = (channel as? any SocketOptionProvider)?.setSoLinger(linger(l_onoff: isOn ? 1 : 0, l_linger: 0))
+    }
+
     /// Closes the connection once the data has been sent.
     package func writeAndClose(_ data: NIOAny, promise: EventLoopPromise<Void>?) {
+        resetOnClose(false)
         let bound = NIOLoopBound(self, eventLoop: eventLoop)
         let written = promise ?? eventLoop.makePromise()
         written.futureResult.whenComplete { _ in bound.value.close(promise: nil) }

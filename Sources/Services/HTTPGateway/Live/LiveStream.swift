@@ -1,3 +1,4 @@
+import HTTPConnections
 import HTTPTypes
 import HummingbirdCore
 import NIOCore
@@ -75,6 +76,7 @@ final class LiveSender {
         }
         let now = NIODeadline.now()
         let (bytes, isLast) = stream.watcher.take(at: now)
+        if isLast { context.resetOnClose(false) }
         guard let bytes else {
             if isLast { context.close(promise: nil) }
             return

@@ -103,6 +103,7 @@ final class RequestGuard: ChannelDuplexHandler, RemovableChannelHandler {
         switch part {
         case .head(var head) where head.status.code >= 200:
             keepAlive.send(&head)
+            if keepAlive.endsByClosing { context.resetOnClose(true) }
             if let malformation, head.status == .badRequest, head.headers["content-length"] == ["0"] {
                 return write(refusal(malformation), head, context, promise)
             }

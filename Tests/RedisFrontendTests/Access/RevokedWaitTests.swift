@@ -11,8 +11,8 @@ import Testing
 
 @Suite struct RevokedWaitTests {
     @Test(
-        "A blocked client whose key is revoked or must sign takes no entries", arguments: [false, true], [false, true])
-    func taking(isRevoked: Bool, mustSign: Bool) async throws {
+        "A blocked client whose key is revoked or restricted takes no entries", arguments: [false, true], [false, true])
+    func taking(isRevoked: Bool, isRestricted: Bool) async throws {
         let access = AccessPlace()
         try await access.addProject("p")
         let key = try await access.addKey(1, of: "p").text
@@ -32,10 +32,14 @@ import Testing
         let pop = BlockedPop(
             command, timeout, at: shards.place(of: id), context, pass: pass, version: .v2)
         if isRevoked { try await access.revokeKey(1) }
-        if mustSign { try await access.changeSettings(of: "p") { $0.submitSecret = String(repeating: "s", count: 32) } }
+        if isRestricted {
+            var record = try #require(try await access.store.key(KeyID("key_1")!))
+            record.grant.scopes = .read
+            try await access.replace(.key(record))
+        }
         let shard = shards.shards[0]
         var record = shard.makeRecord(at: shards.now)
         pop.take(from: id, on: shard, into: &record)
-        #expect(shard.hasEntries(id, at: shards.now) == (isRevoked || mustSign))
+        #expect(shard.hasEntries(id, at: shards.now) == (isRevoked || isRestricted))
     }
 }

@@ -1148,6 +1148,7 @@ components:
             build: {type: string}
             operator: {type: string}
             reached_at: {type: string, format: date-time}
+            device_at: {type: string, format: date-time, description: "The time that a player's token gave, if it exceeded the maximum offline age."}
             dimensions: {type: object, additionalProperties: {type: string}}
             metadata: {type: object}
             window: {type: string}

@@ -21,14 +21,32 @@ class DatedTest(PlayerTest):
     def seasons(self, board: str) -> dict[str, int]:
         return {season["season"]: season["entries"] for season in self.node.on(board, "GET /seasons")["seasons"]}
 
-    def replay(self, board: str) -> None:
-        path = f"/replays/{self.node.on(board, 'POST /replays', {})['id']}"
+    def replay(self, board: str, **changes: object) -> None:
+        path = f"/replays/{self.node.on(board, 'POST /replays', changes)['id']}"
         eventually(lambda: self.node.on(board, f"GET {path}")["state"] == "ready")
         self.node.on(board, f"POST {path}/adopt")
         eventually(lambda: self.node.on(board, f"GET {path}")["state"] == "adopted")
 
 
 class EndedSeasons(DatedTest):
+    def test_a_replay_keeps_a_season_that_was_ended_early(self) -> None:
+        self.create("cut", **WEEKS)
+        self.submit("cut", "ann", 5)
+        self.node.on("cut", "POST /clock?to=2031-03-05T13:00:00Z")
+        self.node.on("cut", "POST /seasons/end?window=week")
+        self.node.on("cut", "POST /clock?to=2031-03-05T14:00:00Z")
+        self.submit("cut", "bob", 7)
+        self.replay("cut")
+        self.assertEqual(self.seasons("cut"), {"2031-W10": 1, "2031-W10.2": 1})
+
+    def test_an_old_score_stays_out_of_a_window_that_a_replay_adds(self) -> None:
+        self.create("widened", now="2031-03-25T12:00:00Z")
+        self.play("widened", LONG_AGO)
+        self.submit("widened", "ann", 0)
+        self.replay("widened", windows=[{"name": "month", "every": "month"}])
+        self.assertEqual(self.seasons("widened"), {"2031-03": 1})
+        self.assertEqual(len(self.node.on("widened", "GET /top")["entries"]), 2)
+
     def test_no_way_to_submit_lets_a_token_open_one(self) -> None:
         boards = ["single", "batch", "atomic-a", "atomic-b", "bulk"]
         for board in boards:

@@ -95,6 +95,18 @@ class TimeZones(ConfiguredTest):
             for earlier, later in pairwise(seasons):
                 self.assertEqual(earlier["end"], later["begin"], board)
 
+    def test_a_replay_keeps_the_seasons_of_other_rules(self) -> None:
+        self.start_with(Oslo=tzif("AAA5"))
+        self.create("race", "Europe/Oslo")
+        for at in ("2024-01-10T05:30:00Z", "2024-01-11T04:30:00Z"):
+            self.submit("race", at)
+        self.start_with(Oslo=tzif("AAA4"))
+        path = "/v1/leaderboards/race/replays/" + self.ask("POST", "/v1/leaderboards/race/replays", {"tie": "last"})["id"]
+        eventually(lambda: self.ask("GET", path)["state"] == "ready")
+        self.ask("POST", f"{path}/adopt")
+        eventually(lambda: self.ask("GET", path)["state"] == "adopted")
+        self.assertEqual([(each["begin"][:13], each["entries"]) for each in self.seasons("race")], [("2024-01-10T05", 2)])
+
     def test_players_stay_in_an_event_that_they_joined_under_other_rules(self) -> None:
         self.start_with(Oslo=tzif("AAA5"))
         self.enter_test_project()

@@ -184,6 +184,7 @@ extension JSONWriter {
         if let build = run.build { member("build", build) }
         if let other = run.override { member("operator", other.rawValue) }
         if run.reachedAt != time { member("reached_at", run.reachedAt) }
+        if let deviceAt = run.deviceAt { member("device_at", deviceAt) }
         if !outcome.windows.isEmpty {
             name("windows")
             array(outcome.windows) { $0.window($1) }

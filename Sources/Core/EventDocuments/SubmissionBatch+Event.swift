@@ -37,6 +37,7 @@ extension SubmissionBatch {
 
     private mutating func read(_ scanner: inout JSONScanner, into submission: inout Submission) throws(JSONError) {
         var entered: Score?
+        var late: [UInt8] = []
         var isFirst = true
         try scanner.beginObject()
         while let name = try scanner.nextName(&isFirst) {
@@ -61,14 +62,16 @@ extension SubmissionBatch {
                 let other = SubmissionTerms.Override(rawValue: try scanner.string().string)
                 changeTerms(of: &submission) { $0.override = other }
             } else if name.equals("windows") {
-                let late = try lateSeasons(&scanner)
-                if !late.isEmpty { submission.lateSeasons = append(late) }
+                late += try lateSeasons(&scanner)
+            } else if name.equals("device_at") {
+                if let time = Timestamp(rfc3339: try scanner.string().raw) { late += Submission.deviceTime(time) }
             } else if name.equals("dimensions") {
                 submission.attributes = try attributes(&scanner)
             } else {
                 try scanner.skipValue()
             }
         }
+        if !late.isEmpty { submission.lateSeasons = append(late) }
         if let entered { submission.score = entered }
     }
 

@@ -86,7 +86,9 @@ extension Shard {
             return nil
         }
         // Outside the dates of a fixed window, and in a season that isn't kept, the score counts only elsewhere.
-        guard let season = leaderboard.season(of: window, at: at), !leaderboard.isTooOld(season, of: window.name) else {
+        guard let season = calendarOwner(of: window, in: leaderboard).season(of: window, at: at),
+            !leaderboard.isTooOld(season, of: window.name)
+        else {
             return nil
         }
         // Only backfills are limited, so that they never keep the running season from opening.
@@ -95,6 +97,17 @@ extension Shard {
             throw .limitReached(what: "open seasons of a window", limit: settings.openSeasonCountMax)
         }
         return season
+    }
+
+    /// A draft takes the seasons of an unchanged window from its leaderboard: the time zone rules may have changed since they
+    /// began, or they were ended early.
+    private func calendarOwner(of window: WindowDefinition, in leaderboard: Leaderboard) -> Leaderboard {
+        guard leaderboard.isDraft, let number = numbers[leaderboard.key.drafted],
+            case .resident(let original)? = leaderboards[number],
+            let same = original.definition.windows.first(where: { $0.name == window.name }),
+            same.schedule == window.schedule, same.timeZone == window.timeZone
+        else { return leaderboard }
+        return original
     }
 
     func open(

@@ -99,12 +99,17 @@ extension Shard {
             }
         }
         if marksLateness { operation.lateSeasons = bytes[submission.lateSeasons] }
-        guard let offlineSecondsMax, operation.at < now, marksLateness, !leaderboard.isPlainSet else {
+        let mayBeLate = (offlineSecondsMax != nil && operation.at < now) || !operation.lateSeasons.isEmpty
+        guard mayBeLate, marksLateness, !leaderboard.isPlainSet else {
             return try submit(&operation, to: leaderboard, known: known, passage, into: &record)
         }
-        let claimed = operation.at
-        operation.at = max(claimed, now.advanced(by: .seconds(-offlineSecondsMax)))
-        return try leaderboard.lateSeasons(claimed: claimed, granted: operation.at, now: now).withUnsafeBytes { late in
+        let late: [UInt8]
+        if let offlineSecondsMax {
+            late = leaderboard.limitTime(of: &operation, toSecondsAgo: offlineSecondsMax, now: now)
+        } else {
+            late = leaderboard.lateSeasons(ofReplayed: operation)
+        }
+        return try late.withUnsafeBytes { late in
             var operation = operation
             operation.lateSeasons = late
             return Result { () throws(Refusal) in

@@ -1,20 +1,35 @@
-import Leaderboards
+package import Leaderboards
 
 // Scores that are dated in the past. `docs/decisions/0003` has the rules.
 extension Leaderboard {
     /// Whether an open season got its first score when it was already final.
     func isBackfill(_ slot: SeasonSlot) -> Bool { hasNotes && members.notes[slot.note.backfill] != nil }
 
-    /// The seasons that a score from a player's device is late for, encoded.
-    ///
+    /// Limits the time of a score from a player's device. Returns the seasons that it is late for, encoded.
+    func limitTime(of operation: inout SubmissionOperation, toSecondsAgo seconds: Int, now: Timestamp) -> [UInt8] {
+        let claimed = operation.at
+        operation.at = max(claimed, now.advanced(by: .seconds(-seconds)))
+        let late = lateSeasons(claimed: claimed, granted: operation.at) { isLive($0, of: $1, now: now) }
+        return claimed == operation.at ? late : late + Submission.deviceTime(claimed)
+    }
+
+    /// The seasons that a replayed score is late for, encoded. A draft may have windows that the score never met.
+    func lateSeasons(ofReplayed operation: SubmissionOperation) -> [UInt8] {
+        let known = Array(operation.lateSeasons)
+        guard let claimed = operation.deviceTime else { return known }
+        return known + lateSeasons(claimed: claimed, granted: operation.at) { _, _ in true }
+    }
+
     /// - Parameters:
     ///   - claimed: the time that the device gave
     ///   - granted: the time that the entry gets, which is later if `claimed` exceeds the maximum offline age
-    func lateSeasons(claimed: Timestamp, granted: Timestamp, now: Timestamp) -> [UInt8] {
+    private func lateSeasons(
+        claimed: Timestamp, granted: Timestamp, takesScores: (Season, WindowDefinition) -> Bool
+    ) -> [UInt8] {
         var late: [UInt8] = []
         for window in form.definition.windows where window.snapshotsKept == nil {
             guard let season = season(of: window, at: claimed) ?? season(of: window, at: granted) else { continue }
-            let counts = season.contains(claimed) && season.contains(granted) && isLive(season, of: window, now: now)
+            let counts = season.contains(claimed) && season.contains(granted) && takesScores(season, window)
             if !counts { late += Submission.lateSeason(season.id, of: window.name) }
         }
         return late
@@ -38,4 +53,7 @@ extension Submission {
     package static func lateSeason(_ id: String, of window: String) -> [UInt8] {
         [window, id].map { Array($0.utf8.prefix(255)) }.flatMap { [UInt8($0.count)] + $0 }
     }
+
+    /// The element of `lateSeasons` with the time that a device gave, if that was moved forward.
+    package static func deviceTime(_ time: Timestamp) -> [UInt8] { lateSeason(String(time.milliseconds), of: "") }
 }

@@ -24,6 +24,8 @@ extension LeaderboardKey {
     /// Where the same scores are ranked by other rules, in the same shard. It has the form of a part's key, so nobody
     /// reaches it by accident, and nobody is told of it.
     var draft: LeaderboardKey { LeaderboardKey(project: project, id: id + Self.draftEnding) }
+    /// The leaderboard of which this is the draft.
+    var drafted: LeaderboardKey { LeaderboardKey(project: project, id: String(id.dropLast(Self.draftEnding.count))) }
     fileprivate static let draftEnding = "\u{1}\u{1}draft"
 
     /// Whether the leaderboard belongs to another one. If so, it isn't listed and doesn't count as a leaderboard. Keys

@@ -22,7 +22,8 @@ struct DraftTail {
         if !operation.metadata.isEmpty { submission.metadata = batch.append(operation.metadata) }
         if !operation.attributes.isEmpty { submission.attributes = batch.append(operation.attributes) }
         if !operation.terms.isEmpty { submission.terms = batch.append(operation.terms) }
-        let late = outcome.windows.filter(\.isLate).flatMap { Submission.lateSeason($0.season, of: $0.window) }
+        var late = outcome.windows.filter(\.isLate).flatMap { Submission.lateSeason($0.season, of: $0.window) }
+        if let time = operation.deviceTime { late += Submission.deviceTime(time) }
         if !late.isEmpty { submission.lateSeasons = batch.append(late) }
         batch.submissions.append(submission)
     }

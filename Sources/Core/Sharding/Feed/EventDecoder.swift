@@ -271,6 +271,7 @@ extension EventDecoder {
             metadata: Array(submission.metadata), dimensions: dimensions)
         let terms = SubmissionTerms(checked: submission.terms)
         (run.build, run.override) = (terms.build, terms.override)
+        run.deviceAt = submission.deviceTime
         add(isChange ? .scoreChanged : .scoreKept, of: board, .score(run))
         // Nobody else sees the place of a hidden member.
         if isChange, !outcome.isHidden { addLeads(of: run, on: board) }

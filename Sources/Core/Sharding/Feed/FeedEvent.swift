@@ -45,6 +45,8 @@ package struct FeedEvent: Hashable, Sendable {
         package var submitted: Score
         /// When the score was reached.
         package var reachedAt: Timestamp
+        /// The time that a device gave, if it exceeded the maximum offline age.
+        package var deviceAt: Timestamp?
         package var outcome: SubmissionOutcome
         /// A JSON object, or empty.
         package var metadata: [UInt8]

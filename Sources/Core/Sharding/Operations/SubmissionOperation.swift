@@ -13,7 +13,8 @@ import Leaderboards
 //   run     attributes, if flagged: pairs of name and value, each after a length byte
 //   run     request key, if flagged, then u64 fingerprint of the submission
 //   run     terms, if flagged (SubmissionTerms+Codec)
-//   run     late seasons, if flagged: pairs of window and season id, each after a length byte
+//   run     late seasons, if flagged: pairs of window and season id, each after a length byte. If the score's time was moved
+//           forward, a pair with an empty window has the device's time, as milliseconds in decimal
 //   then    the outcome (SubmissionOutcome+Codec)
 //   not 5: a run for each dimension: the member's value afterwards, empty for none
 //
@@ -45,6 +46,9 @@ struct SubmissionOperation {
         }
         return found
     }
+
+    /// The time that a device gave, if it exceeded the maximum offline age.
+    var deviceTime: Timestamp? { lateSeason(of: "").flatMap { Int64($0) }.map { Timestamp(milliseconds: $0) } }
 
     func write(to writer: inout ByteWriter) {
         writer.writeVarint(UInt64(leaderboard))

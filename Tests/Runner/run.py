@@ -7,6 +7,8 @@ import os
 import re
 import signal
 import sys
+import threading
+from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor, as_completed
 from pathlib import Path
 
@@ -16,6 +18,8 @@ from summary import summary
 
 # Decides only the order. A suite that isn't listed starts first.
 DURATIONS = HERE / "seconds.json"
+# Browsers, compilers and simulations never wait. They get half of the workers at most, or they would starve each other.
+PROCESSOR_BOUND = re.compile(r"^SDKTests|/DashboardTests|/LiveBoardTests|test_sweep|^ShardingTests|^ArchitectureTests")
 
 
 def arguments() -> argparse.Namespace:
@@ -44,6 +48,19 @@ def chosen_suites(options: argparse.Namespace) -> list[Suite]:
     return suites
 
 
+def run_all(suites: list[Suite], workers: int, logs: Path, seconds_max: float) -> Iterator[Outcome]:
+    free_workers = threading.Semaphore(workers)
+
+    def run_in_turn(suite: Suite) -> Outcome:
+        with free_workers:
+            return run(suite, logs, seconds_max)
+
+    with ThreadPoolExecutor(max(workers // 2, 1)) as bound, ThreadPoolExecutor(workers) as others:
+        futures = [(bound if PROCESSOR_BOUND.search(suite.name) else others).submit(run_in_turn, suite) for suite in suites]
+        for future in as_completed(futures):
+            yield future.result()
+
+
 def main() -> int:
     # .ci/contain ends each suite when this process is gone.
     signal.signal(signal.SIGINT, signal.SIG_DFL)
@@ -57,11 +74,10 @@ def main() -> int:
     logs.mkdir(exist_ok=True)
     print(f"Running {sum(len(suite.tests) for suite in suites)} tests in {len(suites)} suites. Their output is in {logs}", flush=True)
     outcomes: list[Outcome] = []
-    with ThreadPoolExecutor(options.workers) as pool:
-        for future in as_completed([pool.submit(run, suite, logs, options.timeout) for suite in suites]):
-            outcomes.append(done := future.result())
-            times = f"{done.seconds:.0f} s, {done.processor_seconds:.0f} s of CPU"
-            print(f"[{len(outcomes)}/{len(suites)}] {'✘' if done.failed else '✔'} {done.name}: {times}", flush=True)
+    for done in run_all(suites, options.workers, logs, options.timeout):
+        outcomes.append(done)
+        times = f"{done.seconds:.0f} s, {done.processor_seconds:.0f} s of CPU"
+        print(f"[{len(outcomes)}/{len(suites)}] {'✘' if done.failed else '✔'} {done.name}: {times}", flush=True)
     if options.record:
         durations |= {outcome.name: round(outcome.seconds) for outcome in outcomes}
         DURATIONS.write_text(json.dumps(durations, indent=2, sort_keys=True) + "\n")

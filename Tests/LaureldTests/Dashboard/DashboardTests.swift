@@ -201,7 +201,7 @@ extension RealProcess {
             }
         }
 
-        @Test("Every page can be used by everybody", .timeLimit(.minutes(10)))
+        @Test("Every page can be used by everybody", .timeLimit(.minutes(20)))
         func browser() async throws {
             try await TemporaryDirectory.with { directory in
                 // Whatever Grafana shows, it is a page of another site in a frame.

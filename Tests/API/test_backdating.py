@@ -27,8 +27,31 @@ class DatedTest(PlayerTest):
         self.node.on(board, f"POST {path}/adopt")
         eventually(lambda: self.node.on(board, f"GET {path}")["state"] == "adopted")
 
+    def undo(self, board: str) -> None:
+        path = f"/replays/{self.node.on(board, 'GET /replays')['replays'][0]['id']}"
+        self.node.on(board, f"POST {path}/undo")
+        eventually(lambda: self.node.on(board, f"GET {path}")["state"] == "ready")
+
 
 class EndedSeasons(DatedTest):
+    def test_undo_keeps_a_score_that_was_late_only_under_the_other_rules(self) -> None:
+        self.create("daily", now=WEEKS["now"], windows=WEEKS["windows"])
+        self.submit("daily", "ann", 5)
+        self.replay("daily", windows=[{"name": "week", "every": "day"}])
+        self.assertTrue(self.play("daily", "2031-03-03T12:00:00Z")["windows"][0]["late"])
+        self.undo("daily")
+        self.assertEqual(self.seasons("daily"), {"2031-W10": 2})
+
+    def test_undo_keeps_a_score_after_an_early_end_that_the_replay_left_out(self) -> None:
+        self.create("emptied", **WEEKS)
+        self.submit("emptied", "ann", 5)
+        self.node.on("emptied", "POST /seasons/end?window=week")
+        self.node.on("emptied", "POST /clock?to=2031-03-05T14:00:00Z")
+        self.replay("emptied", without_users=["ann"])
+        self.submit("emptied", "bob", 7)
+        self.undo("emptied")
+        self.assertEqual(self.seasons("emptied"), {"2031-W10": 1, "2031-W10.2": 1})
+
     def test_a_replay_keeps_a_season_that_was_ended_early(self) -> None:
         self.create("cut", **WEEKS)
         self.submit("cut", "ann", 5)

@@ -86,7 +86,7 @@ extension Shard {
             return nil
         }
         // Outside the dates of a fixed window, and in a season that isn't kept, the score counts only elsewhere.
-        guard let season = calendarOwner(of: window, in: leaderboard).season(of: window, at: at),
+        guard let season = seasonForScore(of: window, at: at, in: leaderboard),
             !leaderboard.isTooOld(season, of: window.name)
         else {
             return nil
@@ -97,17 +97,6 @@ extension Shard {
             throw .limitReached(what: "open seasons of a window", limit: settings.openSeasonCountMax)
         }
         return season
-    }
-
-    /// A draft takes the seasons of an unchanged window from its leaderboard: the time zone rules may have changed since they
-    /// began, or they were ended early.
-    private func calendarOwner(of window: WindowDefinition, in leaderboard: Leaderboard) -> Leaderboard {
-        guard leaderboard.isDraft, let number = numbers[leaderboard.key.drafted],
-            case .resident(let original)? = leaderboards[number],
-            let same = original.definition.windows.first(where: { $0.name == window.name }),
-            same.schedule == window.schedule, same.timeZone == window.timeZone
-        else { return leaderboard }
-        return original
     }
 
     func open(

@@ -107,7 +107,7 @@ extension Shard {
         if let offlineSecondsMax {
             late = leaderboard.limitTime(of: &operation, toSecondsAgo: offlineSecondsMax, now: now)
         } else {
-            late = leaderboard.lateSeasons(ofReplayed: operation)
+            late = lateSeasons(ofReplayed: operation, in: leaderboard)
         }
         return try late.withUnsafeBytes { late in
             var operation = operation

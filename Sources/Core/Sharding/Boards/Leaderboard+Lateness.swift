@@ -13,17 +13,12 @@ extension Leaderboard {
         return claimed == operation.at ? late : late + Submission.deviceTime(claimed)
     }
 
-    /// The seasons that a replayed score is late for, encoded. A draft may have windows that the score never met.
-    func lateSeasons(ofReplayed operation: SubmissionOperation) -> [UInt8] {
-        let known = Array(operation.lateSeasons)
-        guard let claimed = operation.deviceTime else { return known }
-        return known + lateSeasons(claimed: claimed, granted: operation.at) { _, _ in true }
-    }
-
+    /// The seasons that a score from a player's device is late for, encoded.
+    ///
     /// - Parameters:
     ///   - claimed: the time that the device gave
     ///   - granted: the time that the entry gets, which is later if `claimed` exceeds the maximum offline age
-    private func lateSeasons(
+    func lateSeasons(
         claimed: Timestamp, granted: Timestamp, takesScores: (Season, WindowDefinition) -> Bool
     ) -> [UInt8] {
         var late: [UInt8] = []

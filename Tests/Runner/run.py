@@ -7,9 +7,8 @@ import os
 import re
 import signal
 import sys
-import threading
 from collections.abc import Iterator
-from concurrent.futures import ThreadPoolExecutor, as_completed
+from concurrent.futures import FIRST_COMPLETED, Future, ThreadPoolExecutor, wait
 from pathlib import Path
 
 from outcome import Outcome, run
@@ -49,16 +48,21 @@ def chosen_suites(options: argparse.Namespace) -> list[Suite]:
 
 
 def run_all(suites: list[Suite], workers: int, logs: Path, seconds_max: float) -> Iterator[Outcome]:
-    free_workers = threading.Semaphore(workers)
+    waiting = list(suites)
+    running: dict[Future[Outcome], Suite] = {}
 
-    def run_in_turn(suite: Suite) -> Outcome:
-        with free_workers:
-            return run(suite, logs, seconds_max)
+    def may_start(suite: Suite) -> bool:
+        bound_count = sum(bool(PROCESSOR_BOUND.search(each.name)) for each in [suite, *running.values()])
+        return len(running) < workers and bound_count <= max(workers // 2, 1)
 
-    with ThreadPoolExecutor(max(workers // 2, 1)) as bound, ThreadPoolExecutor(workers) as others:
-        futures = [(bound if PROCESSOR_BOUND.search(suite.name) else others).submit(run_in_turn, suite) for suite in suites]
-        for future in as_completed(futures):
-            yield future.result()
+    with ThreadPoolExecutor(workers) as pool:
+        while waiting or running:
+            while suite := next(filter(may_start, waiting), None):
+                waiting.remove(suite)
+                running[pool.submit(run, suite, logs, seconds_max)] = suite
+            for future in wait(running, return_when=FIRST_COMPLETED).done:
+                del running[future]
+                yield future.result()
 
 
 def main() -> int:

@@ -95,14 +95,14 @@ test-deploy: package image chart sdks ## Install, run, upgrade and remove all of
 	.ci/install-nats
 	.ci/contain 3600 /usr/bin/python3 -B -m unittest discover --verbose --start-directory Tests/Deployment $(ARGS)
 
-settings: ## Renew the generated parts of docs/configuration.md
+settings: ## Renew the generated parts of docs/reference/configuration.md
 	.ci/install $(packages)
 	$(build) $(release) --product laureld
-	page=$$(.build-release/release/laureld settings --page docs/configuration.md) && echo "$$page" >docs/configuration.md
+	page=$$(.build-release/release/laureld settings --page docs/reference/configuration.md) && echo "$$page" >docs/reference/configuration.md
 
-reference: ## Renew docs/api.md from docs/openapi.yaml
+reference: ## Renew docs/reference/http-api.md from docs/openapi.yaml
 	.ci/install python3-yaml
-	page=$$(/usr/bin/python3 -B sdks/reference/generate.py) && echo "$$page" >docs/api.md
+	page=$$(/usr/bin/python3 -B sdks/reference/generate.py) && echo "$$page" >docs/reference/http-api.md
 
 test-tools:
 	.ci/install $(test_packages)
@@ -186,7 +186,7 @@ bench-tenfold: ## Compare ten times the usual sizes with the usual ones, and che
 	$(build) $(release) --product laureld
 	PYTHONPATH=loadtest/leaderboards python3 loadtest/tenfold/compare.py .build-release/release/laureld $(ARGS)
 
-bench-all: ## Take the measurements of docs/benchmarks.md in one sitting, into .build-release/figures (ARGS="http restart")
+bench-all: ## Take the measurements of docs/reference/performance.md in one sitting, into .build-release/figures (ARGS="http restart")
 	.ci/install $(packages) nginx-light nodejs python3 python3-pip redis-server redis-tools wrk
 	.ci/install-nats
 	for product in laureld laurel laurel-load laurel-bench laurel-bare-handler; do $(build) $(release) --product $$product; done

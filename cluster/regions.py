@@ -18,7 +18,7 @@ this region's servers. The log's user is LAUREL_CLUSTER_LOG_USER, by default `la
     here would go there as well.
  6. Turn the mirrors into streams that accept appends.
 
-Then start nodes of cluster NAME on these servers, and give the regions' files the next epoch: docs/operating/regions.md. This tool
+Then start nodes of cluster NAME on these servers, and give the regions' files the next epoch: docs/cluster/regions.md. This tool
 doesn't support TLS: run it on a machine of the servers.
 """
 

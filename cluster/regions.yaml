@@ -1,5 +1,5 @@
 # An example of the file of all regions and of the leaderboards' home regions. Every node of every region needs the same file
-# (`regions-file`), and the name of its own region (`region`). See docs/operating/regions.md.
+# (`regions-file`), and the name of its own region (`region`). See docs/cluster/regions.md.
 version: 1
 
 # Add one with each change of homes. A node that learns of a higher epoch refuses requests until it has that file too.

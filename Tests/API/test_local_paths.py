@@ -36,7 +36,7 @@ class LocalPaths(Stage):
         self.assertEqual(set(self.folder.iterdir()), before)
 
     def test_every_setting_with_a_path_refuses_a_url(self) -> None:
-        keys = re.findall(r"### `(.*)`\n\npath\b", (REPOSITORY / "docs/configuration.md").read_text())
+        keys = re.findall(r"### `(.*)`\n\npath\b", (REPOSITORY / "docs/reference/configuration.md").read_text())
         self.assertIn("data-dir", keys)
         values = dict.fromkeys(keys, "URL") | {"control": "sqlite:URL", "history": "sqlite:URL"}
         done = self.call("laureld settings" + "".join(f" --set {key}={value}" for key, value in values.items()))

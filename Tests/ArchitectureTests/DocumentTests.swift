@@ -2,7 +2,7 @@ import LaureldSettings
 import Testing
 
 enum ConfigurationDocument {
-    static let path = "docs/configuration.md"
+    static let path = "docs/reference/configuration.md"
 
     static func problems(in repository: Repository) -> [String] {
         guard let page = repository.texts[path] else { return ["\(path) is missing"] }
@@ -13,7 +13,7 @@ enum ConfigurationDocument {
 
 @Suite("Documents")
 struct DocumentTests {
-    @Test("docs/configuration.md describes all settings of laureld, with their kind, values, default and scope")
+    @Test("docs/reference/configuration.md describes all settings of laureld, with their kind, values, default and scope")
     func configuration() { #expect(ConfigurationDocument.problems(in: .here) == []) }
 
     @Test(

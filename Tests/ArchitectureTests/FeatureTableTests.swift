@@ -7,7 +7,7 @@ struct FeatureTableTests {
             repository.paths.filter { $0.hasPrefix("Tests/") }.compactMap {
                 $0.split(separator: "/").last?.prefix { $0 != "." }
             })
-        return repository.texts["docs/features.md"]!.split(separator: "\n").filter { row in
+        return repository.texts["docs/start/features.md"]!.split(separator: "\n").filter { row in
             let named = row.matches(of: /`(\w+)`/).map(\.1)
             return row.contains(/\| (yes|partly) \|/) && (named.isEmpty || !tests.isSuperset(of: named))
         }
@@ -19,6 +19,6 @@ struct FeatureTableTests {
     @Test("Canary: a feature without a test, or with one that is gone, is found")
     func canary() {
         let page = "| a | yes | `A` |\n| b | partly | `B` |\n| c | yes | |\n| d | no | |"
-        #expect(unproven(in: Repository(["docs/features.md": page, "Tests/A.swift": ""])).count == 2)
+        #expect(unproven(in: Repository(["docs/start/features.md": page, "Tests/A.swift": ""])).count == 2)
     }
 }

@@ -1,8 +1,8 @@
 import Testing
 
-/// The table of faults in docs/reliability.md: all of them, each with tests that exist, or with the reason why there are none.
+/// The table of faults in docs/internals/fault-tests.md: all of them, each with tests that exist, or with the reason why there are none.
 enum ScenarioTable {
-    static let document = "docs/reliability.md"
+    static let document = "docs/internals/fault-tests.md"
     static let count = 45
     private static let kinds: Set<Substring> = ["SIM", "K", "P", "F"]
 

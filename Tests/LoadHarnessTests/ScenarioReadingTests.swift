@@ -124,9 +124,9 @@ struct ScenarioReadingTests {
         #expect(tables.map(\.rows.count) == [4, 13])
     }
 
-    @Test("docs/load-testing.md describes each key with its type, default and range")
+    @Test("docs/operate/load-testing.md describes each key with its type, default and range")
     func documented() throws {
-        let document = try Repository.text("docs/load-testing.md")
+        let document = try Repository.text("docs/operate/load-testing.md")
         for key in ScenarioKey.all {
             let row = "| `\(key.name)` | \(key.type) | \(key.defaultText) | \(key.range) | \(key.meaning) |"
             #expect(document.contains(row), "\(row)")

@@ -32,7 +32,7 @@ class Reader(Stage):
         return re.findall(f"```{language}\n(.*?)```", text, re.DOTALL)
 
     def example(self, language: str, containing: str) -> str:
-        (block,) = (block for block in self.blocks("docs/sdks.md", language) if containing in block)
+        (block,) = (block for block in self.blocks("docs/reference/sdks.md", language) if containing in block)
         return block
 
     def shell(self, commands: str) -> str:
@@ -47,11 +47,11 @@ class Reader(Stage):
 
 class Documents(Reader):
     def test_the_first_score_takes_five_lines(self) -> None:
-        for page in ["README.md", "docs/quickstart.md"]:
+        for page in ["README.md", "docs/start/quickstart.md"]:
             self.assertIn("""/v1/leaderboards --json '{"id":"race"}'""", (REPOSITORY / page).read_text())
         self.create("race", SUM)
         for language in ["bash", *SDKS]:
-            (block,) = self.blocks("docs/quickstart.md", language)
+            (block,) = self.blocks("docs/start/quickstart.md", language)
             self.assertLessEqual(block.count("\n"), 5)
             self.assertEqual(run(*examples(language, block, []), env=self.environment), "1\n")
         self.assertEqual(self.scores("race"), {"ann": 600})
@@ -69,7 +69,7 @@ class Documents(Reader):
         compile_runtime(self.folder / "csharp", self.folder / "laurel/sdks/unity", "-r:System.Net.Http")
         write_manifest(self.folder / "swift", "laurel", f'url: "{origin.as_uri()}", from: "99.0.0"')
         for language in SDKS:
-            run(*examples(language, self.blocks("docs/quickstart.md", language)[0], [], self.folder / language), env=self.environment)
+            run(*examples(language, self.blocks("docs/start/quickstart.md", language)[0], [], self.folder / language), env=self.environment)
         self.assertEqual(self.scores("race"), {"ann": 480})
 
     def test_a_week_its_friends_and_neighbours_are_as_the_comments_say(self) -> None:
@@ -93,21 +93,21 @@ class Documents(Reader):
             self.assertIn("entries", self.ask("GET", "/v1/leaderboards/race/top", None, {"Authorization": f"Bearer {token}"}))
 
     def test_a_player_joins_a_tournament_and_reads_their_cohort(self) -> None:
-        self.create("cup", json.loads(self.blocks("docs/api.md", "json")[0]))
+        self.create("cup", json.loads(self.blocks("docs/reference/http-api.md", "json")[0]))
         block = self.example("javascript", "cohort").replace("\n\n", f"\n{FETCH_TOKEN['javascript']}\n", 1)
         self.assertEqual(run(*examples("javascript", block, []), env=self.environment), "ann\n")
 
     def test_the_reference_is_current_and_each_example_succeeds_on_its_route(self) -> None:
-        page = (REPOSITORY / "docs/api.md").read_text()
+        page = (REPOSITORY / "docs/reference/http-api.md").read_text()
         self.assertTrue(run(sys.executable, "-B", REPOSITORY / "sdks/reference/generate.py") == page, "run make reference")
         for language in ["bash", *SDKS]:
             self.doCleanups()
             self.setUp()
             self.enter_test_project()
             self.configure(public_boards=[{"slug": "race", "leaderboard": "race"}])
-            self.create("cup", json.loads(self.blocks("docs/api.md", "json")[0]))
+            self.create("cup", json.loads(self.blocks("docs/reference/http-api.md", "json")[0]))
             self.ask("POST", "/v1/leaderboards/cup/clock?to=2026-11-18T12:00:00Z")
-            start, *cases = self.blocks("docs/api.md", language)
+            start, *cases = self.blocks("docs/reference/http-api.md", language)
             command = examples(language, start, [case.replace("curl ", "curl -s ") for case in cases])
             for index, (method, route) in enumerate(re.findall(r"### `(\w+) (\S+)`", page)):
                 self.prepare(method, route)

@@ -1,4 +1,4 @@
-"""The rules of docs/sdks.md, for each client."""
+"""The rules of docs/reference/sdks.md, for each client."""
 
 import itertools
 import json

@@ -1,4 +1,4 @@
-"""Computes the table of docs/scale.md: what a very large cluster would have to do, beside what it can do."""
+"""Computes the table of docs/internals/scale.md: what a very large cluster would have to do, beside what it can do."""
 
 import argparse
 import csv
@@ -7,7 +7,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
 
-# From docs/benchmarks.md.
+# From docs/reference/performance.md.
 MEMBER_BYTES = 57
 LEADERBOARD_BYTES = 1334
 MEMBERS_LOADED_A_SECOND = 10e6

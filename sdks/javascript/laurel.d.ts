@@ -154,7 +154,7 @@ export interface FieldError {
 
 export class LaurelError extends Error {
   private constructor()
-  /** One of docs/errors.md, or `network`, `timeout`, `no_token`, `bad_answer`, `queue_full`. */
+  /** One of docs/reference/errors.md, or `network`, `timeout`, `no_token`, `bad_answer`, `queue_full`. */
   readonly code: string
   /** 0 without an answer. */
   readonly status: number

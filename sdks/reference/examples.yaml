@@ -1,4 +1,4 @@
-# The sections of docs/api.md, and an example for each operation of docs/openapi.yaml. Tests run them in this order.
+# The sections of docs/reference/http-api.md, and an example for each operation of docs/openapi.yaml. Tests run them in this order.
 #
 # An example has a `query`, a `body` and its `type`, or none of them, and the `id` of a leaderboard other than race.
 # SDKs with a call of their own for it have their lines here.

@@ -1,4 +1,4 @@
-"""Prints docs/api.md, which is made of docs/openapi.yaml and the examples beside this program."""
+"""Prints docs/reference/http-api.md, which is made of docs/openapi.yaml and the examples beside this program."""
 
 import json
 import re

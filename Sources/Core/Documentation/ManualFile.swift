@@ -5,7 +5,7 @@ import Markdown
 package struct ManualFile: Sendable {
     /// The heading under which the list of pages has it; empty if only pages lead there.
     package let group: String
-    /// Where it lies in the repository, such as `docs/errors.md`.
+    /// Where it lies in the repository, such as `docs/reference/errors.md`.
     package let path: String
     private let read: @Sendable () -> [UInt8]
 

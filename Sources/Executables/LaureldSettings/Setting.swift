@@ -1,7 +1,7 @@
 /// One setting: its key, the values it accepts, and how its text becomes a part of `Settings`.
 ///
 /// All of them are in `Setting.all`. Flags, variables, the file of settings, `laureld settings` and the generated parts of
-/// docs/configuration.md follow from that table.
+/// docs/reference/configuration.md follow from that table.
 package struct Setting: Sendable {
     package enum Kind: String, Sendable {
         case address = "host:port"
@@ -39,7 +39,7 @@ package struct Setting: Sendable {
     package var values = ""
     package let defaultText: String
     package let scope: Scope
-    /// One or two sentences. The details are in docs/configuration.md.
+    /// One or two sentences. The details are in docs/reference/configuration.md.
     package let meaning: String
     /// Stores the value. Returns what is wrong with the text, or nil if it was accepted.
     let apply: @Sendable (_ text: String, inout Settings) -> String?

@@ -1,4 +1,4 @@
-/// The generated parts of docs/configuration.md: the table of all settings, and the line of facts under each setting's heading.
+/// The generated parts of docs/reference/configuration.md: the table of all settings, and the line of facts under each setting's heading.
 ///
 /// The rest of the page is written by hand. `make settings` brings the generated parts up to date.
 package enum SettingsPage {

@@ -63,7 +63,7 @@ struct Failure: Error, CustomStringConvertible {
 
     static let nothingToChange = Failure(.usage, "There is nothing to change.")
 
-    /// The exit codes, which docs/cli.md lists.
+    /// The exit codes, which docs/reference/cli.md lists.
     enum Code: Int32 {
         case refused = 1
         case usage = 2

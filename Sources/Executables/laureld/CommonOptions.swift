@@ -6,7 +6,7 @@ import LaureldSettings
 struct CommonOptions: ParsableArguments {
     @Option(help: "Directory of the log and the checkpoints. Default ./laurel-data.")
     var dataDir: String?
-    @Option(help: "A YAML file of settings, see docs/configuration.md. Also LAUREL_CONFIG.")
+    @Option(help: "A YAML file of settings, see docs/reference/configuration.md. Also LAUREL_CONFIG.")
     var config: String?
     @Option(name: .customLong("set"), help: "Any other setting, as key=value. Can be repeated.")
     var assignments: [String] = []

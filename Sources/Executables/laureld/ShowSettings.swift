@@ -12,7 +12,7 @@ struct ShowSettings: ParsableCommand {
     @Argument(help: "The setting to explain, such as http.") var key: String?
     @Option(
         help: ArgumentHelp(
-            "Print the page docs/configuration.md with its generated parts renewed.", valueName: "file",
+            "Print the page docs/reference/configuration.md with its generated parts renewed.", valueName: "file",
             visibility: .hidden))
     var page: String?
     @OptionGroup var options: ServeOptions

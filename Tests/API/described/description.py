@@ -1,4 +1,4 @@
-"""The operations of docs/openapi.yaml, and the codes of docs/errors.md."""
+"""The operations of docs/openapi.yaml, and the codes of docs/reference/errors.md."""
 
 import re
 from dataclasses import dataclass
@@ -7,7 +7,7 @@ import yaml
 from stage import REPOSITORY, Document
 
 API: Document = yaml.load((REPOSITORY / "docs/openapi.yaml").read_text(), yaml.CSafeLoader)
-STATUSES = {code: int(status) for code, status in re.findall(r"### (\w+)\n\n\*\*(\d+)\*\*", (REPOSITORY / "docs/errors.md").read_text())}
+STATUSES = {code: int(status) for code, status in re.findall(r"### (\w+)\n\n\*\*(\d+)\*\*", (REPOSITORY / "docs/reference/errors.md").read_text())}
 
 
 def resolved(node: Document) -> Document:

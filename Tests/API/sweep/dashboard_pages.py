@@ -18,7 +18,7 @@ CLUSTER_ACTIONS = {"drain"}
 
 
 def least_role(form: Form) -> str:
-    """See "Members" in docs/admin-api.md."""
+    """See "Members" in docs/reference/admin-api.md."""
     section = [*form.path.split("/"), "", ""][3]
     if form.path == "/service":
         return "operator"

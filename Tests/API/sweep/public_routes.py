@@ -14,7 +14,7 @@ from sweep.credentials import Credential, make_credentials
 from sweep.projects import Project, unique_name
 from sweep.sampling import Sampling
 
-# "Who may do what" in docs/http-api.md. Any other GET needs `read`, and any other method `admin`.
+# "Who may do what" in docs/build/scores.md. Any other GET needs `read`, and any other method `admin`.
 SCOPES = {
     "": {"health", "readiness", "watchPublicBoard"},
     "read": {"ranks", "makeTicket"},

@@ -7,7 +7,7 @@ extension RealProcess {
     struct TenantGuideTests {
         @Test("The guide's commands print what the guide says")
         func guide() async throws {
-            let steps = try Guide(path: "docs/guides/tenants.md").steps
+            let steps = try Guide(path: "docs/operate/tenants.md").steps
             #expect(steps.count > 10)
             try await TemporaryDirectory.with { directory in
                 let node = try AdminNode(directory)

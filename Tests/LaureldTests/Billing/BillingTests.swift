@@ -9,7 +9,7 @@ extension RealProcess {
     struct BillingTests {
         @Test("The commands of the guide to knowing players print what it says", arguments: Databases.allCases)
         func players(databases: Databases) async throws {
-            let (steps, settings) = (try Guide(path: "docs/guides/players.md").steps, try await databases.settings())
+            let (steps, settings) = (try Guide(path: "docs/run/analytics.md").steps, try await databases.settings())
             try await TemporaryDirectory.with { directory in
                 let node = try AdminNode(directory, settings: settings, at: "2026-11-19T12:00:00Z")
                 var first = steps[..<2]
@@ -25,7 +25,7 @@ extension RealProcess {
 
         @Test("The commands of the guide to charging print what it says", arguments: Databases.allCases)
         func charging(databases: Databases) async throws {
-            let (steps, settings) = (try Guide(path: "docs/guides/charging.md").steps, try await databases.settings())
+            let (steps, settings) = (try Guide(path: "docs/operate/billing.md").steps, try await databases.settings())
             try await TemporaryDirectory.with { directory in
                 let parts = [("11-19T12", steps[..<3]), ("11-19T13", steps[3..<6]), ("12-03T12", steps[6...])]
                 for (hour, part) in parts {

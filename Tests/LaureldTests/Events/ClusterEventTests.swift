@@ -65,7 +65,7 @@ extension RealClusters {
             let cluster = try LaureldCluster(nodes: 3, settings: ["history=\(url)", "cluster-events-bytes=16777216"])
             defer { cluster.stop() }
             let text = try String(
-                contentsOfFile: Repository.path + "/docs/guides/nats-events.md", encoding: .utf8)
+                contentsOfFile: Repository.path + "/docs/build/events.md", encoding: .utf8)
             let program = try #require(text.firstMatch(of: /(?ms)^```python\n(.*?)^```$/)).output.1
                 .replacing("127.0.0.1:4222", with: "127.0.0.1:\(cluster.log.addresses[0].port)")
                 .replacing("reader", with: "laurel").replacing("secret", with: "log pass")

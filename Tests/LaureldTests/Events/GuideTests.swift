@@ -7,13 +7,13 @@ extension RealProcess {
     @Suite("Guides for games")
     struct GameGuideTests {
         @Test("The commands of the guide to bans print what it says")
-        func bans() async throws { try await check("docs/guides/bans.md", stepCount: 7) }
+        func bans() async throws { try await check("docs/run/moderation.md", stepCount: 7) }
 
         @Test("The commands of the guide to erasing a person print what it says")
-        func erasing() async throws { try await check("docs/guides/erasing.md", stepCount: 2) }
+        func erasing() async throws { try await check("docs/run/player-data.md", stepCount: 2) }
 
         @Test("The commands of the guide to live boards print what it says")
-        func liveBoards() async throws { try await check("docs/guides/live-boards.md", stepCount: 3) }
+        func liveBoards() async throws { try await check("docs/build/live-boards.md", stepCount: 3) }
 
         @Test("The commands of the guide to catching cheaters print what it says")
         func reviews() async throws {
@@ -21,14 +21,14 @@ extension RealProcess {
             let wait = #"""
                 until [ "$(curl -H "$KEY" "$API/reviews" | grep -o '"id"' | wc -l)" = 2 ]; do sleep 0.1; done
                 """#
-            try await check("docs/guides/reviews.md", stepCount: 4, wait, behind: "score bob 990\n")
+            try await check("docs/run/moderation.md", stepCount: 4, wait, behind: "score bob 990\n")
         }
 
         @Test("The commands of the guide to fixing a rule print what it says")
         func rules() async throws {
             let tools = (try builtProduct("laurel") as NSString).deletingLastPathComponent
             let start = "export PATH=\(tools):$PATH LAUREL_HTTP=127.0.0.1:8080\n"
-            try await check("docs/guides/rules.md", stepCount: 4, before: start)
+            try await check("docs/run/re-ranking.md", stepCount: 4, before: start)
         }
 
         @Test("The commands of the guide to looking back print what it says")
@@ -38,7 +38,7 @@ extension RealProcess {
             let wait = #"""
                 until [ "$(curl -H "$KEY" "$API/events/export?type=score.changed" | wc -l)" = 3 ]; do sleep 0.1; done
                 """#
-            try await check("docs/guides/history.md", stepCount: 4, before: "export DATABASE='\(database)'\n", wait)
+            try await check("docs/build/events.md", stepCount: 4, before: "export DATABASE='\(database)'\n", wait)
         }
 
         /// - Parameters:

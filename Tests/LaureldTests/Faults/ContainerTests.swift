@@ -44,7 +44,7 @@ extension RealProcess {
 
         @Test("Sizes are those of the guide, and counts that are unclear or too large are refused")
         func size() throws {
-            let steps = try Guide(path: "docs/operating/sizing.md").steps
+            let steps = try Guide(path: "docs/operate/sizing.md").steps
             #expect(steps.count == 2)
             for step in steps {
                 let line = step.commands.trimmingPrefix("laurel ").trimmingCharacters(in: .newlines)

@@ -11,8 +11,17 @@ struct Guide {
 
     let steps: [Step]
 
-    init(path: String = "docs/quickstart.md") throws {
-        let text = try String(contentsOfFile: Repository.path + "/" + path, encoding: .utf8)
+    /// Reads the whole page, or only the second-level sections with the given headings.
+    init(path: String = "docs/start/quickstart.md", sections: [String] = []) throws {
+        let page = try String(contentsOfFile: Repository.path + "/" + path, encoding: .utf8)
+        let parts = page.components(separatedBy: "\n## ")
+        let chosen = try sections.map { heading in
+            guard let part = parts.first(where: { $0.hasPrefix(heading + "\n") }) else {
+                throw Failure("\(path) has no section \(heading)")
+            }
+            return part
+        }
+        let text = sections.isEmpty ? page : chosen.joined(separator: "\n")
         var steps: [Step] = []
         for block in text.matches(of: /(?ms)^```(sh|json|text)\n(.*?)^```$/) {
             if block.output.1 == "sh" {

@@ -228,7 +228,7 @@ extension RealProcess {
         @Test("The commands of the guide to rewards print what it says")
         func guide() async throws {
             try await TemporaryDirectory.with { directory in
-                let path = "docs/guides/rewards.md"
+                let path = "docs/build/rewards.md"
                 var steps = try Guide(path: path).steps
                 #expect(steps.count == 8)
                 let text = try String(contentsOfFile: Repository.path + "/" + path, encoding: .utf8)

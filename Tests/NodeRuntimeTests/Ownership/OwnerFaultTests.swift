@@ -8,7 +8,7 @@ import Sharding
 import Synchronization
 import Testing
 
-/// Scenarios of docs/reliability.md that need a fault at an exact moment: on a log in memory, with a manual clock.
+/// Scenarios of docs/internals/fault-tests.md that need a fault at an exact moment: on a log in memory, with a manual clock.
 @Suite("Faults of owners, at chosen moments", .timeLimit(.minutes(20)))
 struct OwnerFaultTests {
     @Test(

@@ -8,10 +8,10 @@ image:
   pullPolicy: IfNotPresent
   pullSecrets: []
 
-# Laurel's own settings, key by key, as in docs/configuration.md. The chart sets addresses and secrets.
+# Laurel's own settings, key by key, as in docs/reference/configuration.md. The chart sets addresses and secrets.
 config: {}
 
-# The volume of each node. docs/operating/kubernetes.md says how to grow it.
+# The volume of each node. docs/cluster/kubernetes.md says how to grow it.
 storage:
   size: 20Gi
   # Empty: the default class.

@@ -18,7 +18,7 @@ class FieldError:
 
 
 class LaurelError(Exception):
-    """`code` is one of docs/errors.md, or `network`, `timeout`, `no_token`, `bad_answer`, `queue_full`.
+    """`code` is one of docs/reference/errors.md, or `network`, `timeout`, `no_token`, `bad_answer`, `queue_full`.
 
     `status` is 0 without an answer, and `retry_after` is in seconds. A submission can be sent again with `idempotency_key`.
     """

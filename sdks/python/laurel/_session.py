@@ -1,4 +1,4 @@
-"""Requests by the rules of docs/sdks.md: credentials, timeouts, retries and streams."""
+"""Requests by the rules of docs/reference/sdks.md: credentials, timeouts, retries and streams."""
 
 import asyncio
 import hmac

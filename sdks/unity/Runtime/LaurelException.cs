@@ -23,7 +23,7 @@ namespace Laurel
         static readonly string[] Waiting =
             { "address_denied", "bad_answer", "missing_scope", "not_found", "plan_limit", "slow_body", "tenant_suspended" };
 
-        /// <summary>One of docs/errors.md, or network, timeout, no_token, bad_answer, queue_full.</summary>
+        /// <summary>One of docs/reference/errors.md, or network, timeout, no_token, bad_answer, queue_full.</summary>
         public string Code { get; }
         public string Detail { get; }
         /// <summary>Often empty.</summary>

@@ -7,7 +7,7 @@ using System.Threading.Tasks;
 
 namespace Laurel
 {
-    /// <summary>Requests by the rules of docs/sdks.md: credentials, timeouts, retries and streams.</summary>
+    /// <summary>Requests by the rules of docs/reference/sdks.md: credentials, timeouts, retries and streams.</summary>
     sealed class Session
     {
         // The server speaks at least every 15 seconds.

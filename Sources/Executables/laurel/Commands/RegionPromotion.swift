@@ -32,7 +32,7 @@ extension Regions {
                 Output.say(Table(columns: Self.columns, items: answer.content.logs).text)
                 if !dryRun {
                     Output.say(
-                        "\nStart nodes of region \(region) on these NATS servers, and give all regions the next epoch: docs/operating/regions.md"
+                        "\nStart nodes of region \(region) on these NATS servers, and give all regions the next epoch: docs/cluster/regions.md"
                     )
                 }
             }

@@ -1,4 +1,4 @@
-/// The machines that a load needs. docs/operating/sizing.md says where each number comes from.
+/// The machines that a load needs. docs/operate/sizing.md says where each number comes from.
 struct Sizing {
     /// Members in all rankings together.
     var entries: Double

@@ -13,7 +13,7 @@ import UringLog
 /// admin API instead.
 struct Backup: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Back up the data directory of a standalone node that isn't running. See docs/operating/backup.md.")
+        abstract: "Back up the data directory of a standalone node that isn't running. See docs/operate/backup.md.")
 
     @Argument(help: "Directory of the backup, created or added to.", transform: LocalPath.checked)
     var backup: String

@@ -10,7 +10,7 @@ import Tenancy
 /// `laureld refill`: adds the events that the history lacks. `laurel feed refill` runs it.
 struct Refill: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Add the events that the history lacks, from a backup. See docs/events.md.",
+        abstract: "Add the events that the history lacks, from a backup. See docs/build/events.md.",
         discussion: "With the settings of a node, which may be running.")
 
     @Option(name: .customLong("from"), help: "Directory of the backup.", transform: LocalPath.checked)

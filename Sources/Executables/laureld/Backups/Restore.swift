@@ -8,7 +8,7 @@ import Leaderboards
 /// `laureld restore`: creates data directories from a backup. `laurel restore` runs it.
 struct Restore: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Create a data directory or a new cluster from a backup. See docs/operating/backup.md.")
+        abstract: "Create a data directory or a new cluster from a backup. See docs/operate/backup.md.")
 
     @Argument(help: "Directory of the backup.", transform: LocalPath.checked)
     var backup: String

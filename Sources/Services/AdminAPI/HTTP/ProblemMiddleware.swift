@@ -34,7 +34,7 @@ struct ProblemMiddleware: RouterMiddleware {
             response = answer(problem, context.requestID)
         } catch let error as HTTPError where error.status == .notFound {
             response = answer(
-                AdminProblem(.notFound, "Paths of the admin API begin with /admin/v1; see docs/admin-api.md."),
+                AdminProblem(.notFound, "Paths of the admin API begin with /admin/v1; see docs/reference/admin-api.md."),
                 context.requestID)
         } catch {
             // The text of the error may quote the request, so only its type is logged.

@@ -1,6 +1,6 @@
 import HTTPConventions
 
-/// Every error of the admin API, by the stable word that clients switch on. `docs/admin-api.md` has a section for each.
+/// Every error of the admin API, by the stable word that clients switch on. `docs/reference/admin-api.md` has a section for each.
 package enum AdminCode: String, CaseIterable, ErrorCode {
     // Requests that can't be understood.
     case invalidJSON = "invalid_json"

@@ -1,6 +1,6 @@
 import HTTPConventions
 
-/// Every error of the HTTP API, by the stable word that clients switch on. `docs/errors.md` has a section for each.
+/// Every error of the HTTP API, by the stable word that clients switch on. `docs/reference/errors.md` has a section for each.
 package enum ProblemCode: String, CaseIterable, ErrorCode {
     // Requests that can't be understood.
     case malformedRequest = "malformed_request"

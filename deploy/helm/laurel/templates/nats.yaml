@@ -44,7 +44,7 @@ spec:
   replicas: 3
   serviceName: {{ $name }}
   podManagementPolicy: Parallel
-  # Time to catch up. The server would tell only at its monitoring port, which docs/jetstream.md advises against.
+  # Time to catch up. The server would tell only at its monitoring port, which docs/cluster/nats.md advises against.
   minReadySeconds: 60
   selector: {matchLabels: {{ include "laurel.selector" (list . "nats") }}}
   template:

@@ -14,7 +14,7 @@ public struct FieldError: Sendable, Hashable {
 }
 
 public struct LaurelError: Error, Hashable, LocalizedError, CustomStringConvertible {
-    /// One of docs/errors.md, or `network`, `timeout`, `no_token`, `bad_answer`, `queue_full`.
+    /// One of docs/reference/errors.md, or `network`, `timeout`, `no_token`, `bad_answer`, `queue_full`.
     public let code: String
     public let detail: String
     /// Often empty.

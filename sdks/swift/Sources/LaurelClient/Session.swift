@@ -1,6 +1,6 @@
 import Foundation
 
-/// Requests by the rules of docs/sdks.md: credentials, timeouts, retries and streams.
+/// Requests by the rules of docs/reference/sdks.md: credentials, timeouts, retries and streams.
 struct Session: Sendable {
     let url: String
     let credential: Credential

@@ -9,7 +9,7 @@ import Sharding
 import Synchronization
 import Testing
 
-@testable import Billing
+@testable import Jobs
 
 final class BookkeeperTests: NodeClock {
     private let control = InMemoryControlStore()

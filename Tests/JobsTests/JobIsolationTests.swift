@@ -1,15 +1,12 @@
 import Analytics
 import EventDocuments
 import Feeds
+import Jobs
 import Leaderboards
 import LogRecords
 import Logging
 import LoggingSupport
 import NodeCalls
-import Publishing
-import Replaying
-import Reviewing
-import Sampling
 import Sharding
 import Testing
 

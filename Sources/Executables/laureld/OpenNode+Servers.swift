@@ -4,6 +4,7 @@ import Dashboard
 import Glibc
 import HTTPGateway
 import Hummingbird
+import Jobs
 import LaureldSettings
 import Leaderboards
 import NIOCore
@@ -11,7 +12,6 @@ import NIOPosix
 import NodeCalls
 import NodeRuntime
 import RedisFrontend
-import Sampling
 import ServiceLifecycle
 import Sharding
 import StuckThreads

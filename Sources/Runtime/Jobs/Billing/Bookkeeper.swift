@@ -1,7 +1,6 @@
 import Charges
 package import ControlPlane
 package import Feeds
-import Jobs
 import Leaderboards
 package import Logging
 package import NodeCalls

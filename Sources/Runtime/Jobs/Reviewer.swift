@@ -1,7 +1,6 @@
 package import EventDocuments
 package import Feeds
 import JSON
-import Jobs
 package import Leaderboards
 package import Logging
 package import NodeCalls

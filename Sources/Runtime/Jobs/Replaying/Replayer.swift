@@ -1,6 +1,5 @@
 import EventDocuments
 package import Feeds
-import Jobs
 package import Leaderboards
 package import Logging
 package import NodeCalls

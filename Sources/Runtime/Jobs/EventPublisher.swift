@@ -1,5 +1,4 @@
 package import Feeds
-import Jobs
 package import Logging
 
 /// Brings the events of all projects from the history to an outlet, each once and in its order.

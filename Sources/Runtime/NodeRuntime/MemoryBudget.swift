@@ -42,23 +42,23 @@ extension Housekeeping {
 extension ShardActor {
     /// Compacts unused leaderboards. Returns the memory that all of them take.
     func settleDown() -> Int {
-        if isLent { return 0 }
+        if state.isLent { return 0 }
         shard.settleDown(at: environment.clock.now())
         return shard.memoryBytes
     }
 
     func evict(byteCount: Int) -> Int {
-        if isLent || byteCount <= 0 { return 0 }
+        if state.isLent || byteCount <= 0 { return 0 }
         shard.evictSealedSeasons()
         return shard.evict(byteCount: byteCount)
     }
 
-    var memoryBytes: Int { isLent ? 0 : shard.memoryBytes }
+    var memoryBytes: Int { state.isLent ? 0 : shard.memoryBytes }
 
     /// How much could leave after a checkpoint; 0 if the last one was so recent that another would cost more than it is
     /// worth.
     fileprivate func unstoredBytes() -> Int {
-        if isLent { return 0 }
+        if state.isLent { return 0 }
         let now = environment.clock.now()
         let rest = Duration.seconds(1 + checkpoint.writtenBytes / Self.writtenInASecond)
         if let last = checkpoint.lastTime, last.advanced(by: rest) > now { return 0 }

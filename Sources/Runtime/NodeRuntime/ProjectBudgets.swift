@@ -59,10 +59,10 @@ extension Housekeeping {
 }
 
 extension ShardActor {
-    var holdings: [(project: String, holdings: Holdings)] { isLent || modulus == nil ? [] : shard.holdings }
+    var holdings: [(project: String, holdings: Holdings)] { state.isLent || modulus == nil ? [] : shard.holdings }
 
     func setBudgets(_ budgets: [String: Budget]) {
-        if isLent { return }
+        if state.isLent { return }
         shard.setBudgets { project in budgets[project] ?? environment.budgets.budget(of: project) }
     }
 }

@@ -7,7 +7,7 @@ internal import NIOCore
 extension ShardActor {
     /// Whether the log can be called for the next record. Everything unusual is left to `run`.
     private var mayCallLog: Bool {
-        callableLog != nil && tail.isClaimed && state == .serving && reloading == nil && damagedGeneration == nil
+        callableLog != nil && tail.isClaimed && state.isSteady && damagedGeneration == nil
             && failedAppend == nil
     }
 

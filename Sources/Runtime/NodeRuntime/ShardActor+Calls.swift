@@ -58,7 +58,7 @@ extension ShardActor {
             // Loaded the usual way, its checkpoint is found to be damaged and the one before takes its place.
             return nil
         }
-        guard reloading == nil, shard.isMissing(.leaderboard(stored)) else { return nil }
+        guard !state.isReloading, shard.isMissing(.leaderboard(stored)) else { return nil }
         if description.definition.isShelf { throw .refused(.unknownLeaderboard) }
         return try await read(key, relaxed: false) { _ in description }
     }

@@ -42,8 +42,10 @@ extension ShardActor {
     /// Whether a checkpoint is due.
     func needsCheckpoint() -> Bool {
         resumeWrites()
-        guard role != .vacant, !isLent, !isTakingCheckpoint, reloading == nil, tail.number > 0 else { return false }
-        switch state {
+        guard role != .vacant, !state.isLent, !isTakingCheckpoint, !state.isReloading, tail.number > 0 else {
+            return false
+        }
+        switch state.admission {
         case .failed: return false
         case .stopping: return shard.isDirty
         // A shared log has room again only after checkpoints.
@@ -72,7 +74,8 @@ extension ShardActor {
 
     /// Stores the shard as it is now, a few chunks at a time with commands in between. False if that failed.
     func takeCheckpoint() async -> Bool {
-        guard !isTakingCheckpoint, !isLent, role != .vacant, reloading == nil, state != .stopping || !commits.hasRecord
+        guard !isTakingCheckpoint, !state.isLent, role != .vacant, !state.isReloading,
+            !state.isStopping || !commits.hasRecord
         else {
             return false
         }
@@ -110,7 +113,7 @@ extension ShardActor {
     /// or on its way, that is now. Otherwise it is the moment at which `run` seals the open record: under load there is
     /// never a moment of rest.
     private func startCheckpoint() async -> LogPosition? {
-        if case .failed = state { return nil }
+        if state.failure != nil { return nil }
         if !commits.hasRecord, commits.durable + 1 >= commits.open {
             beginCheckpoint(at: tail.position ?? .start, number: tail.number, hash: tail.hash)
             return tail.position ?? .start
@@ -120,8 +123,8 @@ extension ShardActor {
 
     /// Called by `run` when the log has caught up with memory.
     func startCheckpointIfWanted() {
-        guard checkpointStart != nil, reloading == nil else { return }
-        if case .failed = state { return endCheckpointStart(nil) }
+        guard checkpointStart != nil, !state.isReloading else { return }
+        if state.failure != nil { return endCheckpointStart(nil) }
         beginCheckpoint(at: tail.position ?? .start, number: tail.number, hash: tail.hash)
         endCheckpointStart(tail.position ?? .start)
     }
@@ -143,9 +146,9 @@ extension ShardActor {
 
     /// Throws if the checkpoint under way is of no use any more.
     private func checkUse() throws(CheckpointStoreError) {
-        if reloading != nil { throw .failed("the shard is being reloaded") }
+        if state.isReloading { throw .failed("the shard is being reloaded") }
         if role == .vacant { throw .failed("the shard is another node's") }
-        if case .failed = state { throw .failed("the shard failed") }
+        if state.failure != nil { throw .failed("the shard failed") }
     }
 
     private func storeChunks() async throws(CheckpointStoreError) {
@@ -175,7 +178,7 @@ extension ShardActor {
 
     /// Leaves processor and disk to commands for a while.
     private func rest(after work: TimeAmount) async {
-        guard state == .serving, !isFrozen else { return }
+        guard state.isServing, !state.isFrozen else { return }
         let pause = min(work * environment.configuration.checkpointRest, Self.restMax)
         await withCheckedContinuation { continuation in
             eventLoop.scheduleTask(in: pause) { continuation.resume() }
@@ -258,7 +261,7 @@ extension ShardActor {
     /// Brings the last record and both checkpoints of an idle shard forward in the log, so that old segments can be
     /// removed. Costs one record and two small manifests.
     func renew(below position: LogPosition) async {
-        guard role == .owner, tail.number > 0, !shard.isDirty, reloading == nil, state == .serving else { return }
+        guard role == .owner, tail.number > 0, !shard.isDirty, state.isSteady else { return }
         if let last = tail.position, last < position {
             appendLease()
             do throws(ServiceError) { _ = try await durable(commits.open) } catch { return }

@@ -111,7 +111,7 @@ extension ShardActor {
         } catch {
             // A question changes nothing, so its outcome can't be unknown.
             if isLogSilent { throw silence }
-            if reloading == error || error == .noSpace { return nil }
+            if state.reloading == error || error == .noSpace { return nil }
             throw error
         }
     }

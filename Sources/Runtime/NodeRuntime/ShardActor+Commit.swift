@@ -22,7 +22,7 @@ extension ShardActor {
                 continue
             }
             do {
-                if handOver != nil {
+                if state.isHandingOver {
                     if !commits.hasRecord {
                         try await appendRelease()
                         continue
@@ -44,14 +44,14 @@ extension ShardActor {
         while !commits.hasRecord {
             if failedAppend != nil { return true }
             startCheckpointIfWanted()
-            if damagedGeneration != nil, reloading != nil { return true }
-            if handOver != nil, role == .owner { return true }
-            switch state {
+            if damagedGeneration != nil, state.isReloading { return true }
+            if state.isHandingOver { return true }
+            switch state.admission {
             case .stopping, .failed: return false
             case .serving, .refusingWrites: await withCheckedContinuation { idle = $0 }
             }
         }
-        if case .failed = state {
+        if state.failure != nil {
             endCheckpointStart(nil)
             return false
         }
@@ -60,8 +60,7 @@ extension ShardActor {
 
     /// Stops taking commands. `run` returns when the last record is durable.
     func stop() {
-        if case .failed = state { return }
-        state = .stopping
+        guard transition(.stop) else { return }
         endTurns()
         endWaiting(.stopping)
         wake()
@@ -173,7 +172,7 @@ extension ShardActor {
         case .reload:
             environment.logger.error("disk full: shard \(id) refuses writes", metadata: ["shard": "\(id)"])
             refuseWrites()
-            reloading = .noSpace
+            transition(.reload(.noSpace))
             await reload(before: nil)
         case .stepDownForNewOwner: await stepDownForNewOwner()
         case .stepDown(let error): await stepDown(with: error)
@@ -185,13 +184,13 @@ extension ShardActor {
     }
 
     private func refuseWrites() {
-        if state != .stopping { state = .refusingWrites(until: environment.clock.now().advanced(by: .seconds(1))) }
+        transition(.refuseWrites(until: environment.clock.now().advanced(by: .seconds(1))))
     }
 
     /// Ends the shard, and with it a standalone node. Acknowledged commands are in the log; waiting ones get the
     /// error.
     func failShard(_ error: ServiceError) {
-        state = .failed(error)
+        transition(.fail(error))
         commits.dropRecord()
         endCheckpointStart(nil)
         endReload()
@@ -208,7 +207,7 @@ extension ShardActor {
     /// before `generation`. Writes are refused meanwhile, and reads wait.
     private func reload(before generation: UInt64?) async {
         commits.dropRecord()
-        let reason = reloading ?? .unavailable("the shard is being reloaded", retryAfter: 1)
+        let reason = state.reloading ?? .unavailable("the shard is being reloaded", retryAfter: 1)
         answerWaiters(upTo: .max, .failure(reason))
         // The entries that they wait for may come back with what was lost.
         endWaiting(reason)
@@ -239,7 +238,7 @@ extension ShardActor {
     }
 
     private func endReload() {
-        reloading = nil
+        transition(.reloaded)
         damagedGeneration = nil
         let waiting = reloadWaiters
         reloadWaiters = []

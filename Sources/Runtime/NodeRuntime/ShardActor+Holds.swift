@@ -47,11 +47,11 @@ extension ShardActor {
     private func lookAtHolds() {
         parking.isLookScheduled = false
         if role == .owner {
-            if state == .stopping { shard.holds.releaseAll() } else { shard.holds.pass(Self.lookPause) }
+            if state.isStopping { shard.holds.releaseAll() } else { shard.holds.pass(Self.lookPause) }
             // Blocked clients may have waited for such a key.
             if !waiting.isEmpty, (try? admitWrite()) != nil, shard.holds.takeNews() { _ = step { _ in } }
             if !shard.holds.isEmpty { scheduleLook() }
-        } else if !isLent {
+        } else if !state.isLent {
             // Another owner knows nothing of them.
             shard.holds.releaseAll()
         } else {

@@ -39,17 +39,17 @@ extension ShardActor {
     /// Makes `run` drop memory and go back to the checkpoint before the newest, from which the log leads to the same
     /// state. Returns when that is done; false if there is no such checkpoint.
     private func fallBack() async -> Bool {
-        if reloading == nil {
-            guard state != .stopping, let newest = checkpoint.generations.last else { return false }
+        if !state.isReloading {
+            guard !state.isStopping, let newest = checkpoint.generations.last else { return false }
             if checkpoint.generations.count < 2 {
                 guard await environment.log(of: id).firstPosition() == .start else { return false }
             }
-            guard reloading == nil, checkpoint.generations.last == newest, state != .stopping else { return false }
-            reloading = .unavailable("shard \(id) goes back to an older checkpoint", retryAfter: 1)
+            guard !state.isReloading, checkpoint.generations.last == newest, !state.isStopping else { return false }
+            transition(.reload(.unavailable("shard \(id) goes back to an older checkpoint", retryAfter: 1)))
             damagedGeneration = newest
             wake()
         }
-        while reloading != nil { await withCheckedContinuation { reloadWaiters.append($0) } }
+        while state.isReloading { await withCheckedContinuation { reloadWaiters.append($0) } }
         return true
     }
 

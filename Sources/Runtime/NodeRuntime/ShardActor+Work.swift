@@ -16,7 +16,7 @@ extension ShardActor {
     /// Runs work whose turn has come. If it must wait for the disk, a reload or a hold, it is attempted again later.
     func attempt(_ work: any ShardWork, at place: ShardPlace) {
         // Memory is being reloaded. Writes are refused until then.
-        if reloading != nil, !work.isChanging { return attempt(work, at: place, after: []) }
+        if state.isReloading, !work.isChanging { return attempt(work, at: place, after: []) }
         if attemptFromMemory(work, at: place) { return }
         if takesFreshReads, !work.isChanging, !work.isForOwner { return confirm(.work(work, place)) }
         do throws(ServiceError) {

@@ -24,19 +24,13 @@ actor ShardActor {
 
     let environment: ShardEnvironment
     var shard: Shard
-    var state = State.serving
-    /// The node's role for the shard: always the owner if the node shares no log with others.
-    var role: ShardRole { didSet { noteOwner() } }
+    private(set) var state: ShardLifecycle
+    var role: ShardRole { state.role }
     /// When reads may be answered from memory. Nil if no other node shares the shard: then they always may.
     var lease: OwnerLease?
     nonisolated let isShared: Bool
-    /// Whether writes wait for the end of a division.
-    var isFrozen = false
     var divisionAttempts: UInt64 = 0
-    /// Whether a thread applies records to `shard` now, or a checkpoint is taken of it.
-    var isLent = false
     var lentWaiters: [CheckedContinuation<Void, Never>] = []
-    var isChangingRole = false
     /// The owner, if it is another node and known.
     var ownerNumber: UInt64? { didSet { noteOwner() } }
     /// The same for code that doesn't run on the shard's event loop; 0 for none.
@@ -46,8 +40,8 @@ actor ShardActor {
     nonisolated let answersReads = Atomic(false)
     var freshReads: FreshReads
     var recent = RecentRecords()
-    /// Set when the shard is to be handed over, as soon as everything begun is durable.
-    var handOver: HandOver?
+    /// The target of a handover, and the caller that waits for its end.
+    var handOverCall: (heir: NodeID?, whenDone: CheckedContinuation<Bool, Never>)?
     /// Damage of the log that the keeper hasn't been told yet.
     var damage: String?
     /// Until when a follower applies no records, by `NodeClock.uptime`, because its content is being compared.
@@ -95,8 +89,6 @@ actor ShardActor {
     var unusedPieces: [StoredPiece] = []
     /// Wakes `run` when it waits for the end of a checkpoint.
     var checkpointEnd: CheckedContinuation<Void, Never>?
-    /// Error for writes while the shard reloads. Reads wait.
-    var reloading: ServiceError?
     var reloadWaiters: [CheckedContinuation<Void, Never>] = []
     /// The newest checkpoint, if it is damaged: `run` then goes back to the one before.
     var damagedGeneration: UInt64?
@@ -112,19 +104,19 @@ actor ShardActor {
         turns = FairQueue(environment.configuration.turns)
         shard = recovered.shard
         commits = CommitQueue(behind: recovered.tail)
-        role = environment.ownership == nil ? .owner : .vacant
+        state = ShardLifecycle(isShared: isShared)
         lease = environment.ownership.map { OwnerLease(terms: $0.terms) }
         checkpoint = CheckpointProgress(recovered)
         shard.recordInTheMaking = commits.open
         environment.budgets.limit(shard)
     }
 
-    enum State: Equatable {
-        case serving
-        /// The disk was full: writes are refused until this time, reads go on.
-        case refusingWrites(until: Timestamp)
-        case stopping
-        case failed(ServiceError)
+    /// Returns false if the event isn't legal now.
+    @discardableResult
+    func transition(_ event: ShardLifecycle.Event) -> Bool {
+        let before = role
+        defer { if role != before { noteOwner() } }
+        return state.apply(event)
     }
 
     /// A random number. Asking the kernel for each would take as long as a command.
@@ -138,8 +130,8 @@ actor ShardActor {
     func durable(_ record: UInt64, _ patience: Duration? = nil) async throws(ServiceError) -> LogPosition {
         if role != .owner { throw moved }
         if mayAnswer(after: record) { return tail.position ?? .start }
-        if case .failed(let error) = state { throw error }
-        if let reloading { throw reloading }
+        if let error = state.failure { throw error }
+        if let error = state.reloading { throw error }
         return try await withCheckedContinuation { continuation in
             guard let patience else { return commits.wait(for: record, .task(continuation)) }
             let reader = ImpatientReader(continuation)
@@ -152,7 +144,7 @@ actor ShardActor {
     /// log is not far behind.
     func mayAnswer(after record: UInt64) -> Bool {
         if record <= commits.durable { return true }
-        guard environment.configuration.durability == .relaxed, reloading == nil, state == .serving else {
+        guard environment.configuration.durability == .relaxed, state.isSteady else {
             return false
         }
         return commits.openByteCount < environment.configuration.relaxedBytesMax
@@ -161,7 +153,7 @@ actor ShardActor {
     func wake() {
         guard idle != nil else { return }
         let configuration = environment.configuration
-        guard configuration.durability == .relaxed, state == .serving, reloading == nil, checkpointStart == nil,
+        guard configuration.durability == .relaxed, state.isSteady, checkpointStart == nil,
             commits.openByteCount < configuration.relaxedBytesMax / 4
         else { return continueAppending() }
         if isWakeScheduled { return }
@@ -178,12 +170,12 @@ actor ShardActor {
     /// Throws if the shard can't take a write now.
     func admitWrite(evenIfFrozen: Bool = false) throws(ServiceError) {
         resumeWrites()
-        if let reloading { throw reloading }
-        if role != .owner || handOver?.isClosed == true { throw moved }
-        if isFrozen, !evenIfFrozen { throw .moved(to: nil) }
+        if let error = state.reloading { throw error }
+        if role != .owner || state.tenure == .draining { throw moved }
+        if state.isFrozen, !evenIfFrozen { throw .moved(to: nil) }
         if isLogFull { throw .noSpace }
         if isLogSilent { throw silence }
-        switch state {
+        switch state.admission {
         case .serving: break
         case .refusingWrites: throw .noSpace
         case .stopping: throw .stopping
@@ -198,12 +190,14 @@ actor ShardActor {
 
     /// Ends the refusal of writes when its time is over: the disk may have space again.
     func resumeWrites() {
-        if case .refusingWrites(let until) = state, until <= environment.clock.now() { state = .serving }
+        if case .refusingWrites(let until) = state.admission, until <= environment.clock.now() {
+            transition(.resumeWrites)
+        }
     }
 
     /// Waits until the shard isn't reloading. Throws if it can't be read.
     func admitRead() async throws(ServiceError) {
-        while reloading != nil {
+        while state.isReloading {
             if reloadWaiters.count >= environment.configuration.waitersMax { throw .overloaded(retryAfter: 1) }
             await withCheckedContinuation { reloadWaiters.append($0) }
         }
@@ -212,7 +206,7 @@ actor ShardActor {
 
     func admitReadNow() throws(ServiceError) {
         if role != .owner { throw moved }
-        if case .failed(let error) = state { throw error }
+        if let error = state.failure { throw error }
     }
 
     /// Carries out a command: `body` evaluates it into the open record.

@@ -193,7 +193,7 @@ extension [ClusterPlace.Member] {
 extension ShardActor {
     /// Nil if the node doesn't follow the shard, or is busy with it.
     func mark(_ replica: String) -> ReplicaMark? {
-        guard role != .vacant, !isLent, !commits.hasRecord, lease?.appendingSince == nil, tail.number > 0 else {
+        guard role != .vacant, !state.isLent, !commits.hasRecord, lease?.appendingSince == nil, tail.number > 0 else {
             return nil
         }
         return ReplicaMark(

@@ -115,7 +115,7 @@ extension ShardActor {
     }
 
     private func has(_ answer: TailAnswer) -> Bool {
-        role == .follower && !isLent && tail.number >= answer.number && tail.epoch >= answer.epoch
+        role == .follower && !state.isLent && tail.number >= answer.number && tail.epoch >= answer.epoch
     }
 
     private func end(_ reads: [FreshReads.Read], _ answer: TailAnswer?) {

@@ -43,7 +43,7 @@ extension ShardActor {
             let finish = { @Sendable (result: Result<LogPosition, ServiceError>) in
                 answered(result.map { _ in self.assumeIsolated { $0.tailAnswer(to: question) } })
             }
-            guard actor.role == .owner, actor.state == .serving, actor.reloading == nil, !actor.isLogSilent else {
+            guard actor.role == .owner, actor.state.isSteady, !actor.isLogSilent else {
                 return finish(.failure(actor.moved))
             }
             let record = actor.fresh(actor.commits.newest)

@@ -71,17 +71,17 @@ extension ShardActor {
     func sight(_ log: LogSight) -> ShardSight {
         var sight = ShardSight(shard: id, role: role)
         sight.log = log
-        sight.isBehind = role == .follower && (isLent || tail.number < log.number)
+        sight.isBehind = role == .follower && (state.isLent || tail.number < log.number)
         sight.epoch = tail.epoch
         sight.number = tail.number
         sight.position = tail.position ?? .start
         sight.hash = tail.hash
         // Another thread is applying records to it, and has it for itself.
-        sight.leaderboardCount = isLent ? 0 : shard.leaderboardCount
+        sight.leaderboardCount = state.isLent ? 0 : shard.leaderboardCount
         sight.memoryBytes = memoryBytes
         sight.checkpoint = checkpoint.generations.last ?? 0
         sight.checkpointPosition = checkpoint.lastPosition ?? .start
-        switch state {
+        switch state.admission {
         case .serving: break
         case .refusingWrites: sight.problem = "the disk is full"
         case .stopping: sight.problem = "stopping"

@@ -43,7 +43,7 @@ extension ShardActor {
         let now = environment.clock.now()
         if role == .vacant {
             checkpoint.changedAt = nil
-        } else if checkpoint.changedAt == nil, !isLent, shard.isDirty {
+        } else if checkpoint.changedAt == nil, !state.isLent, shard.isDirty {
             checkpoint.changedAt = now
         }
         return Double(now.milliseconds - (checkpoint.changedAt ?? now).milliseconds) / 1000

@@ -35,7 +35,7 @@ extension ShardActor {
 
     /// The owner's fingerprint at a record that it appends for this.
     func fingerprintOfOwner() async throws(ServiceError) -> PlacedFingerprint {
-        guard role == .owner, state == .serving, reloading == nil, handOver == nil else { throw moved }
+        guard state.tenure == .owning, state.isSteady else { throw moved }
         let taken = await withCheckedContinuation { continuation in
             fingerprintWaiters.append(FingerprintWaiter(whenDone: continuation))
             appendLease()

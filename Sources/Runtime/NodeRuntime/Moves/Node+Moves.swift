@@ -50,7 +50,7 @@ extension Node {
         guard mayMove else { throw .unknownOperation }
         let place = place(of: arrival.key)
         try await shard(at: place).move(arrival.operation) { actor throws(ServiceError) in
-            guard actor.has(place), !actor.isFrozen else { throw .moved(to: nil) }
+            guard actor.has(place), !actor.state.isFrozen else { throw .moved(to: nil) }
         }
         return PeerNothing()
     }

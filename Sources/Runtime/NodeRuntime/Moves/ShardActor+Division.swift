@@ -38,8 +38,8 @@ extension ShardActor {
         let sent = try await post.fill(
             children.map(Consignment.init), from: try await belongings(layout), of: self, attempt)
 
-        isFrozen = true
-        defer { isFrozen = false }
+        transition(.freeze)
+        defer { transition(.thaw) }
         post.patience = DivisionPost.patienceWhileFrozen
         _ = try await post.fill(sent, from: try await belongings(layout), with: .all, of: self, attempt)
 

@@ -14,7 +14,7 @@ extension ShardActor {
     }
 
     /// Whether the shard may change its leaderboards by itself.
-    var mayDoOwnWork: Bool { role == .owner && state == .serving && reloading == nil && !isFrozen && modulus != nil }
+    var mayDoOwnWork: Bool { role == .owner && state.isSteady && !state.isFrozen && modulus != nil }
 
     func has(_ place: ShardPlace) -> Bool {
         modulus == (place.modulus == 0 ? environment.configuration.shardCount : place.modulus)
@@ -43,7 +43,8 @@ extension ShardActor {
 
     /// Tells the node where leaderboards have gone, once that is durable.
     func tellMoves() {
-        guard role != .vacant, !isLent, reloading == nil, let record = shard.untoldMove, record <= commits.durable
+        guard role != .vacant, !state.isLent, !state.isReloading, let record = shard.untoldMove,
+            record <= commits.durable
         else { return }
         shard.untoldMove = nil
         if let division = shard.moves.division { environment.table.learn(division.layout(at: id)) }

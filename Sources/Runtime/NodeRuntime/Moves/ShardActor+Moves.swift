@@ -60,7 +60,7 @@ extension ShardActor {
     func currentCheckpoint() async throws(ServiceError) -> ShardManifest {
         while isTakingCheckpoint || isCheckpointInUse {
             // That may take minutes, and clients wait.
-            if isFrozen { throw Self.outOfTurn }
+            if state.isFrozen { throw Self.outOfTurn }
             do { try await environment.clock.sleep(for: .milliseconds(20)) } catch { throw .stopping }
         }
         try admitReadNow()

@@ -18,7 +18,7 @@ extension ShardActor {
     /// The log was read up to the end that it had at a time, by `NodeClock.uptime`. The shard's last record was
     /// `number` then.
     func noteComplete(through number: UInt64, at time: Duration?) {
-        guard let time, role == .follower, !isLent, tail.number >= number else { return }
+        guard let time, role == .follower, !state.isLent, tail.number >= number else { return }
         lease?.noteComplete(at: time)
     }
 
@@ -56,7 +56,7 @@ extension ShardActor {
         _ body: (Shard, Timestamp) throws(Refusal) -> Value
     ) async throws(ServiceError) -> Positioned<Value>? {
         while let age, age <= bound, isReadable(key) {
-            if isLent {
+            if state.isLent {
                 try await waitForReturn()
                 continue
             }
@@ -86,10 +86,10 @@ extension ShardActor {
     }
 
     private var isReadableAtAll: Bool {
-        if case .failed = state { return false }
+        if state.failure != nil { return false }
         guard let lease else { return false }
         // Within the lease, an owner's usual answer costs no more.
-        return reloading == nil && (role == .follower || !lease.isValid(at: environment.clock.uptime()))
+        return !state.isReloading && (role == .follower || !lease.isValid(at: environment.clock.uptime()))
     }
 
     private func waitForReturn() async throws(ServiceError) {
@@ -128,8 +128,8 @@ extension ShardActor {
         guard !work.isChanging, let bound = work.ageMax, let age, age <= bound,
             isReadableAtAll, role == .follower || commits.newest <= commits.durable
         else { return false }
-        let missing = isLent ? [] : work.missing(in: shard)
-        guard !isLent, missing.isEmpty else {
+        let missing = state.isLent ? [] : work.missing(in: shard)
+        guard !state.isLent, missing.isEmpty else {
             return environment.inBackground { [self] in await prepare(missing, then: work, at: place) }
         }
         do throws(ServiceError) { try expect(place, touching: work.touches) } catch { return false }

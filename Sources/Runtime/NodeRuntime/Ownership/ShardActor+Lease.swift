@@ -21,7 +21,7 @@ extension ShardActor {
 
     /// Renews the lease if it was used and is about to end.
     func renewLease() {
-        guard role == .owner, state == .serving, lease?.takeRenewal(at: environment.clock.uptime()) == true else {
+        guard role == .owner, state.isServing, lease?.takeRenewal(at: environment.clock.uptime()) == true else {
             return
         }
         appendLease()

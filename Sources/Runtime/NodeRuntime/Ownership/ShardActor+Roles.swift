@@ -19,13 +19,12 @@ internal import Sharding
 extension ShardActor {
     /// Reads the shard's newest checkpoint and the log after it. Then `apply` keeps the shard up to date.
     func follow() async throws(RecoveryError) {
-        guard role == .vacant, !isChangingRole else { return }
-        isChangingRole = true
-        defer { isChangingRole = false }
+        guard transition(.load) else { return }
+        defer { transition(.settle) }
         lease?.forgetComplete()
         let recovered = try await ShardRecovery(environment: environment).recoverShared(id)
         install(recovered)
-        role = .follower
+        transition(.loaded)
     }
 
     /// Applies new records of the log. Records applied before are skipped, and missing ones before those given are read
@@ -53,7 +52,7 @@ extension ShardActor {
         to number: UInt64, evenIfHeld: Bool = false,
         _ body: (inout RecoveredShard) async throws(RecoveryError) -> Void
     ) async throws(RecoveryError) {
-        guard role == .follower, !isChangingRole, number > tail.number else { return }
+        guard state.tenure == .following, number > tail.number else { return }
         await borrow()
         defer {
             endLending()
@@ -75,13 +74,12 @@ extension ShardActor {
 
     /// Appends a claim after the last applied record. True if this node owns the shard now.
     func claim(after position: LogPosition?) async throws(AppendError) -> Bool {
-        guard role == .follower, !isChangingRole, state == .serving else { return false }
-        isChangingRole = true
-        defer { isChangingRole = false }
+        guard transition(.claim) else { return false }
+        defer { transition(.settle) }
         // A checkpoint under way is of this very state, and goes on.
         await waitUntilReturned()
         // Another node's claim may have been applied since the decision, and that node has a lease now.
-        guard tail.position == position else { return false }
+        guard state.tenure == .claiming, tail.position == position else { return false }
         let losses = environment.ownership?.losses(of: id) ?? AcceptedLosses()
         guard !losses.voids(number: tail.number, epoch: tail.epoch) else { return false }
         let epoch = max(tail.epoch, losses.epoch) + 1
@@ -91,8 +89,11 @@ extension ShardActor {
             if case .conflict = error { return false }
             throw error
         }
+        guard transition(.claimed) else {
+            lease?.revoke()
+            return false
+        }
         commits.tail.isClaimed = true
-        role = .owner
         shard.recordInTheMaking = commits.open
         environment.budgets.limit(shard)
         environment.logger.info("this node owns shard \(id)", metadata: ["shard": "\(id)", "epoch": "\(epoch)"])
@@ -101,9 +102,9 @@ extension ShardActor {
 
     /// Hands the shard over when everything begun is durable. False if that failed, or the shard wasn't this node's.
     func handOver(to heir: NodeID?) async -> Bool {
-        guard role == .owner, handOver == nil, state == .serving, reloading == nil else { return false }
+        guard transition(.handOver) else { return false }
         return await withCheckedContinuation { continuation in
-            handOver = HandOver(heir: heir, whenDone: continuation)
+            handOverCall = (heir, continuation)
             wake()
         }
     }
@@ -111,22 +112,20 @@ extension ShardActor {
     /// Called by `run` when a record must be appended first. Stops taking commands: under load there would always be a
     /// next record.
     func closeForHandOver() {
-        handOver?.isClosed = true
-        ownerNumber = handOver?.heir?.number
+        transition(.drain)
+        ownerNumber = handOverCall?.heir?.number
     }
 
     /// Called by `run` when nothing is left to append.
     func appendRelease() async throws(AppendError) {
-        guard let handOver else { return }
+        guard let handOver = handOverCall, transition(.release) else { return }
         let payload = ReleasePayload.encode(heir: handOver.heir)
         // From here on the shard takes no commands, and clients are sent to the heir. The log's watch may show the
-        // release before its append returns; `isChangingRole` keeps it from being applied twice.
-        isChangingRole = true
-        defer { isChangingRole = false }
+        // release before its append returns; a releasing shard doesn't apply it a second time.
+        defer { transition(.settle) }
         // Nobody owns the shard while the release is on its way, however long the log is silent. Until then, only old
         // answers are possible.
         lease?.release(at: environment.clock.uptime())
-        role = .follower
         ownerNumber = handOver.heir?.number
         endWaiting(moved)
         answerWaiters(upTo: .max, .failure(moved))
@@ -138,8 +137,8 @@ extension ShardActor {
     }
 
     func endHandOver(_ isDone: Bool) {
-        handOver?.whenDone.resume(returning: isDone)
-        handOver = nil
+        transition(.cancelHandOver)
+        handOverCall.take()?.whenDone.resume(returning: isDone)
     }
 
     /// Leaves the shard to any node that can claim it: the log accepts nothing from this one, and memory may be ahead
@@ -153,7 +152,7 @@ extension ShardActor {
     /// be; clients can repeat them there.
     func stepDownForNewOwner() async {
         environment.logger.notice("another node owns shard \(id) now", metadata: ["shard": "\(id)"])
-        role = .vacant
+        transition(.drop)
         // Waiting clients are sent to the new owner.
         if let tail = try? await environment.ownership?.log(of: id).tail(of: id) { ownerNumber = tail.node }
         await dropMemory(telling: moved)
@@ -161,13 +160,13 @@ extension ShardActor {
 
     /// Stops following the shard.
     func vacate() async {
-        guard role == .follower, !isChangingRole else { return }
+        guard state.tenure == .following else { return }
         await dropMemory(telling: moved)
     }
 
     private func dropMemory(telling error: ServiceError) async {
         commits.dropRecord()
-        role = .vacant
+        transition(.drop)
         lease?.revoke()
         endHandOver(false)
         endWaiting(error)
@@ -179,7 +178,8 @@ extension ShardActor {
     }
 
     private func dropMemory() {
-        role = .vacant
+        transition(.drop)
+        endHandOver(false)
         install(RecoveredShard(shard: Shard(id: id, settings: environment.configuration.shard)))
     }
 
@@ -195,16 +195,15 @@ extension ShardActor {
 
     /// Waits until no thread and no checkpoint uses the shard, and takes it.
     func borrow() async {
-        while isLent || isTakingCheckpoint { await withCheckedContinuation { lentWaiters.append($0) } }
-        isLent = true
+        while isTakingCheckpoint || !transition(.lend) { await withCheckedContinuation { lentWaiters.append($0) } }
     }
 
     func waitUntilReturned() async {
-        while isLent { await withCheckedContinuation { lentWaiters.append($0) } }
+        while state.isLent { await withCheckedContinuation { lentWaiters.append($0) } }
     }
 
     func endLending() {
-        isLent = false
+        transition(.takeBack)
         let waiting = lentWaiters
         lentWaiters = []
         for waiter in waiting { waiter.resume() }
@@ -231,7 +230,8 @@ extension ShardActor {
         tellMoves()
         defer { damage = nil }
         return Condition(
-            role: role, isBehind: role == .follower && (tail.number < number || isLent), note: note(), damage: damage,
+            role: role, isBehind: role == .follower && (tail.number < number || state.isLent), note: note(),
+            damage: damage,
             isHot: measureHeat())
     }
 

@@ -128,5 +128,7 @@ extension ShardKeeper {
 }
 
 extension ShardActor {
-    fileprivate func hasApplied(_ number: UInt64) -> Bool { role == .follower && !isLent && tail.number >= number }
+    fileprivate func hasApplied(_ number: UInt64) -> Bool {
+        role == .follower && !state.isLent && tail.number >= number
+    }
 }

@@ -35,15 +35,6 @@ extension ShardEnvironment {
     func log(of shard: ShardID) -> any CommitLog { ownership?.log(of: shard) ?? log }
 }
 
-/// A hand-over of a shard to another node.
-struct HandOver {
-    /// Nil if any node may claim it.
-    var heir: NodeID?
-    /// Whether the shard takes no more commands: the open record is the last one.
-    var isClosed = false
-    var whenDone: CheckedContinuation<Bool, Never>
-}
-
 /// The payload of a release: the heir's number in 8 bytes, least significant first, or nothing.
 enum ReleasePayload {
     static func encode(heir: NodeID?) -> [UInt8] {

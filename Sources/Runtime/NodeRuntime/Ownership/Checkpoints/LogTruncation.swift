@@ -217,7 +217,7 @@ extension ShardActor {
     /// the owner is gone. Several may do so: what is safe doesn't depend on the node.
     func mayCut(whenNearlyFull isNearlyFull: Bool) -> Bool {
         // A log that an operator must look at isn't cut.
-        if case .failed = state { return false }
+        if state.failure != nil { return false }
         switch role {
         case .owner: return true
         case .vacant: return false

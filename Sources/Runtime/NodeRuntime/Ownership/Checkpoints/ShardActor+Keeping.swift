@@ -92,7 +92,7 @@ extension ShardActor {
     func beginVerification() -> Bool {
         if isTakingCheckpoint || keeping.isBeingVerified || keeping.isReserved { return false }
         // Wanted checkpoints come first.
-        if isCheckpointDue, role != .vacant, reloading == nil { return false }
+        if isCheckpointDue, role != .vacant, !state.isReloading { return false }
         keeping.isBeingVerified = true
         return true
     }

@@ -59,7 +59,7 @@ extension ShardActor {
         case .owner:
             // This node was away for long: it heard neither of the quarantine nor of the new owner. It must not append
             // a release after a record that was given up.
-            if case .failed = state { return false }
+            if state.failure != nil { return false }
             failShard(.corrupted("records that this node has were given up meanwhile: it has to be restarted"))
             return false
         }

@@ -6,7 +6,7 @@ extension Setting {
     static let names: [Setting] = [
         Setting(
             key: "node-name", kind: .text, values: "1 to 64 of A-Z a-z 0-9 _ . -", defaultText: "the host's name",
-            scope: .node, meaning: "Name of this node in its log and in the administration."
+            scope: .node, meaning: "Name of this node in log messages and the admin API."
         ) { text, settings in
             guard NodeName.isValid(text) else { return "is not 1 to 64 of A-Z a-z 0-9 _ . -" }
             settings.nodeName = text
@@ -14,7 +14,7 @@ extension Setting {
         },
         Setting(
             key: "public-url", kind: .url, values: "off, http://… or https://…", defaultText: "off", scope: .node,
-            meaning: "URL at which clients reach the HTTP API, if it differs from where it listens: that of a proxy."
+            meaning: "External URL of the HTTP API, if it differs from the listen address, as it does behind a proxy."
         ) { text, settings in
             settings.publicURL = text == "off" ? nil : publicURL(text)
             return text == "off" || settings.publicURL != nil
@@ -22,7 +22,7 @@ extension Setting {
         },
         announcement(
             "redis-announce", \.redisAnnounce,
-            "Address at which Redis clients reach this node of a cluster, if it differs from where it listens. The default port is that of redis."
+            "Address that this cluster node advertises to Redis clients, if it differs from the listen address. The port defaults to the one in redis."
         ),
     ]
 

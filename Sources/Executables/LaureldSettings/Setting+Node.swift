@@ -7,14 +7,14 @@ extension Setting {
     static let node: [Setting] = [
         Setting(
             key: "data-dir", kind: .path, defaultText: "./laurel-data", scope: .node,
-            meaning: "Directory of the log and the checkpoints. Created if missing; used by one process at a time."
+            meaning: "Directory for the log and checkpoints. Created if missing. Only one process can use it at a time."
         ) { text, settings in
             settings.dataDirectory = text
             return text.isEmpty ? "must not be empty" : nil
         },
         Setting(
             key: "http", kind: .address, values: "port 0 to 65535", defaultText: "127.0.0.1:8080", scope: .node,
-            meaning: "Address of the HTTP API. Port 0 takes a free port and prints it; 0.0.0.0 serves other machines."
+            meaning: "Listen address of the HTTP API. Port 0 picks a free port; 0.0.0.0 accepts remote connections."
         ) { text, settings in
             // The command laurel reads the same variable, where the value may be a URL.
             if let url = AdminAddress(text), let isSecure = url.isSecure {
@@ -32,10 +32,10 @@ extension Setting {
         },
         address(
             "redis", \.redis, freePort: true, values: "off, or port 0 to 65535", .node,
-            "Address of the Redis protocol. Port 0 takes a free port and prints it. Redis itself uses 6379."),
+            "Listen address for the Redis protocol (Redis itself uses port 6379). Port 0 picks a free port."),
         Setting(
             key: "admin", kind: .address, values: "off, or port 0 to 65535", defaultText: "off", scope: .node,
-            meaning: "Address of the admin API and the dashboard. Port 0 takes a free port and prints it."
+            meaning: "Listen address of the admin API and the dashboard. Port 0 picks a free port."
         ) { text, settings in
             // The command laurel reads the same variable, where the value may be a URL.
             let address = AdminAddress(text)
@@ -46,15 +46,15 @@ extension Setting {
         },
         boolean(
             "admin-insecure", \.isAdminInsecure, .node,
-            "Allows the admin API on an address that other machines reach, without TLS."),
+            "Allows the admin API to listen on a non-loopback address without TLS."),
         word(
             "durability", \.durability, .node,
-            "When writes are acknowledged: once they would survive a power cut, or at once, before the log is written."),
+            "Whether writes are acknowledged after they are synced to disk (durable) or immediately (relaxed)."),
         Setting(
             key: "control", kind: .text, values: "sqlite, sqlite:path, or postgres://…", defaultText: "sqlite",
             scope: .cluster,
             meaning:
-                "Database of tenants, projects and keys: control.sqlite in the data directory, another SQLite file, which nodes of one machine can share, or Postgres."
+                "Database for tenants, projects and API keys: control.sqlite in the data directory, another SQLite file (which nodes on one machine can share), or Postgres."
         ) { text, settings in
             settings.controlURL = text == "sqlite" ? nil : text
             return text == "sqlite" || isDatabase(text)
@@ -63,14 +63,14 @@ extension Setting {
         Setting(
             key: "pepper", kind: .secret, values: "64 hexadecimal digits", defaultText: "the file pepper",
             scope: .cluster,
-            meaning: "Secret that the digests of keys depend on. Nodes that share a control database need the same."
+            meaning: "Secret used to hash API keys. Must be the same on all nodes that share a control database."
         ) { text, settings in
             settings.pepper = KeyDigest(hexadecimal: text)?.bytes
             return settings.pepper == nil ? "is not 64 hexadecimal digits" : nil
         },
         Setting(
             key: "keys-seed", kind: .secret, values: "64 hexadecimal digits", defaultText: "none", scope: .node,
-            meaning: "Secret from which the admin key and the operator's token are derived, the same on all nodes."
+            meaning: "Secret from which the admin key and operator token are derived, so that all nodes share them."
         ) { text, settings in
             settings.keysSeed = KeyDigest(hexadecimal: text)?.bytes
             return settings.keysSeed == nil ? "is not 64 hexadecimal digits" : nil
@@ -79,7 +79,7 @@ extension Setting {
             key: "history", kind: .text, values: "sqlite, sqlite:path, postgres://…, or off", defaultText: "sqlite",
             scope: .node,
             meaning:
-                "Database of events: history.sqlite in the data directory, another SQLite file, Postgres, or none. A cluster needs Postgres."
+                "Database for the event history: history.sqlite in the data directory, another SQLite file, Postgres, or off. A cluster requires Postgres."
         ) { text, settings in
             settings.history = text == "off" ? nil : text
             return ["sqlite", "off"].contains(text) || isDatabase(text)
@@ -87,76 +87,76 @@ extension Setting {
         },
         number(
             "history-days", \.historyDays, 1...36_500, .node,
-            "For how many days events are kept. Older ones are removed by whole months, in Postgres by whole days."),
+            "Event retention in days. Older events are deleted a month at a time (a day at a time in Postgres)."),
         number(
             "history-log-bytes", \.historyLogBytes, (64 << 20)...(1 << 44), unit: .bytes, .node,
-            "How much of its own log a node keeps for a history that is behind. Beyond that it loses events."),
+            "Maximum amount of local log retained while the history lags. Beyond it, the history loses events."),
         list(
             "webhook-allow", of: "an address or range", \.webhookRanges,
             values: "none, or addresses and ranges separated by commas", .cluster,
-            "Private addresses to which webhooks may be sent, also without TLS. On the internet they need https://."
+            "Private addresses that webhooks may be sent to, with or without TLS. Public addresses require https://."
         ) { try? AddressRange($0) },
-        toggle("demo", \.hasDemonstration, .cluster, "Shows at /demo what Laurel does, for everybody to play with."),
+        toggle("demo", \.hasDemonstration, .cluster, "Serves a public, interactive demo at /demo."),
         list(
             "grafana-url", of: "the address of a panel, such as https://grafana.example/d-solo/disk?panelId=2",
             \.grafanaPanels, values: "none, or URLs separated by commas", .node,
-            "Panels of Grafana that the dashboard's page Service shows."
+            "Grafana panels to embed in the dashboard's Service page."
         ) { isPanel($0) ? $0 : nil },
         number(
             "shards", \.shardCount, 1...4096, .cluster,
-            "Number of shards with which the data is created. It stays the same when a cluster divides them."),
+            "Initial number of shards. Leave it unchanged after resharding a cluster."),
         number(
             "memory-bytes-max", \.memoryBytesMax, (64 << 20)...(1 << 44), unit: .bytes, .node,
-            "Memory for all loaded leaderboards. Above it, those unused for longest are unloaded until they are needed."
+            "Memory limit for loaded leaderboards. Above it, the least recently used are unloaded until needed."
         ),
         number(
             "checkpoint-bytes", \.checkpointBytes, (1 << 20)...(1 << 36), unit: .bytes, .node,
-            "Growth of a shard's log after which the shard is checkpointed. Less: faster restarts, more writing."),
+            "Log growth that triggers a shard's checkpoint. Lower values mean faster restarts but more disk writes."),
         number(
             "checkpoint-seconds", \.checkpointSeconds, 1...86_400, unit: .seconds, .node,
-            "Longest time between a change of a shard and its next checkpoint."),
+            "Maximum time between a change to a shard and its next checkpoint."),
         number(
             "log-segment-bytes", \.logSegmentBytes, (16 << 20)...(1 << 32), unit: .bytes, .node,
-            "Size of a log file, a multiple of 4096. Space is freed by whole files."),
+            "Size of a log segment file, a multiple of 4096. Disk space is freed a segment at a time."),
         word(
             "log-write-method", \.logWriteMethod, .node,
-            "How the log is written: with io_uring where that is allowed and faster, always with it, or never."),
+            "Whether log writes use io_uring: if available and faster (automatic), always (ring) or never (plain)."),
         word(
             "socket-method", \.socketMethod, .node,
-            "How clients' connections receive and send: with io_uring if there are many, always with it, or never."),
+            "Whether client sockets use io_uring: if there are many (automatic), always (ring) or never (plain)."),
         number(
             "http-body-bytes-max", \.httpBodyBytesMax, 1024...(3 << 20), unit: .bytes, .node,
-            "Largest body of a request, except for uploads."),
-        number("http-updates-max", \.httpUpdatesMax, 1...1000, .node, "Most updates in one request."),
+            "Maximum size of a request body, except for bulk uploads."),
+        number("http-updates-max", \.httpUpdatesMax, 1...1000, .node, "Maximum number of updates per request."),
         number(
             "http-connections-max", \.httpConnectionsMax, 1...1_000_000, .node,
-            "Most HTTP connections at a time. Further ones wait to be accepted."),
+            "Maximum number of concurrent HTTP connections. Additional connections wait to be accepted."),
         number(
             "http-idle-seconds", \.httpIdleSeconds, 1...3600, unit: .seconds, .node,
             "Time after which an idle HTTP connection is closed."),
         number(
             "http-streams-per-address", \.httpStreamsPerAddress, 1...1_000_000, .node,
-            "Most live boards that one address may watch at a time."),
+            "Maximum number of live boards that one IP address can watch at a time."),
         number(
             "redis-connections-max", \.redisConnectionsMax, 1...1_000_000, .node,
-            "Most Redis connections at a time. Further ones get an error and are closed."),
+            "Maximum number of concurrent Redis connections. Additional clients get an error and are disconnected."),
         number(
             "redis-reply-bytes-max", \.redisReplyBytesMax, (1 << 20)...(1 << 30), unit: .bytes, .node,
-            "Approximate size of the largest reply: a reply may have one entry for every 64 bytes of it."),
+            "Approximate maximum size of a Redis reply, counting each entry as 64 bytes."),
         number(
             "redis-patience-seconds", \.redisPatienceSeconds, 1...3600, unit: .seconds, .node,
-            "Timeout for a client that hasn't authenticated, hasn't finished a command or doesn't read its replies."),
+            "Timeout for a Redis client to authenticate, finish sending a command or read its replies."),
         number(
             "redis-readonly-age-milliseconds", \.redisReadOnlyAgeMilliseconds, 1...86_400_000, unit: .milliseconds,
             .node,
-            "Greatest age of the data that a client reads after READONLY, in a cluster."),
+            "Maximum staleness of the data that a Redis client reads from a cluster after READONLY."),
         number(
             "shutdown-seconds", \.shutdownSeconds, 1...3600, unit: .seconds, .node,
-            "Longest time that a stop may take, with requests in progress and the last checkpoint."),
+            "Timeout for a graceful shutdown, including requests in progress and the final checkpoint."),
         number(
             "stuck-seconds", \.stuckSeconds, 1...3600, unit: .seconds, .node,
-            "Time after which a blocked event loop or task fails the health checks."),
-        word("log-level", \.logLevel, .node, "Least important messages that are written to standard error."),
+            "How long an event loop or task can be blocked before the health checks fail."),
+        word("log-level", \.logLevel, .node, "Minimum severity of the messages logged to standard error."),
     ]
 }
 

@@ -5,10 +5,10 @@ extension Setting {
     static let telemetry: [Setting] = [
         address(
             "telemetry", \.telemetry, freePort: true, values: "off, or port 0 to 65535", .node,
-            "Address at which Prometheus reads metrics. Port 0 takes a free port and prints it."),
+            "Listen address for Prometheus metrics. Port 0 picks a free port."),
         Setting(
             key: "otlp", kind: .url, values: "off, or an http:// or https:// URL", defaultText: "off", scope: .node,
-            meaning: "Collector that gets metrics, traces and logs by OTLP over HTTP, usually at port 4318."
+            meaning: "Collector that receives metrics, traces and logs over OTLP/HTTP, usually on port 4318."
         ) { text, settings in
             settings.otlpURL = WebAddress(text)?.text
             return text == "off" || settings.otlpURL != nil
@@ -17,7 +17,7 @@ extension Setting {
         Setting(
             key: "trace-ratio", kind: .fraction, values: "0 to 1", defaultText: String(Settings().traceRatio),
             scope: .node,
-            meaning: "Part of the HTTP requests without a traceparent that are traced."
+            meaning: "Trace sampling ratio for HTTP requests without a traceparent header."
         ) { text, settings in
             guard let ratio = Double(text), 0...1 ~= ratio else { return "is not a number from 0 to 1, such as 0.05" }
             settings.traceRatio = ratio
@@ -25,6 +25,6 @@ extension Setting {
         },
         number(
             "trace-slow-milliseconds", \.traceSlowMilliseconds, 1...3_600_000, unit: .milliseconds, .node,
-            "Requests that take longer get a span even if they weren't sampled, as failed ones do."),
+            "Requests slower than this get a span even if they weren't sampled, as failed requests do."),
     ]
 }

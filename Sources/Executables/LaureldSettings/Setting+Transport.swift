@@ -6,17 +6,17 @@ extension Setting {
     static let transport: [Setting] = [
         optional(
             "tls-certificate", .path, none: "off", \.tlsCertificate, .node,
-            "PEM file of the certificate and its intermediates. With it the HTTP API is served over TLS only."),
-        optional("tls-key", .path, none: "off", \.tlsKey, .node, "PEM file of the certificate's private key."),
-        toggle("redis-tls", \.isRedisSecure, .node, "Serves the Redis protocol over TLS only, with that certificate."),
-        toggle("admin-tls", \.isAdminSecure, .node, "Serves the admin API over TLS only, with that certificate."),
+            "PEM file with the certificate chain. If set, the HTTP API is served over TLS only."),
+        optional("tls-key", .path, none: "off", \.tlsKey, .node, "PEM file with the private key for tls-certificate."),
+        toggle("redis-tls", \.isRedisSecure, .node, "Requires TLS for the Redis protocol, using tls-certificate."),
+        toggle("admin-tls", \.isAdminSecure, .node, "Requires TLS for the admin API, using tls-certificate."),
         optional(
             "access-log", .path, none: "off", \.accessLog, values: "off, - or a path", .node,
-            "File that gets a line for each request; - is standard output."),
+            "Access log file, with one line per request. Use - for standard output."),
         list(
             "trusted-proxies", of: "an address or range", \.trustedProxies,
             values: "none, or addresses and ranges separated by commas", .node,
-            "Proxies whose X-Forwarded-For and Forwarded headers are believed."
+            "Proxies whose X-Forwarded-For and Forwarded headers are trusted."
         ) { try? AddressRange($0) },
         Setting(
             key: "country-header", kind: .text, values: "off, or the name of a header", defaultText: "off",
@@ -28,10 +28,10 @@ extension Setting {
         },
         number(
             "http-body-rate-min", \.httpBodyRateMin, 0...1_048_576, unit: .bytesPerSecond, .node,
-            "Slowest rate at which a request's body may arrive, measured over 10 seconds. 0: any."),
+            "Minimum transfer rate of a request body, measured over 10 seconds. 0 disables the check."),
         number(
             "http-gzip-bytes-min", \.httpGzipBytesMin, 256...1_073_741_824, unit: .bytes, .node,
-            "Smallest response that is compressed with gzip, for clients that accept it."),
+            "Minimum size of a response that is compressed for clients that accept gzip."),
     ]
 }
 

@@ -36,7 +36,7 @@ package enum SettingsPage {
     }
 
     private static var table: [String] {
-        ["| setting | default | |", "|---|---|---|"]
+        ["| setting | default | description |", "|---|---|---|"]
             + Setting.all.map { "| [`\($0.key)`](#\($0.key)) | `\($0.defaultText)` | \($0.meaning) |" }
     }
 

@@ -18,10 +18,10 @@ import Testing
     private func actionsInSources() throws -> Set<String> {
         var actions: Set<String> = []
         let action = /"([a-z]+\.(?:[a-z_-]+|\\\([^"]*))"/
-        for folder in ["Services/AdminAPI", "Services/Dashboard", "Executables/laureld"] {
+        for folder in ["Runtime/UseCases", "Services/Dashboard", "Executables/laureld"] {
             let root = Self.sources + "/" + folder
             for path in try FileManager.default.subpathsOfDirectory(atPath: root) where path.hasSuffix(".swift") {
-                let isChange = path.hasPrefix("Decisions/") || path.hasPrefix("UseCases/")
+                let isChange = path.hasPrefix("Decisions/") || path.hasPrefix("Administration/")
                 for line in try String(contentsOfFile: root + "/" + path, encoding: .utf8).split(separator: "\n")
                 where isChange || line.contains("note(") || line.contains("action: ") {
                     for match in line.matches(of: action) {

@@ -1,4 +1,3 @@
-import AdminAPI
 import CheckpointStores
 import CommitLogs
 import ControlPlane
@@ -8,6 +7,7 @@ import Leaderboards
 import NodeRuntime
 import RocksDBCheckpoints
 import UringLog
+import UseCases
 
 /// The data directory:
 ///

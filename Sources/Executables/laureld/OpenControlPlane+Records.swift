@@ -1,4 +1,3 @@
-import AdminAPI
 import Admission
 import ControlPlane
 import LaureldSettings
@@ -7,6 +6,7 @@ import Logging
 import NodeCalls
 import Sharding
 import Tenancy
+import UseCases
 
 extension OpenControlPlane {
     /// Writes the usage of projects to the control database.

@@ -16,6 +16,7 @@ import ServiceLifecycle
 import Sharding
 import StuckThreads
 import Tenancy
+import UseCases
 
 /// The servers that clients and operators connect to. Each is nil if the settings turn it off.
 extension OpenNode {

@@ -10,6 +10,7 @@ import NIOCore
 import Testing
 
 @testable import AdminAPI
+@testable import UseCases
 
 /// The admin API over an `Office`, and a client of it.
 struct AdminSite {

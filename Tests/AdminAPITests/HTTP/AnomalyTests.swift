@@ -1,10 +1,11 @@
-import PortConformance
 import ControlPlane
 import HTTPConventions
 import JSON
+import PortConformance
 import Testing
 
 @testable import AdminAPI
+@testable import UseCases
 
 @Suite struct AnomalyTests {
     private static func report(_ project: String, of tenant: String, key: String? = nil) -> AnomalyReport {

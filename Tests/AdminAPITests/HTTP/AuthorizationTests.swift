@@ -8,6 +8,7 @@ import PortConformance
 import Testing
 
 @testable import AdminAPI
+@testable import UseCases
 
 /// Every route with every kind of caller.
 @Suite struct AuthorizationTests {

@@ -3,6 +3,7 @@ import HTTPTypes
 import Testing
 
 @testable import AdminAPI
+@testable import UseCases
 
 @Suite struct BackupTests {
     @Test("The contents of a backup are streamed, and its outline is JSON")

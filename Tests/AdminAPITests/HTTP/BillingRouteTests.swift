@@ -6,6 +6,7 @@ import PortConformance
 import Testing
 
 @testable import AdminAPI
+@testable import UseCases
 
 @Suite struct BillingRouteTests {
     private let site: AdminSite

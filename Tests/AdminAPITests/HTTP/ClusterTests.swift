@@ -12,6 +12,7 @@ import Synchronization
 import Testing
 
 @testable import AdminAPI
+@testable import UseCases
 
 /// Nodes and shards, over HTTP.
 @Suite struct ClusterTests {

@@ -1,13 +1,14 @@
-import PortConformance
 import CommitLogs
 import ControlPlane
 import HTTPConventions
 import JSON
 import Leaderboards
+import PortConformance
 import Synchronization
 import Testing
 
 @testable import AdminAPI
+@testable import UseCases
 
 /// The consumers of a cluster's log, over HTTP.
 @Suite struct ConsumerTests {

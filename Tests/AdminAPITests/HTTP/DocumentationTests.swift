@@ -3,6 +3,7 @@ import HTTPTypes
 import Testing
 
 @testable import AdminAPI
+@testable import UseCases
 
 /// The documentation must match the code.
 @Suite struct DocumentationTests {

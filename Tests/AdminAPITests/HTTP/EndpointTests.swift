@@ -8,6 +8,7 @@ import Sharding
 import Testing
 
 @testable import AdminAPI
+@testable import UseCases
 
 @Suite struct EndpointTests {
     private func site() async throws -> AdminSite {

@@ -2,6 +2,7 @@ import Leaderboards
 import Testing
 
 @testable import AdminAPI
+@testable import UseCases
 
 @Suite struct FailureLimitTests {
     private let start = Office.start

@@ -7,6 +7,7 @@ import Sharding
 import Testing
 
 @testable import AdminAPI
+@testable import UseCases
 
 @Suite struct FeedTests {
     @Test("Events of a project are listed with a cursor for later ones, and the history says what it lacks")

@@ -12,6 +12,7 @@ import Synchronization
 import Testing
 
 @testable import AdminAPI
+@testable import UseCases
 
 /// Releasing shards without the lost end of their logs, over HTTP.
 @Suite struct LossTests {

@@ -1,11 +1,12 @@
-import PortConformance
 import ControlPlane
 import HTTPConventions
 import HTTPTypes
 import JSON
+import PortConformance
 import Testing
 
 @testable import AdminAPI
+@testable import UseCases
 
 @Suite struct RefusalTests {
     struct Case: Sendable, CustomStringConvertible {

@@ -1,9 +1,9 @@
-import LogRecords
 import CommitLogs
 import ControlPlane
 import HTTPConventions
 import JSON
 import Leaderboards
+import LogRecords
 import LoggingSupport
 import NodeCalls
 import PortConformance
@@ -13,6 +13,7 @@ import Synchronization
 import Testing
 
 @testable import AdminAPI
+@testable import UseCases
 
 /// The regions, over HTTP.
 @Suite struct RegionTests {

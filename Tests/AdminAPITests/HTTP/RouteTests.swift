@@ -1,11 +1,12 @@
-import PortConformance
 import ControlPlane
 import HTTPConventions
 import HTTPTypes
 import JSON
+import PortConformance
 import Testing
 
 @testable import AdminAPI
+@testable import UseCases
 
 @Suite struct RouteTests {
     @Test("A project for Redis waits for the end of an upgrade, and others don't")

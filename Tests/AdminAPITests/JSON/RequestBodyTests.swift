@@ -4,6 +4,7 @@ import TestSupport
 import Testing
 
 @testable import AdminAPI
+@testable import UseCases
 
 @Suite struct RequestBodyTests {
     private func read(_ text: String) throws -> JSONValue { try JSONValue(body: Array(text.utf8)) }

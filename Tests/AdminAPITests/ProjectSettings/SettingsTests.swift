@@ -7,6 +7,7 @@ import SigningSupport
 import Testing
 
 @testable import AdminAPI
+@testable import UseCases
 
 @Suite struct SettingsTests {
     private static let secret = Data(repeating: 0xA5, count: 32).base64EncodedString()

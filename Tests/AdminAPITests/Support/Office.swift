@@ -15,6 +15,7 @@ import Synchronization
 import TestSupport
 
 @testable import AdminAPI
+@testable import UseCases
 
 /// An administration over a database in memory, with a clock that only tests move and seeded randomness.
 struct Office: Sendable {

@@ -1,10 +1,11 @@
-import PortConformance
-import HTTPConventions
 import ControlPlane
+import HTTPConventions
 import Leaderboards
+import PortConformance
 import Testing
 
 @testable import AdminAPI
+@testable import UseCases
 
 @Suite struct KeyTests {
     private func office() async throws -> Office {

@@ -1,10 +1,11 @@
-import JSON
 import ControlPlane
 import HTTPConventions
+import JSON
 import Leaderboards
 import Testing
 
 @testable import AdminAPI
+@testable import UseCases
 
 @Suite struct MemberTests {
     @Test("The first member must be an owner, and there is always one")

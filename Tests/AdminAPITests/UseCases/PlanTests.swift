@@ -1,11 +1,12 @@
-import PortConformance
 import ControlPlane
 import HTTPConventions
 import JSON
 import Leaderboards
+import PortConformance
 import Testing
 
 @testable import AdminAPI
+@testable import UseCases
 
 @Suite struct PlanTests {
     @Test("A plan is created once, and a change applies to all of its tenants")

@@ -1,12 +1,13 @@
-import PortConformance
 import Admission
 import ControlPlane
 import HTTPConventions
 import JSON
 import Leaderboards
+import PortConformance
 import Testing
 
 @testable import AdminAPI
+@testable import UseCases
 
 @Suite struct ProjectTests {
     @Test("A project belongs to a tenant, can be renamed, and is deleted permanently")

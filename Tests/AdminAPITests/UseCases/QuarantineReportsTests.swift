@@ -3,6 +3,7 @@ import ControlPlane
 import Leaderboards
 import PortConformance
 import Testing
+import UseCases
 
 @Suite("Quarantines that nodes report")
 struct QuarantineReportsTests {

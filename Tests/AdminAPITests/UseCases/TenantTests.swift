@@ -4,6 +4,7 @@ import Leaderboards
 import Testing
 
 @testable import AdminAPI
+@testable import UseCases
 
 @Suite struct TenantTests {
     @Test("A new tenant has a plan, a unique id, and the revision of its creation as its version")

@@ -1,12 +1,13 @@
-import PortConformance
-import JSON
 import ControlPlane
 import HTTPConventions
 import HTTPTypes
+import JSON
 import Leaderboards
+import PortConformance
 import Testing
 
 @testable import AdminAPI
+@testable import UseCases
 
 @Suite struct TokenTests {
     @Test("A token is returned once, and stored as a digest with the pepper")

@@ -1,4 +1,3 @@
-import AdminAPI
 import ArgumentParser
 import BackupFiles
 import CheckpointStores
@@ -11,6 +10,7 @@ import NodeCalls
 import NodeRuntime
 import SQLDatabases
 import Sharding
+import UseCases
 
 extension Engine {
     /// The source of backups of this node while it serves.

@@ -1,4 +1,3 @@
-import AdminAPI
 import ControlPlane
 import Leaderboards
 import Logging
@@ -8,6 +7,7 @@ import Placement
 import ServiceLifecycle
 import Synchronization
 import Tenancy
+import UseCases
 
 /// The orders of operators in the control database, read every second. While the database can't be reached, the last ones hold.
 final class StoredOrders: ClusterOrders, Service {

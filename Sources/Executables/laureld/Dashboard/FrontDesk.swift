@@ -1,4 +1,3 @@
-import AdminAPI
 import ControlPlane
 import Dashboard
 import Feeds
@@ -7,6 +6,7 @@ import JSON
 import Leaderboards
 import NodeCalls
 import Sharding
+import UseCases
 
 /// Admits anyone who has the operator's token or a member's.
 struct FrontDesk: Reception {

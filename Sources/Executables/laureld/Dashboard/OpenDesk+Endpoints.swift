@@ -1,7 +1,7 @@
-import AdminAPI
 import ControlPlane
 import Dashboard
 import Feeds
+import UseCases
 
 /// Where events go, as the admin API lets a visitor see and change it.
 extension OpenDesk {

@@ -1,6 +1,6 @@
-import AdminAPI
 import ControlPlane
 import Dashboard
+import UseCases
 
 /// The members of a tenant, as the admin API lets a visitor see and change them.
 extension OpenDesk {

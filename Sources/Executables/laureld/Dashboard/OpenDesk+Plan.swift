@@ -1,7 +1,7 @@
-import AdminAPI
 import Charges
 import ControlPlane
 import JSON
+import UseCases
 
 extension OpenDesk {
     func plan(of project: ProjectID) async throws -> (plan: Plan, use: [String: Int64]) {

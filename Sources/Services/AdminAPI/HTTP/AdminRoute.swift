@@ -2,6 +2,7 @@ import HTTPTypes
 import Hummingbird
 import JSON
 import NIOCore
+import UseCases
 
 /// A route of the admin API. `docs/admin-openapi.yaml` describes each, which a test checks.
 struct AdminRoute: Sendable {

@@ -1,11 +1,12 @@
+import Documentation
 import HTTPConnections
 import HTTPConventions
 import HTTPTypes
 package import Hummingbird
-import Documentation
 import HummingbirdCore
 package import Logging
 package import NIOCore
+package import UseCases
 
 /// The admin API as a service, ready to run.
 ///

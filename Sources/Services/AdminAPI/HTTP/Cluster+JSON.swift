@@ -6,6 +6,7 @@ import LogRecords
 import NodeCalls
 import Placement
 import Sharding
+import UseCases
 
 // Nodes and shards as operators see them. Node numbers are strings, since they need 64 bits.
 
@@ -205,6 +206,46 @@ extension LogCondition {
             "bytes": .number(byteCount), "bytes_max": .number(byteCountMax),
             "replicas": .integer(replicas.count), "replicas_current": .integer(replicas.count { $0.isCurrent }),
             "problem": .optional(problem),
+        ]
+    }
+}
+
+extension ClusterStatus {
+    var json: JSONValue {
+        var counts: [JSONValue.Member] = []
+        for condition in [ShardState.Condition.owned, .preparing, .moving, .unowned, .quarantined, .failed] {
+            counts.append(.init(condition.rawValue, .integer(shards.count { $0.condition == condition })))
+        }
+        let moving = shards.filter { $0.condition == .moving || $0.condition == .preparing }
+        let problems = problems
+        return [
+            "cluster": .string(state.cluster), "healthy": .boolean(problems.isEmpty), "problems": .strings(problems),
+            "nodes": .array(state.listed.map { $0.json(in: state) }), "shards": .object(counts),
+            "logs": .array(logGroups.map(\.json)), "consumers": .array(consumers.map(\.json)),
+            "quarantines": .array(
+                shards.filter { $0.quarantine != nil }.map {
+                    [
+                        "shard": .integer(Int($0.id.number)), "reason": .optional($0.quarantine),
+                    ]
+                }),
+            "moves": .array(
+                moving.map {
+                    [
+                        "shard": .integer(Int($0.id.number)), "from": .node($0.owner?.node),
+                        "to": .node($0.condition == .moving ? $0.target : $0.pin?.node),
+                        "state": .string($0.condition.rawValue),
+                    ]
+                }),
+            "orders": .array(state.orders.map(\.json)), "division": state.division?.json ?? .null,
+        ]
+    }
+}
+
+extension ShardLayout {
+    var json: JSONValue {
+        [
+            "from": .integer(from), "to": .integer(to), "divided": .integer(isDividing ? dividedCount : from),
+            "done": .boolean(!isDividing),
         ]
     }
 }

@@ -3,6 +3,7 @@ import HTTPConventions
 import HTTPTypes
 import Hummingbird
 import NIOCore
+import UseCases
 
 /// A page of the documentation, to which errors link. It is rendered for each request, since there are few; the HTTP
 /// API caches its pages.

@@ -1,6 +1,7 @@
 import HTTPConventions
 import JSON
 import Sheets
+import UseCases
 
 /// The parameters and answers of routes that report on days.
 extension Exchange {

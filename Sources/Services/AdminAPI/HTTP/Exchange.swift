@@ -5,6 +5,7 @@ import Hummingbird
 import JSON
 import Leaderboards
 import NIOCore
+import UseCases
 
 /// An admitted request, with its path, query and body.
 struct Exchange: Sendable {

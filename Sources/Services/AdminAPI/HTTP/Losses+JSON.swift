@@ -3,6 +3,7 @@ import ControlPlane
 import JSON
 import Leaderboards
 import NodeCalls
+import UseCases
 
 extension Administration.LossAnswer {
     var json: JSONValue {

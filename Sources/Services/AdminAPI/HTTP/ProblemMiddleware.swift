@@ -5,6 +5,7 @@ import JSON
 import Leaderboards
 import Logging
 import NIOCore
+import UseCases
 
 /// Gives each request an id, and turns every error into a problem document, here and nowhere else.
 struct ProblemMiddleware: RouterMiddleware {
@@ -34,7 +35,8 @@ struct ProblemMiddleware: RouterMiddleware {
             response = answer(problem, context.requestID)
         } catch let error as HTTPError where error.status == .notFound {
             response = answer(
-                AdminProblem(.notFound, "Paths of the admin API begin with /admin/v1; see docs/reference/admin-api.md."),
+                AdminProblem(
+                    .notFound, "Paths of the admin API begin with /admin/v1; see docs/reference/admin-api.md."),
                 context.requestID)
         } catch {
             // The text of the error may quote the request, so only its type is logged.

@@ -3,6 +3,7 @@ import ControlPlane
 import HTTPConventions
 import JSON
 import Leaderboards
+import UseCases
 
 // Records as clients see them.
 

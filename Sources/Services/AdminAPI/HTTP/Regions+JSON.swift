@@ -4,6 +4,7 @@ import Leaderboards
 import NodeCalls
 import Regions
 import Sharding
+import UseCases
 
 // Regions as operators see them.
 

@@ -1,5 +1,6 @@
 import Charges
 import JSON
+import UseCases
 
 extension Prices {
     private static let tierCountMax = 20
@@ -96,15 +97,6 @@ extension MonthlyBudget {
             return nil
         }
         return MonthlyBudget(.usage(meter: meter, quantity: quantity), percents: percents)
-    }
-
-    var json: JSONValue {
-        let marks = JSONValue.array(percents.map { .integer($0) })
-        switch limit {
-        case .money(let amount): return ["amount": .string(amount.rawValue), "warn_at": marks]
-        case .usage(let meter, let quantity):
-            return ["meter": .string(meter.rawValue), "quantity": .integer(quantity), "warn_at": marks]
-        }
     }
 }
 

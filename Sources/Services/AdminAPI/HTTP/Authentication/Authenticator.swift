@@ -4,6 +4,7 @@ import HTTPTypes
 import Hummingbird
 import Logging
 import Synchronization
+import UseCases
 
 /// Authenticates requests by the operator's token or a member's.
 final class Authenticator: Sendable {

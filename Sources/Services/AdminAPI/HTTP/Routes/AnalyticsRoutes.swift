@@ -7,6 +7,7 @@ import JSON
 import Leaderboards
 import PageParts
 import Sheets
+import UseCases
 
 extension AdminRoute {
     private static let range: [AdminParameter] = [.from, .to, .days]

@@ -1,6 +1,7 @@
 import ControlPlane
 import HTTPTypes
 import JSON
+import UseCases
 
 extension AdminRoute {
     /// Each list has one page: the node remembers no more than that.

@@ -4,6 +4,7 @@ import JSON
 import Leaderboards
 import NodeCalls
 import Sharding
+import UseCases
 
 extension AdminRoute {
     /// The requests of `laurel backup`: streams in the layouts of its files. The node keeps no state between them.

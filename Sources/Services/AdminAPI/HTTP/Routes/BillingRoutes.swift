@@ -7,6 +7,7 @@ import JSON
 import Leaderboards
 import PageParts
 import Sheets
+import UseCases
 
 extension AdminRoute {
     static let meters: [AdminRoute] = [

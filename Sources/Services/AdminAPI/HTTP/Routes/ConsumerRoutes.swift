@@ -2,6 +2,7 @@ import CommitLogs
 import HTTPTypes
 import JSON
 import Leaderboards
+import UseCases
 
 extension AdminRoute {
     static let consumers: [AdminRoute] = [

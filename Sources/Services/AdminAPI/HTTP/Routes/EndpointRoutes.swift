@@ -6,6 +6,7 @@ import HTTPTypes
 import JSON
 import Leaderboards
 import Sharding
+import UseCases
 
 extension AdminRoute {
     private static let endpoint = "projects/{project}/endpoints/{endpoint}"

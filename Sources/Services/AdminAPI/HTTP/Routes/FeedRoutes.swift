@@ -7,6 +7,7 @@ import JSON
 import Leaderboards
 import NodeCalls
 import Sharding
+import UseCases
 
 extension AdminRoute {
     static let feed: [AdminRoute] = [

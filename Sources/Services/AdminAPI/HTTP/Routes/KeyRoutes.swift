@@ -2,6 +2,7 @@ import ControlPlane
 import HTTPTypes
 import JSON
 import Leaderboards
+import UseCases
 
 extension AdminRoute {
     static let keys: [AdminRoute] = [

@@ -2,6 +2,7 @@ import HTTPConventions
 import HTTPTypes
 import JSON
 import NodeCalls
+import UseCases
 
 extension AdminRoute {
     static let nodes: [AdminRoute] = [
@@ -47,15 +48,5 @@ extension Exchange {
             }
             return reference
         }
-    }
-}
-
-extension ObjectReader {
-    /// False if it is missing.
-    func flag(_ name: String) -> Bool {
-        guard let value = take(name) else { return false }
-        if case .boolean(let flag) = value { return flag }
-        findings.add(field(name), .type, "Expected a boolean, not \(value.kind).")
-        return false
     }
 }

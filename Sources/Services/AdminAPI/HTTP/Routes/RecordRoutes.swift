@@ -4,6 +4,7 @@ import HTTPTypes
 import JSON
 import Leaderboards
 import Sheets
+import UseCases
 
 extension AdminRoute {
     /// The records of usage and of changes.

@@ -1,6 +1,7 @@
 import HTTPTypes
 import JSON
 import Leaderboards
+import UseCases
 
 extension AdminRoute {
     static let regions: [AdminRoute] = [

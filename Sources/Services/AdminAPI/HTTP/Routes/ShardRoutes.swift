@@ -5,6 +5,7 @@ import JSON
 import Leaderboards
 import NodeCalls
 import Sharding
+import UseCases
 
 extension AdminRoute {
     static let shards: [AdminRoute] = [

@@ -1,6 +1,7 @@
 import ControlPlane
 import HTTPTypes
 import JSON
+import UseCases
 
 extension AdminRoute {
     static let tenants: [AdminRoute] = [

@@ -1,19 +1,19 @@
-import CommitLogs
-import Leaderboards
+package import CommitLogs
+package import Leaderboards
 import NodeCalls
 
 /// A durable consumer of a log group, and whether the log keeps records because of it.
-struct ConsumerState: Sendable {
+package struct ConsumerState: Sendable {
     /// The log's name, and its number.
-    var log: String
+    package var log: String
     var group: Int
-    var consumer: LogConsumer
+    package var consumer: LogConsumer
     /// Checkpoints contain records that it hasn't acknowledged. Without this consumer they could be cut, now or when
     /// they are old enough.
-    var holdsCut: Bool
+    package var holdsCut: Bool
 
     /// The earliest position of an unacknowledged record; nil if it is unknown, or if there is none.
-    var oldest: LogPosition? { consumer.unacknowledgedCount == 0 ? nil : consumer.floor }
+    package var oldest: LogPosition? { consumer.unacknowledgedCount == 0 ? nil : consumer.floor }
 }
 
 extension ClusterState {

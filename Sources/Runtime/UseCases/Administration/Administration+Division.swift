@@ -1,12 +1,11 @@
 import ControlPlane
 import HTTPConventions
-import JSON
 import NodeCalls
-import Sharding
+package import Sharding
 
 extension Administration {
     /// Has the cluster divide its shards, unless it does or has done so. Returns how far it is.
-    func divide(into count: Int, dryRun: Bool, _ call: AdminCall) async throws -> ShardLayout {
+    package func divide(into count: Int, dryRun: Bool, _ call: AdminCall) async throws -> ShardLayout {
         let state = try await state(call)
         let inspection = try inspection(call)
         let current = inspection.layout
@@ -35,14 +34,5 @@ extension Administration {
         do { try await store.commit([], note(call, action, target, detail: detail), at: clock()) } catch {
             throw AdminProblem(error, whileChanging: true)
         }
-    }
-}
-
-extension ShardLayout {
-    var json: JSONValue {
-        [
-            "from": .integer(from), "to": .integer(to), "divided": .integer(isDividing ? dividedCount : from),
-            "done": .boolean(!isDividing),
-        ]
     }
 }

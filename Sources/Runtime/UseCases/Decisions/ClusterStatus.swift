@@ -1,15 +1,14 @@
-import CommitLogs
+package import CommitLogs
 import ControlPlane
-import JSON
 import Leaderboards
 import NodeCalls
 
 /// A summary of a cluster, and its health.
-struct ClusterStatus {
-    private let state: ClusterState
-    private let logGroups: [LogCondition]
-    private let shards: [ShardState]
-    private let consumers: [ConsumerState]
+package struct ClusterStatus {
+    package let state: ClusterState
+    package let logGroups: [LogCondition]
+    package let shards: [ShardState]
+    package let consumers: [ConsumerState]
 
     init(_ state: ClusterState, logGroups: [LogCondition]) {
         self.state = state
@@ -19,7 +18,7 @@ struct ClusterStatus {
     }
 
     /// Everything that needs attention. Moves in progress don't.
-    var problems: [String] {
+    package var problems: [String] {
         var problems: [String] = []
         if !state.knowsOrders {
             problems.append("the control database can't be read: drains, removals, pins and other orders aren't shown")
@@ -63,34 +62,5 @@ struct ClusterStatus {
             }
         }
         return problems
-    }
-
-    var json: JSONValue {
-        var counts: [JSONValue.Member] = []
-        for condition in [ShardState.Condition.owned, .preparing, .moving, .unowned, .quarantined, .failed] {
-            counts.append(.init(condition.rawValue, .integer(shards.count { $0.condition == condition })))
-        }
-        let moving = shards.filter { $0.condition == .moving || $0.condition == .preparing }
-        let problems = problems
-        return [
-            "cluster": .string(state.cluster), "healthy": .boolean(problems.isEmpty), "problems": .strings(problems),
-            "nodes": .array(state.listed.map { $0.json(in: state) }), "shards": .object(counts),
-            "logs": .array(logGroups.map(\.json)), "consumers": .array(consumers.map(\.json)),
-            "quarantines": .array(
-                shards.filter { $0.quarantine != nil }.map {
-                    [
-                        "shard": .integer(Int($0.id.number)), "reason": .optional($0.quarantine),
-                    ]
-                }),
-            "moves": .array(
-                moving.map {
-                    [
-                        "shard": .integer(Int($0.id.number)), "from": .node($0.owner?.node),
-                        "to": .node($0.condition == .moving ? $0.target : $0.pin?.node),
-                        "state": .string($0.condition.rawValue),
-                    ]
-                }),
-            "orders": .array(state.orders.map(\.json)), "division": state.division?.json ?? .null,
-        ]
     }
 }

@@ -1,8 +1,8 @@
 import ControlPlane
-import Leaderboards
+package import Leaderboards
 
 /// An API key or a member's token: a secret that may expire, be revoked, or be replaced by a new one.
-protocol Credential {
+package protocol Credential {
     associatedtype ID
 
     var createdAt: Timestamp { get }
@@ -18,7 +18,7 @@ extension TokenRecord: Credential {}
 
 extension Credential {
     /// As answers show it.
-    func status(at now: Timestamp) -> String {
+    package func status(at now: Timestamp) -> String {
         if revokedAt != nil { return "revoked" }
         if !isValid(at: now) { return "expired" }
         return replacedBy == nil ? "active" : "replaced"

@@ -1,24 +1,26 @@
 import HTTPConventions
-import JSON
-import Leaderboards
+package import JSON
+package import Leaderboards
 
 /// Collects all errors in a body, so that they are reported together.
-final class Findings {
+package final class Findings {
     private(set) var problems: [DefinitionProblem] = []
     /// Further ones are left out.
-    static let countMax = 100
+    package static let countMax = 100
 
-    func add(_ field: String, _ code: Code, _ message: String) {
+    package init() {}
+
+    package func add(_ field: String, _ code: Code, _ message: String) {
         guard problems.count < Self.countMax else { return }
         problems.append(DefinitionProblem(field: field, code: code.rawValue, message: message))
     }
 
-    func check() throws {
+    package func check() throws {
         if !problems.isEmpty { throw AdminProblem(fields: problems) }
     }
 
     /// The errors that a field can have.
-    enum Code: String, CaseIterable {
+    package enum Code: String, CaseIterable {
         case unknown = "unknown_field"
         case missing = "missing_field"
         case duplicate = "duplicate_field"
@@ -32,12 +34,12 @@ final class Findings {
 }
 
 /// Reads an object member by member. Members that are left at the end are errors.
-final class ObjectReader {
+package final class ObjectReader {
     private var members: [JSONValue.Member]
-    let path: String
-    let findings: Findings
+    package let path: String
+    package let findings: Findings
 
-    init(_ value: JSONValue, at path: String = "", _ findings: Findings) {
+    package init(_ value: JSONValue, at path: String = "", _ findings: Findings) {
         self.path = path
         self.findings = findings
         if case .object(let members) = value {
@@ -48,13 +50,13 @@ final class ObjectReader {
         }
     }
 
-    func field(_ name: String) -> String { path.isEmpty ? name : "\(path).\(name)" }
+    package func field(_ name: String) -> String { path.isEmpty ? name : "\(path).\(name)" }
 
     /// Whether there is a member of this name, even if it is null, that wasn't taken yet.
-    func has(_ name: String) -> Bool { members.contains { $0.name == name } }
+    package func has(_ name: String) -> Bool { members.contains { $0.name == name } }
 
     /// The member; nil if it is missing or null.
-    func take(_ name: String, required: Bool = false) -> JSONValue? {
+    package func take(_ name: String, required: Bool = false) -> JSONValue? {
         let index = members.firstIndex { $0.name == name }
         let value = index.map { members.remove(at: $0).value }
         if let value, value != .null { return value }
@@ -63,7 +65,7 @@ final class ObjectReader {
     }
 
     /// Reports the members that nobody took as unknown.
-    func end() {
+    package func end() {
         for member in members {
             findings.add(field(member.name), .unknown, "There is no field of this name here.")
         }
@@ -71,7 +73,7 @@ final class ObjectReader {
 }
 
 extension ObjectReader {
-    func text(_ name: String, byteCount: ClosedRange<Int>, required: Bool = false) -> String? {
+    package func text(_ name: String, byteCount: ClosedRange<Int>, required: Bool = false) -> String? {
         guard let value = take(name, required: required) else { return nil }
         guard case .string(let text) = value else { return wrongType(name, "a string", value) }
         if text.utf8.count > byteCount.upperBound {
@@ -86,7 +88,7 @@ extension ObjectReader {
     }
 
     /// A name for people: with a visible character, and without control characters.
-    func name(_ name: String, required: Bool = false) -> String? {
+    package func name(_ name: String, required: Bool = false) -> String? {
         guard let text = text(name, byteCount: 1...200, required: required) else { return nil }
         let isVisible = text.unicodeScalars.contains { $0.properties.generalCategory != .spaceSeparator }
         let isClean = text.unicodeScalars.allSatisfy {
@@ -97,7 +99,7 @@ extension ObjectReader {
         return nil
     }
 
-    func integer(_ name: String, in range: ClosedRange<Int64>, required: Bool = false) -> Int64? {
+    package func integer(_ name: String, in range: ClosedRange<Int64>, required: Bool = false) -> Int64? {
         guard let value = take(name, required: required) else { return nil }
         guard case .integer(let number) = value else { return wrongType(name, "a whole number", value) }
         if range.contains(number) { return number }
@@ -105,7 +107,7 @@ extension ObjectReader {
         return nil
     }
 
-    func choice<Value: CaseIterable & RawRepresentable<String>>(
+    package func choice<Value: CaseIterable & RawRepresentable<String>>(
         _ name: String, of type: Value.Type = Value.self, required: Bool = false
     ) -> Value? {
         guard let value = take(name, required: required) else { return nil }
@@ -116,19 +118,28 @@ extension ObjectReader {
         return nil
     }
 
-    func time(_ name: String) -> Timestamp? {
+    /// False if it is missing.
+    package func flag(_ name: String) -> Bool {
+        guard let value = take(name) else { return false }
+        if case .boolean(let flag) = value { return flag }
+        findings.add(field(name), .type, "Expected a boolean, not \(value.kind).")
+        return false
+    }
+
+    package func time(_ name: String) -> Timestamp? {
         guard let text = text(name, byteCount: 1...64) else { return nil }
         if let time = Timestamp(rfc3339: text) { return time }
         findings.add(field(name), .value, "A time is written as in RFC 3339: 2026-11-23T19:59:34Z.")
         return nil
     }
 
-    func object(_ name: String, required: Bool = false) -> ObjectReader? {
+    package func object(_ name: String, required: Bool = false) -> ObjectReader? {
         take(name, required: required).map { ObjectReader($0, at: field(name), findings) }
     }
 
     /// The elements with their paths.
-    func elements(_ name: String, countMax: Int, required: Bool = false) -> [(path: String, value: JSONValue)]? {
+    package func elements(_ name: String, countMax: Int, required: Bool = false) -> [(path: String, value: JSONValue)]?
+    {
         guard let value = take(name, required: required) else { return nil }
         guard case .array(let elements) = value else { return wrongType(name, "an array", value) }
         if elements.count > countMax {
@@ -139,7 +150,7 @@ extension ObjectReader {
     }
 
     /// Strings, each at most once. `problem` returns the error of a string, or nil.
-    func texts(
+    package func texts(
         _ name: String, countMax: Int, byteCountMax: Int = 255, required: Bool = false,
         _ problem: (String) -> String?
     ) -> [String]? {

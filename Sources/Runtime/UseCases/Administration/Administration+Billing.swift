@@ -1,7 +1,7 @@
 package import Charges
 package import ControlPlane
 import HTTPConventions
-import JSON
+package import JSON
 import Leaderboards
 
 // What a tenant may see.
@@ -30,7 +30,7 @@ extension Administration {
     }
 
     /// A statement as it stands, and as its days and prices give it now.
-    func recomputed(_ month: Month, of id: TenantID, _ call: AdminCall) async throws -> (
+    package func recomputed(_ month: Month, of id: TenantID, _ call: AdminCall) async throws -> (
         stored: Statement, again: Statement?
     ) {
         let account = try await account(of: id, in: month, call)
@@ -39,14 +39,14 @@ extension Administration {
         return (stored, Statement(tenant: stored.tenant, name: stored.name, account.usage, list))
     }
 
-    func meterDays(of id: ProjectID, in days: ClosedRange<Int>, _ call: AdminCall) async throws -> [MeterDay] {
+    package func meterDays(of id: ProjectID, in days: ClosedRange<Int>, _ call: AdminCall) async throws -> [MeterDay] {
         let tenant = try await project(id, call).tenant
         return try await reading { try await billing.meterDays(of: [tenant.text], in: days) }.filter {
             $0.project == id.text
         }
     }
 
-    func keyDays(of id: ProjectID, in days: ClosedRange<Int>, _ call: AdminCall) async throws -> [(
+    package func keyDays(of id: ProjectID, in days: ClosedRange<Int>, _ call: AdminCall) async throws -> [(
         day: KeyDay, name: String?
     )] {
         _ = try await project(id, call)
@@ -87,7 +87,7 @@ extension Administration {
 // What only the operator may.
 extension Administration {
     /// The oldest first.
-    func prices(of id: PlanID, _ call: AdminCall) async throws -> [PriceVersion] {
+    package func prices(of id: PlanID, _ call: AdminCall) async throws -> [PriceVersion] {
         _ = try await plan(id, call)
         return try await reading { try await billing.prices(of: [id.text]).versions(of: id.text) }
     }
@@ -95,7 +95,9 @@ extension Administration {
     /// Adds a version, unless it would change nothing.
     ///
     /// - Parameter from: nil for as soon as possible
-    func setPrices(_ prices: Prices, from: Month?, of id: PlanID, _ call: AdminCall) async throws -> PriceVersion {
+    package func setPrices(_ prices: Prices, from: Month?, of id: PlanID, _ call: AdminCall) async throws
+        -> PriceVersion
+    {
         let versions = try await self.prices(of: id, call)
         let earliest = PriceList(versions).earliestChange(of: id.text, in: thisMonth)
         let from = from ?? earliest
@@ -115,7 +117,9 @@ extension Administration {
     }
 
     /// Something of each tenant's month, in the order of their ids.
-    func fromAllAccounts<Item>(in month: Month, _ call: AdminCall, _ item: (Account) -> Item?) async throws -> [Item] {
+    package func fromAllAccounts<Item>(in month: Month, _ call: AdminCall, _ item: (Account) -> Item?) async throws
+        -> [Item]
+    {
         try call.administrator.check(.operate, in: nil)
         var items: [Item] = []
         try await reading {
@@ -126,9 +130,20 @@ extension Administration {
 }
 
 extension Account {
-    func existingStatement() throws -> Statement {
+    package func existingStatement() throws -> Statement {
         if let statement { return statement }
         let reason = usage.plan.map { "plan \($0) has no prices for it" } ?? "no meters of its projects were read in it"
         throw AdminProblem(.unknownStatement, "Tenant \(tenant) has no statement for \(usage.month): \(reason).")
+    }
+}
+
+extension MonthlyBudget {
+    package var json: JSONValue {
+        let marks = JSONValue.array(percents.map { .integer($0) })
+        switch limit {
+        case .money(let amount): return ["amount": .string(amount.rawValue), "warn_at": marks]
+        case .usage(let meter, let quantity):
+            return ["meter": .string(meter.rawValue), "quantity": .integer(quantity), "warn_at": marks]
+        }
     }
 }

@@ -1,5 +1,5 @@
 package import Analytics
-import ControlPlane
+package import ControlPlane
 package import Feeds
 import HTTPConventions
 package import Leaderboards
@@ -17,16 +17,16 @@ package struct AnalyticsHooks: Sendable {
 }
 
 /// The analytics of a project that the caller may look at.
-struct ProjectAnalytics: Sendable {
-    let project: String
-    let zone: TimeZoneRules
-    let today: Int
+package struct ProjectAnalytics: Sendable {
+    package let project: String
+    package let zone: TimeZoneRules
+    package let today: Int
     fileprivate let hooks: AnalyticsHooks
 
-    var store: any PlayStore { hooks.store }
+    package var store: any PlayStore { hooks.store }
 
     /// - Parameter leaderboard: empty for all
-    func scores(of leaderboard: String, days: ClosedRange<Int>, byHours: Bool) async throws -> ScoreCourse {
+    package func scores(of leaderboard: String, days: ClosedRange<Int>, byHours: Bool) async throws -> ScoreCourse {
         let perDay = byHours ? 24 : 1
         let first = ScoreSpan(
             byHours ? .hour : .day, days.lowerBound * perDay, project: project, leaderboard: leaderboard)
@@ -34,7 +34,7 @@ struct ProjectAnalytics: Sendable {
     }
 
     /// That of today is of this moment.
-    func spreads(of leaderboard: String, days: ClosedRange<Int>) async throws -> [ScoreSpread] {
+    package func spreads(of leaderboard: String, days: ClosedRange<Int>) async throws -> [ScoreSpread] {
         let key = LeaderboardKey(project: project, id: leaderboard)
         let stored = try await store.spreads(of: key, days: days)
         guard days.contains(today), let current = try await hooks.spread(key) else { return stored }
@@ -43,7 +43,7 @@ struct ProjectAnalytics: Sendable {
 }
 
 extension Administration {
-    func analyze<Value>(
+    package func analyze<Value>(
         _ id: ProjectID, _ call: AdminCall, _ body: (ProjectAnalytics) async throws -> Value
     ) async throws -> Value {
         let zone = try await project(id, call).settings.zone

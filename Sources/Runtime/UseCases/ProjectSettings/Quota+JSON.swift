@@ -7,7 +7,7 @@ extension Rate {
     }
 
     /// Nil if it is missing, or invalid, which is reported.
-    static func read(_ reader: ObjectReader, _ name: String) -> Rate? {
+    package static func read(_ reader: ObjectReader, _ name: String) -> Rate? {
         guard let rate = reader.object(name) else { return nil }
         let requests = rate.integer("requests", in: 1...10_000_000, required: true)
         let seconds = rate.integer("seconds", in: 1...86_400, required: true)
@@ -34,7 +34,7 @@ extension Quota {
     }
 
     /// A field that is missing or null has no limit.
-    static func read(_ reader: ObjectReader) -> Quota {
+    package static func read(_ reader: ObjectReader) -> Quota {
         func limit(_ name: String) -> Int64? { reader.integer(name, in: 0...(1 << 53)) }
         var quota = Quota(
             requestsPerMonth: limit("requests_per_month"), leaderboards: limit("leaderboards"),

@@ -1,12 +1,12 @@
 import ControlPlane
 import HTTPConventions
 import JSON
-import Leaderboards
+package import Leaderboards
 import NodeCalls
 import Placement
 
 /// Orders for a cluster, decided on its current state.
-struct ClusterDecision {
+package struct ClusterDecision {
     var action: String
     var target: String
     var detail = ""
@@ -27,13 +27,13 @@ struct ClusterDecision {
 }
 
 /// The author and the time of an order.
-struct Signature {
+package struct Signature {
     var by: String
     var at: Timestamp
 }
 
 extension ClusterState {
-    func drain(_ number: UInt64, _ signature: Signature) throws(AdminProblem) -> ClusterDecision {
+    package func drain(_ number: UInt64, _ signature: Signature) throws(AdminProblem) -> ClusterDecision {
         let node = try node(number)
         guard !isRemoved(node) else { throw AdminProblem(.notPossible, "Node \(node.member.title) was removed.") }
         let others = nodes.filter { other in
@@ -47,7 +47,7 @@ extension ClusterState {
             action: "node.drain", target: "\(number)", orders: [order(.drain, node: number, .inForce, signature)])
     }
 
-    func resume(_ number: UInt64, _ signature: Signature) throws(AdminProblem) -> ClusterDecision {
+    package func resume(_ number: UInt64, _ signature: Signature) throws(AdminProblem) -> ClusterDecision {
         // A removed node may no longer be in the list.
         if !placement.removed.contains(NodeID(number)) { _ = try node(number) }
         return ClusterDecision(
@@ -57,7 +57,7 @@ extension ClusterState {
             ])
     }
 
-    func remove(_ number: UInt64, force: Bool, _ signature: Signature) throws(AdminProblem) -> ClusterDecision {
+    package func remove(_ number: UInt64, force: Bool, _ signature: Signature) throws(AdminProblem) -> ClusterDecision {
         let node = try node(number)
         if !force {
             guard !node.member.isPresent else {
@@ -87,7 +87,8 @@ extension ClusterState {
             action: "node.remove", target: "\(number)", detail: force ? "by force" : "", orders: orders)
     }
 
-    func move(_ id: ShardID, to number: UInt64, _ signature: Signature) throws(AdminProblem) -> ClusterDecision {
+    package func move(_ id: ShardID, to number: UInt64, _ signature: Signature) throws(AdminProblem) -> ClusterDecision
+    {
         let shard = shard(id)
         if let reason = shard.quarantine {
             throw AdminProblem(.notPossible, "Shard \(id) is quarantined: \(reason).")
@@ -116,18 +117,18 @@ extension ClusterState {
         return ClusterDecision(action: "shard.move", target: "\(id)", detail: "to node \(number)", orders: [pin])
     }
 
-    func unpin(_ id: ShardID, _ signature: Signature) -> ClusterDecision {
+    package func unpin(_ id: ShardID, _ signature: Signature) -> ClusterDecision {
         ClusterDecision(
             action: "shard.unpin", target: "\(id)", orders: shard(id).pin.map { [signature.lifting($0)] } ?? [])
     }
 
-    func rebalance(_ signature: Signature) -> ClusterDecision {
+    package func rebalance(_ signature: Signature) -> ClusterDecision {
         let pins = orders.filter { $0.kind == .pin }
         return ClusterDecision(
             action: "shard.rebalance", target: "\(pins.count) pins", orders: pins.map(signature.lifting))
     }
 
-    func quarantine(_ id: ShardID, reason: String, _ signature: Signature) -> ClusterDecision {
+    package func quarantine(_ id: ShardID, reason: String, _ signature: Signature) -> ClusterDecision {
         let order = ClusterOrder(
             .quarantine, of: cluster, shard: id, reason: reason, by: signature.by, at: signature.at)
         return ClusterDecision(action: "shard.quarantine", target: "\(id)", detail: reason, orders: [order])
@@ -135,7 +136,7 @@ extension ClusterState {
 
     /// Also releases a quarantine that nodes have found necessary but not yet written down. Then there is no order to
     /// lift.
-    func release(_ id: ShardID, _ signature: Signature) -> ClusterDecision {
+    package func release(_ id: ShardID, _ signature: Signature) -> ClusterDecision {
         ClusterDecision(
             action: "shard.release", target: "\(id)",
             detail: shard(id).quarantine.map { "was quarantined: \($0)" } ?? "",

@@ -25,7 +25,7 @@ package struct BackupHooks: Sendable {
 
 extension Administration {
     /// A backup contains the data of all tenants, so only the operator may take one.
-    func backup(_ call: AdminCall) throws -> BackupHooks {
+    package func backup(_ call: AdminCall) throws -> BackupHooks {
         try call.administrator.check(.operate, in: nil)
         guard let backup = hooks.backup else { throw AdminProblem(.notFound, "This node has nothing to back up.") }
         return backup

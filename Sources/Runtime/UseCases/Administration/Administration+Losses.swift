@@ -1,21 +1,22 @@
-import ControlPlane
+package import ControlPlane
 import HTTPConventions
-import Leaderboards
-import NodeCalls
+package import Leaderboards
+package import NodeCalls
 import Placement
 
 // Releases a shard whose log has lost its end, without the lost records.
 extension Administration {
     /// The state of a damaged shard, and the orders that were made, if any.
-    struct LossAnswer: Sendable {
-        var survey: LossSurvey
-        var isDone = false
-        var orders: [ClusterOrder] = []
+    package struct LossAnswer: Sendable {
+        package var survey: LossSurvey
+        package var isDone = false
+        package var orders: [ClusterOrder] = []
     }
 
     /// - Parameter number: the last record of the log, as the operator knows it; nil changes nothing and only returns
     ///   the survey
-    func acceptLoss(of shard: ShardID, endingAt number: UInt64?, fromCheckpoint: Bool, _ call: AdminCall) async throws
+    package func acceptLoss(of shard: ShardID, endingAt number: UInt64?, fromCheckpoint: Bool, _ call: AdminCall)
+        async throws
         -> LossAnswer
     {
         // The orders first: if the quarantine is still the same at the commit, it was in force all the time.

@@ -16,7 +16,7 @@ package struct Administration: Sendable {
     package let clock: @Sendable () -> Timestamp
     /// Returns that many bytes from a secure generator.
     let random: @Sendable (Int) -> [UInt8]
-    let hooks: Hooks
+    package let hooks: Hooks
 
     /// The connections to the node.
     package struct Hooks: Sendable {
@@ -86,6 +86,11 @@ package struct AdminPage<Item: Sendable>: Sendable {
     package var items: [Item]
     /// The id or revision after which the next page begins; nil on the last page.
     package var next: String?
+
+    package init(items: [Item] = [], next: String? = nil) {
+        self.items = items
+        self.next = next
+    }
 }
 
 extension Administration {

@@ -1,5 +1,5 @@
-import ControlPlane
-import JSON
+package import ControlPlane
+package import JSON
 import Leaderboards
 
 extension ProjectSettings {
@@ -7,10 +7,10 @@ extension ProjectSettings {
     var json: JSONValue { document(withSecrets: true) }
 
     /// All settings without secrets.
-    var shown: JSONValue { document(withSecrets: false) }
+    package var shown: JSONValue { document(withSecrets: false) }
 
     /// The paths of the secrets that are set.
-    var hidden: [String] {
+    package var hidden: [String] {
         let keys = playerTokens?.keys ?? []
         let materials = keys.indices.filter { keys[$0].isSecret }.map { "player_tokens.keys[\($0)].material" }
         return materials + (submitSecret == nil ? [] : ["submit_secret"])

@@ -1,14 +1,14 @@
 import HTTPConventions
-import NodeCalls
-import Regions
+package import NodeCalls
+package import Regions
 
 /// The regions at one moment, as this node sees them.
-struct RegionsState: Sendable {
-    var sight: RegionsSight
+package struct RegionsState: Sendable {
+    package var sight: RegionsSight
     /// The mirrors on this node, by the region's name.
     var mirrors: [String: MirrorSight]
 
-    var regions: [RegionState] {
+    package var regions: [RegionState] {
         sight.map.regions.map { region in
             RegionState(
                 region: region, isHere: region.name == sight.me, gateways: sight.gateways[region.name] ?? [],
@@ -16,7 +16,7 @@ struct RegionsState: Sendable {
         }
     }
 
-    func region(_ name: String) throws(AdminProblem) -> RegionState {
+    package func region(_ name: String) throws(AdminProblem) -> RegionState {
         guard let region = regions.first(where: { $0.region.name == name }) else {
             throw AdminProblem(.unknownRegion, "This node's regions don't include \(name).")
         }
@@ -24,7 +24,7 @@ struct RegionsState: Sendable {
     }
 
     /// Everything that needs attention.
-    var problems: [String] {
+    package var problems: [String] {
         var problems: [String] = []
         let epoch = sight.map.epoch
         if let newest = sight.newestElsewhere {
@@ -40,33 +40,33 @@ struct RegionsState: Sendable {
 }
 
 /// A region, as this node sees it.
-struct RegionState: Sendable {
-    var region: Region
+package struct RegionState: Sendable {
+    package var region: Region
     /// Whether the node is in it.
-    var isHere: Bool
-    var gateways: [GatewaySight]
+    package var isHere: Bool
+    package var gateways: [GatewaySight]
     /// Nil if the node doesn't mirror the region.
-    var mirror: MirrorSight?
+    package var mirror: MirrorSight?
 
-    enum Condition: String {
+    package enum Condition: String {
         case here, reachable, unreachable
         /// There are too few measurements to tell.
         case unknown
     }
 
-    var condition: Condition {
+    package var condition: Condition {
         if isHere { return .here }
         if gateways.contains(where: { $0.latency != nil }) { return .reachable }
         return gateways.contains { $0.failureCount > 0 } ? .unreachable : .unknown
     }
 
     /// The gateway that gets the requests.
-    var chosen: GatewaySight? { gateways.first { $0.isChosen } }
+    package var chosen: GatewaySight? { gateways.first { $0.isChosen } }
 
     /// The highest epoch that its gateways have reported.
-    var epoch: UInt64? { gateways.compactMap(\.epoch).max() }
+    package var epoch: UInt64? { gateways.compactMap(\.epoch).max() }
 
-    func problems(epoch: UInt64) -> [String] {
+    package func problems(epoch: UInt64) -> [String] {
         var problems: [String] = []
         switch condition {
         case .here, .unknown: break

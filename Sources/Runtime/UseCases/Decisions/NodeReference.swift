@@ -3,17 +3,17 @@ import NodeCalls
 import Placement
 
 /// A node in a request: its number or its name.
-struct NodeReference: Hashable, Sendable {
-    let text: String
+package struct NodeReference: Hashable, Sendable {
+    package let text: String
 
-    static let rule = "Expected the number or the name of a node, as in the list of nodes."
+    package static let rule = "Expected the number or the name of a node, as in the list of nodes."
     /// Stands for a missing field, which is reported separately.
-    static let none = NodeReference(text: "")
+    package static let none = NodeReference(text: "")
 
     private init(text: String) { self.text = text }
 
     /// Nil if no node can have such a name.
-    init?(_ text: String) {
+    package init?(_ text: String) {
         let isName = text.utf8.allSatisfy { byte in
             switch byte {
             case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"): true
@@ -28,7 +28,7 @@ struct NodeReference: Hashable, Sendable {
 
 extension ClusterState {
     /// The number of the node. A known node's number takes precedence over a name with the same digits.
-    func number(of reference: NodeReference) throws(AdminProblem) -> UInt64 {
+    package func number(of reference: NodeReference) throws(AdminProblem) -> UInt64 {
         let number = UInt64(reference.text)
         if let number, nodes.contains(where: { $0.member.id.number == number }) { return number }
         let found = nodes.filter { $0.member.name == reference.text }

@@ -1,14 +1,14 @@
-import ControlPlane
+package import ControlPlane
 import HTTPConventions
-import Leaderboards
-import NodeCalls
-import Placement
+package import Leaderboards
+package import NodeCalls
+package import Placement
 import Sharding
 
 // Operations on nodes and shards. Only operators may use them, not members of tenants.
 extension Administration {
     /// The node's view of itself and its cluster.
-    func inspection(_ call: AdminCall) throws -> any ClusterInspection {
+    package func inspection(_ call: AdminCall) throws -> any ClusterInspection {
         try call.administrator.check(.operate, in: nil)
         guard let cluster = hooks.cluster else {
             throw AdminProblem(.notClustered, "This node has no information about shards.")
@@ -33,7 +33,7 @@ extension Administration {
 
     /// Works without the control database too: an operator needs it most during an outage. Not for decisions, since it
     /// may lack the orders.
-    func visibleState(ofShards shards: [Int] = [], _ call: AdminCall) async throws -> ClusterState {
+    package func visibleState(ofShards shards: [Int] = [], _ call: AdminCall) async throws -> ClusterState {
         let (_, name) = try cluster(call)
         let orders: [ClusterOrder]? = try? await store.orders(of: name)
         var visible = try await state(ofShards: shards, with: orders ?? [], call)
@@ -41,7 +41,7 @@ extension Administration {
         return visible
     }
 
-    func status(_ call: AdminCall) async throws -> ClusterStatus {
+    package func status(_ call: AdminCall) async throws -> ClusterStatus {
         let (inspection, _) = try cluster(call)
         let state = try await visibleState(call)
         return ClusterStatus(state, logGroups: await inspection.logGroups())
@@ -56,7 +56,7 @@ extension Administration {
             orders: orders, division: inspection.layout.isDividing ? inspection.layout : nil)
     }
 
-    func shard(_ number: Int, _ call: AdminCall) throws -> ShardID {
+    package func shard(_ number: Int, _ call: AdminCall) throws -> ShardID {
         guard try inspection(call).shardCount > number else {
             throw AdminProblem(.unknownShard, "There are \(try inspection(call).shardCount) shards, numbered from 0.")
         }
@@ -64,15 +64,15 @@ extension Administration {
     }
 
     /// The result of a decision: its orders, the moves that it causes, and whether it was carried out.
-    struct Ordered: Sendable {
-        var moves: [PlacementPlan.Move]
-        var isDone: Bool
+    package struct Ordered: Sendable {
+        package var moves: [PlacementPlan.Move]
+        package var isDone: Bool
         /// The orders as they are now or, in a dry run, as they would be.
-        var orders: [ClusterOrder]
+        package var orders: [ClusterOrder]
     }
 
     /// Makes a decision on the state of the cluster, and commits its orders.
-    func order(
+    package func order(
         _ call: AdminCall, dryRun: Bool = false, _ decide: (ClusterState, Signature) throws -> ClusterDecision
     ) async throws -> Ordered {
         let (inspection, _) = try cluster(call)
@@ -132,5 +132,5 @@ extension ClusterOrder {
 
 extension AdminProblem {
     /// The error of a node that couldn't answer.
-    init(_ error: ServiceError) { self.init(.notPossible, error.text + ".") }
+    package init(_ error: ServiceError) { self.init(.notPossible, error.text + ".") }
 }

@@ -1,9 +1,9 @@
 import CommitLogs
 import ControlPlane
 import HTTPConventions
-import Leaderboards
+package import Leaderboards
 import Logging
-import NodeCalls
+package import NodeCalls
 import Regions
 import Sharding
 
@@ -18,7 +18,7 @@ extension Administration {
     }
 
     /// - Parameter shown: the region of which all details are requested; nil for all regions, without asking their logs
-    func regionsState(showing shown: String? = nil, _ call: AdminCall) async throws -> RegionsState {
+    package func regionsState(showing shown: String? = nil, _ call: AdminCall) async throws -> RegionsState {
         let inspection = try regionInspection(call)
         var state = RegionsState(sight: await inspection.regions(), mirrors: [:])
         if let shown { _ = try state.region(shown) }
@@ -29,7 +29,7 @@ extension Administration {
     }
 
     /// Begins to move a leaderboard to a region. Returns whether it is there. The client repeats the request until it is.
-    func move(_ key: LeaderboardKey, to region: String, _ call: AdminCall) async throws -> Bool {
+    package func move(_ key: LeaderboardKey, to region: String, _ call: AdminCall) async throws -> Bool {
         let inspection = try regionInspection(call)
         let state = RegionsState(sight: await inspection.regions(), mirrors: [:])
         _ = try state.region(region)
@@ -47,7 +47,7 @@ extension Administration {
     }
 
     /// Takes one step of a promotion. The client repeats the request until it is done.
-    func promote(
+    package func promote(
         _ region: String, acceptsLoss: Bool, dryRun: Bool, _ call: AdminCall
     ) async throws -> PromotionProgress {
         let inspection = try regionInspection(call)

@@ -6,8 +6,9 @@ import NodeCalls
 // The consumers of a cluster's log, for which its records are kept.
 extension Administration {
     /// - Returns: the consumers, and for each log whose consumers can't be listed the reason
-    func consumers(_ call: AdminCall) async throws -> (found: [ConsumerState], problems: [(log: String, text: String)])
-    {
+    package func consumers(_ call: AdminCall) async throws -> (
+        found: [ConsumerState], problems: [(log: String, text: String)]
+    ) {
         let inspection = try inspection(call)
         let state = try await visibleState(call)
         let groups = await inspection.logGroups()
@@ -20,7 +21,7 @@ extension Administration {
     /// Removes a consumer from one log, or from all logs that have it.
     ///
     /// - Returns: the consumer in each of these logs, as it was before
-    func removeConsumer(
+    package func removeConsumer(
         _ name: String, of log: String?, dryRun: Bool, _ call: AdminCall
     ) async throws -> [ConsumerState] {
         let (all, problems) = try await consumers(call)

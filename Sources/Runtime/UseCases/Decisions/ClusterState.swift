@@ -1,46 +1,46 @@
 package import ControlPlane
 import HTTPConventions
 import JSON
-import Leaderboards
-import NodeCalls
+package import Leaderboards
+package import NodeCalls
 package import Placement
-import Sharding
+package import Sharding
 
 /// The state of a cluster at one moment: the reports of its nodes, and the orders.
-struct ClusterState: Sendable {
-    var cluster: String
+package struct ClusterState: Sendable {
+    package var cluster: String
     var shardCount: Int
     /// Sorted by number.
-    var nodes: [NodeSight]
-    var orders: [ClusterOrder]
+    package var nodes: [NodeSight]
+    package var orders: [ClusterOrder]
     /// Nil unless the shards are being divided.
-    var division: ShardLayout?
+    package var division: ShardLayout?
     /// False if the control database can't be read. Then `orders` is empty.
-    var knowsOrders = true
+    package var knowsOrders = true
 
     /// The orders that placement follows.
     var placement: PlacementOrders { PlacementOrders(orders) }
 
-    func node(_ number: UInt64) throws(AdminProblem) -> NodeSight {
+    package func node(_ number: UInt64) throws(AdminProblem) -> NodeSight {
         guard let node = nodes.first(where: { $0.member.id.number == number }) else {
             throw AdminProblem(.unknownNode, "There is no node \(number).")
         }
         return node
     }
 
-    func isDrained(_ node: NodeSight) -> Bool { placement.drained.contains(node.member.id) }
-    func isRemoved(_ node: NodeSight) -> Bool { placement.removed.contains(node.member.id) }
+    package func isDrained(_ node: NodeSight) -> Bool { placement.drained.contains(node.member.id) }
+    package func isRemoved(_ node: NodeSight) -> Bool { placement.removed.contains(node.member.id) }
 
     /// The nodes to list: a removed one only while it is present.
-    var listed: [NodeSight] { nodes.filter { !isRemoved($0) || $0.member.isPresent } }
+    package var listed: [NodeSight] { nodes.filter { !isRemoved($0) || $0.member.isPresent } }
 
-    func order(_ kind: ClusterOrder.Kind, of shard: ShardID) -> ClusterOrder? {
+    package func order(_ kind: ClusterOrder.Kind, of shard: ShardID) -> ClusterOrder? {
         orders.first { $0.kind == kind && $0.shard == shard }
     }
 
-    var shards: [ShardState] { (0..<shardCount).map { shard(ShardID(UInt16($0))) } }
+    package var shards: [ShardState] { (0..<shardCount).map { shard(ShardID(UInt16($0))) } }
 
-    func shard(_ id: ShardID) -> ShardState {
+    package func shard(_ id: ShardID) -> ShardState {
         var state = ShardState(id: id)
         for node in nodes {
             guard case .success(let report)? = node.report,
@@ -55,7 +55,7 @@ struct ClusterState: Sendable {
     }
 
     /// The shards that this node owns, by its own report or by the log of another node.
-    func shards(ownedBy node: UInt64) -> [ShardState] {
+    package func shards(ownedBy node: UInt64) -> [ShardState] {
         shards.filter { shard in
             shard.owner?.node == node || shard.owner == nil && shard.views.contains { $0.sight.log.owner == node }
         }
@@ -63,36 +63,36 @@ struct ClusterState: Sendable {
 }
 
 /// A shard, as the nodes see it.
-struct ShardState: Sendable {
-    var id: ShardID
-    var views: [(node: UInt64, sight: ShardSight)] = []
-    var pin: ClusterOrder?
+package struct ShardState: Sendable {
+    package var id: ShardID
+    package var views: [(node: UInt64, sight: ShardSight)] = []
+    package var pin: ClusterOrder?
     /// Why it is quarantined; nil if it isn't.
-    var quarantine: String?
+    package var quarantine: String?
 
     init(id: ShardID) { self.id = id }
 
     /// The owner. If two nodes claim to be, the one with the newer epoch.
-    var owner: (node: UInt64, sight: ShardSight)? {
+    package var owner: (node: UInt64, sight: ShardSight)? {
         views.filter { $0.sight.role == .owner }.max { $0.sight.epoch < $1.sight.epoch }
     }
 
-    var followers: [(node: UInt64, sight: ShardSight)] { views.filter { $0.sight.role == .follower } }
+    package var followers: [(node: UInt64, sight: ShardSight)] { views.filter { $0.sight.role == .follower } }
 
     /// The node that should own the shard, according to its owner or else any other node.
-    var target: UInt64? { (owner ?? views.first)?.sight.log.target }
+    package var target: UInt64? { (owner ?? views.first)?.sight.log.target }
 
     /// How many records a follower hasn't applied. The owner reported at another moment, so the follower may be ahead.
-    func lag(of follower: ShardSight) -> UInt64 {
+    package func lag(of follower: ShardSight) -> UInt64 {
         let newest = max(owner?.sight.number ?? 0, follower.log.number)
         return newest > follower.number ? newest - follower.number : 0
     }
 
-    enum Condition: String {
+    package enum Condition: String {
         case owned, preparing, moving, unowned, quarantined, failed
     }
 
-    var condition: Condition {
+    package var condition: Condition {
         if quarantine != nil { return .quarantined }
         guard let owner else { return .unowned }
         if owner.sight.problem != nil { return .failed }

@@ -18,7 +18,7 @@ import Testing
     private func actionsInSources() throws -> Set<String> {
         var actions: Set<String> = []
         let action = /"([a-z]+\.(?:[a-z_-]+|\\\([^"]*))"/
-        for folder in ["Runtime/UseCases", "Services/Dashboard", "Executables/laureld"] {
+        for folder in ["Runtime/UseCases", "Services/Dashboard", "Executables"] {
             let root = Self.sources + "/" + folder
             for path in try FileManager.default.subpathsOfDirectory(atPath: root) where path.hasSuffix(".swift") {
                 let isChange = path.hasPrefix("Decisions/") || path.hasPrefix("Administration/")

@@ -1,5 +1,6 @@
 import ControlPlane
 import Foundation
+import Jobs
 import LaureldSettings
 import Leaderboards
 import NodeCalls
@@ -20,9 +21,8 @@ extension OpenNode {
     func demonstrationService(isResponsible: @escaping @Sendable () async -> Bool) async throws -> (any Service)? {
         guard let demonstration else { return nil }
         try await control.addDemoProject(secret: control.gatekeeper.secret(for: "demo players"))
-        return Duty(
-            complaint: "the demonstration waits", pause: .seconds(2), logger: context.logger,
-            start: Demonstration.Course(), isResponsible: isResponsible,
+        return PeriodicJob(
+            "the demo", every: .seconds(2), state: Demonstration.Course(), logger: context.logger, when: isResponsible,
             step: { [liveBoards] in try await demonstration.goOn(&$0, isWatched: liveBoards.watcherCount > 0) })
     }
 }

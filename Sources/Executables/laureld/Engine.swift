@@ -1,11 +1,17 @@
+import ArgumentParser
+import BackupFiles
+import BackupTools
 import CheckpointStores
+import Clustering
 import CommitLogs
 import LaureldSettings
 import LogRecords
 import NIOPosix
 import NodeCalls
 import NodeRuntime
+import NodeStorage
 import RedisFrontend
+import SQLDatabases
 import ServiceLifecycle
 import Sharding
 import UringLog
@@ -23,7 +29,7 @@ enum Engine {
             return
         }
         // Mistakes in the file of regions are reported before anything is opened.
-        _ = try RegionTalk.region(context.settings.cluster)
+        _ = try RegionsFile.region(of: context.settings.cluster)
         try context.directory.requireNoStandaloneData()
         let incarnation = UInt64.random(in: 1 ... .max)
         let node = context.directory.nodeConfiguration(context.settings, incarnation: incarnation).node
@@ -82,15 +88,32 @@ enum Engine {
         }
     }
 
+    /// The source of backups of this node while it serves.
+    func origin(
+        _ context: StartContext, _ checkpoints: any CheckpointStore, _ control: SQLControlStore, _ node: Node
+    ) -> StoredOrigin {
+        let (logs, aid): ([any CommitLog], SharedLogAid?) =
+            switch self {
+            case .alone(let log): ([log], nil)
+            case .shared(let cluster, _, _): (cluster.logs, SharedLogAid(node))
+            }
+        let source = BackupManifest.Source(
+            cluster: context.settings.cluster.name, node: context.directory.nodeNumber)
+        return StoredOrigin(
+            store: checkpoints, logs: logs, shardCount: context.directory.shardCount,
+            laurel: Laureld.configuration.version, source: source, dump: control.dumper,
+            aid: aid)
+    }
+
     /// Mirrors of other regions. Nil on a standalone node.
     var mirrors: OpenMirrors? {
         if case .shared(_, let mirrors, _) = self { mirrors } else { nil }
     }
 
     /// Connections to other nodes. Nil on a standalone node.
-    func talk(_ context: StartContext, _ node: Node, redis: RedisConfiguration) throws -> NodeTalk? {
+    func peers(_ context: StartContext, _ node: Node, redis: RedisConfiguration) throws -> PeerTransport? {
         guard case .shared(let cluster, let mirrors, _) = self else { return nil }
-        return try NodeTalk(context, node, cluster.membership, mirrors, redis: redis)
+        return try PeerTransport(context, node, cluster.membership, mirrors, redis: redis)
     }
 }
 

@@ -1,4 +1,5 @@
 import HostProcess
+import LaureldSettings
 import NIOCore
 import ServiceLifecycle
 

@@ -1,4 +1,5 @@
 import Admission
+import Clustering
 import ControlPlane
 import LaureldSettings
 import Leaderboards

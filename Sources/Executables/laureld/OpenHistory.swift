@@ -5,6 +5,7 @@ import JetStreamEvents
 import LaureldSettings
 import Leaderboards
 import NodeRuntime
+import NodeStorage
 import SQLDatabases
 import Tenancy
 
@@ -25,10 +26,10 @@ struct OpenHistory {
         guard let place = settings.history else { return nil }
         // The default, which a cluster has no use for.
         if isShared, place == "sqlite" { return nil }
-        if isShared, Self.file(place, in: context.directory) != nil {
+        if isShared, context.directory.historyFile(place) != nil {
             throw StartError("history: the nodes of a cluster share their history, so it must be in Postgres")
         }
-        let store = try await Self.store(settings, in: context.directory)
+        let store = try await context.directory.openHistory(settings)
         closer.add { await store.close() }
         self.store = store
         if let cluster = settings.cluster.name, settings.cluster.eventBytesMax > 0 {
@@ -46,29 +47,10 @@ struct OpenHistory {
         feed.heldBytesMax = settings.historyLogBytes
         let (logPath, reserve) = (context.directory.logPath, 4 * settings.logSegmentBytes)
         feed.isDiskNearlyFull = { Self.isNearlyFull(logPath, reserve) }
-        if let file = Self.file(place, in: context.directory) {
+        if let file = context.directory.historyFile(place) {
             feed.mustNotWrite = { Self.isNearlyFull(file, reserve) }
         }
         self.feed = feed
-    }
-
-    static func store(_ settings: Settings, in data: DataDirectory) async throws -> SQLHistory {
-        guard let place = settings.history else { throw StartError("history is off") }
-        let days = settings.historyDays
-        do {
-            if let file = file(place, in: data) { return try await .sqlite(path: file, keepingDays: days) }
-            return try await .postgres(try PostgresConfiguration(url: place), keepingDays: days)
-        } catch let error as FeedError {
-            throw StartError("the history can't be opened: \(error.reason). The setting history names another, or off")
-        } catch let error as PostgresURLError {
-            throw StartError("history: \(error)")
-        }
-    }
-
-    /// Nil if it isn't a file.
-    private static func file(_ place: String, in data: DataDirectory) -> String? {
-        if place == "sqlite" { return data.path + "/history.sqlite" }
-        return place.hasPrefix("sqlite:") ? String(place.dropFirst("sqlite:".count)) : nil
     }
 
     /// Whether a disk has less than a tenth of its space, or less than `reserve` bytes. Scores need that.

@@ -1,4 +1,5 @@
 import AdminAPI
+import BackupTools
 import ControlPlane
 import Dashboard
 import Glibc
@@ -11,6 +12,7 @@ import NIOCore
 import NIOPosix
 import NodeCalls
 import NodeRuntime
+import NodeStorage
 import RedisFrontend
 import ServiceLifecycle
 import Sharding
@@ -123,8 +125,8 @@ extension OpenNode {
         let (service, control, node) = (service, control, node)
         var hooks = Administration.Hooks()
         hooks.backup = BackupHooks(engine.origin(context, checkpoints, control.store, node))
-        hooks.cluster = ClusterInspector(node, routed: talk?.service, clusterName: context.settings.cluster.name)
-        hooks.regions = talk?.regions
+        hooks.cluster = ClusterInspector(node, routed: peers?.service, clusterName: context.settings.cluster.name)
+        hooks.regions = peers?.regions
         hooks.history = history.map { HistoryHooks($0.store) { await node.feedStatus() } }
         hooks.webhooks = history.map {
             WebhookHooks($0.store, rules: webhookRules) { project, leaderboard in

@@ -1,4 +1,5 @@
 import Admission
+import Clustering
 import ControlPlane
 import HTTPGateway
 import HostProcess
@@ -9,6 +10,7 @@ import NIOCore
 import NIOPosix
 import NodeCalls
 import NodeRuntime
+import NodeStorage
 import RedisFrontend
 import RocksDBCheckpoints
 import ServiceLifecycle
@@ -29,7 +31,7 @@ struct OpenNode {
     let node: Node
     let redis: RedisConfiguration
     /// Nil on a standalone node.
-    let talk: NodeTalk?
+    let peers: PeerTransport?
     let servedAddress = ServedAddress()
     let listeners = ReadyAnnouncement.Listeners()
     let liveBoards: LiveBoards
@@ -72,7 +74,7 @@ struct OpenNode {
         node = engine.node(
             configuration, context, checkpoints, limits: DirectoryLimits(directory: control.directory), orders: orders,
             feed: history?.feed)
-        talk = try engine.talk(context, node, redis: redis)
+        peers = try engine.peers(context, node, redis: redis)
         var live = LiveBoards.Configuration()
         live.addressCountMax = context.settings.httpStreamsPerAddress
         live.farewell = min(live.farewell, .seconds(context.settings.shutdownSeconds) / 4)
@@ -80,7 +82,7 @@ struct OpenNode {
     }
 
     /// Carries requests out, whichever node owns their shard.
-    var service: AnyNodeService { talk?.service ?? node }
+    var service: AnyNodeService { peers?.service ?? node }
 
     /// All services in the order in which they start. They stop in reverse order.
     func services(within deadline: StopDeadline, _ telemetry: NodeTelemetry) async throws -> [ServiceGroupConfiguration
@@ -88,7 +90,7 @@ struct OpenNode {
     {
         // All nodes of a cluster have the same counters, so one of them writes.
         let usage = control.usageWriter(
-            of: service, named: talk == nil ? context.directory.nodeName : "cluster", context.logger,
+            of: service, named: peers == nil ? context.directory.nodeName : "cluster", context.logger,
             isDue: isResponsible)
         let anomalies = control.anomalyWatch(of: service, named: context.directory.nodeName, context.logger)
         var services =
@@ -96,14 +98,14 @@ struct OpenNode {
             .map(Self.configuration)
         services += engine.mirrors?.services ?? []
         if let orders { services.append(.init(service: orders)) }
-        if let talk { services.append(.init(service: talk.links)) }
+        if let peers { services.append(.init(service: peers.links)) }
         services += [
             .init(service: control.directory), .init(service: control.gatekeeper),
             // If the node fails, the servers must end by themselves: NIO hits an assertion when a server is cancelled while
             // it accepts a connection, and the reason of the failure would be lost.
             .init(service: deadline.noting(node), failureTerminationBehavior: .gracefullyShutdownGroup),
         ]
-        services += (talk?.services ?? []).map(Self.configuration)
+        services += (peers?.services ?? []).map(Self.configuration)
         services += [
             // These stop after the servers and before the node, so their last writes are complete.
             .init(service: usage), .init(service: bookkeeper),
@@ -111,7 +113,7 @@ struct OpenNode {
             .init(service: control.usageReporter(to: service, context.logger)),
             .init(service: anomalies),
         ]
-        services += (duties + [settler, crossingFinisher]).map(Self.configuration)
+        services += (historyJobs + [settler, crossingFinisher]).map(Self.configuration)
         services.append(.init(service: liveBoards))
         if let demonstration = try await demonstrationService(isResponsible: isResponsible) {
             services.append(.init(service: demonstration))

@@ -1,5 +1,6 @@
 import LaureldSettings
 import Logging
+import NodeStorage
 
 /// What every part of a node needs when it is opened.
 struct StartContext: Sendable {

@@ -5,6 +5,7 @@ import Logging
 import NIOPosix
 import NodeCalls
 import NodeRuntime
+import NodeStorage
 import Placement
 import Regions
 import RocksDBCheckpoints
@@ -18,10 +19,10 @@ struct OpenMirrors {
 
     init(_ context: StartContext, closing closer: inout Closer) async throws {
         let cluster = context.settings.cluster
-        guard let (name, map) = try RegionTalk.region(cluster) else { return }
+        guard let (name, map) = try RegionsFile.region(of: cluster) else { return }
         for mirrored in cluster.regionMirrors {
             let domain = try Self.domain(of: mirrored, seenFrom: name, in: map)
-            let logs = try await OpenCluster.openLogs(
+            let logs = try await StreamLog.openGroups(
                 cluster, name: map.region(named: mirrored)!.cluster, originDomain: domain, context.logger,
                 closing: &closer)
             let store = try context.directory.openStore(ofRegion: mirrored)

@@ -1,3 +1,4 @@
+import Clustering
 import Leaderboards
 import NodeCalls
 import NodeLink

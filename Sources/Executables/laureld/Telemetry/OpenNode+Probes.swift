@@ -6,6 +6,7 @@ import Monitoring
 import NIOPosix
 import NodeCalls
 import NodeRuntime
+import NodeStorage
 import SQLDatabases
 import Sharding
 import Signals
@@ -17,8 +18,8 @@ extension OpenNode {
     var probes: [Survey.Probe] {
         let (node, service, boards, history) = (node, service, liveBoards, history?.store)
         let (settings, isResponsible) = (context.settings, isResponsible)
-        let inspector = ClusterInspector(node, routed: talk?.service, clusterName: settings.cluster.name)
-        let disk = talk == nil ? context.directory.logPath : context.directory.path
+        let inspector = ClusterInspector(node, routed: peers?.service, clusterName: settings.cluster.name)
+        let disk = peers == nil ? context.directory.logPath : context.directory.path
         return [
             { await node.metrics() + [MetricFamily(.watchers, Double(boards.watcherCount))] },
             {

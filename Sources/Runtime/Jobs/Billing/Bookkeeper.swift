@@ -50,22 +50,16 @@ package struct Bookkeeper: Service {
 
     /// Works until the service shuts down, and then reads the meters once more.
     package func run() async {
-        await cancelWhenGracefulShutdown {
-            var (memory, problem) = (Memory(), String?.none)
-            while (try? await clock.sleep(for: memory.hasRead ? Self.interval : Self.firstInterval)) != nil,
-                !Task.isCancelled
-            {
-                do {
-                    if await isResponsible() { try await step(&memory) } else { memory = Memory() }
-                    problem = nil
-                } catch {
-                    // Shards don't answer while the node starts.
-                    if Task.isCancelled || error is ServiceError && !memory.hasRead { continue }
-                    if problem != "\(error)" { logger.warning("billing waits: \(error.plainText)") }
-                    problem = "\(error)"
-                }
+        var job = PeriodicJob(
+            "billing", every: Self.interval, state: Memory(), clock: clock, logger: logger, when: isResponsible
+        ) { memory in
+            do { try await step(&memory) } catch is ServiceError where !memory.hasRead {
+                // Shards don't respond while the node starts.
             }
         }
+        job.interval = { $0.hasRead ? Self.interval : Self.firstInterval }
+        job.keepsStateAfterError = true
+        await job.run()
         guard !Task.isCancelled, await isResponsible() else { return }
         do { _ = try await store.enter(meters.read(by: clock)) } catch {
             logger.notice("the latest usage is counted with the next reading: \(error)")

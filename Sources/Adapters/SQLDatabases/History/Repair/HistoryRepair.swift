@@ -5,7 +5,7 @@ package import Leaderboards
 ///
 /// The first copy of an event keeps its place, so ids and cursors stay valid. Every step can be repeated, also by two
 /// nodes at once: an interrupted pass just starts again.
-package struct HistoryRepair: Sendable {
+package struct HistoryRepair: RepairProgress {
     /// An unchecked `other_history` gap.
     struct Gap: Hashable, Sendable {
         var shard: Int64

@@ -3,7 +3,7 @@ package import Feeds
 package import Leaderboards
 internal import Sharding
 
-extension SQLHistory {
+extension SQLHistory: RepairableHistory {
     /// How many events one step looks at.
     private static let repairCountMax = 500
 

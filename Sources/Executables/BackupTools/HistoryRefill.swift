@@ -1,55 +1,65 @@
 import Analytics
-import BackupFiles
+package import BackupFiles
 import CommitLogs
 import ControlPlane
 import Cryptography
 import EventDocuments
 import Feeds
 import JSON
+package import LaureldSettings
 import Leaderboards
 import LogRecords
+import Logging
 import NodeCalls
 import NodeRuntime
+import NodeStorage
 import SQLDatabases
 import Sharding
 import Tenancy
 
 /// Makes events of the records that a backup still has, and a history has missed.
-struct HistoryRefill {
+package struct HistoryRefill {
     private let backup: BackupDirectory
     private let manifest: BackupManifest
     private let history: SQLHistory
     private let projects: AccessDirectory
-    private let console = Console()
     /// When people were erased, by project and digest.
     private var erasures: [String: [String: Timestamp]] = [:]
 
     /// How many events are stored in one transaction.
     private static let eventCountMax = 5000
 
-    init(
-        _ backup: BackupDirectory, _ manifest: BackupManifest, _ history: SQLHistory, _ projects: AccessDirectory
-    ) {
-        self.backup = backup
-        self.manifest = manifest
-        self.history = history
-        self.projects = projects
+    /// Fills the gaps in the history that the settings name. Returns whether no gap is left.
+    package static func run(
+        from backup: BackupDirectory, settings: Settings, say: (String) -> Void
+    ) async throws -> Bool {
+        let manifest = try backup.existingManifest()
+        let directory = try DataDirectory(existing: settings)
+        return try await Closer.closing { closer in
+            let history = try await directory.openHistory(settings)
+            closer.add { await history.close() }
+            let control = try await directory.openControlStore(settings)
+            closer.add { await control.close() }
+            let projects = AccessDirectory(store: control, logger: Logger(label: "laurel"))
+            try await projects.refresh()
+            return try await Self(backup: backup, manifest: manifest, history: history, projects: projects).fillGaps(
+                say)
+        }
     }
 
-    /// Returns whether no gap is left.
-    func run() async throws -> Bool {
+    private func fillGaps(_ say: (String) -> Void) async throws -> Bool {
         var refill = self
         var isComplete = true
         let gaps = try await history.gaps()
-        if gaps.isEmpty { console.say("The history has no gaps.") }
+        if gaps.isEmpty { say("The history has no gaps.") }
         for gap in gaps {
             let records = "shard \(gap.shard), records \(gap.gap.records.lowerBound) to \(gap.gap.records.upperBound)"
             do {
                 let count = try await refill.fill(gap)
-                console.say("\(records): \(count) events")
+                say("\(records): \(count) events")
             } catch let error as BackupError {
                 isComplete = false
-                console.say("\(records): \(error)")
+                say("\(records): \(error)")
             }
         }
         return isComplete

@@ -1,3 +1,4 @@
+import Clustering
 import LaureldSettings
 import NIOCore
 import NIOPosix
@@ -10,7 +11,7 @@ import Routing
 import ServiceLifecycle
 
 /// The connections to other regions, and the gateway that takes their calls.
-struct RegionTalk {
+struct RegionTransport {
     let service: RegionalService
     let inspector: RegionInspector
     /// In the order in which they start.
@@ -27,7 +28,7 @@ struct RegionTalk {
         _ mirrors: OpenMirrors, redis: RedisConfiguration
     ) throws {
         let cluster = context.settings.cluster
-        guard let path = cluster.regionsFile, let (name, map) = try Self.region(cluster) else { return nil }
+        guard let path = cluster.regionsFile, let (name, map) = try RegionsFile.region(of: cluster) else { return nil }
         let loops = MultiThreadedEventLoopGroup.singleton
         let epochs = EpochNews()
         let gateways = RegionGateways(
@@ -57,18 +58,5 @@ struct RegionTalk {
                     }, logger: context.logger))
         }
         self.services = services
-    }
-
-    /// This node's region, and the map of all regions. Nil if there is only one.
-    static func region(_ cluster: ClusterSettings) throws -> (name: String, map: RegionMap)? {
-        guard let name = cluster.region, let path = cluster.regionsFile else { return nil }
-        let map = try RegionsFile.read(path)
-        guard let region = map.region(named: name) else {
-            throw StartError("region: there is no '\(name)' in \(path)")
-        }
-        guard region.cluster == cluster.name else {
-            throw StartError("region: '\(name)' is cluster '\(region.cluster)' in \(path), not '\(cluster.name ?? "")'")
-        }
-        return (name, map)
     }
 }

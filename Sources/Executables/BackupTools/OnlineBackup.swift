@@ -1,38 +1,17 @@
-import ArgumentParser
-import BackupFiles
-import CheckpointStores
+package import BackupFiles
 import CommitLogs
-import ControlPlane
 import Foundation
-import LaureldSettings
 import Leaderboards
 import NodeCalls
-import NodeRuntime
-import SQLDatabases
+package import NodeRuntime
+package import SQLDatabases
 import Sharding
-import UseCases
+package import UseCases
 
-extension Engine {
-    /// The source of backups of this node while it serves.
-    func origin(
-        _ context: StartContext, _ checkpoints: any CheckpointStore, _ control: any ControlStore, _ node: Node
-    ) -> StoredOrigin {
-        let (logs, aid): ([any CommitLog], SharedLogAid?) =
-            switch self {
-            case .alone(let log): ([log], nil)
-            case .shared(let cluster, _, _): (cluster.logs, SharedLogAid(node))
-            }
-        let source = BackupManifest.Source(
-            cluster: context.settings.cluster.name, node: context.directory.nodeNumber)
-        return StoredOrigin(
-            store: checkpoints, logs: logs, shardCount: context.directory.shardCount,
-            laurel: Laureld.configuration.version, source: source, dump: dump(of: control as? SQLControlStore),
-            aid: aid)
-    }
-}
+// Adapters that let the admin API stream a backup from a running node.
 
 extension SharedLogAid {
-    fileprivate init(_ node: Node) {
+    package init(_ node: Node) {
         self.init(
             hold: { node.holdLog() },
             continues: { shard, manifest in
@@ -44,15 +23,14 @@ extension SharedLogAid {
     }
 }
 
-/// Dumps a control database. Nil if there is none.
-func dump(of store: SQLControlStore?) -> (@Sendable () async throws -> [UInt8])? {
-    guard let store else { return nil }
-    return { try await store.dump() }
+extension SQLControlStore {
+    /// `dump()` in the form that `StoredOrigin` takes.
+    package var dumper: @Sendable () async throws -> [UInt8] { { try await self.dump() } }
 }
 
 extension BackupHooks {
     /// Errors after the head of a response has been sent are written at the end of the stream.
-    init(_ origin: StoredOrigin) {
+    package init(_ origin: StoredOrigin) {
         self.init(
             outline: { Array(try JSONEncoder().encode(try await origin.outline())) },
             checkpoint: { shard, send in

@@ -1,3 +1,4 @@
+import Clustering
 import LaureldSettings
 import Logging
 import NIOCore
@@ -15,7 +16,7 @@ import TLSCertificates
 typealias AnyNodeService = any LeaderboardService & SortedSetService & UsageService
 
 /// The connections between the nodes of a cluster, and to other regions.
-struct NodeTalk {
+struct PeerTransport {
     let service: any LeaderboardService & UsageService & ShardRouting
     /// Nil if there is only one region.
     let regions: RegionInspector?
@@ -49,7 +50,7 @@ struct NodeTalk {
                 context.console.say("Laurel takes calls of other nodes on \(address)")
             }, logger: context.logger)
         let routed = RoutedService(node, links: links, directory: directory)
-        let regions = try RegionTalk(
+        let regions = try RegionTransport(
             context, routed, forClients: RoutedService(node, links: links, directory: directory), configuration,
             mirrors, redis: redis)
         self.regions = regions?.inspector

@@ -1,28 +1,34 @@
-import Jobs
-import Leaderboards
-import Logging
-import SQLDatabases
+package import Feeds
+package import Leaderboards
+package import Logging
+package import ServiceLifecycle
 
-/// Runs a `HistoryRepair` in the background whenever the history has unchecked gaps.
-struct HistoryRepairer: Sendable {
-    struct Progress: Sendable {
-        var running: HistoryRepair?
-        var finished: HistoryRepair?
+/// Removes duplicate events whenever the history has unchecked gaps.
+package struct HistoryRepairer<History: RepairableHistory>: Sendable {
+    private struct Progress: Sendable {
+        var running: History.Repair?
+        var finished: History.Repair?
     }
 
-    private let history: SQLHistory
+    private let history: History
     private let zone: @Sendable (_ project: String) -> TimeZoneRules
     private let logger: Logger
     private let bulkhead: Bulkhead
 
-    init(_ history: SQLHistory, logger: Logger, zone: @escaping @Sendable (_ project: String) -> TimeZoneRules) {
+    package init(_ history: History, logger: Logger, zone: @escaping @Sendable (_ project: String) -> TimeZoneRules) {
         self.history = history
         self.zone = zone
         self.logger = logger
         bulkhead = Bulkhead("removing duplicate events", logger: logger)
     }
 
-    func advance(_ progress: inout Progress) async throws {
+    package func job(when isResponsible: @escaping @Sendable () async -> Bool) -> any Service {
+        PeriodicJob("history repair", every: .seconds(5), state: Progress(), logger: logger, when: isResponsible) {
+            try await advance(&$0)
+        }
+    }
+
+    private func advance(_ progress: inout Progress) async throws {
         if progress.running == nil { progress.running = try await history.beginRepair(after: progress.finished) }
         guard var repair = progress.running else { return }
         let reported = repair.doubtful

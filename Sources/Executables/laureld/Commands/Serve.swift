@@ -3,6 +3,7 @@ import HostProcess
 import LaureldSettings
 import Logging
 import NodeCalls
+import NodeStorage
 import ServiceLifecycle
 import UnixSignals
 

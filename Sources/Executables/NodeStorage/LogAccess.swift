@@ -1,14 +1,14 @@
 import HostProcess
 import JetStreamLog
-import LaureldSettings
-import NATSClient
+package import LaureldSettings
+package import NATSClient
 
 /// How a node and the log's servers authenticate each other.
-struct LogAccess {
-    let client: ClientOptions
+package struct LogAccess {
+    package let client: ClientOptions
     let inspection: StreamLogOptions.Inspection
 
-    init(_ cluster: ClusterSettings) throws {
+    package init(_ cluster: ClusterSettings) throws {
         var client = ClientOptions(servers: cluster.logServers)
         client.authentication = try Self.authentication(cluster)
         if cluster.logTLS {

@@ -6,6 +6,7 @@ import Leaderboards
 import NodeCalls
 import NodeLink
 import NodeRuntime
+import NodeStorage
 import RedisFrontend
 import Routing
 import SQLDatabases
@@ -13,15 +14,16 @@ import ServiceLifecycle
 import Tenancy
 import Webhooks
 
-/// The work that one node does for all nodes of a cluster.
+/// Background jobs. Most run on one node for the whole cluster.
 extension OpenNode {
     /// Whether this node is that one.
     var isResponsible: @Sendable () async -> Bool {
-        let (node, isAlone) = (node, talk == nil)
+        let (node, isAlone) = (node, peers == nil)
         return { isAlone ? true : await node.ownsFirstShard() }
     }
 
-    var duties: [any Service] {
+    /// The jobs that need a history.
+    var historyJobs: [any Service] {
         guard let history, let sender else { return [] }
         let directory = control.directory
         let reviewer = Reviewer(history.store, of: service, post: { try await sender.post($0) }, logger: context.logger)
@@ -29,39 +31,36 @@ extension OpenNode {
             history.store, of: service, choosing: { ProjectID($0).map(directory.historyChoice) ?? .changes },
             now: { SystemClock().now() }, logger: context.logger)
         let repairer = HistoryRepairer(history.store, logger: context.logger) { directory.timeZone(of: $0) }
-        var duties: [any Service] = [
-            duty("duplicate events are removed later", every: .seconds(5), from: HistoryRepairer.Progress()) {
-                try await repairer.advance(&$0)
-            },
-            duty("scores are checked later", every: .seconds(1), from: [:]) { try await reviewer.check(&$0) },
-            duty("scores are ranked again later", every: .milliseconds(250), from: ()) { _ in
+        var jobs: [any Service] = [
+            repairer.job(when: isResponsible),
+            job("score review", every: .seconds(1), state: [:]) { try await reviewer.check(&$0) },
+            job("re-ranking", every: .milliseconds(250), state: ()) { _ in
                 try await replayer.advance()
             },
             sender,
         ]
         if let sampler {
-            duties.append(
-                duty("distributions are written down later", every: .seconds(5), from: SpreadSampler.Progress()) {
+            jobs.append(
+                job("distribution sampling", every: .seconds(5), state: SpreadSampler.Progress()) {
                     try await sampler.sample(&$0, at: SystemClock().now())
                 })
         }
         if let stream = history.stream {
             let publisher = EventPublisher(history.store, to: stream, logger: context.logger)
-            duties.append(
-                duty("events are published later", every: .milliseconds(250), from: [:]) {
+            jobs.append(
+                job("event publishing", every: .milliseconds(250), state: [:]) {
                     try await publisher.publish(&$0)
                 })
         }
-        return duties
+        return jobs
     }
 
     /// Unlike the others, each node does this for its own shards.
     var settler: any Service {
         let (node, service) = (node, service)
-        return Duty(
-            complaint: "transactions are settled later", pause: .milliseconds(250), logger: context.logger, start: (),
-            isResponsible: { true },
-            step: { _ in await service.settle(node.takeOverduePromises()) })
+        return PeriodicJob("transaction recovery", every: .milliseconds(250), logger: context.logger) { _ in
+            await service.settle(node.takeOverduePromises())
+        }
     }
 
     /// The same for Redis transactions, also on a node without a Redis port.
@@ -95,7 +94,7 @@ extension OpenNode {
 
     /// Nil without a history.
     var sender: WebhookSender? {
-        let (directory, traces) = (control.directory, EventTraces(node, links: talk?.links))
+        let (directory, traces) = (control.directory, EventTraces(node, links: peers?.links))
         return history.map { history in
             WebhookSender(
                 history.store, endpoints: { directory.endpoints }, rules: webhookRules,
@@ -104,12 +103,10 @@ extension OpenNode {
         }
     }
 
-    private func duty<State: Sendable>(
-        _ complaint: String, every pause: Duration, from start: State,
+    private func job<State: Sendable>(
+        _ name: String, every interval: Duration, state: State,
         step: @escaping @Sendable (inout State) async throws -> Void
     ) -> any Service {
-        Duty(
-            complaint: complaint, pause: pause, logger: context.logger, start: start, isResponsible: isResponsible,
-            step: step)
+        PeriodicJob(name, every: interval, state: state, logger: context.logger, when: isResponsible, step: step)
     }
 }

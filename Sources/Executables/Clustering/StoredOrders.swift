@@ -1,8 +1,9 @@
-import ControlPlane
-import Leaderboards
-import Logging
+package import ControlPlane
+import Jobs
+package import Leaderboards
+package import Logging
 import NodeCalls
-import NodeRuntime
+package import NodeRuntime
 import Placement
 import ServiceLifecycle
 import Synchronization
@@ -10,7 +11,7 @@ import Tenancy
 import UseCases
 
 /// The orders of operators in the control database, read every second. While the database can't be reached, the last ones hold.
-final class StoredOrders: ClusterOrders, Service {
+package final class StoredOrders: ClusterOrders, Service {
     private struct State {
         var orders = ShardOrders()
         /// Reads may overlap. They are numbered as they begin, and `orders` is of the newest one that has ended.
@@ -28,7 +29,7 @@ final class StoredOrders: ClusterOrders, Service {
     private let state = Mutex(State())
 
     /// Reads the orders for the first time.
-    init(
+    package init(
         _ store: any ControlStore, cluster: String, node: UInt64, _ logger: Logger
     ) async throws(ControlError) {
         self.store = store
@@ -39,15 +40,15 @@ final class StoredOrders: ClusterOrders, Service {
         try await read()
     }
 
-    func current() -> ShardOrders { state.withLock { $0.orders } }
+    package func current() -> ShardOrders { state.withLock { $0.orders } }
 
-    func report(_ shard: ShardID, reason: String, after release: Int64?) {
+    package func report(_ shard: ShardID, reason: String, after release: Int64?) {
         reports.add(shard, reason: reason, after: release)
     }
 
-    func completeMove(of shard: ShardID) { state.withLock { _ = $0.completedMoves.insert(shard) } }
+    package func completeMove(of shard: ShardID) { state.withLock { _ = $0.completedMoves.insert(shard) } }
 
-    func refresh() async {
+    package func refresh() async {
         let isReachable: Bool
         do throws(ControlError) {
             try await reports.write(at: AccessClock.system.now())
@@ -67,16 +68,10 @@ final class StoredOrders: ClusterOrders, Service {
         }
     }
 
-    func run() async {
-        try? await cancelWhenGracefulShutdown {
-            while true {
-                try await Task.sleep(for: Self.interval)
-                await self.refresh()
-            }
-        }
+    package func run() async {
+        await PeriodicJob("reading operator orders", every: .seconds(1), logger: logger) { _ in await self.refresh() }
+            .run()
     }
-
-    private static let interval: Duration = .seconds(1)
 
     private func read() async throws(ControlError) {
         let number = state.withLock { state in

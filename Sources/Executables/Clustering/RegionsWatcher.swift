@@ -1,8 +1,10 @@
 import Foundation
 import HostProcess
-import Logging
+import Jobs
+import LaureldSettings
+package import Logging
 import NIOPosix
-import Regions
+package import Regions
 import ServiceLifecycle
 import Synchronization
 
@@ -10,9 +12,8 @@ import Synchronization
 ///
 /// A file with a mistake, or one that moves the homes of leaderboards, is rejected as a whole: the previous map stays in force, and the
 /// reason is logged once.
-final class RegionsWatcher: Service {
+package final class RegionsWatcher: Service {
     private let path: String
-    private let interval: Duration
     private let logger: Logger
     private let changed: @Sendable (RegionMap) -> Void
     private let state: Mutex<State>
@@ -27,30 +28,26 @@ final class RegionsWatcher: Service {
     /// - Parameters:
     ///   - map: the one that is in force at the start
     ///   - changed: called with each new map
-    init(
-        _ path: String, _ map: RegionMap, every interval: Duration = .seconds(2), logger: Logger,
+    package init(
+        _ path: String, _ map: RegionMap, logger: Logger,
         changed: @escaping @Sendable (RegionMap) -> Void
     ) {
         self.path = path
-        self.interval = interval
         self.logger = logger
         self.changed = changed
         state = Mutex(State(map: map))
     }
 
     /// The map in force.
-    var map: RegionMap { state.withLock { $0.map } }
+    package var map: RegionMap { state.withLock { $0.map } }
     /// Why the current file was rejected. Nil if it is in force.
-    var refusal: String? { state.withLock { $0.refusal } }
+    package var refusal: String? { state.withLock { $0.refusal } }
 
-    func run() async throws {
-        try? await cancelWhenGracefulShutdown {
-            while true {
-                try await Task.sleep(for: self.interval)
-                // Reading may block.
-                try await NIOThreadPool.singleton.runIfActive { self.check() }
-            }
-        }
+    package func run() async {
+        await PeriodicJob("reloading the regions file", every: .seconds(2), logger: logger) { _ in
+            // Reading may block.
+            try await NIOThreadPool.singleton.runIfActive { self.check() }
+        }.run()
     }
 
     private func check() {

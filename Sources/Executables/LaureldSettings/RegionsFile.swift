@@ -1,11 +1,24 @@
 import Foundation
 import HostProcess
-import Regions
+package import Regions
 import Yams
 
 /// Reads `regions.yaml`, and collects all mistakes in it with their places.
-struct RegionsFile {
+package struct RegionsFile {
     private var problems: [String] = []
+
+    /// This node's region, and the map of all regions. Nil if there is only one.
+    package static func region(of cluster: ClusterSettings) throws -> (name: String, map: RegionMap)? {
+        guard let name = cluster.region, let path = cluster.regionsFile else { return nil }
+        let map = try read(path)
+        guard let region = map.region(named: name) else {
+            throw StartError("region: there is no '\(name)' in \(path)")
+        }
+        guard region.cluster == cluster.name else {
+            throw StartError("region: '\(name)' is cluster '\(region.cluster)' in \(path), not '\(cluster.name ?? "")'")
+        }
+        return (name, map)
+    }
 
     /// Throws an error that lists all mistakes.
     static func read(_ path: String) throws -> RegionMap {
@@ -14,7 +27,7 @@ struct RegionsFile {
         return try parse(text, path: path)
     }
 
-    static func parse(_ text: String, path: String) throws -> RegionMap {
+    package static func parse(_ text: String, path: String) throws -> RegionMap {
         var reader = RegionsFile()
         let document: Node?
         do { document = try Yams.compose(yaml: text) } catch {

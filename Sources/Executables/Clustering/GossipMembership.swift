@@ -1,17 +1,17 @@
-import Gossip
+package import Gossip
 import LaureldSettings
-import Leaderboards
+package import Leaderboards
 import LogRecords
-import NodeCalls
-import NodeRuntime
-import Placement
+package import NodeCalls
+package import NodeRuntime
+package import Placement
 import ServiceLifecycle
 import Sharding
 import Synchronization
-import UDPGossip
+package import UDPGossip
 
 /// Translates between gossip and the runtime: the state of nodes one way, notes about shards the other.
-final class GossipMembership: ClusterMembership, PeerDirectory, Service {
+package final class GossipMembership: ClusterMembership, PeerDirectory, Service {
     private struct State {
         var view = ClusterView(profiles: [], standings: [:])
         /// The newest note of each shard that hasn't been published yet.
@@ -34,7 +34,7 @@ final class GossipMembership: ClusterMembership, PeerDirectory, Service {
     private let own: PeerAddress?
 
     /// - Parameter description: this node's, which is alive before it has heard of any other
-    init(_ gossip: GossipService, id: NodeID, description: NodeDescription, incarnation: UInt64) {
+    package init(_ gossip: GossipService, id: NodeID, description: NodeDescription, incarnation: UInt64) {
         self.gossip = gossip
         me = id
         self.incarnation = incarnation
@@ -44,32 +44,32 @@ final class GossipMembership: ClusterMembership, PeerDirectory, Service {
         state = Mutex(State(view: view, members: [member]))
     }
 
-    func address(of node: UInt64) -> PeerAddress? {
+    package func address(of node: UInt64) -> PeerAddress? {
         node == me.number ? own : state.withLock { $0.addresses[node] }
     }
 
-    func nodes() -> [UInt64] { state.withLock { $0.present } + [me.number] }
+    package func nodes() -> [UInt64] { state.withLock { $0.present } + [me.number] }
 
-    func title(ofNode node: UInt64) -> String { title(of: NodeID(node)) }
+    package func title(ofNode node: UInt64) -> String { title(of: NodeID(node)) }
 
-    func view() -> ClusterView { state.withLock { $0.view } }
+    package func view() -> ClusterView { state.withLock { $0.view } }
 
-    func members() -> [ClusterMember] { state.withLock { $0.members } }
+    package func members() -> [ClusterMember] { state.withLock { $0.members } }
 
-    func publish(_ notes: [ShardNote]) {
+    package func publish(_ notes: [ShardNote]) {
         state.withLock { state in
             for note in notes { state.notes[note.shard] = note }
         }
     }
 
-    func publish(_ layout: ShardLayout) { state.withLock { $0.layout = layout } }
+    package func publish(_ layout: ShardLayout) { state.withLock { $0.layout = layout } }
 
-    func tell(reachesLog: Bool) { state.withLock { $0.reachesLog = reachesLog } }
+    package func tell(reachesLog: Bool) { state.withLock { $0.reachesLog = reachesLog } }
 
-    func watch(_ owners: Set<NodeID>) { state.withLock { $0.watched = owners } }
+    package func watch(_ owners: Set<NodeID>) { state.withLock { $0.watched = owners } }
 
     /// Reads from gossip and publishes to it until it is stopped.
-    func run() async {
+    package func run() async {
         try? await cancelWhenGracefulShutdown {
             var round = 0
             while true {

@@ -1,14 +1,15 @@
-import BackupFiles
+package import BackupFiles
 import CheckpointStores
 import CommitLogs
 import ControlPlane
 import Foundation
 import JetStreamLog
-import LaureldSettings
-import Leaderboards
+package import LaureldSettings
+package import Leaderboards
 import LogRecords
 import Logging
 import NodeRuntime
+import NodeStorage
 import RocksDBCheckpoints
 import SQLDatabases
 import Sharding
@@ -19,7 +20,7 @@ import UringLog
 /// 1. Each shard is folded from a checkpoint and the records up to the wanted point. Its pieces go into the stores.
 /// 2. The control records go into their database.
 /// 3. The new log gets its first records. Then each store gets the manifests that turn pieces into a checkpoint.
-struct Restoration: Sendable {
+package struct Restoration: Sendable {
     let backup: BackupDirectory
     let manifest: BackupManifest
     let settings: Settings
@@ -27,11 +28,11 @@ struct Restoration: Sendable {
     let time: Timestamp?
     let records: [UInt16: UInt64]
     let hasControl: Bool
-    private let console = Console()
+    private let say: @Sendable (String) -> Void
 
-    init(
+    package init(
         backup: BackupDirectory, manifest: BackupManifest, settings: Settings, targets: [String], time: Timestamp?,
-        records: [UInt16: UInt64], hasControl: Bool
+        records: [UInt16: UInt64], hasControl: Bool, say: @escaping @Sendable (String) -> Void
     ) {
         self.backup = backup
         self.manifest = manifest
@@ -40,9 +41,10 @@ struct Restoration: Sendable {
         self.time = time
         self.records = records
         self.hasControl = hasControl
+        self.say = say
     }
 
-    func run(isDry: Bool) async throws {
+    package func run(isDry: Bool) async throws {
         try check()
         let histories = try manifest.shards.map { try ShardHistory($0, to: point(of: $0), in: backup) }
         if hasControl, let control = manifest.control { try backup.check(control) }
@@ -91,12 +93,12 @@ struct Restoration: Sendable {
     private func describe(_ histories: [ShardHistory]) throws {
         for history in histories {
             let start = history.checkpoint.map { "checkpoint at record \($0.number)" } ?? "first record"
-            console.say("shard \(history.shard): from its \(start), \(history.files.count) files")
+            say("shard \(history.shard): from its \(start), \(history.files.count) files")
             // Throws if records before the point are missing.
             while try history.next() != nil {}
         }
         let what = isCluster ? "the new cluster \(settings.cluster.name!)" : "a data directory"
-        console.say(
+        say(
             "\(histories.count) of \(manifest.shardCount) shards would be restored as \(what) in \(targets.joined(separator: ", "))"
                 + (settings.shardCount == manifest.shardCount ? "" : ", as \(settings.shardCount) shards")
                 + (hasControl ? ", with" : ", without") + " tenants, projects and keys. Nothing was done.")
@@ -120,8 +122,8 @@ struct Restoration: Sendable {
             try await appendToOwnLog(settlings, directories[0])
         }
         for store in stores { store.close() }
-        for (directory, target) in zip(directories, targets) { try name(directory.path, target) }
-        console.say(
+        for (directory, target) in zip(directories, targets) { try directory.move(to: target) }
+        say(
             "Restored to \(targets.joined(separator: ", ")), with \(settings.shardCount) shards. "
                 + "Backups don't contain the pepper: keys are valid only with the pepper that they were created with.")
     }
@@ -188,9 +190,7 @@ struct Restoration: Sendable {
 
     private func loadControl(in directory: DataDirectory) async throws {
         guard hasControl, let dump = try backup.control(manifest) else { return }
-        var own = settings
-        own.dataDirectory = directory.path
-        let store = try await OpenControlPlane.store(own, in: directory)
+        let store = try await directory.openControlStore(settings)
         do {
             try await Closer.closing { closer in
                 closer.add { await store.close() }
@@ -208,7 +208,7 @@ struct Restoration: Sendable {
         if settlings.isEmpty { return }
         let foundations = Dictionary(uniqueKeysWithValues: settlings.map { ($0.records[0].shard, $0.foundation) })
         try await Closer.closing { closer in
-            let log = try directory.openLog(settings, foundations: foundations) { [console] in console.say($0) }
+            let log = try directory.openLog(settings, foundations: foundations, say)
             closer.add { await log.close() }
             for settling in settlings { try await append(settling, to: log) }
         }
@@ -224,7 +224,7 @@ struct Restoration: Sendable {
 
     private func openSharedLogs(closing closer: inout Closer) async throws -> [StreamLog] {
         guard isCluster else { return [] }
-        let logs = try await OpenCluster.openLogs(
+        let logs = try await StreamLog.openGroups(
             settings.cluster, name: settings.cluster.name ?? "", originDomain: nil, shardCount: settings.shardCount,
             Logger(label: "laurel"), closing: &closer)
         for log in logs {
@@ -244,24 +244,5 @@ struct Restoration: Sendable {
             log.found(shard, on: settling.foundation)
             try await append(settling, to: log)
         }
-    }
-
-    // MARK: Naming
-
-    private func name(_ path: String, _ target: String) throws {
-        sync(path)
-        // This replaces an empty directory.
-        guard rename(path, target) == 0 else {
-            throw StartError("\(path) can't be renamed to \(target): \(String(cString: strerror(errno)))")
-        }
-        let slash = target.lastIndex(of: "/")
-        sync(slash.map { $0 == target.startIndex ? "/" : String(target[..<$0]) } ?? ".")
-    }
-
-    private func sync(_ path: String) {
-        let directory = open(path, O_RDONLY | O_DIRECTORY)
-        guard directory >= 0 else { return }
-        fsync(directory)
-        close(directory)
     }
 }

@@ -1,24 +1,25 @@
-import Gossip
-import LaureldSettings
-import Logging
+package import Gossip
+import Jobs
+package import LaureldSettings
+package import Logging
 import NodeCalls
 import Regions
-import ServiceLifecycle
-import UDPGossip
+package import ServiceLifecycle
+package import UDPGossip
 
 /// Turns the names of this node and of its seeds into the addresses that datagrams need.
 ///
 /// Connections to peers and to the log need nothing of this: their names are resolved for each attempt.
-struct GossipNames {
+package struct GossipResolver: Sendable {
     private let settings: Settings
     private let logger: Logger
     /// Where the socket listens.
-    let listening: Endpoint
+    package let listening: Endpoint
 
     /// For how many seconds a node waits for its own name. A pod can start before it has one.
-    private static let patience = 60
+    private static let timeoutSeconds = 60
 
-    init(_ settings: Settings, _ logger: Logger) async throws {
+    package init(_ settings: Settings, _ logger: Logger) async throws {
         self.settings = settings
         self.logger = logger
         let (host, port) = settings.cluster.gossip!
@@ -29,23 +30,23 @@ struct GossipNames {
     }
 
     /// The endpoint that the node announces at its start.
-    func own() async throws -> Endpoint {
+    package func own() async throws -> Endpoint {
         guard let name = settings.cluster.announcedGossip else { return listening }
         let problem = "'\(name.host)', which this node announces, has no address that \(listening.host) can reach"
-        for attempt in 0..<Self.patience {
+        for attempt in 0..<Self.timeoutSeconds {
             if let own = await resolve(name).first { return own }
-            if attempt == 0 { logger.warning("\(problem); waiting for up to \(Self.patience) s") }
+            if attempt == 0 { logger.warning("\(problem); waiting for up to \(Self.timeoutSeconds) s") }
             try await Task.sleep(for: .seconds(1))
         }
         throw StartError("cluster-announce: \(problem)")
     }
 
-    func resolve(_ name: Settings.Address) async -> [Endpoint] {
+    package func resolve(_ name: Settings.Address) async -> [Endpoint] {
         await Endpoint.all(named: name.host, port: name.port).filter(listening.reaches)
     }
 
     /// The addresses of the node's services. A name that is too long for gossip is replaced by the node's address.
-    func services(at own: Endpoint) -> [NodeDescription.Service: String] {
+    package func services(at own: Endpoint) -> [NodeDescription.Service: String] {
         let addresses: [NodeDescription.Service: Settings.Address?] = [
             .http: (settings.httpHost, settings.httpPort), .nodes: settings.cluster.announced,
             .redis: settings.announcedRedis,
@@ -57,41 +58,26 @@ struct GossipNames {
                 ? text : GatewayAddress(host: own.host, port: port).description
         }
     }
-}
 
-/// Resolves the names again and again, and tells gossip what has changed.
-struct NameWatcher: Service {
-    let names: GossipNames
-    let cluster: ClusterSettings
-    let gossip: GossipService
-    let logger: Logger
-
-    private static let interval = Duration.seconds(2)
-
-    func run() async {
-        try? await cancelWhenGracefulShutdown {
-            // While a name can't be resolved, its last addresses hold.
-            var seeds: [Int: [Endpoint]] = [:]
-            while true {
-                try await Task.sleep(for: Self.interval)
-                for (index, seed) in cluster.seeds.enumerated() {
-                    let found = await names.resolve(seed)
-                    if found.isEmpty, seeds[index] == nil {
-                        logger.warning("the seed '\(seed.host)' has no address yet")
-                    }
-                    seeds[index] = found.isEmpty ? seeds[index] ?? [] : found
-                }
-                await gossip.use(seeds: seeds.values.flatMap { $0 })
-                await followOwnName()
+    /// Resolves the names periodically and reports changes to gossip.
+    package func refreshJob(for gossip: GossipService) -> any Service {
+        PeriodicJob("name resolution", every: .seconds(2), state: [Int: [Endpoint]](), logger: logger) { seeds in
+            for (index, seed) in settings.cluster.seeds.enumerated() {
+                let found = await resolve(seed)
+                if found.isEmpty, seeds[index] == nil { logger.warning("the seed '\(seed.host)' has no address yet") }
+                // A name that can't be resolved keeps its last addresses.
+                seeds[index] = found.isEmpty ? seeds[index] ?? [] : found
             }
+            await gossip.use(seeds: seeds.values.flatMap { $0 })
+            await followOwnName(in: gossip)
         }
     }
 
-    private func followOwnName() async {
-        guard let name = cluster.announcedGossip, let current = await gossip.endpoint else { return }
-        let found = await names.resolve((name.host, Int(current.port)))
+    private func followOwnName(in gossip: GossipService) async {
+        guard let name = settings.cluster.announcedGossip, let current = await gossip.endpoint else { return }
+        let found = await resolve((name.host, Int(current.port)))
         guard let own = found.first, !found.contains(current) else { return }
         logger.notice("'\(name.host)' is \(own.host) now, and other nodes are told")
-        await gossip.move(to: own, services: names.services(at: own))
+        await gossip.move(to: own, services: services(at: own))
     }
 }

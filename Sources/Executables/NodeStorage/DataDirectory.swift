@@ -1,13 +1,12 @@
 import CheckpointStores
-import CommitLogs
+package import CommitLogs
 import ControlPlane
 import Foundation
-import LaureldSettings
-import Leaderboards
-import NodeRuntime
-import RocksDBCheckpoints
-import UringLog
-import UseCases
+package import LaureldSettings
+package import Leaderboards
+package import NodeRuntime
+package import RocksDBCheckpoints
+package import UringLog
 
 /// The data directory:
 ///
@@ -19,24 +18,24 @@ import UseCases
 ///     log/             the commit log
 ///     checkpoints/     RocksDB
 ///     mirrors/         checkpoints of mirrored regions
-struct DataDirectory {
+package struct DataDirectory {
     static let format = 1
 
-    let path: String
+    package let path: String
     private let identity: Identity
-    private let keysSeed: KeyPepper?
+    let keysSeed: KeyPepper?
 
     struct Identity {
         var shardCount: Int
         var node: UInt64
     }
 
-    var keyPath: String { path + "/admin.key" }
-    var operatorTokenPath: String { path + "/operator.key" }
+    package var keyPath: String { path + "/admin.key" }
+    package var operatorTokenPath: String { path + "/operator.key" }
 
     /// Opens a directory that a node has created, for commands that must not create one. Unless `shards` is set, the
     /// directory's own number counts.
-    init(existing settings: Settings) throws {
+    package init(existing settings: Settings) throws {
         let file = settings.dataDirectory + "/node.yaml"
         guard let text = try Self.read(file) else {
             throw StartError("\(settings.dataDirectory) is not a data directory of Laurel")
@@ -47,7 +46,7 @@ struct DataDirectory {
     }
 
     /// Opens the directory, or creates it if it is missing.
-    init(_ settings: Settings) throws {
+    package init(_ settings: Settings) throws {
         path = settings.dataDirectory
         keysSeed = settings.keysSeed.map(KeyPepper.init)
         do {
@@ -87,7 +86,7 @@ struct DataDirectory {
     }
 
     /// - Parameter foundations: the points that the first records of a new log continue from, by shard
-    func openLog(
+    package func openLog(
         _ settings: Settings, foundations: [ShardID: LogFoundation] = [:], _ say: @escaping @Sendable (String) -> Void
     ) throws -> SegmentedLog {
         var options = SegmentedLogOptions()
@@ -104,14 +103,14 @@ struct DataDirectory {
     }
 
     /// A node creates its store after it has opened the log.
-    var hasStore: Bool { FileManager.default.fileExists(atPath: path + "/checkpoints") }
+    package var hasStore: Bool { FileManager.default.fileExists(atPath: path + "/checkpoints") }
 
-    func openStore() throws -> RocksDBCheckpointStore {
+    package func openStore() throws -> RocksDBCheckpointStore {
         try RocksDBCheckpointStore(.init(directory: path + "/checkpoints"))
     }
 
     /// The checkpoints of a mirrored region.
-    func openStore(ofRegion region: String) throws -> RocksDBCheckpointStore {
+    package func openStore(ofRegion region: String) throws -> RocksDBCheckpointStore {
         let directory = path + "/mirrors/" + region
         do {
             try Self.make(directory)
@@ -121,12 +120,12 @@ struct DataDirectory {
         return try RocksDBCheckpointStore(.init(directory: directory + "/checkpoints"))
     }
 
-    var logPath: String { path + "/log" }
+    package var logPath: String { path + "/log" }
 
     /// For commands that read a standalone node's data. Opening a missing log would create an empty one.
     ///
     /// - Parameter advice: what to do instead for a cluster's node
-    func requireLog(advice: String) throws {
+    package func requireLog(advice: String) throws {
         guard FileManager.default.fileExists(atPath: logPath) else {
             throw StartError("\(logPath) is missing. A cluster's node has no log of its own: \(advice)")
         }
@@ -134,7 +133,7 @@ struct DataDirectory {
 
     /// For a cluster's node. It would take a standalone node's checkpoints as proof that the shared log has lost records, and
     /// quarantine their shards in the whole cluster.
-    func requireNoStandaloneData() throws {
+    package func requireNoStandaloneData() throws {
         guard FileManager.default.fileExists(atPath: logPath) else { return }
         // A cluster's node doesn't need this log, so it may start beside one that can't be read.
         guard let written = try? SegmentedLog.verify(directory: logPath).lastPositions, !written.isEmpty else { return }
@@ -149,9 +148,9 @@ struct DataDirectory {
                 + "Start with an empty directory, or bring the data along with laurel migrate")
     }
 
-    var shardCount: Int { identity.shardCount }
+    package var shardCount: Int { identity.shardCount }
 
-    func nodeConfiguration(_ settings: Settings, incarnation: UInt64) -> NodeConfiguration {
+    package func nodeConfiguration(_ settings: Settings, incarnation: UInt64) -> NodeConfiguration {
         var configuration = NodeConfiguration()
         configuration.shardCount = identity.shardCount
         configuration.durability = settings.durability == .relaxed ? .relaxed : .durable
@@ -164,74 +163,13 @@ struct DataDirectory {
         return configuration
     }
 
-    var nodeNumber: UInt64 { identity.node }
+    package var nodeNumber: UInt64 { identity.node }
 
     /// The same for all starts of a node.
-    var nodeName: String { "\(identity.node)" }
-
-    /// The admin key, created at the first start.
-    func adminKey() throws -> (key: APIKey, isNew: Bool) {
-        try derive("admin key", to: keyPath) { APIKey(random: $0).text }
-        if let text = try Self.read(keyPath) {
-            let text = text.trimmingCharacters(in: .whitespacesAndNewlines)
-            if let key = APIKey(text) { return (key, false) }
-            if text.hasPrefix("lb_live_") {
-                throw StartError(
-                    "\(keyPath) holds a key of an older Laurel, which is no longer valid. Move the file away and start again: "
-                        + "a new key is created, and the leaderboards stay as they are")
-            }
-            throw StartError("\(keyPath) holds no valid key; remove the file to get a new one")
-        }
-        let key = APIKey(random: Self.randomBytes(APIKey.seedByteCount))
-        try Self.write(key.text + "\n", to: keyPath, mode: 0o600)
-        return (key, true)
-    }
-
-    /// The operator's token, created at the first start with the admin API.
-    func operatorToken() throws -> (token: OperatorToken, isNew: Bool) {
-        try derive("operator token", to: operatorTokenPath) { OperatorToken(random: $0).text }
-        if let text = try Self.read(operatorTokenPath) {
-            guard let token = OperatorToken(text.trimmingCharacters(in: .whitespacesAndNewlines)) else {
-                throw StartError("\(operatorTokenPath) holds no valid token; remove the file to get a new one")
-            }
-            return (token, false)
-        }
-        let token = OperatorToken(random: Self.randomBytes(APIKey.seedByteCount))
-        try Self.write(token.text + "\n", to: operatorTokenPath, mode: 0o600)
-        return (token, true)
-    }
-
-    /// Writes the secret that `keys-seed` stands for, if that is set. It doesn't count as new, so it's never printed.
-    private func derive(_ purpose: String, to path: String, _ secret: ([UInt8]) -> String) throws {
-        guard let bytes = keysSeed?.digest(of: purpose).bytes else { return }
-        let text = secret(Array(bytes.prefix(APIKey.seedByteCount))) + "\n"
-        if try Self.read(path) != text { try Self.write(text, to: path, mode: 0o600) }
-    }
-
-    /// The secret that the digests of keys depend on: from the settings, or from a file created at the first start.
-    func pepper(_ settings: Settings) throws -> KeyPepper {
-        if let bytes = settings.pepper { return KeyPepper(bytes: bytes) }
-        let path = path + "/pepper"
-        if let text = try Self.read(path) {
-            // A digest has the same length and form.
-            guard let bytes = KeyDigest(hexadecimal: text.trimmingCharacters(in: .whitespacesAndNewlines))?.bytes else {
-                throw StartError(
-                    "\(path) is not 64 hexadecimal digits. Restore the file: without its old content no key is valid")
-            }
-            return KeyPepper(bytes: bytes)
-        }
-        let bytes = KeyDigest(bytes: Self.randomBytes(KeyPepper.byteCount))!
-        try Self.write(bytes.hexadecimal + "\n", to: path, mode: 0o600)
-        return KeyPepper(bytes: bytes.bytes)
-    }
-
-    static func randomBytes(_ count: Int) -> [UInt8] {
-        var generator = SystemRandomNumberGenerator()
-        return (0..<count).map { _ in UInt8.random(in: 0...255, using: &generator) }
-    }
+    package var nodeName: String { "\(identity.node)" }
 
     /// Nil if there is no such file. An unreadable file is an error, or it would be overwritten with a new one.
-    private static func read(_ path: String) throws -> String? {
+    static func read(_ path: String) throws -> String? {
         guard FileManager.default.fileExists(atPath: path) else { return nil }
         do {
             return try String(contentsOfFile: path, encoding: .utf8)
@@ -241,7 +179,7 @@ struct DataDirectory {
     }
 
     /// Writes a small file atomically: after a power cut it is complete or missing.
-    private static func write(_ text: String, to path: String, mode: mode_t) throws {
+    static func write(_ text: String, to path: String, mode: mode_t) throws {
         let temporary = path + ".new"
         unlink(temporary)
         let file = open(temporary, O_WRONLY | O_CREAT | O_EXCL, mode)
@@ -253,6 +191,15 @@ struct DataDirectory {
             throw StartError("\(path) can't be written: \(String(cString: strerror(errno)))")
         }
         sync(parent(of: path))
+    }
+
+    /// Renames the directory durably, replacing an empty one. Its log and stores must be closed.
+    package func move(to target: String) throws {
+        Self.sync(path)
+        guard rename(path, target) == 0 else {
+            throw StartError("\(path) can't be renamed to \(target): \(String(cString: strerror(errno)))")
+        }
+        Self.sync(Self.parent(of: target))
     }
 
     /// Creates a directory and its missing parents. Each new name is synced, or a power cut could remove it with everything below.
@@ -282,11 +229,4 @@ struct DataDirectory {
         fsync(descriptor)
         close(descriptor)
     }
-}
-
-/// Why laureld didn't start, in words for the operator.
-struct StartError: Error, CustomStringConvertible {
-    let description: String
-
-    init(_ description: String) { self.description = description }
 }

@@ -1,4 +1,5 @@
 import ArgumentParser
+import BackupTools
 import HostProcess
 import BackupFiles
 import Foundation
@@ -84,7 +85,7 @@ struct Restore: ParsableCommand {
         }
         let restoration = Restoration(
             backup: directory, manifest: manifest, settings: settings, targets: toDirectory, time: time,
-            records: records, hasControl: !withoutControl && manifest.control != nil)
+            records: records, hasControl: !withoutControl && manifest.control != nil, say: Console().say)
         try runBlocking { try await restoration.run(isDry: dryRun) }
     }
 }

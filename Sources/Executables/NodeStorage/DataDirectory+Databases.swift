@@ -1,0 +1,52 @@
+package import ControlPlane
+import Feeds
+package import LaureldSettings
+package import SQLDatabases
+
+extension DataDirectory {
+    package func openControlStore(_ settings: Settings) async throws -> SQLControlStore {
+        do {
+            guard let url = settings.controlURL else {
+                return try await SQLControlStore.sqlite(path: path + "/control.sqlite")
+            }
+            if url.hasPrefix("sqlite:") {
+                return try await SQLControlStore.sqlite(path: String(url.dropFirst("sqlite:".count)))
+            }
+            return try await SQLControlStore.postgres(try PostgresConfiguration(url: url))
+        } catch let error as ControlError {
+            throw StartError("the control database can't be opened: \(error.words)")
+        } catch let error as PostgresURLError {
+            throw StartError("control: \(error)")
+        }
+    }
+
+    package func openHistory(_ settings: Settings) async throws -> SQLHistory {
+        guard let place = settings.history else { throw StartError("history is off") }
+        let days = settings.historyDays
+        do {
+            if let file = historyFile(place) { return try await .sqlite(path: file, keepingDays: days) }
+            return try await .postgres(try PostgresConfiguration(url: place), keepingDays: days)
+        } catch let error as FeedError {
+            throw StartError("the history can't be opened: \(error.reason). The setting history names another, or off")
+        } catch let error as PostgresURLError {
+            throw StartError("history: \(error)")
+        }
+    }
+
+    /// The SQLite file that a value of the `history` setting refers to, or nil for Postgres.
+    package func historyFile(_ place: String) -> String? {
+        if place == "sqlite" { return path + "/history.sqlite" }
+        return place.hasPrefix("sqlite:") ? String(place.dropFirst("sqlite:".count)) : nil
+    }
+}
+
+extension ControlError {
+    /// The database's message on one line.
+    package var words: String {
+        switch self {
+        case .exists(let words), .notFound(let words), .conflict(let words), .unavailable(let words),
+            .failed(let words):
+            words.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+        }
+    }
+}

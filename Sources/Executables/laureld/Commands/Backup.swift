@@ -1,0 +1,30 @@
+import ArgumentParser
+import BackupTools
+import HostProcess
+import BackupFiles
+import NodeStorage
+
+/// `laureld backup`: backs up a standalone node that isn't running. `laurel backup --data-dir` runs it; a running node is asked over its
+/// admin API instead.
+struct Backup: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        abstract: "Back up the data directory of a standalone node that isn't running. See docs/operate/backup.md.")
+
+    @Argument(help: "Directory of the backup, created or added to.", transform: LocalPath.checked)
+    var backup: String
+    @Flag(help: "Take a checkpoint of every shard, even where the records since the last backup are enough.")
+    var full = false
+    @Flag(help: "Leave out tenants, projects and keys.") var withoutControl = false
+    @OptionGroup var options: CommonOptions
+
+    func run() throws {
+        let settings = try options.settings()
+        try runBlocking {
+            try await Closer.closing {
+                try await OfflineBackup.take(
+                    settings, to: BackupDirectory(backup), isFull: full, withoutControl: withoutControl,
+                    version: Laureld.configuration.version, say: Console().say, closing: &$0)
+            }
+        }
+    }
+}

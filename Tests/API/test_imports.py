@@ -145,7 +145,7 @@ class Imports(Stage):
         self.assertEqual([cell for row in csv.reader(io.StringIO(file)) for cell in row if cell[0] in "=+-@"], [])
 
     def follow(self, guide: str, redis: int = 0) -> None:
-        text = (REPOSITORY / f"docs/guides/{guide}.md").read_text().replace("http://127.0.0.1:8080", self.proxy.url)
+        text = (REPOSITORY / f"docs/migrate/{guide}.md").read_text().replace("http://127.0.0.1:8080", self.proxy.url)
         text = re.sub(r"\b6379\b", str(redis), re.sub(r"\b6380\b", str(self.redis), text))
         steps = re.findall(r"```sh\n(.*?)```\n+(?:```text\n(.*?)```)?", text, re.DOTALL)
         self.assertTrue(any(expected for _, expected in steps))
@@ -155,7 +155,8 @@ class Imports(Stage):
                 self.assertRegex(printed.lstrip("\ufeff"), "^" + re.escape(expected).replace("…", "[^,]*") + "$")
 
     def test_the_guides(self) -> None:
-        for guide in ("importing", "leaving-nakama", "leaving-playfab"):
+        (self.folder / "docs").symlink_to(REPOSITORY / "docs")
+        for guide in ("import-export", "nakama", "playfab"):
             with self.subTest(guide):
                 self.follow(guide)
 
@@ -195,7 +196,7 @@ class Imports(Stage):
     def test_a_running_redis(self) -> None:
         port = free_port()
         self.enterContext(Child("redis-server", "--port", str(port), "--bind", "127.0.0.1", "--save", "", cwd=self.folder)).line("Ready")
-        self.follow("leaving-redis", port)
+        self.follow("redis", port)
         members = " ".join(f"{number} m{number}" for number in range(3000))
         run("redis-cli", "-p", str(port), "-n", "2", input=f'ZADD big {members} 0.1 "caf\\xe9"\nSET text a\nCONFIG SET requirepass word\n')
         self.assertIn("REDISCLI_AUTH", self.laurel(f"import redis://127.0.0.1:{port}/2", code=1))

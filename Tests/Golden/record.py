@@ -19,9 +19,6 @@ from golden.steps import Player, Step
 
 DOCS = Path(__file__).resolve().parents[2] / "docs"
 
-NO_COMMANDS = {"ASYNC", "HTTP"}
-"""Capital words among the commands of the documentation."""
-
 LOG_ONLY = ["checkpoint-seconds=86400", "checkpoint-bytes=68719476736"]
 BUSY = ["checkpoint-seconds=1", "checkpoint-bytes=1048576"]
 
@@ -71,9 +68,9 @@ def untouched(steps: list[Step], docs: Path) -> list[str]:
                 request = f"{method[1].upper()} {route}"
                 if not any(re.fullmatch(request, each) for each in asked):
                     missing.append(request)
-    table = (docs / "redis.md").read_text().split("\n## Commands\n")[1].split("\n## ")[0]
+    table = (docs / "reference/redis.md").read_text().split("\n## Commands\n")[1].split("\n## ")[0]
     sent = {word.upper() for step in steps for word in step.get("redis", [])}
-    return missing + [command for command in re.findall(r"\b[A-Z]{3,}\b", table) if command not in sent | NO_COMMANDS]
+    return missing + [command for command in re.findall(r"\b[A-Z]{3,}\b", table) if command not in sent]
 
 
 def main() -> int:

@@ -17,7 +17,7 @@ KEYS = [*KINDS, *VALUES]
 SERVER_ERRORS = ("BUSY", "LOADING", "MISCONF", "CROSSSLOT", "ERR the log failed")
 STANDALONE = "ERR This instance has cluster support disabled"
 
-# "Authentication" in docs/reference/redis.md. Any other command that writes needs `admin`.
+# "Permissions" in docs/reference/redis.md. Any other command that writes needs `admin`.
 ADDING = {"zadd", "zincrby", "hset", "hsetnx", "hmset", "hincrby", "hincrbyfloat", "sadd", "incr", "decr", "incrby", "decrby",
           "incrbyfloat", "append", "setrange", "setnx", "msetnx"}
 TAKING = {"zpopmin", "zpopmax", "zmpop", "bzpopmin", "bzpopmax", "bzmpop", "spop", "smove", "getdel", "getset", "getex", "copy"}

@@ -7,9 +7,10 @@ import Testing
 extension RealProcess {
     @Suite("Analytics and billing of a real node")
     struct BillingTests {
-        @Test("The commands of the guide to knowing players print what it says", arguments: Databases.allCases)
+        @Test("The commands of the guide to player analytics print what it says", arguments: Databases.allCases)
         func players(databases: Databases) async throws {
-            let (steps, settings) = (try Guide(path: "docs/run/analytics.md").steps, try await databases.settings())
+            let steps = try Guide(path: "docs/run/analytics.md").steps
+            let settings = try await databases.settings()
             try await TemporaryDirectory.with { directory in
                 let node = try AdminNode(directory, settings: settings, at: "2026-11-19T12:00:00Z")
                 var first = steps[..<2]
@@ -23,9 +24,12 @@ extension RealProcess {
             }
         }
 
-        @Test("The commands of the guide to charging print what it says", arguments: Databases.allCases)
+        @Test("The commands of the guide to billing print what it says", arguments: Databases.allCases)
         func charging(databases: Databases) async throws {
-            let (steps, settings) = (try Guide(path: "docs/operate/billing.md").steps, try await databases.settings())
+            // The last step sends usage to an external billing service.
+            let steps = Array(try Guide(path: "docs/operate/billing.md").steps.dropLast())
+            try #require(steps.count == 9)
+            let settings = try await databases.settings()
             try await TemporaryDirectory.with { directory in
                 let parts = [("11-19T12", steps[..<3]), ("11-19T13", steps[3..<6]), ("12-03T12", steps[6...])]
                 for (hour, part) in parts {

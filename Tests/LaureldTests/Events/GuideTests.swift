@@ -6,49 +6,49 @@ import Testing
 extension RealProcess {
     @Suite("Guides for games")
     struct GameGuideTests {
-        @Test("The commands of the guide to bans print what it says")
-        func bans() async throws { try await check("docs/run/moderation.md", stepCount: 7) }
-
-        @Test("The commands of the guide to erasing a person print what it says")
+        @Test("The commands of the guide to deleting player data print what it says")
         func erasing() async throws { try await check("docs/run/player-data.md", stepCount: 2) }
 
         @Test("The commands of the guide to live boards print what it says")
         func liveBoards() async throws { try await check("docs/build/live-boards.md", stepCount: 3) }
 
-        @Test("The commands of the guide to catching cheaters print what it says")
-        func reviews() async throws {
+        @Test("The commands of the guide to bans and reviews print what it says")
+        func moderation() async throws {
             // Scores are checked about a second after they came.
             let wait = #"""
                 until [ "$(curl -H "$KEY" "$API/reviews" | grep -o '"id"' | wc -l)" = 2 ]; do sleep 0.1; done
                 """#
-            try await check("docs/run/moderation.md", stepCount: 4, wait, behind: "score bob 990\n")
+            try await check("docs/run/moderation.md", stepCount: 11, wait, behind: "score eve 990\n")
         }
 
-        @Test("The commands of the guide to fixing a rule print what it says")
+        @Test("The commands of the guide to re-ranking print what it says")
         func rules() async throws {
             let tools = (try builtProduct("laurel") as NSString).deletingLastPathComponent
             let start = "export PATH=\(tools):$PATH LAUREL_HTTP=127.0.0.1:8080\n"
             try await check("docs/run/re-ranking.md", stepCount: 4, before: start)
         }
 
-        @Test("The commands of the guide to looking back print what it says")
+        @Test("The commands of the guide to querying the history print what it says")
         func history() async throws {
             let database = try await TestServer.shared.value.makeDatabaseURL()
             // Events come about a second after the scores.
             let wait = #"""
                 until [ "$(curl -H "$KEY" "$API/events/export?type=score.changed" | wc -l)" = 3 ]; do sleep 0.1; done
                 """#
-            try await check("docs/build/events.md", stepCount: 4, before: "export DATABASE='\(database)'\n", wait)
+            try await check(
+                "docs/build/events.md", sections: ["Query the history with SQL"], stepCount: 4,
+                before: "export DATABASE='\(database)'\n", wait)
         }
 
         /// - Parameters:
+        ///   - sections: the headings of the sections to run, or none for the whole page
         ///   - start: commands in front of the guide's
         ///   - wait: commands behind `command`, or behind its first step
         private func check(
-            _ path: String, stepCount: Int, before start: String = "", _ wait: String = "",
+            _ path: String, sections: [String] = [], stepCount: Int, before start: String = "", _ wait: String = "",
             behind command: String? = nil
         ) async throws {
-            var steps = try Guide(path: path).steps
+            var steps = try Guide(path: path, sections: sections).steps
             #expect(steps.count == stepCount)
             let step = command.flatMap { command in steps.firstIndex { $0.commands.contains(command) } } ?? 0
             let place = command ?? steps[step].commands

@@ -103,7 +103,7 @@ class Upgrade:
         """Every node answers with every point, and with the same rankings of everything else."""
         for node, board in itertools.product(nodes, BOARDS):
             self.expect(f"{board} has its {self.counts[board]} points at node {node + 1}", self.has_all, node, board)
-        # Only the first node is asked for the list, since it is new: a release build of 0.1.0 can crash at it (docs/upgrading.md).
+        # Only the first node is asked for the list, since it is new: a release build of 0.1.0 can crash at it (cluster/README.md).
         if 0 in nodes:
             self.listed = [each["id"] for each in self.ask(0, "GET /v1/leaderboards?limit=100")["json"]["leaderboards"]]
         for board in (each for each in self.listed if each not in BOARDS):

@@ -13,8 +13,8 @@ groups:
         for: 2m
         labels: {severity: page}
         annotations:
-          summary: "{{ $value | humanizePercentage }} of the requests fail."
-          runbook_url: "{{ $externalLabels.docs }}/operating/alerts#laurelrequestsfail"
+          summary: "{{ $value | humanizePercentage }} of requests are failing."
+          runbook_url: "{{ $externalLabels.docs }}/operate/runbooks#laurelrequestsfail"
 
       - alert: LaurelRequestsKeepFailing
         expr: |
@@ -27,7 +27,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $value | humanizePercentage }} of the requests have failed for a day or more."
-          runbook_url: "{{ $externalLabels.docs }}/operating/alerts#laurelrequestskeepfailing"
+          runbook_url: "{{ $externalLabels.docs }}/operate/runbooks#laurelrequestskeepfailing"
 
       - alert: LaurelScoresSlow
         expr: |
@@ -40,7 +40,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $value | humanizePercentage }} of the scores take more than 100 ms."
-          runbook_url: "{{ $externalLabels.docs }}/operating/alerts#laurelscoresslow"
+          runbook_url: "{{ $externalLabels.docs }}/operate/runbooks#laurelscoresslow"
 
       - alert: LaurelScoresOftenSlow
         expr: |
@@ -53,7 +53,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $value | humanizePercentage }} of the scores have taken more than 100 ms for a day or more."
-          runbook_url: "{{ $externalLabels.docs }}/operating/alerts#laurelscoresoftenslow"
+          runbook_url: "{{ $externalLabels.docs }}/operate/runbooks#laurelscoresoftenslow"
 
       - alert: LaurelFailsQuietly
         expr: sum by (cluster) (increase(laurel_request_failures_total[6h])) >= 20
@@ -61,23 +61,23 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $value | humanize }} requests have failed in six hours."
-          runbook_url: "{{ $externalLabels.docs }}/operating/alerts#laurelfailsquietly"
+          runbook_url: "{{ $externalLabels.docs }}/operate/runbooks#laurelfailsquietly"
 
       - alert: LaurelDown
         expr: up{job="laurel"} == 0 or laurel_ready == 0 or laurel_stuck_threads > 0 or absent(up{job="laurel"})
         for: 3m
         labels: {severity: page}
         annotations:
-          summary: "Node {{ $labels.instance }} does not serve."
-          runbook_url: "{{ $externalLabels.docs }}/operating/alerts#laureldown"
+          summary: "Node {{ $labels.instance }} is not serving."
+          runbook_url: "{{ $externalLabels.docs }}/operate/runbooks#laureldown"
 
       - alert: LaurelLogServerDown
         expr: max by (cluster) (laurel_log_replicas_missing) > 0
         for: 5m
         labels: {severity: page}
         annotations:
-          summary: "A server of the log is away or behind."
-          runbook_url: "{{ $externalLabels.docs }}/operating/alerts#laurellogserverdown"
+          summary: "A NATS server is down or lagging."
+          runbook_url: "{{ $externalLabels.docs }}/operate/runbooks#laurellogserverdown"
 
       - alert: LaurelLogFull
         expr: |
@@ -88,7 +88,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "Log {{ $labels.log }} is {{ $value | humanizePercentage }} full."
-          runbook_url: "{{ $externalLabels.docs }}/operating/alerts#laurellogfull"
+          runbook_url: "{{ $externalLabels.docs }}/operate/runbooks#laurellogfull"
 
       - alert: LaurelShardQuarantined
         expr: max by (cluster) (laurel_shards{state="quarantined"}) > 0
@@ -96,7 +96,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $value }} shards are quarantined."
-          runbook_url: "{{ $externalLabels.docs }}/operating/alerts#laurelshardquarantined"
+          runbook_url: "{{ $externalLabels.docs }}/operate/runbooks#laurelshardquarantined"
 
       - alert: LaurelShardsUnowned
         expr: |
@@ -106,7 +106,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $value }} shards have no owner that can write."
-          runbook_url: "{{ $externalLabels.docs }}/operating/alerts#laurelshardsunowned"
+          runbook_url: "{{ $externalLabels.docs }}/operate/runbooks#laurelshardsunowned"
 
       - alert: LaurelReaderBehind
         expr: max by (cluster, reader) (laurel_reader_lag_seconds) > 600
@@ -114,7 +114,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "The {{ $labels.reader }} is {{ $value | humanizeDuration }} behind."
-          runbook_url: "{{ $externalLabels.docs }}/operating/alerts#laurelreaderbehind"
+          runbook_url: "{{ $externalLabels.docs }}/operate/runbooks#laurelreaderbehind"
 
       - alert: LaurelCheckpointOld
         expr: laurel_checkpoint_age_seconds > 1800
@@ -122,15 +122,15 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "Node {{ $labels.instance }} has had a change without a checkpoint for {{ $value | humanizeDuration }}."
-          runbook_url: "{{ $externalLabels.docs }}/operating/alerts#laurelcheckpointold"
+          runbook_url: "{{ $externalLabels.docs }}/operate/runbooks#laurelcheckpointold"
 
       - alert: LaurelCertificateEnds
         expr: laurel_certificate_expiry_timestamp_seconds - time() < 14 * 86400
         for: 15m
         labels: {severity: ticket}
         annotations:
-          summary: "The {{ $labels.setting }} of node {{ $labels.instance }} ends in {{ $value | humanizeDuration }}."
-          runbook_url: "{{ $externalLabels.docs }}/operating/alerts#laurelcertificateends"
+          summary: "The {{ $labels.setting }} of node {{ $labels.instance }} expires in {{ $value | humanizeDuration }}."
+          runbook_url: "{{ $externalLabels.docs }}/operate/runbooks#laurelcertificateends"
 
       - alert: LaurelVersionsDiffer
         expr: count by (cluster) (count by (cluster, version) (laurel_info)) > 1
@@ -138,4 +138,4 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "The nodes have {{ $value }} different versions."
-          runbook_url: "{{ $externalLabels.docs }}/operating/alerts#laurelversionsdiffer"
+          runbook_url: "{{ $externalLabels.docs }}/operate/runbooks#laurelversionsdiffer"

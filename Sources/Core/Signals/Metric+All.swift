@@ -1,4 +1,4 @@
-/// Every metric. docs/operate/monitoring.md lists them with their attributes, which a test checks. At most 24 begin with `laurel`.
+/// Every metric. docs/reference/metrics.md lists them with their attributes, which a test checks. At most 24 begin with `laurel`.
 extension Metric {
     package static let httpDuration = Metric(
         "http.server.request.duration", .histogram, .seconds, "Time from a request to the beginning of its answer.")

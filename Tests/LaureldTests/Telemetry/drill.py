@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Plays a fault for each alert on a real cluster, waits until Prometheus fires it, mends it by its runbook, and waits until it ends.
+"""Injects a fault for each alert into a real cluster, waits for the alert to fire, follows its runbook, and waits for it to clear.
 
     drill.py FOLDER_OF_LAURELD_AND_LAUREL NATS_SERVER [FAULT...]
 

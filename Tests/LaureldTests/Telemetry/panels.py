@@ -47,7 +47,7 @@ def check_rules() -> None:
     alerts = (FILES / "alerts.yaml").read_text()
     names = re.findall(r"alert: (\w+)", alerts)
     assert names == re.findall(r"(?m)^## (\w+)", (ROOT / "docs/operate/runbooks.md").read_text()), "an alert has no runbook"
-    assert [name.lower() for name in names] == re.findall(r"alerts#(\w+)", alerts), "an alert has another's runbook"
+    assert [name.lower() for name in names] == re.findall(r"/operate/runbooks#(\w+)", alerts), "an alert has another's runbook"
     assert set(names) == set(re.findall(r'alertname="(\w+)"', (FILES / "tests.yaml").read_text())), "an alert fires in no test"
 
 
@@ -56,7 +56,7 @@ def check_metrics(address: str) -> None:
     subprocess.run(["promtool", "check", "metrics"], input=general + projects, text=True, check=True)
     assert 'project="default"' in projects and "default" not in general
     assert not re.search("secret|key_|lrl_|PURGE", general + projects), "something of a client is in a label"
-    listed = set(re.findall(r"(?m)^\| `([a-z_]+)` \|", (ROOT / "docs/operate/monitoring.md").read_text()))
+    listed = set(re.findall(r"(?m)^\| `([a-z_]+)` \|", (ROOT / "docs/reference/metrics.md").read_text()))
     # These need a webhook, a certificate and a cluster.
     absent = {"http_client_request_duration_seconds", "laurel_certificate_expiry_timestamp_seconds", "laurel_reader_lag_records"}
     absent.add("laurel_log_replicas_missing")

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Does what docs/operating tells of names, of dividing shards and of moving homes, on real nodes.
+"""Follows docs/cluster on real nodes: host names, resharding, and moving leaderboards between regions.
 
     growing.py FOLDER_OF_LAURELD_AND_LAUREL NATS_SERVER DIRECTORY names|ipv6|division|hole|regions
 """

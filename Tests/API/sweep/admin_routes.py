@@ -32,7 +32,7 @@ def inlined(node: Any) -> Any:
 
 OPERATIONS = operations(inlined(API["paths"]))
 RANKS = [*ROLES, "operator"]
-# "Who may" and "Members" in docs/reference/admin-api.md, where `least_role` doesn't derive it.
+# "Access control" and "Members" in docs/reference/admin-api.md, where `least_role` doesn't derive it.
 LEAST_ROLES = {
     "listProjects": "viewer", "listAudit": "viewer", "listAnomalies": "viewer", "verifyStatement": "viewer", "changeSettings": "developer",
     "listTokens": "admin", "showToken": "admin", "renameTenant": "owner", "deleteTenant": "owner",

@@ -15,7 +15,7 @@ import Testing
 
     @Test("Every error code has a section with its status, and there are no others")
     func errors() throws {
-        let text = try document("admin-api.md")
+        let text = try document("reference/admin-api.md")
         for code in AdminCode.allCases {
             #expect(text.contains("\n### \(code.rawValue)\n\n**\(code.status)** \(code.title)."), "\(code.rawValue)")
         }
@@ -24,13 +24,13 @@ import Testing
 
     @Test("Every code of a field is explained")
     func fieldCodes() throws {
-        let text = try document("admin-api.md")
+        let text = try document("reference/admin-api.md")
         for code in Findings.Code.allCases { #expect(text.contains("| `\(code.rawValue)` |"), "\(code.rawValue)") }
     }
 
     @Test("The guide names every route")
     func guide() throws {
-        let text = try document("admin-api.md")
+        let text = try document("reference/admin-api.md")
         for route in AdminRoute.all {
             #expect(
                 text.contains("| `\(route.method.rawValue) \(route.template.dropFirst("/admin/v1".count))` |"),

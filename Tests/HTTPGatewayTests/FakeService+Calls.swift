@@ -79,6 +79,8 @@ extension FakeService {
             answer = Positioned(PeerNothing(), at: try await delete(change.key, ifVersion: change.version))
         case let change as RemovalRequest:
             answer = Positioned(PeerNothing(), at: try await removeEntry(change.key, user: change.user))
+        // As an older node does.
+        case is ReportedHidingRequest: throw .unknownOperation
         case let change as HidingRequest:
             answer = Positioned(PeerNothing(), at: try setHidden(change))
         case let change as UserRequest:

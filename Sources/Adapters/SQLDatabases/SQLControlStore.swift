@@ -61,10 +61,7 @@ extension SQLControlStore {
     ) async throws(ControlError) -> Int64 {
         try await translated { () throws(SQLError) in
             try await database.write { (connection) throws(SQLError) in
-                let rows = try connection.run(
-                    "UPDATE revision_counter SET value = value + 1 WHERE id = 1 RETURNING value")
-                guard var row = rows.first else { throw .failed("the control database has no revision counter") }
-                let revision = try row.integer()
+                let revision = try connection.nextRevision()
                 try change(connection, revision)
                 try connection.run(
                     AuditEntry.insert, AuditEntry(revision: revision, at: now, note: note).values)
@@ -91,6 +88,12 @@ extension SQLControlStore {
 }
 
 extension SQLConnection {
+    func nextRevision() throws(SQLError) -> Int64 {
+        let rows = try run("UPDATE revision_counter SET value = value + 1 WHERE id = 1 RETURNING value")
+        guard var row = rows.first else { throw .failed("the control database has no revision counter") }
+        return try row.integer()
+    }
+
     fileprivate func apply(_ write: ControlWrite, _ revision: Int64) throws(SQLError) {
         let record = write.record
         do throws(SQLError) {

@@ -16,6 +16,13 @@ extension LeaderboardService {
         return try await answer(BannedQuestion(key, after: name, limit: limit)).value.names
     }
 
+    package func isBanned(_ user: [UInt8], in project: String) async throws(ServiceError) -> Bool {
+        // The list is read from the greatest name that precedes the user's.
+        var before = Array(user.dropLast())
+        if let last = user.last, last > 0 { before += [last - 1] + repeatElement(255, count: max(0, 255 - user.count)) }
+        return try await banned(project: project, after: before, limit: 1) == [user]
+    }
+
     /// Ends the erasure of a person who is in no leaderboard any more.
     package func forget(project: String, user: [UInt8]) async throws(ServiceError) {
         try await tellShards(of: project, user, .forget)

@@ -1,3 +1,4 @@
+package import UseCases
 package import Feeds
 package import Gzip
 package import HTTPTypes
@@ -64,6 +65,8 @@ package struct HTTPConfiguration: Sendable {
     package var publicURL: String?
     /// The events of all projects, and what was found in them. Nil if none are kept.
     package var history: (any History)?
+    /// Writes the audit log. The caller runs it. Nil if there is none.
+    package var audit: AuditWriter?
 
     /// Boards that can be watched. The caller runs it. Nil if there are none.
     package var liveBoards: LiveBoards?

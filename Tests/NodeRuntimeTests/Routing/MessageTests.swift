@@ -212,7 +212,8 @@ struct MessageTests {
             names == [
                 "create", "update", "delete", "delete-version", "remove-entry", "describe", "seasons", "page",
                 "entries",
-                "distribution", "hide-user", "hidden-users", "project-user", "banned-users", "erase-user",
+                "distribution", "hide-user", "hide-user-reported", "hidden-users", "project-user", "banned-users",
+                "erase-user",
                 "end-season", "draft", "compare-draft", "modulus", "depart", "may-repeat", "search-score",
                 "search-range", "search-histogram", "search-tiers", "groups", "set-group", "rewards", "claim",
                 "tournament", "set-clock", "receipt",

@@ -1,6 +1,6 @@
 package import Leaderboards
 
-/// An entry of the audit log. Written in the same transaction as the change, and never modified.
+/// An entry of the audit log. It is modified only to remove the id of an erased player.
 package struct AuditEntry: Hashable, Sendable {
     /// Revision of the change.
     package var revision: Int64

@@ -37,7 +37,37 @@ package struct HidingRequest: LeaderboardChange, Hashable {
     }
 }
 
+/// A `HidingRequest` whose response says whether it changed anything.
+package struct ReportedHidingRequest: LeaderboardChange {
+    package typealias Answer = PeerFlag
+    package static let operation: PeerOperation = "hide-user-reported"
+
+    private let request: HidingRequest
+    package var key: LeaderboardKey { request.key }
+
+    init(_ request: HidingRequest) { self.request = request }
+    package init(from reader: inout ByteReader) throws(ByteReader.Problem) { request = try .init(from: &reader) }
+    package func write(to writer: inout ByteWriter) { request.write(to: &writer) }
+
+    package func apply(
+        to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64
+    ) throws(Refusal) -> PeerFlag {
+        let countBefore = record.operationCount
+        _ = try request.apply(to: shard, into: &record, random: random)
+        return PeerFlag(record.operationCount > countBefore)
+    }
+}
+
 extension LeaderboardService {
+    /// Returns whether anything changed. Always true while an older node, which doesn't report it, owns the shard.
+    package func applyReportingChange(_ request: HidingRequest) async throws(ServiceError) -> Bool {
+        do throws(ServiceError) { return try await apply(ReportedHidingRequest(request)).value.value } catch {
+            guard error == .unknownOperation else { throw error }
+            _ = try await apply(request)
+            return true
+        }
+    }
+
     package func setHidden(
         _ isHidden: Bool, _ key: LeaderboardKey, user: [UInt8]
     ) async throws(ServiceError) -> LogPosition {

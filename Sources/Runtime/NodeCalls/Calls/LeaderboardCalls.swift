@@ -7,7 +7,7 @@ package enum LeaderboardCalls {
         CreationRequest.self, UpdateRequest.self, DeletionRequest.self, VersionDeletionRequest.self,
         RemovalRequest.self,
         DescriptionQuestion.self, SeasonsQuestion.self, PageQuestion.self, EntriesQuestion.self,
-        DistributionQuestion.self, HidingRequest.self, HiddenQuestion.self,
+        DistributionQuestion.self, HidingRequest.self, ReportedHidingRequest.self, HiddenQuestion.self,
         UserRequest.self, BannedQuestion.self, ErasureRequest.self, SeasonEndRequest.self,
         DraftRequest.self, DraftQuestion.self, ModulusQuestion.self, DepartureRequest.self, RepetitionQuestion.self,
         SearchQuestion<ScoreSearch>.self, SearchQuestion<RangeSearch>.self, SearchQuestion<HistogramSearch>.self,

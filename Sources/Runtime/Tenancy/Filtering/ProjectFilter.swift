@@ -47,6 +47,15 @@ extension FilterPolicy {
 }
 
 extension Gatekeeper {
+    package func filter(of project: ProjectID) -> ProjectFilter? { directory.project(project)?.filter }
+
+    /// The verdict on a text that the filter refuses; nil if it passes.
+    package func refusal(of text: String, as field: FilterField, by filter: ProjectFilter) -> FilterVerdict? {
+        var verdict = FilterVerdict()
+        filter.filter.inspect(text, as: field, into: &verdict)
+        return verdict.score > 0 && refuses(verdict, by: filter) ? verdict : nil
+    }
+
     /// Counts the matches in a request, or in one element of it, and logs them now and then. Returns whether to refuse
     /// it.
     package func refuses(_ verdict: FilterVerdict, by filter: ProjectFilter) -> Bool {

@@ -1,0 +1,23 @@
+package import ControlPlane
+package import Leaderboards
+
+extension SQLControlStore: AuditStore {
+    package func append(_ entries: [(note: AuditNote, at: Timestamp)]) async throws(ControlError) {
+        try await write { (connection) throws(SQLError) in
+            for (note, time) in entries {
+                let entry = AuditEntry(revision: try connection.nextRevision(), at: time, note: note)
+                try connection.run(AuditEntry.insert, entry.values)
+            }
+        }
+    }
+
+    package func redact(player: String, in project: ProjectID, of tenant: TenantID) async throws(ControlError) {
+        let statement = """
+            UPDATE audit_log SET target = substr(target, 1, length(target) - length($1)) || $2
+            WHERE tenant = $3 AND (action LIKE 'player.%' OR action IN ('review.keep', 'review.hide', 'review.reopen'))
+            AND substr(target, 1, length($4)) = $4 AND substr(target, length(target) - length($1) + 1) = $1
+            """
+        let values = ["/\(player)", "/\(AuditNote.erasedPlayer)", tenant.text, "\(project)/"].map(SQLValue.text)
+        try await write { (connection) throws(SQLError) in _ = try connection.run(statement, values) }
+    }
+}

@@ -1,0 +1,15 @@
+package import Leaderboards
+
+/// The audit log, for changes that are made outside the control database. `ControlStore` reads it.
+package protocol AuditStore: Sendable {
+    /// Appends all entries or none, each with the next revision.
+    func append(_ entries: [(note: AuditNote, at: Timestamp)]) async throws(ControlError)
+
+    /// Replaces a player's id with `AuditNote.erasedPlayer` in a project's entries about players and review decisions.
+    /// Their targets have the form `project/player` or `project/leaderboard/player`.
+    func redact(player: String, in project: ProjectID, of tenant: TenantID) async throws(ControlError)
+}
+
+extension AuditNote {
+    package static let erasedPlayer = "a player"
+}

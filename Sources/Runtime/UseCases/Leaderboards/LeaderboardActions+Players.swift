@@ -1,0 +1,46 @@
+import ControlPlane
+import EventDocuments
+package import NodeCalls
+
+/// Moderation and erasure. Player ids aren't filtered here, so that a player whose id is refused can still be removed.
+extension LeaderboardActions {
+    package func setHidden(_ isHidden: Bool, user: [UInt8], on id: String, by principal: Principal) async throws {
+        let request = HidingRequest(try principal.authorize(id), user: user, isHidden: isHidden)
+        try await audited(isHidden ? "player.hide" : "player.show", id, player: user, by: principal, if: { $0 }) {
+            try await service.applyReportingChange(request)
+        }
+    }
+
+    /// Hides a player on all leaderboards of the project, or lifts the ban.
+    package func setBanned(_ isBanned: Bool, user: [UInt8], by principal: Principal) async throws {
+        try principal.authorizeAllLeaderboards()
+        let (project, action) = (principal.project.text, isBanned ? "player.hide" : "player.show")
+        let wasBanned = try await service.isBanned(user, in: project)
+        // Sent in any case: an earlier call may have reached only some of the shards.
+        try await audited(action, nil, player: user, by: principal, if: { _ in wasBanned != isBanned }) {
+            try await service.setBanned(isBanned, project: project, user: user)
+        }
+    }
+
+    package func removeEntry(of user: [UInt8], from id: String, by principal: Principal) async throws {
+        let key = try principal.authorize(id)
+        try await audited("player.remove", id, player: user, by: principal) {
+            try await service.removeEntry(key, user: user)
+        }
+    }
+
+    /// Erases a player from the next leaderboards. Call it again with the result's `last` until that is nil.
+    ///
+    /// The last step is audited even if no leaderboard had the player, because it also erases their history.
+    package func erase(_ user: [UInt8], after last: String?, by principal: Principal) async throws -> Erasure {
+        try principal.authorizeAllLeaderboards()
+        let isChange = { (erasure: Erasure) in erasure.last == nil || erasure.leaderboardCount > 0 }
+        return try await audited("player.forget", AuditNote.erasedPlayer, by: principal, if: isChange) {
+            let erasure = try await service.erase(project: principal.project.text, user: user, after: last)
+            guard erasure.last == nil else { return erasure }
+            try await service.forget(project: principal.project.text, user: user)
+            audit?.enqueue(AuditWriter.Redaction(player: EventDocument.text(of: user), principal: principal))
+            return erasure
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package import Feeds
+package import Leaderboards
+import NodeCalls
+import Sharding
+
+extension LeaderboardActions {
+    /// Starts a replay, which replaces the leaderboard's previous one.
+    package func startReplay(
+        _ replay: Replay, from current: LeaderboardDefinition, by principal: Principal
+    ) async throws {
+        guard try principal.authorize(replay.key.id) == replay.key else {
+            throw ServiceError.refused(.unknownLeaderboard)
+        }
+        let problems = current.draftProblems(of: replay.draft)
+        guard problems.isEmpty else { throw ServiceError.refused(.invalidDefinition(problems)) }
+        try await history().start(replay)
+        record("leaderboard.replay", replay.key.id, by: principal)
+    }
+
+    /// The leaderboard's replay, provided that it has `replayID` if that is given.
+    package func replay(_ replayID: String?, of id: String, by principal: Principal) async throws -> Replay {
+        let key = try principal.authorize(id)
+        _ = try await service.describe(key)
+        guard let replay = try await history().replay(of: key), replay.id == replayID ?? replay.id else {
+            throw ActionError.unknownReplay(replayID ?? "")
+        }
+        return replay
+    }
+
+    /// Adopts the rules of a replay, or returns to the previous ones. Idempotent.
+    @discardableResult
+    package func setAdopted(
+        _ isAdopted: Bool, replay replayID: String? = nil, of id: String, by principal: Principal
+    ) async throws -> Replay {
+        let old = try await replay(replayID, of: id, by: principal)
+        if old.progress.stage == .failed { throw ActionError.replayFailed(old.progress.problem ?? "") }
+        guard let new = try await history().exchange(old, isAdopted: isAdopted, at: clock.now()) else {
+            throw ActionError.unknownReplay(old.id)
+        }
+        let endsAdopted = { (replay: Replay) in replay.progress.isAdopted != replay.progress.isExchanging }
+        if endsAdopted(new) != endsAdopted(old) {
+            record(isAdopted ? "leaderboard.adopt-replay" : "leaderboard.undo-replay", id, by: principal)
+        }
+        return new
+    }
+
+    package func dropReplay(_ replayID: String? = nil, of id: String, by principal: Principal) async throws {
+        try await service.dropReplay(replay(replayID, of: id, by: principal), in: history())
+        record("leaderboard.drop-replay", id, by: principal)
+    }
+}

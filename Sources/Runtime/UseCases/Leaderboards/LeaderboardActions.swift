@@ -1,0 +1,71 @@
+package import Admission
+import ControlPlane
+import EventDocuments
+package import Feeds
+import Leaderboards
+package import NodeCalls
+package import Tenancy
+
+/// The administrative changes to leaderboards and players, shared by the HTTP API and the dashboard.
+///
+/// Each action authorizes its principal, makes the change and queues an audit entry. Shards enforce the plan's limits.
+/// Actions throw `ActionError`, `ServiceError`, `FeedError`, `Denial` (for a key) and `AdminProblem` (for a member).
+package struct LeaderboardActions: Sendable {
+    let service: any LeaderboardService
+    let gatekeeper: Gatekeeper
+    let audit: AuditWriter?
+    let clock: any NodeClock = SystemClock()
+    private let store: (any ReviewStore & ReplayStore)?
+
+    package init(
+        service: any LeaderboardService, history: (any ReviewStore & ReplayStore)?, gatekeeper: Gatekeeper,
+        audit: AuditWriter?
+    ) {
+        (self.service, store, self.gatekeeper, self.audit) = (service, history, gatekeeper, audit)
+    }
+
+    func history() throws -> any ReviewStore & ReplayStore {
+        guard let store else { throw ActionError.noHistory }
+        return store
+    }
+
+    /// Makes a change, and audits it if it had an effect or may have had one: a retry would find nothing left to do.
+    @discardableResult
+    func audited<Value>(
+        _ action: String, _ target: String?, player: [UInt8]? = nil, by principal: Principal,
+        if isChange: (Value) -> Bool = { _ in true }, change: () async throws -> Value
+    ) async throws -> Value {
+        do {
+            let value = try await change()
+            if isChange(value) { record(action, target, player: player, by: principal) }
+            return value
+        } catch ServiceError.outcomeUnknown(let reason) {
+            record(action, target, player: player, by: principal, detail: "outcome unknown")
+            throw ServiceError.outcomeUnknown(reason)
+        }
+    }
+
+    func record(
+        _ action: String, _ target: String?, player: [UInt8]? = nil, by principal: Principal, detail: String = ""
+    ) {
+        // The key of a sorted set may contain a zero byte, which not every database can store.
+        let path = target.map { "/" + $0.replacing("\0", with: "\u{1A}00") }
+        let note = AuditNote(
+            actor: principal.actor, action: action, target: principal.project.text + (path ?? ""),
+            tenant: principal.tenant, requestID: principal.requestID, detail: detail)
+        audit?.enqueue(AuditWriter.Entry(note: note, player: player.map(EventDocument.text(of:)), at: clock.now()))
+    }
+}
+
+package enum ActionError: Error {
+    /// The project's request filter refuses the id of a new leaderboard.
+    case blocked(FilterVerdict)
+    /// The action is for test projects only.
+    case liveProject
+    case noHistory
+    case unknownReview(String)
+    case decidedConcurrently
+    case unknownReplay(String)
+    /// With the reason.
+    case replayFailed(String)
+}

@@ -1,0 +1,53 @@
+package import ControlPlane
+import Leaderboards
+package import Tenancy
+
+/// Who performs a leaderboard action, and in which project: an API key, a member or the operator.
+package struct Principal: Sendable {
+    let tenant: TenantID
+    let project: ProjectID
+    let isTestProject: Bool
+    let requestID: String
+    /// As review decisions store it.
+    let name: String
+    /// Exactly one of these two is set.
+    let caller: Caller?
+    private let administrator: Administrator?
+
+    package init(_ caller: Caller, requestID: String) {
+        (tenant, project, isTestProject) = (caller.tenant, caller.project, caller.isForTests)
+        (self.requestID, name) = (requestID, caller.key?.text ?? "")
+        (self.caller, administrator) = (caller, nil)
+    }
+
+    package init(_ call: AdminCall, in project: Project) {
+        (tenant, self.project, isTestProject) = (project.tenant, project.id, project.environment == .test)
+        (requestID, name) = (call.requestID, call.administrator.text)
+        (caller, administrator) = (nil, call.administrator)
+    }
+
+    /// As the audit log stores it.
+    var actor: String { caller == nil ? name : "key \(name)" }
+
+    /// Throws unless the key's scope or the member's role allows changes.
+    func authorize() throws {
+        try administrator?.check(.configure, in: tenant)
+        if caller?.scopes.contains(.admin) == false { throw Denial.missingScope(.admin) }
+    }
+
+    /// Returns the key of a leaderboard that the principal may change.
+    func authorize(_ id: String) throws -> LeaderboardKey {
+        try authorize()
+        if caller?.mayUse(leaderboard: id.utf8) == false { throw Denial.foreignLeaderboard }
+        return LeaderboardKey(project: project.text, id: id)
+    }
+
+    package func authorizeAllLeaderboards() throws {
+        try authorize()
+        if caller?.seesAllLeaderboards == false { throw Denial.foreignLeaderboard }
+    }
+
+    package func requireTestProject() throws {
+        if !isTestProject { throw ActionError.liveProject }
+    }
+}

@@ -1,9 +1,9 @@
 openapi: 3.1.0
 info:
-  title: Laurel, administration
+  title: Laurel Admin API
   version: "1"
-  summary: Tenants, projects, members, keys and plans, nodes and shards, for the operator of the service, and for members of tenants.
-  description: The guide, with every error code, is admin-api.md.
+  summary: Lets operators and tenant members manage tenants, projects, members, keys, plans, nodes and shards.
+  description: See reference/admin-api.md for conventions and error codes.
   license:
     name: Apache-2.0
     identifier: Apache-2.0
@@ -18,294 +18,294 @@ paths:
       - {name: project, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
     get:
       operationId: listKeys
-      summary: The keys of a project, without the keys themselves.
+      summary: List a project's API keys, without their secrets.
       parameters:
         - $ref: "#/components/parameters/query_limit"
         - $ref: "#/components/parameters/query_cursor"
         - $ref: "#/components/parameters/query_all"
       responses:
-        "200": {description: A page., content: {application/json: {schema: {$ref: "#/components/schemas/KeyPage"}}}}
+        "200": {description: A page of results., content: {application/json: {schema: {$ref: "#/components/schemas/KeyPage"}}}}
         default: {$ref: "#/components/responses/Problem"}
     post:
       operationId: createKey
-      summary: A new key.
+      summary: Create an API key.
       requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/NewKey"}}}}
       responses:
-        "201": {description: It was made., content: {application/json: {schema: {$ref: "#/components/schemas/FreshKey"}}}}
+        "201": {description: The resource was created., content: {application/json: {schema: {$ref: "#/components/schemas/FreshKey"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/keys/{key}:
     parameters:
       - {name: key, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
     get:
       operationId: showKey
-      summary: One key, without the key itself.
+      summary: Get an API key, without its secret.
       responses:
-        "200": {description: As it is now., content: {application/json: {schema: {$ref: "#/components/schemas/Key"}}}}
+        "200": {description: The current state of the resource., content: {application/json: {schema: {$ref: "#/components/schemas/Key"}}}}
         default: {$ref: "#/components/responses/Problem"}
     patch:
       operationId: changeKey
-      summary: Change what a key is called, and what it is for.
+      summary: Update an API key's name, permissions, rate or expiry.
       parameters:
         - $ref: "#/components/parameters/IfMatch"
       requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/KeyChange"}}}}
       responses:
-        "200": {description: As it is now., content: {application/json: {schema: {$ref: "#/components/schemas/Key"}}}}
+        "200": {description: The current state of the resource., content: {application/json: {schema: {$ref: "#/components/schemas/Key"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/keys/{key}/rotate:
     parameters:
       - {name: key, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
     post:
       operationId: rotateKey
-      summary: Another key in its place.
+      summary: Rotate an API key. The old key stays valid for `overlap_seconds`.
       parameters:
         - $ref: "#/components/parameters/IfMatch"
       requestBody: {required: false, content: {application/json: {schema: {$ref: "#/components/schemas/Rotation"}}}}
       responses:
-        "201": {description: It was made., content: {application/json: {schema: {$ref: "#/components/schemas/FreshKey"}}}}
+        "201": {description: The resource was created., content: {application/json: {schema: {$ref: "#/components/schemas/FreshKey"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/keys/{key}/revoke:
     parameters:
       - {name: key, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
     post:
       operationId: revokeKey
-      summary: End a key, at once and for good.
+      summary: Revoke an API key immediately and permanently.
       parameters:
         - $ref: "#/components/parameters/IfMatch"
       responses:
-        "200": {description: As it is now., content: {application/json: {schema: {$ref: "#/components/schemas/Key"}}}}
+        "200": {description: The current state of the resource., content: {application/json: {schema: {$ref: "#/components/schemas/Key"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/tenants/{tenant}/members:
     parameters:
       - {name: tenant, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
     get:
       operationId: listMembers
-      summary: The members of a tenant.
+      summary: List a tenant's members.
       parameters:
         - $ref: "#/components/parameters/query_limit"
         - $ref: "#/components/parameters/query_cursor"
         - $ref: "#/components/parameters/query_all"
       responses:
-        "200": {description: A page., content: {application/json: {schema: {$ref: "#/components/schemas/MemberPage"}}}}
+        "200": {description: A page of results., content: {application/json: {schema: {$ref: "#/components/schemas/MemberPage"}}}}
         default: {$ref: "#/components/responses/Problem"}
     post:
       operationId: addMember
-      summary: A new member.
+      summary: Add a member.
       requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/NewMember"}}}}
       responses:
-        "201": {description: It was made., content: {application/json: {schema: {$ref: "#/components/schemas/Member"}}}}
+        "201": {description: The resource was created., content: {application/json: {schema: {$ref: "#/components/schemas/Member"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/members/{member}:
     parameters:
       - {name: member, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
     get:
       operationId: showMember
-      summary: One member.
+      summary: Get a member.
       responses:
-        "200": {description: As it is now., content: {application/json: {schema: {$ref: "#/components/schemas/Member"}}}}
+        "200": {description: The current state of the resource., content: {application/json: {schema: {$ref: "#/components/schemas/Member"}}}}
         default: {$ref: "#/components/responses/Problem"}
     patch:
       operationId: setRole
-      summary: Let a member do more, or less.
+      summary: Change a member's role.
       parameters:
         - $ref: "#/components/parameters/IfMatch"
       requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/RoleChoice"}}}}
       responses:
-        "200": {description: As it is now., content: {application/json: {schema: {$ref: "#/components/schemas/Member"}}}}
+        "200": {description: The current state of the resource., content: {application/json: {schema: {$ref: "#/components/schemas/Member"}}}}
         default: {$ref: "#/components/responses/Problem"}
     delete:
       operationId: removeMember
-      summary: Let a member do nothing any more.
+      summary: Remove a member and revoke their tokens.
       parameters:
         - $ref: "#/components/parameters/IfMatch"
       responses:
-        "200": {description: As it is now., content: {application/json: {schema: {$ref: "#/components/schemas/Member"}}}}
+        "200": {description: The current state of the resource., content: {application/json: {schema: {$ref: "#/components/schemas/Member"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/members/{member}/tokens:
     parameters:
       - {name: member, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
     get:
       operationId: listTokens
-      summary: The tokens of a member, without the tokens themselves.
+      summary: List a member's tokens, without their secrets.
       parameters:
         - $ref: "#/components/parameters/query_limit"
         - $ref: "#/components/parameters/query_cursor"
         - $ref: "#/components/parameters/query_all"
       responses:
-        "200": {description: A page., content: {application/json: {schema: {$ref: "#/components/schemas/TokenPage"}}}}
+        "200": {description: A page of results., content: {application/json: {schema: {$ref: "#/components/schemas/TokenPage"}}}}
         default: {$ref: "#/components/responses/Problem"}
     post:
       operationId: createToken
-      summary: A new token of a member.
+      summary: Create a member token.
       requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/NewToken"}}}}
       responses:
-        "201": {description: It was made., content: {application/json: {schema: {$ref: "#/components/schemas/FreshToken"}}}}
+        "201": {description: The resource was created., content: {application/json: {schema: {$ref: "#/components/schemas/FreshToken"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/tokens/{token}:
     parameters:
       - {name: token, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
     get:
       operationId: showToken
-      summary: One token, without the token itself.
+      summary: Get a token, without its secret.
       responses:
-        "200": {description: As it is now., content: {application/json: {schema: {$ref: "#/components/schemas/Token"}}}}
+        "200": {description: The current state of the resource., content: {application/json: {schema: {$ref: "#/components/schemas/Token"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/tokens/{token}/rotate:
     parameters:
       - {name: token, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
     post:
       operationId: rotateToken
-      summary: Another token in its place.
+      summary: Rotate a token. The old token stays valid for `overlap_seconds`.
       parameters:
         - $ref: "#/components/parameters/IfMatch"
       requestBody: {required: false, content: {application/json: {schema: {$ref: "#/components/schemas/Rotation"}}}}
       responses:
-        "201": {description: It was made., content: {application/json: {schema: {$ref: "#/components/schemas/FreshToken"}}}}
+        "201": {description: The resource was created., content: {application/json: {schema: {$ref: "#/components/schemas/FreshToken"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/tokens/{token}/revoke:
     parameters:
       - {name: token, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
     post:
       operationId: revokeToken
-      summary: End a token, at once and for good.
+      summary: Revoke a token immediately and permanently.
       parameters:
         - $ref: "#/components/parameters/IfMatch"
       responses:
-        "200": {description: As it is now., content: {application/json: {schema: {$ref: "#/components/schemas/Token"}}}}
+        "200": {description: The current state of the resource., content: {application/json: {schema: {$ref: "#/components/schemas/Token"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/plans:
     get:
       operationId: listPlans
-      summary: All plans.
+      summary: List plans.
       responses:
-        "200": {description: A page., content: {application/json: {schema: {$ref: "#/components/schemas/PlanPage"}}}}
+        "200": {description: A page of results., content: {application/json: {schema: {$ref: "#/components/schemas/PlanPage"}}}}
         default: {$ref: "#/components/responses/Problem"}
     post:
       operationId: createPlan
-      summary: A new plan.
+      summary: Create a plan.
       requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/NewPlan"}}}}
       responses:
-        "201": {description: It was made., content: {application/json: {schema: {$ref: "#/components/schemas/Plan"}}}}
+        "201": {description: The resource was created., content: {application/json: {schema: {$ref: "#/components/schemas/Plan"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/plans/{plan}:
     parameters:
       - {name: plan, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
     get:
       operationId: showPlan
-      summary: One plan.
+      summary: Get a plan.
       responses:
-        "200": {description: As it is now., content: {application/json: {schema: {$ref: "#/components/schemas/Plan"}}}}
+        "200": {description: The current state of the resource., content: {application/json: {schema: {$ref: "#/components/schemas/Plan"}}}}
         default: {$ref: "#/components/responses/Problem"}
     patch:
       operationId: changePlan
-      summary: Change a plan, at once for all that have it.
+      summary: Update a plan. The change applies immediately to all tenants on it.
       parameters:
         - $ref: "#/components/parameters/IfMatch"
       requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/PlanChange"}}}}
       responses:
-        "200": {description: As it is now., content: {application/json: {schema: {$ref: "#/components/schemas/Plan"}}}}
+        "200": {description: The current state of the resource., content: {application/json: {schema: {$ref: "#/components/schemas/Plan"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/projects:
     get:
       operationId: listProjects
-      summary: The projects of a tenant, or all.
+      summary: List projects, optionally for one tenant. Members see only their own tenant's projects.
       parameters:
         - $ref: "#/components/parameters/query_limit"
         - $ref: "#/components/parameters/query_cursor"
         - $ref: "#/components/parameters/query_all"
         - $ref: "#/components/parameters/query_tenant"
       responses:
-        "200": {description: A page., content: {application/json: {schema: {$ref: "#/components/schemas/ProjectPage"}}}}
+        "200": {description: A page of results., content: {application/json: {schema: {$ref: "#/components/schemas/ProjectPage"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/tenants/{tenant}/projects:
     parameters:
       - {name: tenant, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
     post:
       operationId: createProject
-      summary: A new project.
+      summary: Create a project.
       requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/NewProject"}}}}
       responses:
-        "201": {description: It was made., content: {application/json: {schema: {$ref: "#/components/schemas/Project"}}}}
+        "201": {description: The resource was created., content: {application/json: {schema: {$ref: "#/components/schemas/Project"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/projects/{project}:
     parameters:
       - {name: project, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
     get:
       operationId: showProject
-      summary: One project.
+      summary: Get a project.
       responses:
-        "200": {description: As it is now., content: {application/json: {schema: {$ref: "#/components/schemas/Project"}}}}
+        "200": {description: The current state of the resource., content: {application/json: {schema: {$ref: "#/components/schemas/Project"}}}}
         default: {$ref: "#/components/responses/Problem"}
     patch:
       operationId: renameProject
-      summary: Call a project something else.
+      summary: Rename a project.
       parameters:
         - $ref: "#/components/parameters/IfMatch"
       requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/NewName"}}}}
       responses:
-        "200": {description: As it is now., content: {application/json: {schema: {$ref: "#/components/schemas/Project"}}}}
+        "200": {description: The current state of the resource., content: {application/json: {schema: {$ref: "#/components/schemas/Project"}}}}
         default: {$ref: "#/components/responses/Problem"}
     delete:
       operationId: deleteProject
-      summary: Delete a project, for good.
+      summary: Permanently delete a project.
       parameters:
         - $ref: "#/components/parameters/IfMatch"
       responses:
-        "200": {description: As it is now., content: {application/json: {schema: {$ref: "#/components/schemas/Project"}}}}
+        "200": {description: The current state of the resource., content: {application/json: {schema: {$ref: "#/components/schemas/Project"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/projects/{project}/settings:
     parameters:
       - {name: project, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
     get:
       operationId: showSettings
-      summary: The settings, without secrets.
+      summary: Get a project's settings, without secrets.
       responses:
-        "200": {description: As it is now., content: {application/json: {schema: {$ref: "#/components/schemas/ShownSettings"}}}}
+        "200": {description: The current state of the resource., content: {application/json: {schema: {$ref: "#/components/schemas/ShownSettings"}}}}
         default: {$ref: "#/components/responses/Problem"}
     patch:
       operationId: changeSettings
-      summary: Change settings by a merge patch.
+      summary: Update a project's settings with a merge patch.
       parameters:
         - $ref: "#/components/parameters/IfMatch"
       requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/Settings"}}}}
       responses:
-        "200": {description: As it is now., content: {application/json: {schema: {$ref: "#/components/schemas/ShownSettings"}}}}
+        "200": {description: The current state of the resource., content: {application/json: {schema: {$ref: "#/components/schemas/ShownSettings"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/projects/{project}/limits:
     parameters:
       - {name: project, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
     get:
       operationId: showLimits
-      summary: Quotas, what is used of them, and rates.
+      summary: Get a project's quotas, quota usage and rate limits.
       responses:
-        "200": {description: As it is now., content: {application/json: {schema: {$ref: "#/components/schemas/Limits"}}}}
+        "200": {description: The current state of the resource., content: {application/json: {schema: {$ref: "#/components/schemas/Limits"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/projects/{project}/filter:
     parameters:
       - {name: project, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
     get:
       operationId: showFilter
-      summary: What the request filter looks for, and what it has found since the node started.
+      summary: Get the request filter's rules and their matches since this node started.
       responses:
-        "200": {description: As it is now., content: {application/json: {schema: {$ref: "#/components/schemas/Filter"}}}}
+        "200": {description: The current state of the resource., content: {application/json: {schema: {$ref: "#/components/schemas/Filter"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/projects/{project}/usage:
     parameters:
       - {name: project, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
     get:
       operationId: showUsage
-      summary: Counters as of the ends of days, totals, and what is used now.
+      summary: Get end-of-day usage counters, totals and current usage.
       parameters:
         - $ref: "#/components/parameters/query_from"
         - $ref: "#/components/parameters/query_to"
       responses:
-        "200": {description: As it is now., content: {application/json: {schema: {$ref: "#/components/schemas/Usage"}}}}
+        "200": {description: The current state of the resource., content: {application/json: {schema: {$ref: "#/components/schemas/Usage"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/projects/{project}/players/summary:
     parameters:
       - {name: project, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
     get:
       operationId: showPlayers
-      summary: Shows the players of each day, and of the 7 and 28 days up to it.
+      summary: Get daily, 7-day and 28-day active players.
       parameters:
         - $ref: "#/components/parameters/query_from"
         - $ref: "#/components/parameters/query_to"
@@ -313,7 +313,7 @@ paths:
         - $ref: "#/components/parameters/query_format"
       responses:
         "200":
-          description: As it is now.
+          description: The current state of the resource.
           content:
             application/json: {schema: {allOf: [{$ref: "#/components/schemas/Counted"}], required: [items], properties: {items: {type: array, items: {$ref: "#/components/schemas/PlayersRow"}}}}}
             text/csv: {}
@@ -323,7 +323,7 @@ paths:
       - {name: project, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
     get:
       operationId: showRetention
-      summary: Shows how many new players came back, by `step` `day` or `week`.
+      summary: Get new player retention by day or week.
       parameters:
         - $ref: "#/components/parameters/query_from"
         - $ref: "#/components/parameters/query_to"
@@ -332,7 +332,7 @@ paths:
         - $ref: "#/components/parameters/query_format"
       responses:
         "200":
-          description: As it is now.
+          description: The current state of the resource.
           content:
             application/json: {schema: {allOf: [{$ref: "#/components/schemas/Counted"}], required: [items], properties: {items: {type: array, items: {$ref: "#/components/schemas/RetentionRow"}}}}}
             text/csv: {}
@@ -342,7 +342,7 @@ paths:
       - {name: project, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
     get:
       operationId: showActivity
-      summary: Shows scores and peaks, by `step` `day` or `hour`.
+      summary: Get submission counts and peaks by day or hour.
       parameters:
         - $ref: "#/components/parameters/query_from"
         - $ref: "#/components/parameters/query_to"
@@ -351,7 +351,7 @@ paths:
         - $ref: "#/components/parameters/query_format"
       responses:
         "200":
-          description: As it is now.
+          description: The current state of the resource.
           content:
             application/json: {schema: {allOf: [{$ref: "#/components/schemas/Counted"}], required: [items], properties: {items: {type: array, items: {$ref: "#/components/schemas/ActivityRow"}}}}}
             text/csv: {}
@@ -361,13 +361,13 @@ paths:
       - {name: project, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
     get:
       operationId: showTrends
-      summary: Shows whether the `limit` busiest leaderboards grow or are dying.
+      summary: Get the growth or decline of the `limit` busiest leaderboards.
       parameters:
         - $ref: "#/components/parameters/query_limit"
         - $ref: "#/components/parameters/query_format"
       responses:
         "200":
-          description: As it is now.
+          description: The current state of the resource.
           content:
             application/json: {schema: {allOf: [{$ref: "#/components/schemas/Counted"}], required: [items], properties: {items: {type: array, items: {$ref: "#/components/schemas/TrendsRow"}}}}}
             text/csv: {}
@@ -378,7 +378,7 @@ paths:
       - {name: leaderboard, in: path, required: true, schema: {type: string}}
     get:
       operationId: showLeaderboardActivity
-      summary: Shows the scores of one leaderboard, by `step` `day` or `hour`.
+      summary: Get a leaderboard's submission counts by day or hour.
       parameters:
         - $ref: "#/components/parameters/query_from"
         - $ref: "#/components/parameters/query_to"
@@ -387,7 +387,7 @@ paths:
         - $ref: "#/components/parameters/query_format"
       responses:
         "200":
-          description: As it is now.
+          description: The current state of the resource.
           content:
             application/json: {schema: {allOf: [{$ref: "#/components/schemas/Counted"}], required: [items], properties: {items: {type: array, items: {$ref: "#/components/schemas/LeaderboardActivityRow"}}}}}
             text/csv: {}
@@ -398,7 +398,7 @@ paths:
       - {name: leaderboard, in: path, required: true, schema: {type: string}}
     get:
       operationId: showDistributions
-      summary: Shows what it took to be among the best, day by day.
+      summary: Get a leaderboard's score percentiles for each day.
       parameters:
         - $ref: "#/components/parameters/query_from"
         - $ref: "#/components/parameters/query_to"
@@ -406,7 +406,7 @@ paths:
         - $ref: "#/components/parameters/query_format"
       responses:
         "200":
-          description: As it is now.
+          description: The current state of the resource.
           content:
             application/json: {schema: {allOf: [{$ref: "#/components/schemas/Counted"}], required: [items], properties: {items: {type: array, items: {$ref: "#/components/schemas/DistributionsRow"}}}}}
             text/csv: {}
@@ -416,7 +416,7 @@ paths:
       - {name: project, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
     get:
       operationId: showMeters
-      summary: Shows the five meters of each day; null if they were not read.
+      summary: Get the five billing meters for each day. A value is null if no reading was taken.
       parameters:
         - $ref: "#/components/parameters/query_from"
         - $ref: "#/components/parameters/query_to"
@@ -424,7 +424,7 @@ paths:
         - $ref: "#/components/parameters/query_format"
       responses:
         "200":
-          description: As it is now.
+          description: The current state of the resource.
           content:
             application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: "#/components/schemas/MetersRow"}}}}}
             text/csv: {}
@@ -434,7 +434,7 @@ paths:
       - {name: project, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
     get:
       operationId: showKeyMeters
-      summary: Shows the requests of each key and day.
+      summary: Get daily request counts per API key.
       parameters:
         - $ref: "#/components/parameters/query_from"
         - $ref: "#/components/parameters/query_to"
@@ -442,7 +442,7 @@ paths:
         - $ref: "#/components/parameters/query_format"
       responses:
         "200":
-          description: As it is now.
+          description: The current state of the resource.
           content:
             application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: "#/components/schemas/KeyMetersRow"}}}}}
             text/csv: {}
@@ -452,20 +452,20 @@ paths:
       - {name: plan, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
     get:
       operationId: listPrices
-      summary: Lists the versions of its prices.
+      summary: List a plan's price versions.
       responses:
         "200":
-          description: As it is now.
+          description: The current state of the resource.
           content:
             application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: "#/components/schemas/PriceVersion"}}}}}
         default: {$ref: "#/components/responses/Problem"}
     put:
       operationId: setPrices
-      summary: Adds a version, unless the newest says the same.
+      summary: Add a price version, unless it is identical to the latest one.
       requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/Prices"}}}}
       responses:
         "200":
-          description: As it is now.
+          description: The current state of the resource.
           content:
             application/json: {schema: {$ref: "#/components/schemas/PriceVersion"}}
         default: {$ref: "#/components/responses/Problem"}
@@ -474,11 +474,11 @@ paths:
       - {name: plan, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
     post:
       operationId: previewPrices
-      summary: Shows what its tenants would have paid last month, or in `month`.
+      summary: Preview what the plan's tenants would have paid last month, or in `month`.
       requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/Prices"}}}}
       responses:
         "200":
-          description: As it is now.
+          description: The current state of the resource.
           content:
             application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: "#/components/schemas/PreviewPricesRow"}}}}}
         default: {$ref: "#/components/responses/Problem"}
@@ -487,12 +487,12 @@ paths:
       - {name: month, in: path, required: true, schema: {type: string, pattern: "^([0-9]{4}-[0-9]{2}|current|last)$"}}
     get:
       operationId: listMonth
-      summary: Lists the statements of all tenants.
+      summary: List all tenants' statements for a month.
       parameters:
         - $ref: "#/components/parameters/query_format"
       responses:
         "200":
-          description: As it is now.
+          description: The current state of the resource.
           content:
             application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: "#/components/schemas/StatementRow"}}}}}
             text/csv: {}
@@ -502,12 +502,12 @@ paths:
       - {name: tenant, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
     get:
       operationId: listStatements
-      summary: Lists those of one, the latest first.
+      summary: List a tenant's statements, newest first.
       parameters:
         - $ref: "#/components/parameters/query_format"
       responses:
         "200":
-          description: As it is now.
+          description: The current state of the resource.
           content:
             application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: "#/components/schemas/StatementRow"}}}}}
             text/csv: {}
@@ -518,7 +518,7 @@ paths:
       - {name: month, in: path, required: true, schema: {type: string, pattern: "^([0-9]{4}-[0-9]{2}|current|last)$"}}
     get:
       operationId: showStatement
-      summary: Shows one in a `format`, or hands the days `from` to `to` over for a `customer`.
+      summary: Get a statement in a given `format`, or export a date range of usage for a `customer` of a billing provider.
       parameters:
         - $ref: "#/components/parameters/query_format"
         - $ref: "#/components/parameters/query_customer"
@@ -526,7 +526,7 @@ paths:
         - $ref: "#/components/parameters/query_to"
       responses:
         "200":
-          description: As it is now.
+          description: The current state of the resource.
           content:
             application/json: {schema: {$ref: "#/components/schemas/Statement"}}
             text/csv: {}
@@ -540,10 +540,10 @@ paths:
       - {name: month, in: path, required: true, schema: {type: string, pattern: "^([0-9]{4}-[0-9]{2}|current|last)$"}}
     post:
       operationId: verifyStatement
-      summary: Computes it again, and compares.
+      summary: Recompute a statement and compare the results.
       responses:
         "200":
-          description: As it is now.
+          description: The current state of the resource.
           content:
             application/json: {schema: {$ref: "#/components/schemas/StatementVerdict"}}
         default: {$ref: "#/components/responses/Problem"}
@@ -552,20 +552,20 @@ paths:
       - {name: tenant, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
     get:
       operationId: showBudgets
-      summary: Shows its budgets, and how much of them is used.
+      summary: Get a tenant's budgets and how much of each is used.
       responses:
         "200":
-          description: As it is now.
+          description: The current state of the resource.
           content:
             application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: "#/components/schemas/Budget"}}}}}
         default: {$ref: "#/components/responses/Problem"}
     put:
       operationId: setBudgets
-      summary: Replaces its `budgets`, each an `amount`, or a `meter` and a `quantity`.
+      summary: Replace a tenant's budgets. Each has either an `amount`, or a `meter` and a `quantity`.
       requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/Budgets"}}}}
       responses:
         "200":
-          description: As it is now.
+          description: The current state of the resource.
           content:
             application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: "#/components/schemas/Budget"}}}}}
         default: {$ref: "#/components/responses/Problem"}
@@ -574,18 +574,18 @@ paths:
       - {name: project, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
     get:
       operationId: listProjectAnomalies
-      summary: What was found unusual of a project, the newest first.
+      summary: List a project's anomalies, newest first.
       parameters:
         - $ref: "#/components/parameters/query_limit"
       responses:
-        "200": {description: All there is in one page., content: {application/json: {schema: {$ref: "#/components/schemas/AnomalyPage"}}}}
+        "200": {description: "All results, in a single page.", content: {application/json: {schema: {$ref: "#/components/schemas/AnomalyPage"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/projects/{project}/events:
     parameters:
       - {name: project, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
     get:
       operationId: listProjectEvents
-      summary: What happened in a project, the oldest first.
+      summary: List a project's events, oldest first.
       parameters:
         - $ref: "#/components/parameters/query_limit"
         - $ref: "#/components/parameters/query_cursor"
@@ -594,25 +594,25 @@ paths:
         - $ref: "#/components/parameters/query_leaderboard"
         - $ref: "#/components/parameters/query_user"
       responses:
-        "200": {description: "A page, which may be empty.", content: {application/json: {schema: {$ref: "#/components/schemas/EventPage"}}}}
+        "200": {description: "A page of events, which may be empty.", content: {application/json: {schema: {$ref: "#/components/schemas/EventPage"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/projects/{project}/endpoints:
     parameters:
       - {name: project, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
     get:
       operationId: listEndpoints
-      summary: Where a project's events are sent.
+      summary: List a project's webhook endpoints, with their status and last week's delivery counts.
       responses:
-        "200": {description: All there are., content: {application/json: {schema: {$ref: "#/components/schemas/EndpointPage"}}}}
+        "200": {description: All endpoints., content: {application/json: {schema: {$ref: "#/components/schemas/EndpointPage"}}}}
         default: {$ref: "#/components/responses/Problem"}
     post:
       operationId: createEndpoint
-      summary: Send events to an address from now on.
+      summary: Create a webhook endpoint for future events.
       parameters:
         - $ref: "#/components/parameters/IfMatch"
       requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/NewEndpoint"}}}}
       responses:
-        "201": {description: It was made., content: {application/json: {schema: {$ref: "#/components/schemas/FreshEndpoint"}}}}
+        "201": {description: The resource was created., content: {application/json: {schema: {$ref: "#/components/schemas/FreshEndpoint"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/projects/{project}/endpoints/{endpoint}:
     parameters:
@@ -620,26 +620,26 @@ paths:
       - {name: endpoint, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
     get:
       operationId: showEndpoint
-      summary: One endpoint, without its secret.
+      summary: Get an endpoint, without its secret.
       responses:
-        "200": {description: As it is now., content: {application/json: {schema: {$ref: "#/components/schemas/Endpoint"}}}}
+        "200": {description: The current state of the resource., content: {application/json: {schema: {$ref: "#/components/schemas/Endpoint"}}}}
         default: {$ref: "#/components/responses/Problem"}
     patch:
       operationId: changeEndpoint
-      summary: Change where events are sent, and which.
+      summary: Update an endpoint's URL or event selection.
       parameters:
         - $ref: "#/components/parameters/IfMatch"
       requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/EndpointChange"}}}}
       responses:
-        "200": {description: As it is now., content: {application/json: {schema: {$ref: "#/components/schemas/Endpoint"}}}}
+        "200": {description: The current state of the resource., content: {application/json: {schema: {$ref: "#/components/schemas/Endpoint"}}}}
         default: {$ref: "#/components/responses/Problem"}
     delete:
       operationId: deleteEndpoint
-      summary: Send nothing more, and forget the endpoint.
+      summary: Delete an endpoint and stop its deliveries.
       parameters:
         - $ref: "#/components/parameters/IfMatch"
       responses:
-        "200": {description: It is gone., content: {application/json: {schema: {$ref: "#/components/schemas/DeletedEndpoint"}}}}
+        "200": {description: The deletion succeeded., content: {application/json: {schema: {$ref: "#/components/schemas/DeletedEndpoint"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/projects/{project}/endpoints/{endpoint}/rotate:
     parameters:
@@ -647,12 +647,12 @@ paths:
       - {name: endpoint, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
     post:
       operationId: rotateEndpoint
-      summary: Another secret. The old one counts for a while.
+      summary: Rotate the signing secret. The old secret stays valid for `overlap_seconds`.
       parameters:
         - $ref: "#/components/parameters/IfMatch"
       requestBody: {required: false, content: {application/json: {schema: {$ref: "#/components/schemas/Rotation"}}}}
       responses:
-        "200": {description: As it is now., content: {application/json: {schema: {$ref: "#/components/schemas/FreshEndpoint"}}}}
+        "200": {description: The current state of the resource., content: {application/json: {schema: {$ref: "#/components/schemas/FreshEndpoint"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/projects/{project}/endpoints/{endpoint}/pause:
     parameters:
@@ -660,9 +660,9 @@ paths:
       - {name: endpoint, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
     post:
       operationId: pauseEndpoint
-      summary: Let events wait.
+      summary: Pause deliveries. Events are queued in the meantime.
       responses:
-        "200": {description: As it is now., content: {application/json: {schema: {$ref: "#/components/schemas/Endpoint"}}}}
+        "200": {description: The current state of the resource., content: {application/json: {schema: {$ref: "#/components/schemas/Endpoint"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/projects/{project}/endpoints/{endpoint}/resume:
     parameters:
@@ -670,10 +670,10 @@ paths:
       - {name: endpoint, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
     post:
       operationId: resumeEndpoint
-      summary: Send events again.
+      summary: Resume deliveries.
       requestBody: {required: false, content: {application/json: {schema: {$ref: "#/components/schemas/Resumption"}}}}
       responses:
-        "200": {description: As it is now., content: {application/json: {schema: {$ref: "#/components/schemas/Endpoint"}}}}
+        "200": {description: The current state of the resource., content: {application/json: {schema: {$ref: "#/components/schemas/Endpoint"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/projects/{project}/endpoints/{endpoint}/test:
     parameters:
@@ -681,10 +681,10 @@ paths:
       - {name: endpoint, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
     post:
       operationId: testEndpoint
-      summary: Send what the end of a season would say now.
+      summary: Send a test `season.closed` event with the current standings.
       requestBody: {required: false, content: {application/json: {schema: {$ref: "#/components/schemas/EndpointTest"}}}}
       responses:
-        "200": {description: It is on its way., content: {application/json: {schema: {$ref: "#/components/schemas/Delivery"}}}}
+        "200": {description: The event is queued for delivery., content: {application/json: {schema: {$ref: "#/components/schemas/Delivery"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/projects/{project}/endpoints/{endpoint}/replay:
     parameters:
@@ -692,10 +692,10 @@ paths:
       - {name: endpoint, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
     post:
       operationId: replayEvents
-      summary: Send events once more.
+      summary: Resend past events, up to about 100,000 per request.
       requestBody: {required: false, content: {application/json: {schema: {$ref: "#/components/schemas/EventReplay"}}}}
       responses:
-        "200": {description: How many there are., content: {application/json: {schema: {$ref: "#/components/schemas/ReplayedEvents"}}}}
+        "200": {description: The number of matching events. `done` is false for a dry run., content: {application/json: {schema: {$ref: "#/components/schemas/ReplayedEvents"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/projects/{project}/endpoints/{endpoint}/deliveries:
     parameters:
@@ -703,13 +703,13 @@ paths:
       - {name: endpoint, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
     get:
       operationId: listDeliveries
-      summary: What an endpoint got, the latest first.
+      summary: List an endpoint's deliveries, newest first.
       parameters:
         - $ref: "#/components/parameters/query_limit"
         - $ref: "#/components/parameters/query_cursor"
         - $ref: "#/components/parameters/query_state"
       responses:
-        "200": {description: A page., content: {application/json: {schema: {$ref: "#/components/schemas/DeliveryPage"}}}}
+        "200": {description: A page of results., content: {application/json: {schema: {$ref: "#/components/schemas/DeliveryPage"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/projects/{project}/endpoints/{endpoint}/deliveries/{event}:
     parameters:
@@ -718,9 +718,9 @@ paths:
       - {name: event, in: path, required: true, schema: {$ref: "#/components/schemas/EventID"}}
     get:
       operationId: showDelivery
-      summary: Each attempt to send an event.
+      summary: Get a delivery. `tried` lists all attempts, each with its time (`at`) and the response (`answer`).
       responses:
-        "200": {description: As it is now., content: {application/json: {schema: {$ref: "#/components/schemas/TriedDelivery"}}}}
+        "200": {description: The current state of the resource., content: {application/json: {schema: {$ref: "#/components/schemas/TriedDelivery"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/projects/{project}/endpoints/{endpoint}/deliveries/{event}/retry:
     parameters:
@@ -729,152 +729,152 @@ paths:
       - {name: event, in: path, required: true, schema: {$ref: "#/components/schemas/EventID"}}
     post:
       operationId: retryDelivery
-      summary: Send an event once more.
+      summary: Retry a delivery.
       responses:
-        "200": {description: It is on its way., content: {application/json: {schema: {$ref: "#/components/schemas/Delivery"}}}}
+        "200": {description: The event is queued for delivery., content: {application/json: {schema: {$ref: "#/components/schemas/Delivery"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/feed:
     get:
       operationId: showFeed
-      summary: How far the history is behind, and what it lacks.
+      summary: Get the event history's lag and gaps.
       responses:
-        "200": {description: As it is now., content: {application/json: {schema: {$ref: "#/components/schemas/FeedStatus"}}}}
+        "200": {description: The current state of the resource., content: {application/json: {schema: {$ref: "#/components/schemas/FeedStatus"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/anomalies:
     get:
       operationId: listAnomalies
-      summary: What was found unusual, the newest first.
+      summary: List anomalies, newest first.
       parameters:
         - $ref: "#/components/parameters/query_limit"
         - $ref: "#/components/parameters/query_tenant"
       responses:
-        "200": {description: All there is in one page., content: {application/json: {schema: {$ref: "#/components/schemas/AnomalyPage"}}}}
+        "200": {description: "All results, in a single page.", content: {application/json: {schema: {$ref: "#/components/schemas/AnomalyPage"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/cluster:
     get:
       operationId: showCluster
-      summary: A cluster as a whole.
+      summary: Get the cluster's health and a summary of its nodes, shards and logs.
       responses:
-        "200": {description: As it is now., content: {application/json: {schema: {$ref: "#/components/schemas/ClusterStatus"}}}}
+        "200": {description: The current state of the resource., content: {application/json: {schema: {$ref: "#/components/schemas/ClusterStatus"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/nodes:
     get:
       operationId: listNodes
-      summary: The nodes of a cluster.
+      summary: List the cluster's nodes.
       responses:
-        "200": {description: All there is in one page., content: {application/json: {schema: {$ref: "#/components/schemas/NodePage"}}}}
+        "200": {description: "All results, in a single page.", content: {application/json: {schema: {$ref: "#/components/schemas/NodePage"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/nodes/{node}/drain:
     parameters:
       - $ref: "#/components/parameters/path_node"
     post:
       operationId: drainNode
-      summary: Have a node own and follow nothing.
+      summary: Drain a node, so that it neither owns nor follows any shards.
       requestBody: {required: false, content: {application/json: {schema: {$ref: "#/components/schemas/DryRun"}}}}
       responses:
-        "200": {description: What was ordered., content: {application/json: {schema: {$ref: "#/components/schemas/Ordered"}}}}
+        "200": {description: The resulting orders and shard moves., content: {application/json: {schema: {$ref: "#/components/schemas/Ordered"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/nodes/{node}/resume:
     parameters:
       - $ref: "#/components/parameters/path_node"
     post:
       operationId: resumeNode
-      summary: Let a node take shards again.
+      summary: Allow a drained or removed node to take shards again.
       requestBody: {required: false, content: {application/json: {schema: {$ref: "#/components/schemas/DryRun"}}}}
       responses:
-        "200": {description: What was ordered., content: {application/json: {schema: {$ref: "#/components/schemas/Ordered"}}}}
+        "200": {description: The resulting orders and shard moves., content: {application/json: {schema: {$ref: "#/components/schemas/Ordered"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/nodes/{node}/remove:
     parameters:
       - $ref: "#/components/parameters/path_node"
     post:
       operationId: removeNode
-      summary: Forget a node that is gone.
+      summary: Remove a dead node from the cluster.
       requestBody: {required: false, content: {application/json: {schema: {$ref: "#/components/schemas/Removal"}}}}
       responses:
-        "200": {description: What was ordered., content: {application/json: {schema: {$ref: "#/components/schemas/Ordered"}}}}
+        "200": {description: The resulting orders and shard moves., content: {application/json: {schema: {$ref: "#/components/schemas/Ordered"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/shards:
     get:
       operationId: listShards
-      summary: The shards of a cluster.
+      summary: List the cluster's shards.
       responses:
-        "200": {description: All there is in one page., content: {application/json: {schema: {$ref: "#/components/schemas/ShardPage"}}}}
+        "200": {description: "All results, in a single page.", content: {application/json: {schema: {$ref: "#/components/schemas/ShardPage"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/shards/rebalance:
     post:
       operationId: rebalanceShards
-      summary: Lift all pins.
+      summary: Remove all shard pins.
       requestBody: {required: false, content: {application/json: {schema: {$ref: "#/components/schemas/DryRun"}}}}
       responses:
-        "200": {description: What was ordered., content: {application/json: {schema: {$ref: "#/components/schemas/Ordered"}}}}
+        "200": {description: The resulting orders and shard moves., content: {application/json: {schema: {$ref: "#/components/schemas/Ordered"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/shards/divide:
     post:
       operationId: divideShards
-      summary: Divide the shards into more while the cluster serves. Asked again, it says how far that is.
+      summary: Split the shards while the cluster stays online. Repeat the request to check progress.
       requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/DivisionOrder"}}}}
       responses:
-        "200": {description: How far it is., content: {application/json: {schema: {$ref: "#/components/schemas/Division"}}}}
+        "200": {description: The progress so far., content: {application/json: {schema: {$ref: "#/components/schemas/Division"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/shards/{shard}:
     parameters:
       - $ref: "#/components/parameters/path_shard"
     get:
       operationId: showShard
-      summary: One shard as each node sees it.
+      summary: Get each node's view of a shard.
       responses:
-        "200": {description: As it is now., content: {application/json: {schema: {$ref: "#/components/schemas/ShardDetail"}}}}
+        "200": {description: The current state of the resource., content: {application/json: {schema: {$ref: "#/components/schemas/ShardDetail"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/shards/{shard}/move:
     parameters:
       - $ref: "#/components/parameters/path_shard"
     post:
       operationId: moveShard
-      summary: Pin a shard to a node.
+      summary: Move a shard to a node and pin it there. Safe to retry.
       requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/ShardMove"}}}}
       responses:
-        "200": {description: What was ordered., content: {application/json: {schema: {$ref: "#/components/schemas/Ordered"}}}}
+        "200": {description: The resulting orders and shard moves., content: {application/json: {schema: {$ref: "#/components/schemas/Ordered"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/shards/{shard}/unpin:
     parameters:
       - $ref: "#/components/parameters/path_shard"
     post:
       operationId: unpinShard
-      summary: Lift a shard's pin.
+      summary: Unpin a shard, canceling any pending move.
       requestBody: {required: false, content: {application/json: {schema: {$ref: "#/components/schemas/DryRun"}}}}
       responses:
-        "200": {description: What was ordered., content: {application/json: {schema: {$ref: "#/components/schemas/Ordered"}}}}
+        "200": {description: The resulting orders and shard moves., content: {application/json: {schema: {$ref: "#/components/schemas/Ordered"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/shards/{shard}/verify:
     parameters:
       - $ref: "#/components/parameters/path_shard"
     post:
       operationId: verifyShard
-      summary: Compare what nodes have of a shard at the same record.
+      summary: Compare a shard's owner and followers at the same log record.
       responses:
-        "200": {description: What was found., content: {application/json: {schema: {$ref: "#/components/schemas/ShardComparison"}}}}
+        "200": {description: The verification results., content: {application/json: {schema: {$ref: "#/components/schemas/ShardComparison"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/shards/{shard}/quarantine:
     parameters:
       - $ref: "#/components/parameters/path_shard"
     post:
       operationId: quarantineShard
-      summary: Have nobody touch a shard.
+      summary: Quarantine a shard, which stops all work on it.
       requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/QuarantineReason"}}}}
       responses:
-        "200": {description: What was ordered., content: {application/json: {schema: {$ref: "#/components/schemas/Ordered"}}}}
+        "200": {description: The resulting orders and shard moves., content: {application/json: {schema: {$ref: "#/components/schemas/Ordered"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/shards/{shard}/release:
     parameters:
       - $ref: "#/components/parameters/path_shard"
     post:
       operationId: releaseShard
-      summary: Look at a shard's log again and take it up, or give up what the log has lost.
+      summary: Release a shard from quarantine and reread its log, optionally accepting data loss.
       requestBody: {required: false, content: {application/json: {schema: {$ref: "#/components/schemas/ShardRelease"}}}}
       responses:
         "200":
-          description: What was ordered; with `accept_loss` what is known of the loss.
+          description: The resulting orders or, with `accept_loss`, the known extent of the loss.
           content: {application/json: {schema: {oneOf: [{$ref: "#/components/schemas/Ordered"}, {$ref: "#/components/schemas/ShardLoss"}]}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/shards/{shard}/log:
@@ -882,248 +882,248 @@ paths:
       - $ref: "#/components/parameters/path_shard"
     get:
       operationId: inspectLog
-      summary: Headers of a shard's records.
+      summary: List a shard's log record headers and any problems with them.
       parameters:
         - $ref: "#/components/parameters/query_position"
         - $ref: "#/components/parameters/query_limit"
       responses:
-        "200": {description: What was read., content: {application/json: {schema: {$ref: "#/components/schemas/LogInspection"}}}}
+        "200": {description: "The record headers. A record's `number` is its sequence number within the shard, and its `position` is its offset in the log.", content: {application/json: {schema: {$ref: "#/components/schemas/LogInspection"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/log/consumers:
     get:
       operationId: listConsumers
-      summary: Who reads the log and must not miss a record.
+      summary: List the log's durable consumers.
       responses:
-        "200": {description: All there is in one page., content: {application/json: {schema: {$ref: "#/components/schemas/ConsumerPage"}}}}
+        "200": {description: "All results, in a single page.", content: {application/json: {schema: {$ref: "#/components/schemas/ConsumerPage"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/log/consumers/remove:
     post:
       operationId: removeConsumer
-      summary: Have the log forget a consumer.
+      summary: Remove a log consumer.
       requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/ConsumerRemoval"}}}}
       responses:
-        "200": {description: The consumers as they were., content: {application/json: {schema: {$ref: "#/components/schemas/RemovedConsumers"}}}}
+        "200": {description: The consumers as they were before removal. `done` is false for a dry run., content: {application/json: {schema: {$ref: "#/components/schemas/RemovedConsumers"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/checkpoints:
     get:
       operationId: listCheckpoints
-      summary: The checkpoints that nodes have.
+      summary: List the checkpoints on all nodes.
       parameters:
         - $ref: "#/components/parameters/query_shard"
       responses:
-        "200": {description: All there is in one page., content: {application/json: {schema: {$ref: "#/components/schemas/CheckpointPage"}}}}
+        "200": {description: "All results, in a single page.", content: {application/json: {schema: {$ref: "#/components/schemas/CheckpointPage"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/shards/{shard}/checkpoints/verify:
     parameters:
       - $ref: "#/components/parameters/path_shard"
     post:
       operationId: verifyCheckpoints
-      summary: Read a shard's checkpoints completely.
+      summary: Read a shard's checkpoints in full and recompute their content hashes.
       responses:
-        "200": {description: What was found., content: {application/json: {schema: {$ref: "#/components/schemas/CheckpointPage"}}}}
+        "200": {description: The verification results., content: {application/json: {schema: {$ref: "#/components/schemas/CheckpointPage"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/audit:
     get:
       operationId: listAudit
-      summary: Who changed what, the newest first.
+      summary: List audit log entries, newest first.
       parameters:
         - $ref: "#/components/parameters/query_limit"
         - $ref: "#/components/parameters/query_cursor"
         - $ref: "#/components/parameters/query_tenant"
       responses:
-        "200": {description: A page., content: {application/json: {schema: {$ref: "#/components/schemas/AuditPage"}}}}
+        "200": {description: A page of results., content: {application/json: {schema: {$ref: "#/components/schemas/AuditPage"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/tenants:
     get:
       operationId: listTenants
-      summary: All tenants.
+      summary: List tenants.
       parameters:
         - $ref: "#/components/parameters/query_limit"
         - $ref: "#/components/parameters/query_cursor"
         - $ref: "#/components/parameters/query_all"
       responses:
-        "200": {description: A page., content: {application/json: {schema: {$ref: "#/components/schemas/TenantPage"}}}}
+        "200": {description: A page of results., content: {application/json: {schema: {$ref: "#/components/schemas/TenantPage"}}}}
         default: {$ref: "#/components/responses/Problem"}
     post:
       operationId: createTenant
-      summary: A new tenant.
+      summary: Create a tenant.
       requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/NewTenant"}}}}
       responses:
-        "201": {description: It was made., content: {application/json: {schema: {$ref: "#/components/schemas/Tenant"}}}}
+        "201": {description: The resource was created., content: {application/json: {schema: {$ref: "#/components/schemas/Tenant"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/tenants/{tenant}:
     parameters:
       - {name: tenant, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
     get:
       operationId: showTenant
-      summary: One tenant.
+      summary: Get a tenant.
       responses:
-        "200": {description: As it is now., content: {application/json: {schema: {$ref: "#/components/schemas/Tenant"}}}}
+        "200": {description: The current state of the resource., content: {application/json: {schema: {$ref: "#/components/schemas/Tenant"}}}}
         default: {$ref: "#/components/responses/Problem"}
     patch:
       operationId: renameTenant
-      summary: Call a tenant something else.
+      summary: Rename a tenant.
       parameters:
         - $ref: "#/components/parameters/IfMatch"
       requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/NewName"}}}}
       responses:
-        "200": {description: As it is now., content: {application/json: {schema: {$ref: "#/components/schemas/Tenant"}}}}
+        "200": {description: The current state of the resource., content: {application/json: {schema: {$ref: "#/components/schemas/Tenant"}}}}
         default: {$ref: "#/components/responses/Problem"}
     delete:
       operationId: deleteTenant
-      summary: Delete a tenant with its projects, for good.
+      summary: Permanently delete a tenant and its projects.
       parameters:
         - $ref: "#/components/parameters/IfMatch"
       responses:
-        "200": {description: As it is now., content: {application/json: {schema: {$ref: "#/components/schemas/Tenant"}}}}
+        "200": {description: The current state of the resource., content: {application/json: {schema: {$ref: "#/components/schemas/Tenant"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/tenants/{tenant}/plan:
     parameters:
       - {name: tenant, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
     put:
       operationId: setPlan
-      summary: Give a tenant another plan.
+      summary: Change a tenant's plan.
       parameters:
         - $ref: "#/components/parameters/IfMatch"
       requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/PlanChoice"}}}}
       responses:
-        "200": {description: As it is now., content: {application/json: {schema: {$ref: "#/components/schemas/Tenant"}}}}
+        "200": {description: The current state of the resource., content: {application/json: {schema: {$ref: "#/components/schemas/Tenant"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/tenants/{tenant}/suspend:
     parameters:
       - {name: tenant, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
     post:
       operationId: suspendTenant
-      summary: Turn the requests of a tenant away.
+      summary: Suspend a tenant. Its requests are rejected, but its data is kept.
       parameters:
         - $ref: "#/components/parameters/IfMatch"
       responses:
-        "200": {description: As it is now., content: {application/json: {schema: {$ref: "#/components/schemas/Tenant"}}}}
+        "200": {description: The current state of the resource., content: {application/json: {schema: {$ref: "#/components/schemas/Tenant"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/tenants/{tenant}/resume:
     parameters:
       - {name: tenant, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
     post:
       operationId: resumeTenant
-      summary: Serve a suspended tenant again.
+      summary: Resume a suspended tenant.
       parameters:
         - $ref: "#/components/parameters/IfMatch"
       responses:
-        "200": {description: As it is now., content: {application/json: {schema: {$ref: "#/components/schemas/Tenant"}}}}
+        "200": {description: The current state of the resource., content: {application/json: {schema: {$ref: "#/components/schemas/Tenant"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/regions:
     get:
       operationId: listRegions
-      summary: The regions as this node sees them, and whether all is well between them.
+      summary: List the regions and their health, as seen from this node.
       responses:
-        "200": {description: All there is in one page., content: {application/json: {schema: {$ref: "#/components/schemas/RegionsStatus"}}}}
+        "200": {description: "All results, in a single page.", content: {application/json: {schema: {$ref: "#/components/schemas/RegionsStatus"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/regions/{region}:
     parameters:
       - $ref: "#/components/parameters/path_region"
     get:
       operationId: showRegion
-      summary: One region, what is at home there, and how far its mirror is.
+      summary: Get a region, its home rules and its mirror's lag. This takes two seconds if the region is unreachable.
       responses:
-        "200": {description: As it is now., content: {application/json: {schema: {$ref: "#/components/schemas/RegionDetail"}}}}
+        "200": {description: The current state of the resource., content: {application/json: {schema: {$ref: "#/components/schemas/RegionDetail"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/regions/{region}/leaderboards:
     parameters:
       - $ref: "#/components/parameters/path_region"
     post:
       operationId: moveLeaderboard
-      summary: Make the region the home of a leaderboard. Asked again, it says whether that is done.
+      summary: Move a leaderboard's home to this region. Repeat the request to check progress.
       requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/HomeMove"}}}}
       responses:
-        "200": {description: Whether it is there., content: {application/json: {schema: {type: object, required: [done], properties: {done: {type: boolean}}}}}}
+        "200": {description: Whether the move is complete., content: {application/json: {schema: {type: object, required: [done], properties: {done: {type: boolean}}}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/regions/{region}/promote:
     parameters:
       - $ref: "#/components/parameters/path_region"
     post:
       operationId: promoteRegion
-      summary: Take the next step of putting the mirror of a region in its place. To be asked again until it is done.
+      summary: Perform the next step of promoting a region's mirror. Repeat the request until the step is `done`.
       requestBody: {required: false, content: {application/json: {schema: {$ref: "#/components/schemas/Promotion"}}}}
       responses:
-        "200": {description: What was done or is waited for., content: {application/json: {schema: {$ref: "#/components/schemas/PromotionProgress"}}}}
+        "200": {description: The step that was performed or is pending., content: {application/json: {schema: {$ref: "#/components/schemas/PromotionProgress"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/backup:
     get:
       operationId: outlineBackup
-      summary: What there is to be backed up. Operators only, as all of this group.
+      summary: List the data to back up. All backup routes are operator-only.
       responses:
-        "200": {description: Shards and where their logs end., content: {application/json: {schema: {type: object}}}}
+        "200": {description: The shards and the end positions of their logs., content: {application/json: {schema: {type: object}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/backup/shards/{shard}:
     parameters:
       - {name: shard, in: path, required: true, schema: {type: integer, minimum: 0, maximum: 4095}}
     get:
       operationId: backUpCheckpoint
-      summary: The newest checkpoint of a shard.
+      summary: Download a shard's newest checkpoint. If the log doesn't continue from this node's checkpoint, another node's is returned.
       responses:
-        "200": {description: Pieces in frames; what goes wrong on the way is told at the end., content: {application/octet-stream: {}}}
+        "200": {description: A stream of framed checkpoint pieces. Errors during the transfer are reported at the end., content: {application/octet-stream: {}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/backup/logs/{group}:
     parameters:
       - {name: group, in: path, required: true, schema: {type: integer, minimum: 0, maximum: 63}}
     get:
       operationId: backUpRecords
-      summary: The records of a log group, up to what is durable now.
+      summary: Download a log group's records, up to the latest durable one.
       parameters:
         - $ref: "#/components/parameters/query_position"
       responses:
-        "200": {description: Records with their positions; what goes wrong on the way is told at the end., content: {application/octet-stream: {}}}
+        "200": {description: A stream of records and their positions. Errors during the transfer are reported at the end., content: {application/octet-stream: {}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/backup/control:
     get:
       operationId: backUpControl
-      summary: The dump of the control database, with keys as digests.
+      summary: Dump the control database. API keys appear only as hashes.
       responses:
-        "200": {description: Lines of JSON., content: {application/octet-stream: {}}}
+        "200": {description: Newline-delimited JSON., content: {application/octet-stream: {}}}
         default: {$ref: "#/components/responses/Problem"}
 components:
   securitySchemes:
-    operator: {type: http, scheme: bearer, description: "The operator's token, lrl_operator_…"}
-    member: {type: http, scheme: bearer, description: "A member's token, lrl_member_…, for what the role allows in the member's tenant."}
+    operator: {type: http, scheme: bearer, description: The operator token (`lrl_operator_…`).}
+    member: {type: http, scheme: bearer, description: "A member token (`lrl_member_…`), limited to the member's role and tenant."}
   parameters:
     query_limit: {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
-    query_cursor: {name: cursor, in: query, description: The next of the page before., schema: {type: string}}
+    query_cursor: {name: cursor, in: query, description: The `next` value from the previous page., schema: {type: string}}
     query_all:
       name: all
       in: query
-      description: Also what was deleted, removed or revoked, or has expired.
+      description: Whether to include deleted, removed, revoked and expired records.
       schema: {type: boolean, default: false}
-    query_since: {name: since, in: query, description: Only events from this time on., schema: {type: string, format: date-time}}
-    query_type: {name: type, in: query, description: "Only events of these types, with commas between.", schema: {type: string}}
-    query_leaderboard: {name: leaderboard, in: query, description: Only events of this leaderboard., schema: {type: string}}
-    query_user: {name: user, in: query, description: Only events about this user., schema: {type: string}}
-    query_state: {name: state, in: query, description: Only deliveries that stand so., schema: {enum: [waiting, delivered, failed]}}
+    query_since: {name: since, in: query, description: The earliest event time to include., schema: {type: string, format: date-time}}
+    query_type: {name: type, in: query, description: A comma-separated list of event types to include., schema: {type: string}}
+    query_leaderboard: {name: leaderboard, in: query, description: Filters events by leaderboard., schema: {type: string}}
+    query_user: {name: user, in: query, description: Filters events by user., schema: {type: string}}
+    query_state: {name: state, in: query, description: Filters deliveries by state., schema: {enum: [waiting, delivered, failed]}}
     query_tenant: {name: tenant, in: query, schema: {$ref: "#/components/schemas/ID"}}
-    query_from: {name: from, in: query, description: "The first day: UTC, or for analytics the project's zone. Default: 30 days of usage, 28 of analytics, 42 of retention, 1 by hours.", schema: {type: string, format: date}}
-    query_days: {name: days, in: query, description: "How many days, instead of from.", schema: {type: integer, minimum: 1, maximum: 400}}
-    query_step: {name: step, in: query, description: "hour is for activity, week for retention.", schema: {enum: [day, hour, week], default: day}}
-    query_format: {name: format, in: query, description: All but json and csv are for one statement., schema: {enum: [json, csv, html, pdf, stripe-meter, lago, cloudevents], default: json}}
-    query_customer: {name: customer, in: query, description: The tenant's id in the other service. Required for Stripe., schema: {type: string, maxLength: 200}}
-    query_to: {name: to, in: query, description: "The last day. Default: today.", schema: {type: string, format: date}}
-    query_position: {name: position, in: query, description: A place in the log. Default its beginning., schema: {type: integer, minimum: 0}}
-    query_shard: {name: shard, in: query, description: A shard's number., schema: {type: integer, minimum: 0, maximum: 65535}}
+    query_from: {name: from, in: query, description: "The first day, in UTC or, for analytics, in the project's time zone. The default range is 30 days for usage, 28 for analytics, 42 for retention and 1 for hourly data.", schema: {type: string, format: date}}
+    query_days: {name: days, in: query, description: "The number of days, as an alternative to `from`.", schema: {type: integer, minimum: 1, maximum: 400}}
+    query_step: {name: step, in: query, description: "The interval. `hour` applies only to activity, and `week` only to retention.", schema: {enum: [day, hour, week], default: day}}
+    query_format: {name: format, in: query, description: Formats other than `json` and `csv` apply only to a single statement., schema: {enum: [json, csv, html, pdf, stripe-meter, lago, cloudevents], default: json}}
+    query_customer: {name: customer, in: query, description: The tenant's customer ID at the billing provider. Required for Stripe., schema: {type: string, maxLength: 200}}
+    query_to: {name: to, in: query, description: The last day. Defaults to today., schema: {type: string, format: date}}
+    query_position: {name: position, in: query, description: The log offset to start from. Defaults to the start of the log., schema: {type: integer, minimum: 0}}
+    query_shard: {name: shard, in: query, description: The shard number., schema: {type: integer, minimum: 0, maximum: 65535}}
     path_node: {name: node, in: path, required: true, schema: {$ref: "#/components/schemas/NodeReference"}}
     path_shard: {name: shard, in: path, required: true, schema: {type: integer, minimum: 0, maximum: 65535}}
     path_region: {name: region, in: path, required: true, schema: {type: string, maxLength: 32}}
-    IfMatch: {name: If-Match, in: header, description: The ETag of the version that is to be changed., schema: {type: string}}
+    IfMatch: {name: If-Match, in: header, description: The ETag of the version to update., schema: {type: string}}
   responses:
     Problem:
-      description: It was not done.
+      description: The request failed.
       content:
         application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}
   schemas:
-    ID: {type: string, maxLength: 64, pattern: "^[a-z0-9_-]+(~redis)?$", description: "Only a project's id can end with ~redis: its keys then lie in one shard."}
+    ID: {type: string, maxLength: 64, pattern: "^[a-z0-9_-]+(~redis)?$", description: "Only a project ID can end in `~redis`, which places all of the project's Redis keys in one shard."}
     Name: {type: string, minLength: 1, maxLength: 200}
     Time: {type: string, format: date-time}
     OptionalTime: {type: [string, "null"], format: date-time}
-    Version: {type: integer, description: The revision of the last change; also in ETag.}
+    Version: {type: integer, description: The revision of the last change. Also sent in the `ETag` header.}
     Cursor: {type: [string, "null"]}
-    Count: {type: [integer, "null"], minimum: 0, description: Null is without limit.}
+    Count: {type: [integer, "null"], minimum: 0, description: Null means unlimited.}
     Counts: {type: object, additionalProperties: {type: integer}}
     Rate:
       type: [object, "null"]
@@ -1135,7 +1135,7 @@ components:
         burst: {type: integer, minimum: 1, maximum: 10000000}
     Role: {enum: [owner, admin, developer, viewer]}
     Scopes: {type: array, minItems: 1, uniqueItems: true, items: {enum: [read, write, admin]}}
-    Leaderboards: {type: [array, "null"], maxItems: 100, items: {type: string}, description: Null is for all.}
+    Leaderboards: {type: [array, "null"], maxItems: 100, items: {type: string}, description: Null means all leaderboards.}
     NewName: {type: object, additionalProperties: false, required: [name], properties: {name: {$ref: "#/components/schemas/Name"}}}
     NewTenant:
       type: object
@@ -1178,7 +1178,7 @@ components:
     Settings:
       type: object
       additionalProperties: false
-      description: In a patch null takes away, or restores the default.
+      description: In a patch, null removes a value or resets it to the default.
       properties:
         rate: {$ref: "#/components/schemas/Rate"}
         key_rate: {$ref: "#/components/schemas/Rate"}
@@ -1201,7 +1201,7 @@ components:
             issuer: {type: string, maxLength: 512}
             audience: {type: string, maxLength: 512}
             lifetime_seconds_max: {type: integer, minimum: 1, maximum: 31536000, default: 86400}
-            offline_seconds_max: {type: integer, minimum: 0, maximum: 31536000, default: 604800, description: How far back a token may date a score.}
+            offline_seconds_max: {type: integer, minimum: 0, maximum: 31536000, default: 604800, description: "The maximum offline age: how far a player token can backdate a score."}
             keys: {type: array, maxItems: 20, items: {$ref: "#/components/schemas/TokenKey"}}
             key_set_url: {type: string, format: uri, maxLength: 2000}
         authoritative_leaderboards: {type: array, maxItems: 1000, items: {type: string}}
@@ -1215,10 +1215,10 @@ components:
       additionalProperties: false
       required: [slug, leaderboard]
       properties:
-        slug: {type: string, pattern: "^[a-z0-9-]{1,64}$", description: "The page is at /b/ and this."}
+        slug: {type: string, pattern: "^[a-z0-9-]{1,64}$", description: The page is served at `/b/` followed by this slug.}
         leaderboard: {$ref: "#/components/schemas/ID"}
         title: {type: string, maxLength: 200}
-        window: {type: string, maxLength: 64, description: "all-time for the ranking without resets; by default the first window."}
+        window: {type: string, maxLength: 64, description: "The window to show, or `all-time`. Defaults to the first window."}
         rows: {type: integer, minimum: 1, maximum: 100, default: 10}
         colour: {type: string, pattern: "^#[0-9A-Fa-f]{6}$"}
         accent: {type: string, pattern: "^#[0-9A-Fa-f]{6}$"}
@@ -1229,14 +1229,14 @@ components:
       properties:
         id: {type: string, maxLength: 255}
         algorithm: {enum: [HS256, ES256]}
-        material: {type: string, maxLength: 4096, description: "Base64 of 32 bytes or more; or a public key as PEM. Secrets are not answered."}
+        material: {type: string, maxLength: 4096, description: "At least 32 base64-encoded bytes, or a PEM public key. Secrets are never returned."}
     ShownSettings:
       type: object
       required: [project, settings, hidden, version]
       properties:
         project: {$ref: "#/components/schemas/ID"}
         settings: {$ref: "#/components/schemas/Settings"}
-        hidden: {type: array, items: {type: string}, description: Paths of what is set and not shown.}
+        hidden: {type: array, items: {type: string}, description: The paths of secrets that are set but omitted from the response.}
         version: {$ref: "#/components/schemas/Version"}
     Limits:
       type: object
@@ -1301,7 +1301,7 @@ components:
         id: {$ref: "#/components/schemas/ID"}
         member: {$ref: "#/components/schemas/ID"}
         name: {$ref: "#/components/schemas/Name"}
-        hint: {type: string, description: The beginning of the token.}
+        hint: {type: string, description: The first characters of the token.}
         status: {enum: [active, replaced, expired, revoked]}
         created_at: {$ref: "#/components/schemas/Time"}
         expires_at: {$ref: "#/components/schemas/OptionalTime"}
@@ -1311,7 +1311,7 @@ components:
     FreshToken:
       allOf:
         - {$ref: "#/components/schemas/Token"}
-        - {type: object, required: [token], properties: {token: {type: string, description: "The token itself, this once."}}}
+        - {type: object, required: [token], properties: {token: {type: string, description: The secret token. It is returned only once.}}}
     NewKey:
       type: object
       additionalProperties: false
@@ -1342,7 +1342,7 @@ components:
         id: {$ref: "#/components/schemas/ID"}
         project: {$ref: "#/components/schemas/ID"}
         name: {$ref: "#/components/schemas/Name"}
-        hint: {type: string, description: The beginning of the key.}
+        hint: {type: string, description: The first characters of the key.}
         status: {enum: [active, replaced, expired, revoked]}
         scopes: {$ref: "#/components/schemas/Scopes"}
         leaderboards: {$ref: "#/components/schemas/Leaderboards"}
@@ -1358,10 +1358,10 @@ components:
         - $ref: "#/components/schemas/Key"
         - type: object
           required: [key]
-          properties: {key: {type: string, description: The key itself. It is answered this once.}}
+          properties: {key: {type: string, description: The secret key. It is returned only once.}}
     EventID: {type: string, pattern: "^evt_[A-Za-z0-9_]+$", maxLength: 200}
     EndpointTypes:
-      description: Types of events. Empty for all but scores.
+      description: The event types to send. If empty, all types are sent except score events and `top.entered`.
       type: array
       items: {type: string}
     NewEndpoint:
@@ -1373,7 +1373,7 @@ components:
         types: {$ref: "#/components/schemas/EndpointTypes"}
         leaderboards: {$ref: "#/components/schemas/Leaderboards"}
         ordered: {type: boolean, default: true}
-        top: {type: integer, minimum: 1, maximum: 1000, default: 10, description: How many first places `top.entered` is about.}
+        top: {type: integer, minimum: 1, maximum: 1000, default: 10, description: The number of top ranks that trigger `top.entered`.}
     EndpointChange:
       type: object
       additionalProperties: false
@@ -1410,7 +1410,7 @@ components:
         - $ref: "#/components/schemas/Endpoint"
         - type: object
           required: [secret]
-          properties: {secret: {type: string, pattern: "^whsec_", description: The secret itself. It is answered this once.}}
+          properties: {secret: {type: string, pattern: "^whsec_", description: The signing secret. It is returned only once.}}
     EndpointPage:
       type: object
       required: [items, next]
@@ -1424,11 +1424,11 @@ components:
     Resumption:
       type: object
       additionalProperties: false
-      properties: {skip_waiting: {type: boolean, default: false, description: What has waited is never sent.}}
+      properties: {skip_waiting: {type: boolean, default: false, description: Whether to discard queued events instead of sending them.}}
     EndpointTest:
       type: object
       additionalProperties: false
-      properties: {leaderboard: {type: string, description: Without it the first one that has seasons.}}
+      properties: {leaderboard: {type: string, description: Defaults to the first leaderboard that has seasons.}}
     EventReplay:
       type: object
       additionalProperties: false
@@ -1446,7 +1446,7 @@ components:
       type: object
       required: [status, milliseconds, problem]
       properties:
-        status: {type: [integer, "null"], description: Null if there was no answer.}
+        status: {type: [integer, "null"], description: "The HTTP status. Null if there was no response, in which case `problem` explains why."}
         milliseconds: {type: integer}
         problem: {type: [string, "null"]}
     Delivery:
@@ -1643,8 +1643,8 @@ components:
       properties:
         currency: {type: string, pattern: "^[A-Z]{3}$"}
         base: {$ref: "#/components/schemas/Amount"}
-        from: {type: string, description: "The first month, such as 2027-01."}
-        month: {type: string, description: Only in a preview.}
+        from: {type: string, description: "The first month that the prices apply to, such as 2027-01."}
+        month: {type: string, description: The month to calculate. Used only in previews.}
         issuer: {type: array, maxItems: 10, items: {type: string, maxLength: 200}}
         meters:
           type: object
@@ -1668,14 +1668,14 @@ components:
         meter: {$ref: "#/components/schemas/Meter"}
         quantity: {type: integer, minimum: 1}
         warn_at: {type: array, maxItems: 10, default: [50, 80, 100], items: {type: integer, minimum: 1, maximum: 1000}}
-        used: {type: [string, integer], readOnly: true, description: Missing for an amount if the plan has no prices.}
-        reached: {type: integer, readOnly: true, description: The highest mark that is reached. Missing if there is none.}
+        used: {type: [string, integer], readOnly: true, description: Omitted for an `amount` budget if the plan has no prices.}
+        reached: {type: integer, readOnly: true, description: The highest alert threshold reached. Omitted if none has been reached.}
     Budgets: {type: object, required: [budgets], properties: {budgets: {type: array, maxItems: 6, items: {$ref: "#/components/schemas/Budget"}}}}
     Quota:
       type: object
       additionalProperties: false
       properties:
-        soft: {type: boolean, default: false, description: Beyond the limits games go on. Only new leaderboards and keys are refused.}
+        soft: {type: boolean, default: false, description: "If true, games keep running over the limits, and only new leaderboards and keys are rejected."}
         requests_per_month: {$ref: "#/components/schemas/Count"}
         leaderboards: {$ref: "#/components/schemas/Count"}
         entries: {$ref: "#/components/schemas/Count"}
@@ -1742,12 +1742,12 @@ components:
         at: {$ref: "#/components/schemas/Time"}
         tenant: {$ref: "#/components/schemas/ID"}
         project: {$ref: "#/components/schemas/ID"}
-        key: {type: [string, "null"], description: Null if it is the project as a whole or one of its leaderboards.}
+        key: {type: [string, "null"], description: Null if the anomaly concerns the whole project or one of its leaderboards.}
         leaderboard: {type: [string, "null"], description: The leaderboard whose scores are unusual.}
         kind: {enum: [request-surge, error-share, new-country, score-outlier, top-score-share]}
         explanation: {type: string}
     NodeNumber: {type: string, pattern: "^[0-9]{1,20}$"}
-    NodeReference: {type: string, pattern: "^[A-Za-z0-9_.-]{1,64}$", description: A node's number or its name.}
+    NodeReference: {type: string, pattern: "^[A-Za-z0-9_.-]{1,64}$", description: A node ID or name.}
     DryRun: {type: object, additionalProperties: false, properties: {dry_run: {type: boolean}}}
     Removal: {type: object, additionalProperties: false, properties: {force: {type: boolean}, dry_run: {type: boolean}}}
     ShardMove: {type: object, additionalProperties: false, required: [to], properties: {to: {$ref: "#/components/schemas/NodeReference"}, dry_run: {type: boolean}}}
@@ -1756,25 +1756,25 @@ components:
       type: object
       additionalProperties: false
       properties:
-        accept_loss: {type: boolean, default: false, description: Acknowledged records that the log has lost are given up.}
-        dry_run: {type: boolean, default: false, description: "With `accept_loss`: what is known is answered, and nothing changed."}
-        last_record: {type: integer, minimum: 1, description: "With `accept_loss`, unless `dry_run`: the record that the log ends with."}
-        from_checkpoint: {type: boolean, default: false, description: "With `accept_loss`: go on from the newest checkpoint of any node, whose last record `last_record` then names."}
+        accept_loss: {type: boolean, default: false, description: Whether to abandon acknowledged records that the log has lost.}
+        dry_run: {type: boolean, default: false, description: "With `accept_loss`, reports the known loss without changing anything."}
+        last_record: {type: integer, minimum: 1, description: "The last record in the log. Required with `accept_loss`, except in a dry run."}
+        from_checkpoint: {type: boolean, default: false, description: "With `accept_loss`, recovers from the newest checkpoint on any node. `last_record` then refers to that checkpoint."}
     DivisionOrder:
       type: object
       additionalProperties: false
       required: [to]
       properties:
-        to: {type: integer, minimum: 1, maximum: 4096, description: A multiple of the present number of shards.}
+        to: {type: integer, minimum: 1, maximum: 4096, description: A multiple of the current number of shards.}
         dry_run: {type: boolean, default: false}
     Division:
       type: [object, "null"]
-      description: In the status of a cluster it is null unless shards are being divided.
+      description: The progress of resharding. Null in the cluster status unless shards are being split.
       required: [from, to, divided, done]
       properties:
-        from: {type: integer, description: "The number of shards before; equal to `to` when it is done."}
+        from: {type: integer, description: The original number of shards. Equals `to` once resharding is complete.}
         to: {type: integer}
-        divided: {type: integer, description: How many of the former shards are divided.}
+        divided: {type: integer, description: The number of original shards that have been split.}
         done: {type: boolean}
     HomeMove:
       type: object
@@ -1789,24 +1789,24 @@ components:
       properties:
         shard: {type: integer}
         done: {type: boolean}
-        last_record: {type: [integer, "null"], description: The record that the log ends with.}
+        last_record: {type: [integer, "null"], description: The last record in the log.}
         last_epoch: {type: [integer, "null"]}
-        made_from: {type: [integer, "null"], description: "The record of the checkpoint from which the shard is made again; 0: the log alone."}
-        lost_from: {type: [integer, "null"], description: The first record that is known to have been behind.}
+        made_from: {type: [integer, "null"], description: "The record number of the checkpoint from which the shard is rebuilt, or 0 if only the log is used."}
+        lost_from: {type: [integer, "null"], description: The first record known to be lost.}
         lost_to: {type: [integer, "null"]}
         ahead:
           type: array
-          description: Who has seen more than the log has.
+          description: The logs, checkpoints and gossip messages that show records beyond the end of the log.
           items:
             type: object
             required: [seen_in, node, generation, number, epoch]
             properties:
               seen_in: {enum: [log, checkpoint, gossip]}
-              node: {type: [string, "null"], description: A node's number.}
+              node: {type: [string, "null"], description: The node ID.}
               generation: {type: [integer, "null"]}
               number: {type: integer}
               epoch: {type: integer}
-        problems: {type: array, items: {type: string}, description: Why it can't be done now.}
+        problems: {type: array, items: {type: string}, description: The reasons that the loss can't be accepted now.}
         orders: {type: array, items: {$ref: "#/components/schemas/Order"}}
     Order:
       type: object
@@ -1814,7 +1814,7 @@ components:
       properties:
         kind: {enum: [pin, drain, removal, quarantine, loss]}
         shard: {type: [integer, "null"]}
-        node: {type: [string, "null"], description: A node's number.}
+        node: {type: [string, "null"], description: The node ID.}
         state: {enum: [preparing, in_force, lifted]}
         reason: {type: string}
         by: {type: string}
@@ -1830,43 +1830,43 @@ components:
           items:
             type: object
             required: [shard, from, to]
-            properties: {shard: {type: integer}, from: {type: [string, "null"], description: A node's number.}, to: {$ref: "#/components/schemas/NodeNumber"}}
+            properties: {shard: {type: integer}, from: {type: [string, "null"], description: The node ID.}, to: {$ref: "#/components/schemas/NodeNumber"}}
     Node:
       type: object
       required: [id, name, address, zone, weight, state, version, load, drained, removed, owned, followed, quarantined, problem]
       properties:
         id: {$ref: "#/components/schemas/NodeNumber"}
-        name: {type: [string, "null"], description: "What people call it: its setting node-name."}
+        name: {type: [string, "null"], description: The node's `node-name` setting.}
         address: {type: string}
         zone: {type: string}
         weight: {type: integer}
         state: {enum: [alive, suspect, dead, left]}
         version: {type: string}
-        load: {type: [integer, "null"], description: "How busy it is, in thousandths, if it says so."}
+        load: {type: [integer, "null"], description: "The node's load in thousandths, if reported."}
         drained: {type: boolean}
         removed: {type: boolean}
         owned: {type: [integer, "null"]}
         followed: {type: [integer, "null"]}
         quarantined: {type: [integer, "null"]}
-        problem: {type: [string, "null"], description: Why it does not answer.}
+        problem: {type: [string, "null"], description: The reason that the node isn't responding.}
     Shard:
       type: object
       required: [shard, state, owner, epoch, number, checkpoint, followers, pinned_to, target, reason]
       properties:
         shard: {type: integer}
         state: {enum: [owned, preparing, moving, unowned, quarantined, failed]}
-        owner: {type: [string, "null"], description: A node's number.}
+        owner: {type: [string, "null"], description: The node ID.}
         epoch: {type: [integer, "null"]}
-        number: {type: [integer, "null"], description: Of the last record.}
-        checkpoint: {type: [integer, "null"], description: The generation of the owner's newest one.}
+        number: {type: [integer, "null"], description: The number of the last record.}
+        checkpoint: {type: [integer, "null"], description: The generation of the owner's newest checkpoint.}
         followers:
           type: array
           items:
             type: object
             required: [node, number, lag]
-            properties: {node: {$ref: "#/components/schemas/NodeNumber"}, number: {type: integer}, lag: {type: integer, description: In records.}}
-        pinned_to: {type: [string, "null"], description: A node's number.}
-        target: {type: [string, "null"], description: A node's number.}
+            properties: {node: {$ref: "#/components/schemas/NodeNumber"}, number: {type: integer}, lag: {type: integer, description: "The replication lag, in records."}}
+        pinned_to: {type: [string, "null"], description: The node ID.}
+        target: {type: [string, "null"], description: The node ID.}
         reason: {type: [string, "null"]}
     ShardDetail:
       allOf:
@@ -1878,15 +1878,15 @@ components:
             memory_bytes: {type: [integer, "null"]}
             orders: {type: array, items: {$ref: "#/components/schemas/Order"}}
             orders_known: {$ref: "#/components/schemas/OrdersKnown"}
-            views: {type: array, description: What each node says of it., items: {type: object}}
-    OrdersKnown: {type: boolean, description: "False while the control database can't be read. Then no drain, removal, pin or other order is shown."}
+            views: {type: array, description: Each node's view of the shard., items: {type: object}}
+    OrdersKnown: {type: boolean, description: "False while the control database is unavailable, in which case drains, removals, pins and other orders are omitted."}
     ShardComparison:
       type: object
       required: [shard, owner, number, hash, same, followers]
       properties:
         shard: {type: integer}
         owner: {$ref: "#/components/schemas/NodeNumber"}
-        number: {type: integer, description: The record at which they were compared.}
+        number: {type: integer, description: The record at which the replicas were compared.}
         hash: {type: string}
         same: {type: boolean}
         followers:
@@ -1897,7 +1897,7 @@ components:
             properties:
               node: {$ref: "#/components/schemas/NodeNumber"}
               finding: {enum: [same, differs, unknown]}
-              differences: {type: array, items: {type: string}, description: "What differs, by name, or why nothing is known."}
+              differences: {type: array, items: {type: string}, description: "The names of the values that differ, or the reason that the comparison failed."}
     LogInspection:
       type: object
       required: [shard, items, problems, next]
@@ -1916,9 +1916,9 @@ components:
               node: {$ref: "#/components/schemas/NodeNumber"}
               incarnation: {$ref: "#/components/schemas/NodeNumber"}
               bytes: {type: integer}
-              hash: {type: string, description: The chain hash after it.}
+              hash: {type: string, description: The chain hash after this record.}
         problems: {type: array, items: {type: string}}
-        next: {type: [integer, "null"], description: The position at which it goes on.}
+        next: {type: [integer, "null"], description: The position to continue from.}
     CheckpointPage:
       type: object
       required: [items, next, unanswered]
@@ -1939,8 +1939,8 @@ components:
               leaderboards: {type: integer}
               entries: {type: integer}
               bytes: {type: integer}
-              content: {type: [string, "null"], description: "The hash of its content, if it was verified."}
-              problem: {type: [string, "null"], description: What is wrong with it.}
+              content: {type: [string, "null"], description: "The content hash, if the checkpoint was verified."}
+              problem: {type: [string, "null"], description: The problem found in the checkpoint.}
         next: {type: "null"}
         unanswered:
           type: array
@@ -1951,10 +1951,10 @@ components:
       properties:
         name: {type: string}
         log: {type: string}
-        shards: {type: [array, "null"], items: {type: integer}, description: What it reads. Null for all.}
-        unacknowledged: {type: [integer, "null"], description: Records. Null if that is not known.}
-        oldest: {type: [integer, "null"], description: A position. Nothing before it is kept for this consumer.}
-        holds_cut: {type: boolean, description: A checkpoint has records that stay in the log for its sake.}
+        shards: {type: [array, "null"], items: {type: integer}, description: "The shards that the consumer reads, or null for all."}
+        unacknowledged: {type: [integer, "null"], description: The number of unacknowledged records. Null if the consumer doesn't report its position.}
+        oldest: {type: [integer, "null"], description: "A position at or before the first unacknowledged record, or null if unknown. Nothing earlier is retained for this consumer."}
+        holds_cut: {type: boolean, description: "Whether the consumer has unacknowledged records that are already checkpointed. It alone blocks their truncation, at the latest once they are older than `cluster-log-keep`."}
     ConsumerPage:
       type: object
       required: [items, next, unanswered]
@@ -1970,7 +1970,7 @@ components:
       required: [consumer]
       properties:
         consumer: {type: string, minLength: 1, maxLength: 255}
-        log: {type: string, minLength: 1, maxLength: 255, description: The only log that is to forget it.}
+        log: {type: string, minLength: 1, maxLength: 255, description: Removes the consumer from this log only.}
         dry_run: {type: boolean}
     RemovedConsumers:
       type: object
@@ -1986,7 +1986,7 @@ components:
         healthy: {type: boolean}
         problems: {type: array, items: {type: string}}
         nodes: {type: array, items: {$ref: "#/components/schemas/Node"}}
-        shards: {type: object, description: How many there are of each state., additionalProperties: {type: integer}}
+        shards: {type: object, description: The number of shards in each state., additionalProperties: {type: integer}}
         logs:
           type: array
           items:
@@ -2009,7 +2009,7 @@ components:
           items:
             type: object
             required: [shard, from, to, state]
-            properties: {shard: {type: integer}, from: {type: [string, "null"], description: A node's number.}, to: {type: [string, "null"], description: A node's number.}, state: {enum: [moving, preparing]}}
+            properties: {shard: {type: integer}, from: {type: [string, "null"], description: The node ID.}, to: {type: [string, "null"], description: The node ID.}, state: {enum: [moving, preparing]}}
         orders: {type: array, items: {$ref: "#/components/schemas/Order"}}
     Region:
       type: object
@@ -2018,9 +2018,9 @@ components:
         name: {type: string}
         cluster: {type: string}
         state: {enum: [here, reachable, unreachable, unknown]}
-        gateway: {type: [string, "null"], description: The one that is asked first.}
-        latency_ms: {type: [number, "null"], description: How far away that one is; null if it has not answered lately.}
-        epoch: {type: [integer, "null"], description: The highest that its gateways have named.}
+        gateway: {type: [string, "null"], description: The preferred gateway.}
+        latency_ms: {type: [number, "null"], description: The one-way latency to the preferred gateway. Null if it hasn't responded recently.}
+        epoch: {type: [integer, "null"], description: The highest epoch reported by the region's gateways.}
         gateways:
           type: array
           items:
@@ -2029,7 +2029,7 @@ components:
             properties:
               address: {type: string}
               latency_ms: {type: [number, "null"]}
-              failures: {type: integer, description: "Questions without an answer, one after the other."}
+              failures: {type: integer, description: The number of consecutive requests without a response.}
               chosen: {type: boolean}
               epoch: {type: [integer, "null"]}
         log_domain: {type: [string, "null"]}
@@ -2038,44 +2038,44 @@ components:
           type: [object, "null"]
           required: [state, shards, followed, age_ms]
           properties:
-            state: {type: string, description: "ready, or why not."}
+            state: {type: string, description: "`ready`, or the reason that the mirror isn't ready."}
             shards: {type: integer}
-            followed: {type: integer, description: Of which the node has all that the mirrored log has.}
-            age_ms: {type: [number, "null"], description: How old what it has is at most; null if nothing is known of a shard.}
+            followed: {type: integer, description: The number of shards for which this node has caught up with the mirrored log.}
+            age_ms: {type: [number, "null"], description: An upper bound on the staleness of the mirrored shards. Null if any shard's staleness is unknown.}
     RegionDetail:
       allOf:
         - {$ref: "#/components/schemas/Region"}
         - type: object
           required: [default_home, rules, logs]
           properties:
-            default_home: {type: boolean, description: Whether what no rule names is at home there.}
+            default_home: {type: boolean, description: Whether this region is the home of leaderboards that match no rule.}
             rules:
               type: array
               items: {type: object, required: [project, leaderboard], properties: {project: {type: string}, leaderboard: {type: string}}}
             logs:
               type: array
-              description: Of the mirror.
+              description: The mirror's logs.
               items:
                 type: object
                 required: [group, end, origin_end, behind, problem]
                 properties:
                   group: {type: integer}
-                  end: {type: [integer, "null"], description: Behind its last record.}
+                  end: {type: [integer, "null"], description: The position after the last record.}
                   origin_end: {type: [integer, "null"]}
-                  behind: {type: [integer, "null"], description: Positions.}
+                  behind: {type: [integer, "null"], description: "The lag, in log positions."}
                   problem: {type: [string, "null"]}
     Promotion:
       type: object
       additionalProperties: false
       properties:
-        dry_run: {type: boolean, default: false, description: The next step is told and not taken.}
-        accept_loss: {type: boolean, default: false, description: "A region that can't be reached is taken for down: what its mirror lacks is lost."}
+        dry_run: {type: boolean, default: false, description: Whether to report the next step without performing it.}
+        accept_loss: {type: boolean, default: false, description: Whether to treat an unreachable region as down. Records that its mirror hasn't received are lost.}
     PromotionProgress:
       type: object
       required: [step, streams, done, logs, shards]
       properties:
         step: {enum: [seal, catch_up, note, cut, take_over, done]}
-        streams: {type: array, items: {type: string}, description: Those concerned.}
+        streams: {type: array, items: {type: string}, description: The affected streams.}
         done: {type: boolean}
         logs:
           type: array
@@ -2084,17 +2084,17 @@ components:
             required: [name, mirror, last, origin_last, origin_sealed, fenced, noted_last, loss_window_ms, noted_at]
             properties:
               name: {type: string}
-              mirror: {type: boolean, description: False once it takes records itself.}
-              last: {type: integer, description: Position of its last record.}
-              origin_last: {type: [integer, "null"], description: Null if the origin can't be reached.}
+              mirror: {type: boolean, description: False once the stream accepts writes directly.}
+              last: {type: integer, description: The position of the last record.}
+              origin_last: {type: [integer, "null"], description: Null if the origin is unreachable.}
               origin_sealed: {type: [boolean, "null"]}
-              fenced: {type: [boolean, "null"], description: "Whether the origin was sealed and the mirror complete, as was noted; null before."}
+              fenced: {type: [boolean, "null"], description: Whether the origin was sealed and the mirror complete at the `note` step. Null before that step.}
               noted_last: {type: [integer, "null"]}
-              loss_window_ms: {type: [number, "null"], description: "What was acknowledged in that time is lost; null before, or if it is not known."}
+              loss_window_ms: {type: [number, "null"], description: "The length of the period whose acknowledged writes are lost. Null before the `note` step, or if unknown."}
               noted_at: {type: [string, "null"], format: date-time}
         shards:
           type: array
-          description: "The last record of each shard, in answers of note and take_over."
+          description: The last record of each shard, returned by the `note` and `take_over` steps.
           items:
             type: object
             required: [shard, number, epoch, position, hash]
@@ -2103,11 +2103,11 @@ components:
       type: object
       required: [region, epoch, healthy, problems, refused, homes, items, next]
       properties:
-        region: {type: string, description: That of the node.}
+        region: {type: string, description: This node's region.}
         epoch: {type: integer}
         healthy: {type: boolean}
         problems: {type: array, items: {type: string}}
-        refused: {type: [string, "null"], description: Why what the file has now is not in force.}
+        refused: {type: [string, "null"], description: The reason that changes to the regions file haven't been applied.}
         homes:
           type: object
           required: [default, rules]
@@ -2115,11 +2115,11 @@ components:
             default: {type: string}
             moved:
               type: array
-              description: Leaderboards that were moved. They come before the rules.
+              description: Leaderboards that were moved. These take precedence over the rules.
               items: {type: object, required: [project, leaderboard, home, done], properties: {project: {type: string}, leaderboard: {type: string}, home: {type: string}, done: {type: boolean}}}
             rules:
               type: array
-              description: The first that matches decides.
+              description: The first matching rule applies.
               items: {type: object, required: [project, leaderboard, home], properties: {project: {type: string}, leaderboard: {type: string}, home: {type: string}}}
         items: {type: array, items: {$ref: "#/components/schemas/Region"}}
         next: {type: "null"}
@@ -2139,15 +2139,15 @@ components:
         type: {type: string}
         timestamp: {$ref: "#/components/schemas/Time"}
         data: {type: object, required: [leaderboard], properties: {leaderboard: {type: string}, user: {type: string}}}
-    EventPage: {type: object, required: [items, next, more], properties: {items: {type: array, items: {$ref: "#/components/schemas/Event"}}, next: {type: string, description: "For later events, also if there are none yet."}, more: {type: boolean}}}
+    EventPage: {type: object, required: [items, next, more], properties: {items: {type: array, items: {$ref: "#/components/schemas/Event"}}, next: {type: string, description: The cursor for later events. It is present even if there are none yet.}, more: {type: boolean}}}
     FeedStatus:
       type: object
       required: [waiting_bytes, held_bytes_max, waiting_records, problem, gaps]
       properties:
-        waiting_bytes: {type: [integer, "null"], description: Size of the records that the history hasn't taken. Null in a cluster.}
-        held_bytes_max: {type: [integer, "null"], description: Beyond it the history loses events. Null in a cluster.}
-        waiting_records: {type: [integer, "null"], description: How many records of a cluster the history hasn't taken. Null on a standalone node.}
-        problem: {type: [string, "null"], description: Why the history doesn't go on.}
+        waiting_bytes: {type: [integer, "null"], description: The size of the records not yet written to the history. Null in a cluster.}
+        held_bytes_max: {type: [integer, "null"], description: The backlog size beyond which the history loses events. Null in a cluster.}
+        waiting_records: {type: [integer, "null"], description: The number of a cluster's records not yet written to the history. Null on a standalone node.}
+        problem: {type: [string, "null"], description: The reason that the history is stalled.}
         gaps:
           type: array
           items:

@@ -2,8 +2,8 @@ openapi: 3.1.0
 info:
   title: Laurel
   version: "1"
-  summary: Leaderboards that answer exactly and at once, and keep what they acknowledged.
-  description: The guide is http-api.md; errors.md explains every error code.
+  summary: Real-time leaderboards with exact ranks and durable writes.
+  description: See reference/http-api.md for examples and reference/errors.md for error codes.
   license:
     name: Apache-2.0
     identifier: Apache-2.0
@@ -16,25 +16,25 @@ paths:
   /healthz:
     get:
       operationId: health
-      summary: Whether the process lives and isn't stuck.
+      summary: Check that the process is alive and isn't stuck.
       security: []
       responses:
-        "200": {description: It lives., content: {application/json: {schema: {$ref: "#/components/schemas/Status"}}}}
+        "200": {description: The process is healthy., content: {application/json: {schema: {$ref: "#/components/schemas/Status"}}}}
         "503": {$ref: "#/components/responses/Problem"}
         default: {$ref: "#/components/responses/Problem"}
   /readyz:
     get:
       operationId: readiness
-      summary: Whether the node serves.
+      summary: Check that the node is ready for requests.
       security: []
       responses:
-        "200": {description: It serves., content: {application/json: {schema: {$ref: "#/components/schemas/Status"}}}}
+        "200": {description: The node is ready., content: {application/json: {schema: {$ref: "#/components/schemas/Status"}}}}
         "503": {$ref: "#/components/responses/Problem"}
         default: {$ref: "#/components/responses/Problem"}
   /v1/scores/update:
     post:
       operationId: submitScores
-      summary: Enter one score, or many.
+      summary: Submit a score or a batch of scores.
       parameters:
         - $ref: "#/components/parameters/IdempotencyKey"
         - $ref: "#/components/parameters/IdempotencyAge"
@@ -54,9 +54,9 @@ paths:
             example: {leaderboard: career, user: jamesle01, score: 18.5, at: "1996-04-21T00:00:00Z"}
       responses:
         "200":
-          description: What became of the score; or of each, in the same order.
+          description: The result of the submission. For a batch, one result per score, in request order.
           headers:
-            Idempotency-Replayed: {description: "true if the answer is that to an earlier request.", schema: {type: string}}
+            Idempotency-Replayed: {description: Set to true if this is the stored response to an earlier request., schema: {type: string}}
           content:
             application/json:
               schema:
@@ -75,10 +75,8 @@ paths:
   /v1/scores/atomic:
     post:
       operationId: submitAtomically
-      summary: Enter several scores, all or none.
-      description: >-
-        They may be for 16 leaderboards, of which one may have a tournament, and for each user once in a leaderboard.
-        If a score is refused, its error is the answer, and errors names the element.
+      summary: Submit several scores atomically.
+      description: Either all scores are applied or none are. A request can span 16 leaderboards, at most one of which has a tournament, and can include each user once per leaderboard. If a score is rejected, the response is its error, and `errors` identifies the item.
       parameters:
         - $ref: "#/components/parameters/IdempotencyKey"
         - $ref: "#/components/parameters/IdempotencyAge"
@@ -95,7 +93,7 @@ paths:
                 updates: {type: array, minItems: 1, maxItems: 100, items: {$ref: "#/components/schemas/Submission"}}
       responses:
         "200":
-          description: What became of each score, in the same order.
+          description: One result per score, in request order.
           content:
             application/json:
               schema:
@@ -107,10 +105,8 @@ paths:
   /v1/scores/bulk:
     post:
       operationId: uploadScores
-      summary: Enter any number of scores, one a line.
-      description: >-
-        With an Idempotency-Key the upload has a name and can be taken up again; with Accept application/x-ndjson the
-        answer is a stream of progress lines that ends with the summary.
+      summary: Upload any number of scores, one per line.
+      description: "Send an `Idempotency-Key` to make the upload resumable. With `Accept: application/x-ndjson`, the response is a stream of progress lines followed by a summary."
       parameters:
         - $ref: "#/components/parameters/IdempotencyKey"
         - $ref: "#/components/parameters/query_from_line"
@@ -120,22 +116,22 @@ paths:
         required: true
         content:
           application/x-ndjson:
-            schema: {type: string, description: "A Submission on each line, blank lines aside; or one array of them."}
+            schema: {type: string, description: "One Submission per line, or a single array of them. Blank lines are ignored."}
           text/csv:
-            schema: {type: string, description: "A row with the names of the columns, among them user and score, and a submission in each row behind it."}
+            schema: {type: string, description: "A header row that includes `user` and `score`, followed by one submission per row."}
       responses:
         "200":
-          description: The upload was read to its end.
+          description: The entire upload was read.
           content:
             application/json: {schema: {$ref: "#/components/schemas/UploadSummary"}}
             application/x-ndjson:
               schema:
-                description: One a line, the summary last.
+                description: One object per line, ending with the summary.
                 oneOf:
                   - {$ref: "#/components/schemas/UploadProgress", not: {required: [lines]}}
                   - $ref: "#/components/schemas/UploadSummary"
         default:
-          description: The upload could not go on; the document has resume_from_line.
+          description: The upload was interrupted. Continue from `resume_from_line`.
           content:
             application/problem+json: {schema: {$ref: "#/components/schemas/UploadProblem"}}
   /v1/leaderboards:
@@ -151,11 +147,11 @@ paths:
             schema: {$ref: "#/components/schemas/NewLeaderboard"}
       responses:
         "200":
-          description: With dry_run, the leaderboard as it would be.
+          description: With `dry_run`, the leaderboard that would be created.
           content:
             application/json: {schema: {$ref: "#/components/schemas/Leaderboard"}}
         "201":
-          description: It was created.
+          description: The leaderboard was created.
           headers:
             Location: {schema: {type: string}}
             ETag: {schema: {type: string}}
@@ -164,13 +160,13 @@ paths:
         default: {$ref: "#/components/responses/Problem"}
     get:
       operationId: listLeaderboards
-      summary: The project's leaderboards in the order of their ids.
+      summary: List the project's leaderboards, ordered by ID.
       parameters:
         - $ref: "#/components/parameters/query_limit"
         - $ref: "#/components/parameters/query_cursor"
       responses:
         "200":
-          description: A page of them.
+          description: A page of results.
           content:
             application/json:
               schema:
@@ -185,16 +181,16 @@ paths:
       - $ref: "#/components/parameters/id"
     get:
       operationId: describeLeaderboard
-      summary: A leaderboard's definition and what is known of it.
+      summary: Get a leaderboard's definition and status.
       parameters:
-        - {name: If-None-Match, in: header, description: ETags of descriptions that are known., schema: {type: string}}
+        - {name: If-None-Match, in: header, description: The ETags of responses that you have cached., schema: {type: string}}
       responses:
         "200": {$ref: "#/components/responses/Leaderboard"}
-        "304": {description: Nothing has changed since.}
+        "304": {description: The leaderboard hasn't changed.}
         default: {$ref: "#/components/responses/Problem"}
     patch:
       operationId: changeLeaderboard
-      summary: Change a leaderboard's definition by a merge patch (RFC 7396).
+      summary: Update a leaderboard's definition with a merge patch (RFC 7396).
       parameters:
         - $ref: "#/components/parameters/IfMatch"
       requestBody:
@@ -207,18 +203,18 @@ paths:
         default: {$ref: "#/components/responses/Problem"}
     delete:
       operationId: deleteLeaderboard
-      summary: Delete a leaderboard with all of its entries.
+      summary: Delete a leaderboard and all of its entries.
       parameters:
         - $ref: "#/components/parameters/IfMatch"
       responses:
-        "204": {description: It is gone.}
+        "204": {description: The deletion succeeded.}
         default: {$ref: "#/components/responses/Problem"}
   /v1/leaderboards/{id}/top:
     parameters:
       - $ref: "#/components/parameters/id"
     get:
       operationId: top
-      summary: A page of a ranking, by default its first.
+      summary: Get a page of a ranking, starting at the top by default.
       parameters:
         - $ref: "#/components/parameters/query_limit"
         - $ref: "#/components/parameters/query_cursor"
@@ -244,7 +240,7 @@ paths:
       - $ref: "#/components/parameters/user"
     get:
       operationId: rank
-      summary: A user's place.
+      summary: Get a user's rank.
       parameters:
         - $ref: "#/components/parameters/query_at"
         - $ref: "#/components/parameters/query_since"
@@ -259,7 +255,7 @@ paths:
         - $ref: "#/components/parameters/query_at_least"
       responses:
         "200":
-          description: The user's entry in its place.
+          description: The user's entry and rank.
           content:
             application/json:
               schema:
@@ -270,7 +266,7 @@ paths:
                     required: [percentile]
                     properties:
                       percentile: {type: number, minimum: 0, maximum: 100}
-                      moved_since: {type: [string, "null"], format: date-time, description: "With since: the time of the snapshot."}
+                      moved_since: {type: [string, "null"], format: date-time, description: The time of the snapshot used for `since`.}
         default: {$ref: "#/components/responses/Problem"}
   /v1/leaderboards/{id}/around/{user}:
     parameters:
@@ -278,7 +274,7 @@ paths:
       - $ref: "#/components/parameters/user"
     get:
       operationId: around
-      summary: A user and those next to it.
+      summary: Get the entries around a user.
       parameters:
         - $ref: "#/components/parameters/query_radius"
         - $ref: "#/components/parameters/query_at"
@@ -299,7 +295,7 @@ paths:
       - $ref: "#/components/parameters/id"
     post:
       operationId: ranks
-      summary: The places of many users.
+      summary: Get the ranks of several users, such as a player's friends.
       parameters:
         - $ref: "#/components/parameters/query_at"
         - $ref: "#/components/parameters/query_window"
@@ -324,7 +320,7 @@ paths:
                 users: {type: array, maxItems: 500, items: {$ref: "#/components/schemas/User"}}
       responses:
         "200":
-          description: The entries of those that have one, in the order asked, and the others.
+          description: The users' entries in request order, and a list of the users who have no entry.
           content:
             application/json:
               schema:
@@ -344,21 +340,21 @@ paths:
       operationId: removeEntry
       summary: Remove a user from all rankings of a leaderboard.
       responses:
-        "204": {description: It is gone.}
+        "204": {description: The deletion succeeded.}
         default: {$ref: "#/components/responses/Problem"}
   /v1/leaderboards/{id}/seasons:
     parameters:
       - $ref: "#/components/parameters/id"
     get:
       operationId: listSeasons
-      summary: The seasons of a leaderboard's windows, of each window the latest first.
+      summary: List the seasons of each window, newest first.
       parameters:
         - $ref: "#/components/parameters/query_window"
         - $ref: "#/components/parameters/query_limit"
         - $ref: "#/components/parameters/query_cursor"
       responses:
         "200":
-          description: A page of them.
+          description: A page of results.
           content:
             application/json:
               schema:
@@ -374,19 +370,19 @@ paths:
       - $ref: "#/components/parameters/id"
     post:
       operationId: endSeason
-      summary: End the running season of a window now, and return it. The next score begins another one.
+      summary: End a window's current season now. The next score starts a new season.
       parameters:
         - $ref: "#/components/parameters/query_window"
         - $ref: "#/components/parameters/query_season"
       responses:
-        "200": {description: The season with its end., content: {application/json: {schema: {$ref: "#/components/schemas/Season"}}}}
+        "200": {description: The season that was ended., content: {application/json: {schema: {$ref: "#/components/schemas/Season"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/leaderboards/{id}/live:
     parameters:
       - $ref: "#/components/parameters/id"
     get:
       operationId: watchLeaderboard
-      summary: A page of a ranking whenever it has changed, as server-sent events.
+      summary: Stream a page of a ranking as server-sent events, with an update whenever it changes.
       security: [{apiKey: []}, {bearer: []}, {ticket: []}]
       parameters:
         - $ref: "#/components/parameters/query_window"
@@ -408,7 +404,7 @@ paths:
   /v1/live:
     get:
       operationId: watchLeaderboards
-      summary: Pages of up to 20 rankings over one connection.
+      summary: Stream up to 20 rankings over one connection.
       security: [{apiKey: []}, {bearer: []}, {ticket: []}]
       parameters:
         - $ref: "#/components/parameters/query_window"
@@ -430,10 +426,10 @@ paths:
   /v1/live/tickets:
     post:
       operationId: makeTicket
-      summary: A ticket that stands for the request's key or token in the address of one stream, for a minute.
+      summary: Create a ticket to use in one stream's URL instead of your key or token. It is valid for a minute.
       responses:
         "201":
-          description: It was made.
+          description: The resource was created.
           content:
             application/json:
               schema:
@@ -445,10 +441,10 @@ paths:
         default: {$ref: "#/components/responses/Problem"}
   /b/{slug}/live:
     parameters:
-      - {name: slug, in: path, required: true, description: The last part of the address of a public page., schema: {type: string}}
+      - {name: slug, in: path, required: true, description: The last segment of the public page's URL., schema: {type: string}}
     get:
       operationId: watchPublicBoard
-      summary: What a public page follows.
+      summary: Stream the ranking shown on a public page.
       security: []
       parameters:
         - $ref: "#/components/parameters/query_limit"
@@ -461,13 +457,13 @@ paths:
       - $ref: "#/components/parameters/id"
     get:
       operationId: listHidden
-      summary: The users whom others don't see, in the order of their names.
+      summary: List a leaderboard's hidden users, ordered by name.
       parameters:
         - $ref: "#/components/parameters/query_limit"
         - $ref: "#/components/parameters/query_cursor"
       responses:
         "200":
-          description: A page of them.
+          description: A page of results.
           content:
             application/json:
               schema:
@@ -483,28 +479,28 @@ paths:
       - $ref: "#/components/parameters/user"
     put:
       operationId: hideUser
-      summary: Hide a user from all others, in every ranking of the leaderboard.
+      summary: Hide a user from other players in every ranking of a leaderboard (a shadow ban).
       responses:
-        "204": {description: Nobody else sees them.}
+        "204": {description: The user is hidden from other players.}
         default: {$ref: "#/components/responses/Problem"}
     delete:
       operationId: showUser
-      summary: Show a hidden user again, exactly where they were.
+      summary: Unhide a user, with their entries intact.
       responses:
-        "204": {description: Everyone sees them.}
+        "204": {description: The user is visible again.}
         default: {$ref: "#/components/responses/Problem"}
   /v1/leaderboards/{id}/rules:
     parameters:
       - $ref: "#/components/parameters/id"
     get:
       operationId: getRules
-      summary: The rules that find suspicious scores.
+      summary: Get the rules that flag suspicious scores for review.
       responses:
         "200": {description: The rules., content: {application/json: {schema: {$ref: "#/components/schemas/Rules"}}}}
         default: {$ref: "#/components/responses/Problem"}
     put:
       operationId: setRules
-      summary: Replace the rules. They count for scores from now on. A plain sorted set can have none.
+      summary: Replace the review rules. They apply to new scores only. Plain sorted sets can't have rules.
       requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/Rules"}}}}
       responses:
         "200": {description: The rules., content: {application/json: {schema: {$ref: "#/components/schemas/Rules"}}}}
@@ -514,21 +510,21 @@ paths:
       - $ref: "#/components/parameters/id"
     post:
       operationId: tryRules
-      summary: Say whom rules would have found in the events that are kept. Changes nothing.
+      summary: Test rules against the event history to see which players they would flag. This changes nothing.
       parameters:
         - $ref: "#/components/parameters/query_since"
       requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/Rules"}}}}
       responses:
         "200":
-          description: Up to about 100 players, the earliest first.
+          description: Up to about 100 flagged players, earliest first.
           content:
             application/json:
               schema:
                 type: object
                 required: [checked, complete, found]
                 properties:
-                  checked: {type: integer, description: How many scores were looked at.}
-                  complete: {type: boolean, description: Whether those were all.}
+                  checked: {type: integer, description: The number of scores checked.}
+                  complete: {type: boolean, description: Whether all scores were checked.}
                   found: {type: array, items: {$ref: "#/components/schemas/Finding"}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/leaderboards/{id}/replays:
@@ -536,10 +532,10 @@ paths:
       - $ref: "#/components/parameters/id"
     get:
       operationId: listReplays
-      summary: The ranking of the same scores by other rules, if there is one.
+      summary: List a leaderboard's replays. A replay re-ranks the same scores under different rules.
       responses:
         "200":
-          description: None or one.
+          description: A list with at most one replay.
           content:
             application/json:
               schema:
@@ -550,21 +546,21 @@ paths:
         default: {$ref: "#/components/responses/Problem"}
     post:
       operationId: startReplay
-      summary: Rank all earlier scores again by other rules, beside the leaderboard. A former replay is forgotten.
+      summary: Start re-ranking past scores under different rules, without affecting the live leaderboard. This replaces any previous replay.
       requestBody:
         required: true
         content:
           application/json:
             schema:
               type: object
-              description: A merge patch of the definition, with two members of its own.
+              description: A merge patch for the definition, with the additional fields `without_users` and `until`.
               allOf: [{$ref: "#/components/schemas/Definition"}]
               properties:
                 without_users: {type: array, maxItems: 1000, items: {$ref: "#/components/schemas/User"}}
                 until: {type: string, format: date-time}
       responses:
         "201":
-          description: It has begun.
+          description: The replay has started.
           headers:
             Location: {schema: {type: string}}
           content:
@@ -576,15 +572,15 @@ paths:
       - $ref: "#/components/parameters/replay"
     get:
       operationId: getReplay
-      summary: How far it is, and who would move.
+      summary: Get a replay's progress and the rank changes that it would cause.
       responses:
         "200": {description: The replay., content: {application/json: {schema: {$ref: "#/components/schemas/Replay"}}}}
         default: {$ref: "#/components/responses/Problem"}
     delete:
       operationId: dropReplay
-      summary: Forget the ranking that players don't see.
+      summary: Discard the inactive ranking, which players don't see.
       responses:
-        "204": {description: It is gone.}
+        "204": {description: The deletion succeeded.}
         default: {$ref: "#/components/responses/Problem"}
   /v1/leaderboards/{id}/replays/{replay}/adopt:
     parameters:
@@ -592,7 +588,7 @@ paths:
       - $ref: "#/components/parameters/replay"
     post:
       operationId: adoptReplay
-      summary: Let the new rules hold, soon and from one moment to the next. Can be repeated.
+      summary: Adopt the replay's rules and ranking. The switch is atomic and happens shortly afterwards. Safe to retry.
       responses:
         "200": {description: The replay., content: {application/json: {schema: {$ref: "#/components/schemas/Replay"}}}}
         default: {$ref: "#/components/responses/Problem"}
@@ -602,14 +598,14 @@ paths:
       - $ref: "#/components/parameters/replay"
     post:
       operationId: undoReplay
-      summary: Let the former rules hold again. Can be repeated.
+      summary: Switch back to the previous rules. Safe to retry.
       responses:
         "200": {description: The replay., content: {application/json: {schema: {$ref: "#/components/schemas/Replay"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/reviews:
     get:
       operationId: listReviews
-      summary: Suspicious scores, the latest first.
+      summary: List the scores flagged for review, newest first.
       parameters:
         - $ref: "#/components/parameters/query_limit"
         - $ref: "#/components/parameters/query_cursor"
@@ -618,7 +614,7 @@ paths:
         - $ref: "#/components/parameters/query_user"
       responses:
         "200":
-          description: A page of them.
+          description: A page of results.
           content:
             application/json:
               schema:
@@ -633,7 +629,7 @@ paths:
       - $ref: "#/components/parameters/id"
     post:
       operationId: decideReview
-      summary: Keep a score, hide the player, or take the decision back.
+      summary: Resolve a review by keeping the score or hiding the player, or undo the decision.
       requestBody:
         required: true
         content:
@@ -645,18 +641,18 @@ paths:
                 decision: {enum: [keep, hide, reopen]}
                 note: {type: string, maxLength: 1000}
       responses:
-        "200": {description: The review as it is now., content: {application/json: {schema: {$ref: "#/components/schemas/Review"}}}}
+        "200": {description: The updated review., content: {application/json: {schema: {$ref: "#/components/schemas/Review"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/hidden:
     get:
       operationId: listHiddenEverywhere
-      summary: The users who are hidden on all leaderboards of the project, in the order of their names.
+      summary: List the users who are hidden across the project, ordered by name.
       parameters:
         - $ref: "#/components/parameters/query_limit"
         - $ref: "#/components/parameters/query_cursor"
       responses:
         "200":
-          description: A page of them.
+          description: A page of results.
           content:
             application/json:
               schema:
@@ -671,42 +667,42 @@ paths:
       - $ref: "#/components/parameters/user"
     put:
       operationId: hideUserEverywhere
-      summary: Hide a user on all leaderboards of the project, those to come included.
-      description: After an error, repeat it. Up to 10,000 users.
+      summary: Hide a user on all current and future leaderboards of the project.
+      description: Retry if the request fails. A project can hide up to 10,000 users.
       responses:
-        "204": {description: Nobody else sees them.}
+        "204": {description: The user is hidden from other players.}
         default: {$ref: "#/components/responses/Problem"}
     delete:
       operationId: showUserEverywhere
-      summary: Show such a user again, except on leaderboards that hide them by themselves.
+      summary: Unhide a user across the project. They stay hidden on leaderboards where they were hidden individually.
       responses:
-        "204": {description: Done.}
+        "204": {description: The user is no longer hidden across the project.}
         default: {$ref: "#/components/responses/Problem"}
   /v1/users/{user}:
     parameters:
       - $ref: "#/components/parameters/user"
     delete:
       operationId: eraseUser
-      summary: Erase a person from all leaderboards and sorted sets, past seasons included, and from the events.
-      description: One request looks at 5000 leaderboards. If next isn't null, repeat it with that cursor. After an error, begin again.
+      summary: Erase a user from all leaderboards, past seasons, sorted sets and events.
+      description: Each request processes up to 5000 leaderboards. Repeat it with `next` as the cursor until `next` is null. After an error, start over.
       parameters:
         - $ref: "#/components/parameters/query_cursor"
       responses:
         "200":
-          description: How far it is.
+          description: The progress so far.
           content:
             application/json:
               schema:
                 type: object
                 required: [leaderboards, next]
                 properties:
-                  leaderboards: {type: integer, minimum: 0, description: How many of those that this request looked at had the person.}
-                  next: {type: [string, "null"], description: Null if the person is erased.}
+                  leaderboards: {type: integer, minimum: 0, description: The number of leaderboards in which this request found the user.}
+                  next: {type: [string, "null"], description: "The cursor for the next request, or null when the erasure is complete."}
         default: {$ref: "#/components/responses/Problem"}
   /v1/events:
     get:
       operationId: listEvents
-      summary: What happened in the project, the oldest first.
+      summary: List the project's events, oldest first.
       parameters:
         - $ref: "#/components/parameters/query_limit"
         - $ref: "#/components/parameters/query_cursor"
@@ -716,7 +712,7 @@ paths:
         - $ref: "#/components/parameters/query_user"
       responses:
         "200":
-          description: A page of them, which may be empty.
+          description: A page of events, which may be empty.
           content:
             application/json:
               schema:
@@ -724,13 +720,13 @@ paths:
                 required: [events, next, more]
                 properties:
                   events: {type: array, items: {$ref: "#/components/schemas/Event"}}
-                  next: {type: string, description: "The cursor for later events, also if there are none yet."}
-                  more: {type: boolean, description: Whether there may be more at once.}
+                  next: {type: string, description: The cursor for later events. It is present even if there are none yet.}
+                  more: {type: boolean, description: Whether more events may be available immediately.}
         default: {$ref: "#/components/responses/Problem"}
   /v1/events/export:
     get:
       operationId: exportEvents
-      summary: All events at once, the oldest first.
+      summary: Export all events, oldest first.
       parameters:
         - $ref: "#/components/parameters/query_format"
         - $ref: "#/components/parameters/query_since"
@@ -739,7 +735,7 @@ paths:
         - $ref: "#/components/parameters/query_user"
       responses:
         "200":
-          description: Sent while it is read. If the connection closes before the end, something is missing.
+          description: A streamed response. If the connection closes early, the export is incomplete.
           content:
             application/x-ndjson: {schema: {$ref: "#/components/schemas/Event"}}
             text/csv: {schema: {type: string}}
@@ -749,7 +745,7 @@ paths:
       - $ref: "#/components/parameters/id"
     get:
       operationId: distribution
-      summary: The scores that it takes to be among the best 1 %, 5 %, 10 %, 15 % and so on up to 100 %.
+      summary: Get the scores needed to reach the top 1%, 5%, 10%, 15% and so on up to 100%.
       parameters:
         - $ref: "#/components/parameters/query_window"
         - $ref: "#/components/parameters/query_season"
@@ -761,7 +757,7 @@ paths:
         - $ref: "#/components/parameters/query_at_least"
       responses:
         "200":
-          description: A mark for each percentage, the best first; none if the ranking is empty.
+          description: One threshold per percentage, best first. An empty ranking has none.
           content:
             application/json:
               schema:
@@ -777,7 +773,7 @@ paths:
       - $ref: "#/components/parameters/id"
     get:
       operationId: placeOfScore
-      summary: Where a score would be if a new user submitted it, and who is around it.
+      summary: Get the rank that a new user would have with a given score, and the entries around it.
       parameters:
         - $ref: "#/components/parameters/query_score"
         - $ref: "#/components/parameters/query_radius"
@@ -791,14 +787,14 @@ paths:
         - $ref: "#/components/parameters/query_stale_if_error_ms"
         - $ref: "#/components/parameters/query_at_least"
       responses:
-        "200": {description: "Its place.", content: {application/json: {schema: {$ref: "#/components/schemas/ScorePlace"}}}}
+        "200": {description: The score's hypothetical rank., content: {application/json: {schema: {$ref: "#/components/schemas/ScorePlace"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/leaderboards/{id}/range:
     parameters:
       - $ref: "#/components/parameters/id"
     get:
       operationId: range
-      summary: The entries between two scores.
+      summary: List the entries in a score range.
       parameters:
         - $ref: "#/components/parameters/query_min_score"
         - $ref: "#/components/parameters/query_max_score"
@@ -814,14 +810,14 @@ paths:
         - $ref: "#/components/parameters/query_stale_if_error_ms"
         - $ref: "#/components/parameters/query_at_least"
       responses:
-        "200": {description: "A page of them, the best first.", content: {application/json: {schema: {$ref: "#/components/schemas/Range"}}}}
+        "200": {description: "A page of entries, best first.", content: {application/json: {schema: {$ref: "#/components/schemas/Range"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/leaderboards/{id}/histogram:
     parameters:
       - $ref: "#/components/parameters/id"
     get:
       operationId: histogram
-      summary: How many entries there are in buckets of one width.
+      summary: Get a histogram of scores, with buckets of equal width.
       parameters:
         - $ref: "#/components/parameters/query_buckets"
         - $ref: "#/components/parameters/query_min_score"
@@ -835,14 +831,14 @@ paths:
         - $ref: "#/components/parameters/query_stale_if_error_ms"
         - $ref: "#/components/parameters/query_at_least"
       responses:
-        "200": {description: "The buckets, the least scores first.", content: {application/json: {schema: {$ref: "#/components/schemas/Histogram"}}}}
+        "200": {description: "The buckets, lowest scores first.", content: {application/json: {schema: {$ref: "#/components/schemas/Histogram"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/leaderboards/{id}/tiers:
     parameters:
       - $ref: "#/components/parameters/id"
     get:
       operationId: tiers
-      summary: A ranking divided at ranks, percents or scores, and a user's way to the next tier.
+      summary: Split a ranking into tiers by rank, percentage or score, and get a user's distance to the next tier.
       parameters:
         - $ref: "#/components/parameters/query_ranks"
         - $ref: "#/components/parameters/query_percents"
@@ -857,19 +853,19 @@ paths:
         - $ref: "#/components/parameters/query_stale_if_error_ms"
         - $ref: "#/components/parameters/query_at_least"
       responses:
-        "200": {description: "The tiers, the best first.", content: {application/json: {schema: {$ref: "#/components/schemas/Tiers"}}}}
+        "200": {description: "The tiers, best first.", content: {application/json: {schema: {$ref: "#/components/schemas/Tiers"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/leaderboards/{id}/resets:
     parameters:
       - $ref: "#/components/parameters/id"
     get:
       operationId: listResets
-      summary: The seasons to come, up to 100 of each window.
+      summary: List upcoming seasons, up to 100 per window.
       parameters:
         - $ref: "#/components/parameters/query_window"
         - $ref: "#/components/parameters/query_limit"
       responses:
-        "200": {description: "Window by window, the next first.", content: {application/json: {schema: {$ref: "#/components/schemas/Resets"}}}}
+        "200": {description: "The upcoming seasons of each window, soonest first.", content: {application/json: {schema: {$ref: "#/components/schemas/Resets"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/leaderboards/{id}/receipts/{key}:
     parameters:
@@ -877,20 +873,19 @@ paths:
       - $ref: "#/components/parameters/key"
     get:
       operationId: getReceipt
-      summary: What became of the score with an idempotency key.
-      description: >-
-        Needs the scope write. Element n of a list has the key of the request with /n after it.
+      summary: Look up the result of a submission by its `Idempotency-Key`.
+      description: Requires the `write` scope. For item n of a batch, append `/n` to the request's key.
       responses:
-        "200": {description: "The answer that the score got.", content: {application/json: {schema: {$ref: "#/components/schemas/Receipt"}}}}
+        "200": {description: The original response to the submission., content: {application/json: {schema: {$ref: "#/components/schemas/Receipt"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/leaderboards/{id}/tournament:
     parameters:
       - $ref: "#/components/parameters/id"
     get:
       operationId: getTournament
-      summary: The present season of a tournament, and where a user stands in it.
+      summary: Get a tournament's current season and a user's standing in it.
       parameters:
-        - {$ref: "#/components/parameters/query_user", description: "Whose standing is given as me. With a player's token, the player by default."}
+        - {$ref: "#/components/parameters/query_user", description: "The user whose standing is returned in `me`. With a player token, defaults to that player."}
       responses:
         "200": {description: "The season.", content: {application/json: {schema: {$ref: "#/components/schemas/Standing"}}}}
         default: {$ref: "#/components/responses/Problem"}
@@ -900,11 +895,11 @@ paths:
       - $ref: "#/components/parameters/user"
     put:
       operationId: joinTournament
-      summary: Join the present season of a tournament. Can be repeated.
+      summary: Join a tournament's current season. Safe to retry.
       parameters:
         - $ref: "#/components/parameters/query_match"
       responses:
-        "200": {description: "The season, and the user in it.", content: {application/json: {schema: {$ref: "#/components/schemas/Standing"}}}}
+        "200": {description: The season and the user's standing., content: {application/json: {schema: {$ref: "#/components/schemas/Standing"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/leaderboards/{id}/tournament/players/{user}/attempts:
     parameters:
@@ -912,28 +907,27 @@ paths:
       - $ref: "#/components/parameters/user"
     put:
       operationId: grantAttempts
-      summary: Set how many more attempts than others a player has in this season. Can be repeated.
+      summary: Set a player's extra attempts for the current season. Safe to retry.
       parameters:
         - $ref: "#/components/parameters/query_extra"
       responses:
-        "200": {description: "The season, and the user in it.", content: {application/json: {schema: {$ref: "#/components/schemas/Standing"}}}}
+        "200": {description: The season and the user's standing., content: {application/json: {schema: {$ref: "#/components/schemas/Standing"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/leaderboards/{id}/rewards:
     parameters:
       - $ref: "#/components/parameters/id"
     get:
       operationId: listRewards
-      summary: The winners of a season, the best first, and whether they have claimed.
-      description: >-
-        A page looks at limit places of the ranking, so with cohorts or leagues it may have fewer winners, or none.
+      summary: List a season's winners, best first, and whether they have claimed their rewards.
+      description: Each page scans `limit` entries of the ranking, so with cohorts or leagues it may contain fewer winners, or none.
       parameters:
-        - {$ref: "#/components/parameters/query_window", description: "Required. A window's name."}
-        - {$ref: "#/components/parameters/query_season", description: "A season of the window, or current; previous by default."}
-        - {$ref: "#/components/parameters/query_user", description: "Only this user."}
-        - {$ref: "#/components/parameters/query_limit", description: "Places to look at, 100 by default."}
+        - {$ref: "#/components/parameters/query_window", description: Required. The window name.}
+        - {$ref: "#/components/parameters/query_season", description: "A season ID, `current` or `previous`. Defaults to `previous`."}
+        - {$ref: "#/components/parameters/query_user", description: Returns only this user.}
+        - {$ref: "#/components/parameters/query_limit", description: The number of entries to scan. Defaults to 100.}
         - $ref: "#/components/parameters/query_cursor"
       responses:
-        "200": {description: "A page of them.", content: {application/json: {schema: {$ref: "#/components/schemas/Winners"}}}}
+        "200": {description: A page of results., content: {application/json: {schema: {$ref: "#/components/schemas/Winners"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/leaderboards/{id}/rewards/{user}/claim:
     parameters:
@@ -941,14 +935,12 @@ paths:
       - $ref: "#/components/parameters/user"
     post:
       operationId: claimReward
-      summary: Claim a user's reward for a season that is final. It succeeds once.
-      description: >-
-        A request with the Idempotency-Key of the first claim gets the same answer, however much later. Any other gets
-        already_claimed.
+      summary: Claim a user's reward for a finalized season. A reward can be claimed only once.
+      description: A retry with the first claim's `Idempotency-Key` returns the original response, with no time limit. Any other request fails with `already_claimed`.
       parameters:
         - $ref: "#/components/parameters/IdempotencyKey"
-        - {$ref: "#/components/parameters/query_window", description: "Required. A window's name."}
-        - {$ref: "#/components/parameters/query_season", description: "Required. A season's id, not current or previous."}
+        - {$ref: "#/components/parameters/query_window", description: Required. The window name.}
+        - {$ref: "#/components/parameters/query_season", description: Required. A season ID. `current` and `previous` aren't accepted.}
       responses:
         "200": {description: "The reward.", content: {application/json: {schema: {$ref: "#/components/schemas/Claim"}}}}
         default: {$ref: "#/components/responses/Problem"}
@@ -957,7 +949,7 @@ paths:
       - $ref: "#/components/parameters/id"
     get:
       operationId: listGroups
-      summary: A page of the ranking of groups, such as clans or countries.
+      summary: Get a page of the ranking of groups, such as clans or countries.
       parameters:
         - $ref: "#/components/parameters/query_by"
         - $ref: "#/components/parameters/query_window"
@@ -965,7 +957,7 @@ paths:
         - $ref: "#/components/parameters/query_limit"
         - $ref: "#/components/parameters/query_from_rank"
       responses:
-        "200": {description: "The groups, the best first.", content: {application/json: {schema: {$ref: "#/components/schemas/Groups"}}}}
+        "200": {description: "The groups, best first.", content: {application/json: {schema: {$ref: "#/components/schemas/Groups"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/leaderboards/{id}/groups/{group}:
     parameters:
@@ -973,7 +965,7 @@ paths:
       - $ref: "#/components/parameters/group"
     get:
       operationId: getGroup
-      summary: A group's place, and a page of what its members contribute.
+      summary: Get a group's rank and a page of its members' contributions.
       parameters:
         - $ref: "#/components/parameters/query_by"
         - $ref: "#/components/parameters/query_window"
@@ -989,35 +981,34 @@ paths:
       - $ref: "#/components/parameters/user"
     put:
       operationId: joinGroup
-      summary: Put a user into a group, without a score. They leave their former one.
+      summary: Add a user to a group without submitting a score. They leave their previous group.
       parameters:
         - $ref: "#/components/parameters/query_by"
         - $ref: "#/components/parameters/query_group"
       responses:
-        "204": {description: They are in it.}
+        "204": {description: The user is in the group.}
         default: {$ref: "#/components/responses/Problem"}
     delete:
       operationId: leaveGroup
-      summary: Take a user out of their group.
+      summary: Remove a user from their group.
       parameters:
         - $ref: "#/components/parameters/query_by"
       responses:
-        "204": {description: They are in none.}
+        "204": {description: The user is no longer in a group.}
         default: {$ref: "#/components/responses/Problem"}
   /v1/leaderboards/{id}/clock:
     parameters:
       - $ref: "#/components/parameters/id"
     get:
       operationId: getClock
-      summary: The time by which a leaderboard's scores and seasons go.
+      summary: Get the clock that a leaderboard uses for scores and seasons.
       responses:
-        "200": {description: "The time.", content: {application/json: {schema: {$ref: "#/components/schemas/Clock"}}}}
+        "200": {description: The leaderboard's current time., content: {application/json: {schema: {$ref: "#/components/schemas/Clock"}}}}
         default: {$ref: "#/components/responses/Problem"}
     post:
       operationId: setClock
-      summary: Set or advance a leaderboard's clock, in a test project. Seasons that are over then close at once.
-      description: >-
-        Give to, seconds, or both. The clock runs on from there. It goes back only while the leaderboard is empty.
+      summary: Set or advance a leaderboard's clock in a test project. Seasons that have ended by the new time close immediately.
+      description: Pass `to`, `seconds` or both. The clock keeps running from the new time. You can rewind it only while the leaderboard is empty.
       parameters:
         - $ref: "#/components/parameters/query_to"
         - $ref: "#/components/parameters/query_seconds"
@@ -1029,83 +1020,82 @@ paths:
       - $ref: "#/components/parameters/id"
     post:
       operationId: fill
-      summary: Enter random scores of made-up players, in a test project.
-      description: >-
-        The players are player-1, player-2 and so on. Each dimension gets five values, such as country-1 to country-5.
+      summary: Fill a leaderboard in a test project with generated players and random scores.
+      description: The players are named `player-1`, `player-2` and so on. Each dimension gets five values, such as `country-1` to `country-5`.
       parameters:
         - $ref: "#/components/parameters/query_players"
         - $ref: "#/components/parameters/query_seed"
-        - {$ref: "#/components/parameters/query_min_score", description: "The least score, a whole number; 0 by default."}
-        - {$ref: "#/components/parameters/query_max_score", description: "The greatest score, a whole number; 10,000 more than the least by default."}
+        - {$ref: "#/components/parameters/query_min_score", description: "The minimum score, an integer. Defaults to 0."}
+        - {$ref: "#/components/parameters/query_max_score", description: "The maximum score, an integer. Defaults to the minimum plus 10,000."}
       responses:
-        "200": {description: "At least one score was entered.", content: {application/json: {schema: {$ref: "#/components/schemas/Filling"}}}}
+        "200": {description: At least one score was accepted., content: {application/json: {schema: {$ref: "#/components/schemas/Filling"}}}}
         default: {$ref: "#/components/responses/Problem"}
 components:
   securitySchemes:
     apiKey: {type: apiKey, in: header, name: X-Api-Key}
-    bearer: {type: http, scheme: bearer, description: An API key or a player's token (JWT).}
-    ticket: {type: apiKey, in: query, name: ticket, description: From POST /v1/live/tickets.}
+    bearer: {type: http, scheme: bearer, description: An API key or a player token (JWT).}
+    ticket: {type: apiKey, in: query, name: ticket, description: A ticket from `POST /v1/live/tickets`.}
   parameters:
-    id: {name: id, in: path, required: true, description: "A leaderboard's id, or the key of a sorted set, which may be any text.", schema: {type: string, minLength: 1, maxLength: 512}}
+    id: {name: id, in: path, required: true, description: "A leaderboard ID, or the key of a sorted set, which can be any string.", schema: {type: string, minLength: 1, maxLength: 512}}
     replay: {name: replay, in: path, required: true, schema: {type: string}}
     user: {name: user, in: path, required: true, schema: {$ref: "#/components/schemas/User"}}
-    key: {name: key, in: path, required: true, description: The Idempotency-Key of a score., schema: {type: string, minLength: 1}}
-    group: {name: group, in: path, required: true, description: A value of the dimension., schema: {type: string, minLength: 1, maxLength: 64}}
-    Signature: {name: Laurel-Signature, in: header, description: "t=seconds,n=nonce,v1=HMAC-SHA256, where the project wants scores signed.", schema: {type: string}}
-    query_limit: {name: limit, in: query, description: "Rows, 1 to 1000, default 10; leaderboards, 1 to 100, default 100; events, 1 to 1000, default 100.", schema: {type: integer, minimum: 1, maximum: 1000}}
-    query_cursor: {name: cursor, in: query, description: next or prev of a page of the same list., schema: {type: string}}
-    query_board: {name: board, in: query, required: true, description: "1 to 20 leaderboards, as in board=race&board=cup.", schema: {type: array, minItems: 1, maxItems: 20, items: {$ref: "#/components/schemas/ID"}}}
-    query_dry_run: {name: dry_run, in: query, description: "true: check the definition, answer it with all defaults, and create nothing.", schema: {type: boolean, default: false}}
-    query_ticket: {name: ticket, in: query, description: In place of a key., schema: {type: string}}
-    query_last_event_id: {name: last_event_id, in: query, description: In place of the header Last-Event-ID., schema: {type: string}}
-    query_from_rank: {name: from_rank, in: query, description: The 1-based place to begin at., schema: {type: integer, minimum: 1, default: 1}}
-    query_user: {name: user, in: query, description: "Whose own entry is given as me; of events, whom they are about.", schema: {$ref: "#/components/schemas/User"}}
-    query_radius: {name: radius, in: query, description: Rows on each side., schema: {type: integer, minimum: 0, maximum: 100, default: 5}}
-    query_window: {name: window, in: query, description: A window's name; all-time by default., schema: {type: string}}
-    query_season: {name: season, in: query, description: "A season of the window, or current, or previous; the current one by default, the last one of a window that is over.", schema: {type: string}}
-    query_dimension: {name: dimension, in: query, description: "A dimension and its value, as in country:NO.", schema: {type: string}}
-    query_order: {name: order, in: query, description: "Of a plain sorted set of the Redis protocol: asc for the least score first, desc for the greatest. A leaderboard has its definition's.", schema: {enum: [asc, desc], default: asc}}
-    query_metadata: {name: metadata, in: query, description: Whether entries carry their metadata., schema: {type: boolean, default: false}}
-    query_relaxed: {name: relaxed, in: query, description: Whether scores may be shown that a crash could still undo., schema: {type: boolean, default: false}}
-    query_max_age_ms: {name: max_age_ms, in: query, description: "How old the answer may be, in milliseconds: any node of a cluster that follows the shard may give it.", schema: {type: integer, minimum: 1, maximum: 86400000}}
-    query_stale_if_error_ms: {name: stale_if_error_ms, in: query, description: "How old the answer may be if there is no fresh one, in milliseconds.", schema: {type: integer, minimum: 1, maximum: 86400000}}
-    query_format: {name: format, in: query, description: "JSON documents, one a line, or a table.", schema: {enum: [ndjson, csv], default: ndjson}}
-    query_state: {name: state, in: query, description: Only reviews of this state., schema: {enum: [open, kept, hidden]}}
-    query_at: {name: at, in: query, description: "A time in the past: the ranking as the latest snapshot before it shows it.", schema: {type: string, format: date-time}}
-    query_since: {name: since, in: query, description: "Of events: only those from this time on. Of a ranking: how far each entry has moved since the latest snapshot before this time.", schema: {type: string, format: date-time}}
-    query_type: {name: type, in: query, description: "Only events of these types, with commas between.", schema: {type: string, examples: ["leader.changed,season.closed"]}}
-    query_from_line: {name: from_line, in: query, description: The number of the body's first line within the upload., schema: {type: integer, minimum: 1, default: 1}}
-    query_leaderboard: {name: leaderboard, in: query, description: "Of text/csv: the leaderboard of rows that name none; of events, which they are about.", schema: {$ref: "#/components/schemas/ID"}}
-    query_decimal: {name: decimal, in: query, description: "Of text/csv: what stands before a number's fraction, where a number leaves it open.", schema: {enum: [point, comma]}}
-    query_score: {name: score, in: query, required: true, description: "A number, or one for each column with commas between.", schema: {type: string}}
-    query_min_score: {name: min_score, in: query, description: "The least score of the first column.", schema: {type: number}}
-    query_max_score: {name: max_score, in: query, description: "The greatest score of the first column.", schema: {type: number}}
-    query_buckets: {name: buckets, in: query, description: "How many at most.", schema: {type: integer, minimum: 1, maximum: 100, default: 20}}
-    query_ranks: {name: ranks, in: query, description: "The last rank of each of up to 20 tiers, as in 10,100.", schema: {type: string}}
-    query_percents: {name: percents, in: query, description: "Instead, their shares, as in 0.1,10,50.", schema: {type: string}}
-    query_scores: {name: scores, in: query, description: "Instead, the scores that they take.", schema: {type: string}}
-    query_sorted: {name: sorted, in: query, description: "Whether entries are in the order of their ranks, and have relative_rank.", schema: {type: boolean, default: false}}
-    query_at_least: {name: at_least, in: query, description: "The position of an earlier answer of this leaderboard, which an old answer must include.", schema: {type: string}}
-    query_match: {name: match, in: query, description: "The user's value of the tournament's matching dimension; the one that they have by default.", schema: {type: string, minLength: 1, maxLength: 64}}
-    query_extra: {name: extra, in: query, required: true, description: "Attempts beyond those of everybody. It replaces an earlier number.", schema: {type: integer, minimum: 0, maximum: 1000000}}
-    query_by: {name: by, in: query, description: "The dimension whose values are the groups; the first in the definition's groups by default.", schema: {type: string}}
-    query_group: {name: group, in: query, required: true, description: "The group's name.", schema: {type: string, minLength: 1, maxLength: 64}}
-    query_to: {name: to, in: query, description: "A time in the years 1970 to 2099.", schema: {type: string, format: date-time}}
-    query_seconds: {name: seconds, in: query, description: "How far to advance, after to if that is given.", schema: {type: integer, minimum: 0, maximum: 1000000000}}
-    query_players: {name: players, in: query, description: "How many.", schema: {type: integer, minimum: 1, maximum: 100000, default: 100}}
-    query_seed: {name: seed, in: query, description: "The same seed gives the same scores.", schema: {type: integer, minimum: 0, default: 1}}
-    IdempotencyKey: {name: Idempotency-Key, in: header, description: Names the request so that it is done once however often it is sent., schema: {type: string, minLength: 1, maxLength: 128, pattern: "^[!-~]+$"}}
-    IdempotencyAge: {name: Idempotency-Age, in: header, description: "Of a repeated request: the seconds since it was first sent. A score that might count twice is refused.", schema: {type: integer, minimum: 0, maximum: 4294967295}}
-    IfMatch: {name: If-Match, in: header, description: "The ETag of the version that is to be changed or deleted, or several, or *.", schema: {type: string}}
+    key: {name: key, in: path, required: true, description: The `Idempotency-Key` of the submission., schema: {type: string, minLength: 1}}
+    group: {name: group, in: path, required: true, description: "The group name, which is a value of the dimension.", schema: {type: string, minLength: 1, maxLength: 64}}
+    Signature: {name: Laurel-Signature, in: header, description: "`t=seconds,n=nonce,v1=HMAC-SHA256`. Needed if the project requires signed scores.", schema: {type: string}}
+    query_limit: {name: limit, in: query, description: "The page size: 1 to 1000 entries (default 10), 1 to 100 leaderboards (default 100), or 1 to 1000 events (default 100).", schema: {type: integer, minimum: 1, maximum: 1000}}
+    query_cursor: {name: cursor, in: query, description: The `next` or `prev` value from a page of the same list., schema: {type: string}}
+    query_board: {name: board, in: query, required: true, description: "1 to 20 leaderboards, for example `board=race&board=cup`.", schema: {type: array, minItems: 1, maxItems: 20, items: {$ref: "#/components/schemas/ID"}}}
+    query_dry_run: {name: dry_run, in: query, description: "If true, validates the definition and returns it with all defaults, without creating the leaderboard.", schema: {type: boolean, default: false}}
+    query_ticket: {name: ticket, in: query, description: "A ticket, used instead of an API key.", schema: {type: string}}
+    query_last_event_id: {name: last_event_id, in: query, description: An alternative to the `Last-Event-ID` header., schema: {type: string}}
+    query_from_rank: {name: from_rank, in: query, description: The 1-based position in the ranking to start from., schema: {type: integer, minimum: 1, default: 1}}
+    query_user: {name: user, in: query, description: "For rankings, the user whose entry is returned in `me`. For events, filters by user.", schema: {$ref: "#/components/schemas/User"}}
+    query_radius: {name: radius, in: query, description: The number of entries on each side., schema: {type: integer, minimum: 0, maximum: 100, default: 5}}
+    query_window: {name: window, in: query, description: The window name. Defaults to the all-time ranking., schema: {type: string}}
+    query_season: {name: season, in: query, description: "A season ID, `current` or `previous`. Defaults to the current season, or the last one if the window has ended.", schema: {type: string}}
+    query_dimension: {name: dimension, in: query, description: "A dimension and its value, for example `country:NO`.", schema: {type: string}}
+    query_order: {name: order, in: query, description: "The sort order for a plain Redis sorted set: `asc` for lowest first or `desc` for highest first. Leaderboards use the order in their definition.", schema: {enum: [asc, desc], default: asc}}
+    query_metadata: {name: metadata, in: query, description: Whether to include each entry's metadata., schema: {type: boolean, default: false}}
+    query_relaxed: {name: relaxed, in: query, description: Whether to allow scores that aren't durable yet and could be lost in a crash., schema: {type: boolean, default: false}}
+    query_max_age_ms: {name: max_age_ms, in: query, description: "The maximum staleness of the response, in milliseconds. Allows any follower of the shard to serve the read.", schema: {type: integer, minimum: 1, maximum: 86400000}}
+    query_stale_if_error_ms: {name: stale_if_error_ms, in: query, description: "The maximum staleness, in milliseconds, to accept if a fresh response is unavailable.", schema: {type: integer, minimum: 1, maximum: 86400000}}
+    query_format: {name: format, in: query, description: Newline-delimited JSON or CSV., schema: {enum: [ndjson, csv], default: ndjson}}
+    query_state: {name: state, in: query, description: Filters reviews by state., schema: {enum: [open, kept, hidden]}}
+    query_at: {name: at, in: query, description: Returns the ranking from the latest snapshot before this time., schema: {type: string, format: date-time}}
+    query_since: {name: since, in: query, description: "For events, the earliest time to include. For rankings, adds each entry's rank change since the latest snapshot before this time.", schema: {type: string, format: date-time}}
+    query_type: {name: type, in: query, description: A comma-separated list of event types to include., schema: {type: string, examples: ["leader.changed,season.closed"]}}
+    query_from_line: {name: from_line, in: query, description: "The line number, within the whole upload, of this body's first line.", schema: {type: integer, minimum: 1, default: 1}}
+    query_leaderboard: {name: leaderboard, in: query, description: "For CSV uploads, the leaderboard for rows that don't specify one. Otherwise, filters by leaderboard.", schema: {$ref: "#/components/schemas/ID"}}
+    query_decimal: {name: decimal, in: query, description: "For CSV uploads, the decimal separator to assume in ambiguous numbers.", schema: {enum: [point, comma]}}
+    query_score: {name: score, in: query, required: true, description: "A number, or a comma-separated list with one number per column.", schema: {type: string}}
+    query_min_score: {name: min_score, in: query, description: The minimum score in the first column., schema: {type: number}}
+    query_max_score: {name: max_score, in: query, description: The maximum score in the first column., schema: {type: number}}
+    query_buckets: {name: buckets, in: query, description: The maximum number of buckets., schema: {type: integer, minimum: 1, maximum: 100, default: 20}}
+    query_ranks: {name: ranks, in: query, description: "The last rank of each tier, for up to 20 tiers, for example `10,100`.", schema: {type: string}}
+    query_percents: {name: percents, in: query, description: "Tier boundaries as percentages instead of ranks, for example `0.1,10,50`.", schema: {type: string}}
+    query_scores: {name: scores, in: query, description: Tier boundaries as qualifying scores instead of ranks., schema: {type: string}}
+    query_sorted: {name: sorted, in: query, description: Whether to sort the entries by rank and include `relative_rank`., schema: {type: boolean, default: false}}
+    query_at_least: {name: at_least, in: query, description: The `position` from an earlier response for this leaderboard. A stale read must be at least this recent., schema: {type: string}}
+    query_match: {name: match, in: query, description: The user's value for the tournament's matchmaking dimension. Defaults to their current value., schema: {type: string, minLength: 1, maxLength: 64}}
+    query_extra: {name: extra, in: query, required: true, description: The number of attempts in addition to the standard allowance. Replaces any previous value., schema: {type: integer, minimum: 0, maximum: 1000000}}
+    query_by: {name: by, in: query, description: The dimension to group by. Defaults to the first in the definition's `groups`., schema: {type: string}}
+    query_group: {name: group, in: query, required: true, description: The group name., schema: {type: string, minLength: 1, maxLength: 64}}
+    query_to: {name: to, in: query, description: "The time to set, in the years 1970 to 2099.", schema: {type: string, format: date-time}}
+    query_seconds: {name: seconds, in: query, description: "The number of seconds to advance, applied after `to`.", schema: {type: integer, minimum: 0, maximum: 1000000000}}
+    query_players: {name: players, in: query, description: The number of players to generate., schema: {type: integer, minimum: 1, maximum: 100000, default: 100}}
+    query_seed: {name: seed, in: query, description: The random seed. The same seed produces the same scores., schema: {type: integer, minimum: 0, default: 1}}
+    IdempotencyKey: {name: Idempotency-Key, in: header, description: "A unique key that makes the request safe to retry: it is applied only once.", schema: {type: string, minLength: 1, maxLength: 128, pattern: "^[!-~]+$"}}
+    IdempotencyAge: {name: Idempotency-Age, in: header, description: "On a retry, the number of seconds since the first attempt. The score is rejected if it might be counted twice.", schema: {type: integer, minimum: 0, maximum: 4294967295}}
+    IfMatch: {name: If-Match, in: header, description: "The ETag of the version to update or delete, a list of ETags, or *.", schema: {type: string}}
   responses:
     Stream:
-      description: "Events until the connection ends: pages without a name, me and overtaken."
+      description: An event stream. Pages are sent as unnamed events, alongside `me` and `overtaken` events.
       content:
         text/event-stream: {schema: {type: string}}
     Problem:
       description: A problem document (RFC 9457).
       headers:
-        Retry-After: {description: In seconds., schema: {type: integer}}
+        Retry-After: {description: The number of seconds to wait before retrying., schema: {type: integer}}
       content:
         application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}
     Leaderboard:
@@ -1115,7 +1105,7 @@ components:
       content:
         application/json: {schema: {$ref: "#/components/schemas/Leaderboard"}}
     Page:
-      description: Rows of a ranking.
+      description: A page of the ranking.
       content:
         application/json: {schema: {$ref: "#/components/schemas/Page"}}
   schemas:
@@ -1123,17 +1113,17 @@ components:
       type: object
       required: [id, type, timestamp, data]
       properties:
-        id: {type: string, pattern: "^evt_[0-9a-z_]+$", description: The same wherever the event appears.}
+        id: {type: string, pattern: "^evt_[0-9a-z_]+$", description: A stable ID that is the same wherever the event appears.}
         type: {enum: [score.changed, score.kept, leader.changed, entry.removed, entry.expired, entry.hidden, entry.shown, user.hidden, user.shown, user.erased, season.opened, season.closed, season.removed, leaderboard.created, leaderboard.changed, leaderboard.replaced, leaderboard.deleted, reward.claimed, group.changed]}
         timestamp: {type: string, format: date-time}
         data: {$ref: "#/components/schemas/EventData"}
     EventData:
-      description: events.md says which members each type has.
+      description: The event's payload. See build/events.md for the fields of each type.
       allOf:
         - $ref: "#/components/schemas/ScoreMembers"
         - type: object
           properties:
-            leaderboard: {$ref: "#/components/schemas/ID", description: Absent if the event is about the whole project.}
+            leaderboard: {$ref: "#/components/schemas/ID", description: Omitted for project-wide events.}
             user: {$ref: "#/components/schemas/User"}
             accepted: {type: boolean}
             previous_score: {type: [number, string, "null"]}
@@ -1148,15 +1138,15 @@ components:
             build: {type: string}
             operator: {type: string}
             reached_at: {type: string, format: date-time}
-            device_at: {type: string, format: date-time, description: "The time that a player's token gave, if it exceeded the maximum offline age."}
+            device_at: {type: string, format: date-time, description: "The time submitted with a player token, if it exceeded the maximum offline age."}
             dimensions: {type: object, additionalProperties: {type: string}}
             metadata: {type: object}
             window: {type: string}
             season: {type: string}
             starts_at: {type: string, format: date-time}
             ends_at: {type: [string, "null"], format: date-time}
-            backfill: {type: boolean, description: "Of season.opened and season.closed: the season was over before its first score, and has no rewards."}
-            entries: {type: integer, minimum: 0, description: "Of season.closed: all entries, those of hidden users too. It can exceed the total of the ranking."}
+            backfill: {type: boolean, description: "In `season.opened` and `season.closed`, indicates that the season ended before its first score arrived and has no rewards."}
+            entries: {type: integer, minimum: 0, description: "In `season.closed`, the number of entries including hidden users. It can exceed the ranking's total."}
             hash: {type: string}
             first: {type: array, maxItems: 100, items: {$ref: "#/components/schemas/FinalEntry"}}
             version: {type: integer}
@@ -1165,7 +1155,7 @@ components:
             prize: {type: [object, "null"]}
             claimed_at: {type: string, format: date-time}
             dimension: {type: string}
-            group: {type: [string, "null"], description: Null if the user has left theirs.}
+            group: {type: [string, "null"], description: Null if the user left their group.}
     FinalEntry:
       allOf:
         - $ref: "#/components/schemas/ScoreMembers"
@@ -1181,16 +1171,16 @@ components:
         rules:
           type: array
           maxItems: 4
-          description: At most one of each kind.
+          description: At most one rule of each kind.
           items:
             type: object
             required: [rule]
             properties:
               rule: {enum: [beyond, jump, pace, outlier]}
-              score: {type: number, description: "Of beyond: better scores are suspicious."}
-              factor: {type: number, exclusiveMinimum: 1, description: "Of jump and outlier: this many times better."}
-              scores: {type: integer, minimum: 1, maximum: 10000, description: "Of pace: more are suspicious."}
-              seconds: {type: integer, minimum: 1, maximum: 86400, default: 60, description: "Of pace."}
+              score: {type: number, description: "For `beyond`, flags scores better than this."}
+              factor: {type: number, exclusiveMinimum: 1, description: "For `jump` and `outlier`, flags scores that are this many times better."}
+              scores: {type: integer, minimum: 1, maximum: 10000, description: "For `pace`, the number of scores allowed per period."}
+              seconds: {type: integer, minimum: 1, maximum: 86400, default: 60, description: "For `pace`, the length of the period."}
               then: {enum: [note, hide], default: note}
     Finding:
       type: object
@@ -1199,7 +1189,7 @@ components:
         user: {$ref: "#/components/schemas/User"}
         at: {type: string, format: date-time}
         rule: {type: string}
-        reason: {type: string, description: A sentence.}
+        reason: {type: string, description: A human-readable explanation.}
         score: {type: number}
     Review:
       allOf:
@@ -1210,9 +1200,9 @@ components:
             id: {type: string}
             leaderboard: {$ref: "#/components/schemas/ID"}
             state: {enum: [open, kept, hidden]}
-            hidden: {type: boolean, description: Whether nobody else sees the player because of it.}
+            hidden: {type: boolean, description: Whether the player is hidden because of this review.}
             decided_at: {type: [string, "null"], format: date-time}
-            decided_by: {type: [string, "null"], description: The id of a key.}
+            decided_by: {type: [string, "null"], description: The ID of the API key that made the decision.}
             note: {type: [string, "null"]}
     Replay:
       type: object
@@ -1221,25 +1211,25 @@ components:
         id: {type: string}
         leaderboard: {$ref: "#/components/schemas/ID"}
         state: {enum: [filling, ready, adopting, adopted, undoing, failed]}
-        problem: {type: [string, "null"], description: Why it has failed.}
-        scores: {type: integer, description: How many were looked at.}
-        refused: {type: integer, description: How many the rules don't allow.}
-        complete: {type: boolean, description: Whether the history has every score.}
-        missing: {type: array, items: {type: string}, description: "What it doesn't have, in sentences."}
+        problem: {type: [string, "null"], description: The reason that the replay failed.}
+        scores: {type: integer, description: The number of scores processed.}
+        refused: {type: integer, description: The number of scores that the rules rejected.}
+        complete: {type: boolean, description: Whether the history contains every score.}
+        missing: {type: array, items: {type: string}, description: Human-readable descriptions of the gaps in the history.}
         started_at: {type: string, format: date-time}
         kept_until: {type: string, format: date-time}
-        rules: {$ref: "#/components/schemas/Definition", description: The definition of the ranking that players don't see.}
+        rules: {$ref: "#/components/schemas/Definition", description: "The definition of the inactive ranking, which players don't see."}
         comparison:
           type: object
-          description: Once it is ready.
+          description: Available once the replay is ready.
           required: [compared, moved, same, moves, entries, new_entries, total, new_total]
           properties:
-            compared: {type: integer, description: "How many places were compared, from the first one on."}
+            compared: {type: integer, description: "The number of entries compared, starting from the top."}
             moved: {type: integer}
-            same: {type: boolean, description: Whether both all-time rankings have the same content.}
+            same: {type: boolean, description: Whether the two all-time rankings are identical.}
             moves:
               type: array
-              description: The twenty greatest.
+              description: The twenty largest rank changes.
               items:
                 type: object
                 required: [user, rank, new_rank]
@@ -1254,12 +1244,12 @@ components:
     ID: {type: string, pattern: "^[A-Za-z0-9_.:-]{1,128}$"}
     User:
       type: string
-      description: 1 to 255 bytes of UTF-8 without control characters. Other bytes, of members of sorted sets, are U+001A and two hexadecimal digits each.
+      description: "1 to 255 bytes of UTF-8 without control characters. In sorted set members, any other byte is escaped as U+001A followed by two hexadecimal digits."
       minLength: 1
       maxLength: 765
-    Score: {type: [number, string], description: "A number, or a string that holds one.", examples: [18.5, "9007199254740993"]}
-    Value: {type: [number, string], description: "A number. Sorted sets of the Redis protocol may have the strings Infinity and -Infinity."}
-    Position: {type: string, description: A place in the log. Later ones are greater numbers.}
+    Score: {type: [number, string], description: A number or a numeric string., examples: [18.5, "9007199254740993"]}
+    Value: {type: [number, string], description: A number. Redis sorted sets can also return the strings `Infinity` and `-Infinity`.}
+    Position: {type: string, description: An offset in the log. Later positions are numerically greater.}
     Status: {type: object, required: [status], properties: {status: {type: string}}}
     Submission:
       type: object
@@ -1271,26 +1261,26 @@ components:
         user: {$ref: "#/components/schemas/User"}
         score: {$ref: "#/components/schemas/Score"}
         scores: {type: array, minItems: 1, maxItems: 5, items: {$ref: "#/components/schemas/Score"}}
-        at: {type: [string, "null"], format: date-time, description: When the score was reached; now by default.}
-        metadata: {type: [object, "null"], description: At most 1 KiB without white space.}
+        at: {type: [string, "null"], format: date-time, description: When the score was achieved. Defaults to now.}
+        metadata: {type: [object, "null"], description: "At most 1 KiB, excluding whitespace."}
         dimensions: {type: [object, "null"], maxProperties: 4, additionalProperties: {type: [string, "null"], minLength: 1, maxLength: 64}}
-        build: {type: [string, "null"], minLength: 1, maxLength: 64, description: "The version of the game, which a leaderboard can refuse."}
-        operator: {enum: [set, best, sum, min, max, null], description: "Combines this score with the entry, in place of the columns' operators. Needs the scope admin too."}
+        build: {type: [string, "null"], minLength: 1, maxLength: 64, description: The game version. A leaderboard can reject specific builds.}
+        operator: {enum: [set, best, sum, min, max, null], description: Overrides the columns' operators for this score. Also requires the `admin` scope.}
         if: {$ref: "#/components/schemas/Condition"}
     Condition:
       type: [object, "null"]
-      description: The state that the entry must have before, or the score gets condition_failed. All members must hold, and one besides window is required. A comparison fails without an entry.
+      description: A precondition on the existing entry. Unless all fields match, the submission fails with `condition_failed`. At least one field other than `window` is required. Comparisons fail if there is no entry.
       additionalProperties: false
       properties:
-        window: {type: string, description: Whose entry is meant; all-time by default.}
+        window: {type: string, description: The window whose entry is checked. Defaults to all-time.}
         exists: {type: boolean}
-        score: {$ref: "#/components/schemas/Score", description: The first column is equal to it.}
-        scores: {type: array, minItems: 1, maxItems: 5, items: {$ref: "#/components/schemas/Score"}, description: "Instead, the first columns are equal to these."}
-        min_score: {$ref: "#/components/schemas/Score", description: The first column is at least this.}
-        max_score: {$ref: "#/components/schemas/Score", description: The first column is at most this.}
+        score: {$ref: "#/components/schemas/Score", description: The first column must equal this value.}
+        scores: {type: array, minItems: 1, maxItems: 5, items: {$ref: "#/components/schemas/Score"}, description: The leading columns must equal these values. An alternative to `score`.}
+        min_score: {$ref: "#/components/schemas/Score", description: The first column must be at least this value.}
+        max_score: {$ref: "#/components/schemas/Score", description: The first column must be at most this value.}
     ScoreMembers:
       type: object
-      description: score where there is one column, scores where there are several; strings beside them beyond ±2^53.
+      description: Contains `score` for a single column or `scores` for several. Values beyond ±2^53 are also returned as strings.
       properties:
         score: {$ref: "#/components/schemas/Value"}
         score_string: {type: string}
@@ -1329,14 +1319,14 @@ components:
         begin: {type: string, format: date-time}
         end: {type: [string, "null"], format: date-time}
         entries: {type: integer, minimum: 0}
-        final: {type: boolean, description: Whether it takes no more scores.}
+        final: {type: boolean, description: Whether the season is closed to new scores.}
     WindowOutcome:
       allOf:
         - $ref: "#/components/schemas/ScoreMembers"
         - type: object
           required: [window, season, accepted]
           properties:
-            late: {type: boolean, description: "The season had ended; there is no score then, and the ranks are null."}
+            late: {type: boolean, description: Indicates that the season had already ended. The score is omitted and the ranks are null.}
             window: {type: string}
             season: {type: string}
             accepted: {type: boolean}
@@ -1352,8 +1342,8 @@ components:
             user: {type: string}
             updated_at: {type: [string, "null"], format: date-time}
             metadata: {type: [object, "null"]}
-            relative_rank: {type: integer, description: "With sorted: the rank among the given users."}
-            moved: {type: [integer, "null"], description: "With since: how many places the entry has climbed. Null for a new one."}
+            relative_rank: {type: integer, description: "The rank among the requested users, if `sorted` is set."}
+            moved: {type: [integer, "null"], description: "The number of places gained, if `since` is set. Null for a new entry."}
     Mark:
       allOf:
         - $ref: "#/components/schemas/ScoreMembers"
@@ -1361,7 +1351,7 @@ components:
           required: [percent, rank]
           properties:
             percent: {type: integer, minimum: 1, maximum: 100}
-            rank: {type: integer, minimum: 1, description: Of the last entry among the best.}
+            rank: {type: integer, minimum: 1, description: The rank of the last entry within this percentage.}
     ScorePlace:
       allOf:
         - $ref: "#/components/schemas/Context"
@@ -1370,7 +1360,7 @@ components:
           properties:
             rank: {type: integer, minimum: 1}
             percentile: {type: number}
-            better: {type: integer, description: How many entries are better.}
+            better: {type: integer, description: The number of better entries.}
             equal: {type: integer}
             above: {type: array, items: {$ref: "#/components/schemas/Entry"}}
             below: {type: array, items: {$ref: "#/components/schemas/Entry"}}
@@ -1381,7 +1371,7 @@ components:
           required: [entries, count, next]
           properties:
             entries: {type: array, items: {$ref: "#/components/schemas/Entry"}}
-            count: {type: integer, description: Of all its pages.}
+            count: {type: integer, description: "The number of entries in the range, across all pages."}
             next: {type: [string, "null"]}
     Histogram:
       allOf:
@@ -1396,7 +1386,7 @@ components:
         - type: object
           required: [count]
           properties:
-            count: {type: integer, description: "Entries with at least this score, and less than the next bucket's."}
+            count: {type: integer, description: "The number of entries from this score up to, but excluding, the next bucket's score."}
     Tiers:
       allOf:
         - $ref: "#/components/schemas/Context"
@@ -1412,15 +1402,15 @@ components:
                   tier: {type: integer, minimum: 1}
                   count: {type: integer}
                   last: {oneOf: [{$ref: "#/components/schemas/Entry"}, {type: "null"}], description: "The last entry in this tier or a better one."}
-            me: {oneOf: [{$ref: "#/components/schemas/TierEntry"}, {type: "null"}], description: "With user."}
+            me: {oneOf: [{$ref: "#/components/schemas/TierEntry"}, {type: "null"}], description: "The user's entry, if `user` is set."}
     TierEntry:
       allOf:
         - $ref: "#/components/schemas/Entry"
         - type: object
           required: [tier, to_next_tier]
           properties:
-            tier: {type: integer, description: "Below all tiers, one more than the last."}
-            to_next_tier: {oneOf: [{$ref: "#/components/schemas/Distance"}, {type: "null"}], description: "Null in the first tier."}
+            tier: {type: integer, description: "The user's tier. If they are below all tiers, the last tier plus one."}
+            to_next_tier: {oneOf: [{$ref: "#/components/schemas/Distance"}, {type: "null"}], description: The distance to the next tier. Null in the top tier.}
     Distance:
       allOf:
         - $ref: "#/components/schemas/ScoreMembers"
@@ -1450,19 +1440,19 @@ components:
         season: {type: string}
         begin: {type: string, format: date-time}
         join_until: {type: string, format: date-time}
-        play_until: {type: string, format: date-time, description: "For the user, if they have joined."}
-        players: {type: integer, minimum: 0, description: How many have joined.}
+        play_until: {type: string, format: date-time, description: "When play ends. If the user has joined, this is their own deadline."}
+        players: {type: integer, minimum: 0, description: The number of players who have joined.}
         cohorts: {type: integer, minimum: 0}
         me:
           type: object
-          description: If the request names a user.
+          description: The user's standing, if the request specifies a user.
           required: [joined_at, league, cohort, attempts_used, attempts_left]
           properties:
-            joined_at: {type: [string, "null"], format: date-time, description: Null before joining.}
-            league: {type: [string, "null"], description: "Before joining, the one that they would play in."}
-            cohort: {type: [integer, "null"], minimum: 1, description: "Its ranking is that of the window with dimension=cohort:1."}
+            joined_at: {type: [string, "null"], format: date-time, description: Null if the user hasn't joined.}
+            league: {type: [string, "null"], description: "The user's league, or the one that they would join."}
+            cohort: {type: [integer, "null"], minimum: 1, description: "The user's cohort. To read its ranking, query the window with, for example, `dimension=cohort:1`."}
             attempts_used: {type: integer, minimum: 0}
-            attempts_left: {type: [integer, "null"], minimum: 0, description: Null without a limit.}
+            attempts_left: {type: [integer, "null"], minimum: 0, description: Null if attempts are unlimited.}
         position: {$ref: "#/components/schemas/Position"}
     Winner:
       type: object
@@ -1470,7 +1460,7 @@ components:
       properties:
         user: {$ref: "#/components/schemas/User"}
         reward: {type: string, description: The reward's name.}
-        rank: {type: integer, minimum: 1, description: "Where there are cohorts, within the user's."}
+        rank: {type: integer, minimum: 1, description: "The user's rank, within their cohort if there are cohorts."}
         prize: {type: [object, "null"]}
         claimed_at: {type: [string, "null"], format: date-time}
     Winners:
@@ -1496,15 +1486,15 @@ components:
         - type: object
           required: [rank, group, score, members]
           properties:
-            rank: {type: integer, minimum: 1, description: Groups with equal scores share it.}
+            rank: {type: integer, minimum: 1, description: Groups with equal scores share a rank.}
             group: {type: string}
-            members: {type: integer, minimum: 1, description: How many have an entry in this ranking.}
+            members: {type: integer, minimum: 1, description: The number of members with an entry in this ranking.}
     GroupContext:
       type: object
       required: [by, total, season, position]
       properties:
-        by: {type: string, description: The dimension whose values are the groups.}
-        total: {type: integer, minimum: 0, description: How many groups there are.}
+        by: {type: string, description: The dimension that defines the groups.}
+        total: {type: integer, minimum: 0, description: The number of groups.}
         season: {type: [string, "null"]}
         position: {$ref: "#/components/schemas/Position"}
     Groups:
@@ -1528,7 +1518,7 @@ components:
         - type: object
           required: [counts]
           properties:
-            counts: {type: boolean, description: Whether it is part of the group's score.}
+            counts: {type: boolean, description: Whether the entry counts toward the group's score.}
     Clock:
       type: object
       required: [now, position]
@@ -1539,8 +1529,8 @@ components:
       type: object
       required: [players, refused, position]
       properties:
-        players: {type: integer, minimum: 1, description: How many scores were entered.}
-        refused: {type: integer, minimum: 0, description: How many the leaderboard's rules refused.}
+        players: {type: integer, minimum: 1, description: The number of scores accepted.}
+        refused: {type: integer, minimum: 0, description: The number of scores that the leaderboard's rules rejected.}
         position: {$ref: "#/components/schemas/Position"}
     Context:
       type: object
@@ -1549,9 +1539,9 @@ components:
         total: {type: integer, minimum: 0}
         season: {type: [string, "null"]}
         next_reset: {type: [string, "null"], format: date-time}
-        season_over: {type: boolean, description: Whether the season has ended. There where a window was asked for.}
+        season_over: {type: boolean, description: Whether the season has ended. Present if the request specifies a window.}
         position: {$ref: "#/components/schemas/Position"}
-        age_ms: {type: integer, minimum: 0, description: "How old the answer is at most, if it was allowed to be old; also in the header Laurel-Age."}
+        age_ms: {type: integer, minimum: 0, description: "An upper bound on the response's staleness, if a stale read was allowed. Also sent in the `Laurel-Age` header."}
     Page:
       allOf:
         - $ref: "#/components/schemas/Context"
@@ -1562,16 +1552,16 @@ components:
             me: {oneOf: [{$ref: "#/components/schemas/Entry"}, {type: "null"}]}
             next: {type: [string, "null"]}
             prev: {type: [string, "null"]}
-            moved_since: {type: [string, "null"], format: date-time, description: "With since: the time of the snapshot."}
+            moved_since: {type: [string, "null"], format: date-time, description: The time of the snapshot used for `since`.}
     UploadProgress:
       type: object
       required: [accepted, unchanged, rejected, skipped, position]
       properties:
-        line: {type: integer, description: The last line that is settled.}
+        line: {type: integer, description: The last line that has been fully processed.}
         accepted: {type: integer}
         unchanged: {type: integer}
         rejected: {type: integer}
-        skipped: {type: integer, description: Covered by an earlier part of the upload.}
+        skipped: {type: integer, description: The number of lines already covered by an earlier part of the upload.}
         position: {$ref: "#/components/schemas/Position"}
     UploadSummary:
       allOf:
@@ -1597,7 +1587,7 @@ components:
       type: object
       additionalProperties: false
       properties:
-        name: {type: string, pattern: "^[A-Za-z0-9_-]{1,64}$", description: "score by default, if it is the only column; else required."}
+        name: {type: string, pattern: "^[A-Za-z0-9_-]{1,64}$", description: Defaults to `score` for a single column. Required if there are several.}
         type: {enum: [integer, decimal], default: decimal}
         order: {enum: [desc, asc], default: desc}
         operator: {enum: [best, latest, sum, min, max, count], default: best}
@@ -1605,14 +1595,14 @@ components:
         max: {type: [number, string, "null"]}
     Window:
       type: object
-      description: every with its fields, or cron, or from and until.
+      description: A reset schedule, defined by `every` and its options, by `cron`, or by `from` and `until`.
       additionalProperties: false
       required: [name]
       properties:
         name: {type: string, pattern: "^[A-Za-z0-9_-]{1,64}$"}
         every: {enum: [day, week, month, year, all_time]}
         count: {type: integer, minimum: 1, maximum: 1000, default: 1}
-        starting: {type: [string, "null"], format: date, description: A day of a period that begins a season.}
+        starting: {type: [string, "null"], format: date, description: A date in a period that starts a season.}
         at: {type: string, pattern: "^[0-2][0-9]:[0-5][0-9]$", default: "00:00"}
         weekday: {enum: [monday, tuesday, wednesday, thursday, friday, saturday, sunday], default: monday}
         day: {type: integer, minimum: 1, maximum: 28, default: 1}
@@ -1620,9 +1610,9 @@ components:
         cron: {type: string}
         from: {type: string, format: date-time}
         until: {type: string, format: date-time}
-        timezone: {type: string, default: UTC, description: An IANA name.}
-        grace: {type: integer, minimum: 0, maximum: 604800, default: 0, description: In seconds.}
-        snapshots: {type: integer, minimum: 1, maximum: 1000, description: "Makes each season a snapshot of the all-time ranking at its end, and says how many are kept."}
+        timezone: {type: string, default: UTC, description: "An IANA name, such as Europe/Oslo."}
+        grace: {type: integer, minimum: 0, maximum: 604800, default: 0, description: The number of seconds to wait before retrying.}
+        snapshots: {type: integer, minimum: 1, maximum: 1000, description: "The number of snapshots to retain. If set, each season is a snapshot of the all-time ranking at the season's end."}
     Definition:
       type: object
       properties:
@@ -1632,70 +1622,70 @@ components:
         dimensions: {type: array, maxItems: 4, items: {$ref: "#/components/schemas/Dimension"}}
         expire:
           type: [object, "null"]
-          description: What the leaderboard forgets by itself. Absent if nothing.
+          description: Automatic expiry rules. Omitted if nothing expires.
           properties:
-            idle_days: {type: [integer, "null"], minimum: 1, maximum: 3650, description: Entries of users without a score for this many days leave the open rankings.}
-            seasons_kept: {type: [integer, "null"], minimum: 1, maximum: 1000, description: How many ended seasons each window keeps.}
+            idle_days: {type: [integer, "null"], minimum: 1, maximum: 3650, description: Removes users from open rankings after this many days without a score.}
+            seasons_kept: {type: [integer, "null"], minimum: 1, maximum: 1000, description: The number of past seasons retained per window.}
         builds: {$ref: "#/components/schemas/Builds"}
         tournament: {$ref: "#/components/schemas/Tournament"}
-        rewards: {type: [array, "null"], maxItems: 64, items: {$ref: "#/components/schemas/Reward"}, description: A player gets the first one that they qualify for.}
-        groups: {type: [array, "null"], maxItems: 4, items: {$ref: "#/components/schemas/GroupRule"}, description: At most one for each dimension.}
+        rewards: {type: [array, "null"], maxItems: 64, items: {$ref: "#/components/schemas/Reward"}, description: Each player receives the first reward that they qualify for.}
+        groups: {type: [array, "null"], maxItems: 4, items: {$ref: "#/components/schemas/GroupRule"}, description: At most one rule per dimension.}
     Builds:
       type: [object, "null"]
-      description: Which builds of a game may send scores.
+      description: Controls which game builds can submit scores.
       additionalProperties: false
       properties:
-        refused: {type: array, maxItems: 100, items: {type: string, minLength: 1, maxLength: 64}, description: Scores of these builds get build_refused.}
-        required: {type: boolean, default: false, description: Whether scores without a build get it too.}
+        refused: {type: array, maxItems: 100, items: {type: string, minLength: 1, maxLength: 64}, description: Scores from these builds are rejected with `build_refused`.}
+        required: {type: boolean, default: false, description: Whether scores without a build are also rejected.}
     Tournament:
       type: [object, "null"]
-      description: Makes each season of a window a tournament. The leaderboard takes only scores that the running season admits. A limit that is null doesn't apply.
+      description: Runs each season of a window as a tournament. The leaderboard accepts only scores that are eligible for the current season. A null limit means unlimited.
       additionalProperties: false
       properties:
-        window: {type: string, description: "One with seasons. By default the first without snapshots."}
-        join_required: {type: boolean, default: false, description: "If false, a player's first score joins."}
-        join_seconds: {type: [integer, "null"], minimum: 1, maximum: 1000000000, description: "For how long after a season's start players can join."}
-        duration_seconds: {type: [integer, "null"], minimum: 1, maximum: 1000000000, description: "For how long after a season's start they can play."}
-        play_seconds: {type: [integer, "null"], minimum: 1, maximum: 1000000000, description: "For how long a player can play after joining."}
-        capacity: {type: [integer, "null"], minimum: 1, maximum: 1000000000, description: "Players in a season."}
-        attempts: {type: [integer, "null"], minimum: 1, maximum: 1000000000, description: "Scores of a player in a season."}
-        cohort_size: {type: [integer, "null"], minimum: 1, maximum: 1000000000, description: "Players who are ranked with each other. Cohorts fill in the order of joining, and add the dimension cohort."}
-        match: {type: [string, "null"], description: "A dimension of the player, of which all in a cohort have the same value. Needs cohort_size."}
+        window: {type: string, description: A window with seasons. Defaults to the first window without snapshots.}
+        join_required: {type: boolean, default: false, description: "If false, players join automatically with their first score."}
+        join_seconds: {type: [integer, "null"], minimum: 1, maximum: 1000000000, description: How long players can join after a season starts.}
+        duration_seconds: {type: [integer, "null"], minimum: 1, maximum: 1000000000, description: How long players can play after a season starts.}
+        play_seconds: {type: [integer, "null"], minimum: 1, maximum: 1000000000, description: How long each player can play after joining.}
+        capacity: {type: [integer, "null"], minimum: 1, maximum: 1000000000, description: The maximum number of players per season.}
+        attempts: {type: [integer, "null"], minimum: 1, maximum: 1000000000, description: The maximum number of scores per player per season.}
+        cohort_size: {type: [integer, "null"], minimum: 1, maximum: 1000000000, description: "The number of players who compete with each other. Cohorts fill in join order, and add the `cohort` dimension."}
+        match: {type: [string, "null"], description: "A player dimension used for matchmaking: everyone in a cohort has the same value. Requires `cohort_size`."}
         leagues: {$ref: "#/components/schemas/Leagues"}
     Leagues:
       type: [object, "null"]
-      description: Players move between them from season to season, by their place in their cohort. Needs cohort_size.
+      description: Promotes and relegates players between seasons, based on their rank in their cohort. Requires `cohort_size`.
       additionalProperties: false
       required: [names]
       properties:
-        names: {type: array, minItems: 2, maxItems: 32, items: {type: string, pattern: "^[A-Za-z0-9_-]{1,64}$"}, description: The lowest first. New players begin there.}
-        promote: {type: integer, minimum: 0, maximum: 1000000, default: 0, description: How many of a cohort go up.}
-        demote: {type: integer, minimum: 0, maximum: 1000000, default: 0, description: How many go down.}
-        idle_seasons: {type: [integer, "null"], minimum: 1, maximum: 30, description: A player drops one league for this many seasons that they miss in a row.}
+        names: {type: array, minItems: 2, maxItems: 32, items: {type: string, pattern: "^[A-Za-z0-9_-]{1,64}$"}, description: "The league names, lowest first. New players start in the lowest league."}
+        promote: {type: integer, minimum: 0, maximum: 1000000, default: 0, description: The number of players promoted from each cohort.}
+        demote: {type: integer, minimum: 0, maximum: 1000000, default: 0, description: The number of players relegated from each cohort.}
+        idle_seasons: {type: [integer, "null"], minimum: 1, maximum: 30, description: A player drops one league each time they miss this many consecutive seasons.}
     Reward:
       type: object
-      description: A prize for the best of a season, or of each cohort. It has either rank or percent.
+      description: A prize for the top players of a season, or of each cohort. Set either `rank` or `percent`.
       additionalProperties: false
       required: [name]
       properties:
         name: {type: string, pattern: "^[A-Za-z0-9_-]{1,64}$"}
-        window: {type: string, description: "The tournament's by default. Without one, the first without snapshots."}
-        rank: {type: [integer, "null"], minimum: 1, maximum: 1000000000, description: "The last rank that gets it."}
-        percent: {type: [number, "null"], minimum: 0.0001, maximum: 100, description: "The share of players who get it, rounded up."}
-        league: {type: [string, "null"], description: Only for cohorts of this league.}
-        prize: {type: [object, "null"], description: "For the game, at most 512 bytes."}
+        window: {type: string, description: "Defaults to the tournament's window, or else the first window without snapshots."}
+        rank: {type: [integer, "null"], minimum: 1, maximum: 1000000000, description: The last rank that qualifies.}
+        percent: {type: [number, "null"], minimum: 0.0001, maximum: 100, description: The percentage of players who qualify. Their number is rounded up.}
+        league: {type: [string, "null"], description: Restricts the reward to cohorts in this league.}
+        prize: {type: [object, "null"], description: "Data for your game to interpret, at most 512 bytes."}
     GroupRule:
       type: object
-      description: Ranks the values of a dimension, such as clans or countries, by the first column of their members.
+      description: Ranks the values of a dimension, such as clans or countries, by their members' scores in the first column.
       additionalProperties: false
       required: [dimension]
       properties:
-        dimension: {type: string, description: A dimension of the player.}
+        dimension: {type: string, description: A player dimension.}
         score: {enum: [sum, average], default: sum}
-        top: {type: [integer, "null"], minimum: 1, maximum: 1000, description: How many of the best members count. Null for all.}
-        switching: {enum: [at_once, next_season], default: at_once, description: "With next_season, a season's entry stays with its first group."}
+        top: {type: [integer, "null"], minimum: 1, maximum: 1000, description: "The number of top members whose scores count, or null for all."}
+        switching: {enum: [at_once, next_season], default: at_once, description: "With `next_season`, a player's entry stays with their original group for the rest of the season."}
     Dimension:
-      description: A name alone is a dimension of the player. One of the run has a ranking of its own for each value.
+      description: A plain name defines a player dimension. A run dimension has a separate ranking for each value.
       oneOf:
         - {type: string, pattern: "^[A-Za-z0-9_-]{1,64}$"}
         - type: object
@@ -1738,7 +1728,7 @@ components:
               field: {type: string}
               code:
                 type: string
-                description: The code of the error; of request_blocked the id of the filter's rule, such as sql-breakout.
+                description: The error code. For `request_blocked`, the ID of the filter rule, such as `sql-breakout`.
               message: {type: string}
     Problem:
       allOf:
@@ -1749,7 +1739,7 @@ components:
             type: {type: string, format: uri-reference}
             request_id: {type: string}
             doc_url: {type: string, format: uri-reference}
-            retry_after_milliseconds: {type: integer, minimum: 0, description: "Of rate_limited: Retry-After, more exactly."}
+            retry_after_milliseconds: {type: integer, minimum: 0, description: "For `rate_limited`, a more precise value than `Retry-After`."}
     UploadProblem:
       allOf:
         - $ref: "#/components/schemas/Problem"

@@ -1,7 +1,7 @@
 # The sections of docs/reference/http-api.md, and an example for each operation of docs/openapi.yaml. Tests run them in this order.
 #
-# An example has a `query`, a `body` and its `type`, or none of them, and the `id` of a leaderboard other than race.
-# SDKs with a call of their own for it have their lines here.
+# An example can set a `query`, a `body` and its `type`, and the `id` of a leaderboard other than race.
+# If an SDK has a dedicated method for the operation, its snippet is given here.
 Leaderboards:
   createLeaderboard:
     body: {id: race, windows: [{name: weekly, every: week}]}
@@ -63,7 +63,7 @@ Rankings:
     python: print(race.ranks(["ann", "bob"]).entries)
     csharp: foreach (var entry in (await race.RanksAsync(new[] { "ann", "bob" })).Entries) Console.WriteLine(entry.Rank);
     swift: 'print(try await race.ranks(users: ["ann", "bob"]).entries)'
-By score:
+Score queries:
   placeOfScore:
     query: score=100&radius=2
   range:
@@ -171,10 +171,10 @@ Events:
     query: type=leader.changed
   exportEvents:
     query: format=csv
-Removing:
+Deleting data:
   removeEntry:
   eraseUser:
   deleteLeaderboard:
-The node:
+Health checks:
   health:
   readiness:

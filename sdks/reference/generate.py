@@ -1,4 +1,4 @@
-"""Prints docs/reference/http-api.md, which is made of docs/openapi.yaml and the examples beside this program."""
+"""Prints docs/reference/http-api.md, generated from docs/openapi.yaml and examples.yaml."""
 
 import json
 import re
@@ -14,7 +14,7 @@ Node = dict[str, Any]
 HERE = Path(__file__).resolve().parent
 API: Node = yaml.safe_load((HERE / "../../docs/openapi.yaml").read_text())
 NAMES = {"id": "race", "user": "ann", "slug": "race", "replay": "REPLAY_ID", "key": "run-17", "group": "owls"}
-BOUNDS = {"minimum": "From {}.", "maximum": "Up to {}.", "maxItems": "Up to {}.", "default": "Default `{}`."}
+BOUNDS = {"minimum": "Minimum {}.", "maximum": "Maximum {}.", "maxItems": "Up to {} items.", "default": "Default `{}`."}
 
 
 def resolved(node: Node) -> Node:
@@ -35,7 +35,7 @@ def type_of(schema: Node) -> str:
     if "enum" in schema:
         return ", ".join(f"`{value}`" for value in schema["enum"] if value is not None)
     if "items" in schema:
-        return "list of " + type_of(schema["items"])
+        return "array of " + type_of(schema["items"])
     if "oneOf" in schema and "type" not in schema:
         return " or ".join(map(type_of, schema["oneOf"]))
     kinds = schema.get("type", "object")
@@ -56,7 +56,7 @@ def fields(schema: Node, prefix: str = "") -> Iterator[str]:
 
 
 def table(heading: str, rows: list[str]) -> str:
-    return "\n".join([f"| {heading} | type | meaning |", "|---|---|---|", *rows]) if rows else ""
+    return "\n".join([f"| {heading} | type | description |", "|---|---|---|", *rows]) if rows else ""
 
 
 def content(title: str, message: Node) -> Iterator[str]:
@@ -68,12 +68,12 @@ def content(title: str, message: Node) -> Iterator[str]:
 
 def route(method: str, path: str, example: Node) -> Iterator[str]:
     operation = API["paths"][path][method]
-    answers = {status: resolved(answer) for status, answer in operation["responses"].items() if status != "default"}
+    responses = {status: resolved(response) for status, response in operation["responses"].items() if status != "default"}
     yield f"### `{method.upper()} {path}`"
     yield cell(operation["summary"] + " " + operation.get("description", ""))
     names = NAMES | {"id": example.get("id", NAMES["id"])}
     target = (example.get("path") or path.format(**names)) + ("?" + example["query"] if "query" in example else "")
-    is_stream = "text/event-stream" in answers.get("200", {}).get("content", {})
+    is_stream = "text/event-stream" in responses.get("200", {}).get("content", {})
     request = Request(method.upper(), target, example.get("body"), example.get("type"), is_stream, operation.get("security") != [])
     for language, write in WRITERS.items():
         yield f"```{language}\n{example.get(language, write(request)).strip()}\n```"
@@ -82,8 +82,8 @@ def route(method: str, path: str, example: Node) -> Iterator[str]:
         yield table(heading, [row(each["name"], each["schema"], each.get("required", False), each["description"]) for each in chosen])
     if "requestBody" in operation:
         yield from content("Body", operation["requestBody"])
-    for status, answer in answers.items():
-        yield from content(status, answer)
+    for status, response in responses.items():
+        yield from content(status, response)
 
 
 def page() -> Iterator[str]:
@@ -91,8 +91,8 @@ def page() -> Iterator[str]:
         operation["operationId"]: (method, path)
         for path, methods in API["paths"].items() for method, operation in methods.items() if method != "parameters"}
     yield (HERE / "introduction.md").read_text().strip()
-    yield "A • marks what is required, or always there. Each route can return a [Problem](#problem-type) with an [error code](errors.md)."
-    yield "See also [the SDKs](sdks.md), [the rules of the API](http-api.md) and [openapi.yaml](openapi.yaml)."
+    yield "A • marks required or always-present fields. Any route can return a [Problem](#problem-type) with an [error code](errors.md)."
+    yield "See also [SDKs](sdks.md), [submitting scores](../build/scores.md) and [reading rankings](../build/rankings.md)."
     for section, examples in yaml.safe_load((HERE / "examples.yaml").read_text()).items():
         yield f"## {section}"
         for name, example in examples.items():
@@ -102,7 +102,7 @@ def page() -> Iterator[str]:
     yield "## Types"
     for name, schema in sorted(API["components"]["schemas"].items()):
         yield f"### {name} (type)"
-        pattern = f" like `{schema['pattern']}`" if "pattern" in schema else ""
+        pattern = f" matching `{schema['pattern']}`" if "pattern" in schema else ""
         yield f"{type_of(schema).capitalize()}{pattern}. {cell(schema.get('description', ''))}".strip()
         yield table("field", list(fields(schema)))
 

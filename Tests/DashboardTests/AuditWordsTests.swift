@@ -6,26 +6,18 @@ import Testing
 @Suite struct AuditWordsTests {
     private static let sources = URL(filePath: #filePath + "/../../../Sources").standardized.path
 
-    /// The actions that the sources put together from a field of a form, and what each can be.
-    private static let composed: [String: [String]] = [
-        #"review.\(action)"#: ["review.keep", "review.hide", "review.reopen"],
-        #"player.\(action)"#: ["player.hide", "player.show"],
-        #"leaderboard.\(action)"#: ["refuse-build", "allow-build", "advance", "fill"].map { "leaderboard." + $0 },
-        #"leaderboard.\(form["#: ["replay", "adopt-replay", "undo-replay", "drop-replay"].map { "leaderboard." + $0 },
-    ]
-
-    /// Texts of the form `noun.verb`: all in the admin API's changes, and elsewhere those in lines that make a note.
+    /// Texts of the form `noun.verb`: all in the use cases, and elsewhere those in lines that make a note.
     private func actionsInSources() throws -> Set<String> {
         var actions: Set<String> = []
         let action = /"([a-z]+\.(?:[a-z_-]+|\\\([^"]*))"/
         for folder in ["Runtime/UseCases", "Services/Dashboard", "Executables"] {
             let root = Self.sources + "/" + folder
             for path in try FileManager.default.subpathsOfDirectory(atPath: root) where path.hasSuffix(".swift") {
-                let isChange = path.hasPrefix("Decisions/") || path.hasPrefix("Administration/")
+                let isChange = ["Decisions/", "Administration/", "Leaderboards/"].contains { path.hasPrefix($0) }
                 for line in try String(contentsOfFile: root + "/" + path, encoding: .utf8).split(separator: "\n")
                 where isChange || line.contains("note(") || line.contains("action: ") {
                     for match in line.matches(of: action) {
-                        actions.formUnion(Self.composed[String(match.1)] ?? [String(match.1)])
+                        actions.insert(String(match.1))
                     }
                 }
             }

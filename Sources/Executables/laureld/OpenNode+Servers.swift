@@ -38,6 +38,7 @@ extension OpenNode {
         http.prepare = prepareConnections
         http.history = history?.store
         http.liveBoards = liveBoards
+        http.audit = control.audit
         http.site = site
         transport.configure(&http, settings)
         http.crossOrigin = control.crossOrigin
@@ -108,7 +109,8 @@ extension OpenNode {
     private func dashboard(
         _ administration: Administration, _ token: OperatorToken, isSecure: Bool
     ) throws -> DashboardResponder {
-        let desk = FrontDesk(administration: administration, token: token, service: service)
+        let actions = LeaderboardActions(
+            service: service, history: history?.store, gatekeeper: control.gatekeeper, audit: control.audit)
         var settings = DashboardResponder.Settings(now: { SystemClock().now() }, random: DataDirectory.randomBytes)
         settings.isSecure = isSecure
         settings.panels = context.settings.grafanaPanels
@@ -116,7 +118,8 @@ extension OpenNode {
         settings.firstKeys = ["default": try context.directory.adminKey().key.text]
         let pepper = try context.directory.pepper(context.settings)
         return DashboardResponder(
-            desk, of: service, history: history?.store, secret: pepper.digest(of: "dashboard").bytes,
+            administration: administration, actions: actions, operatorToken: token, service: service,
+            history: history?.store, secret: pepper.digest(of: "dashboard").bytes,
             settings: settings, logger: context.logger)
     }
 
@@ -142,6 +145,7 @@ extension OpenNode {
         hooks.didChange = { try? await control.directory.refresh() }
         hooks.filtered = { control.gatekeeper.filterCounts(of: $0) }
         hooks.use = { project in try await service.usage(of: project.text).value.metrics }
+        hooks.auditWriter = control.audit
         hooks.logger = context.logger
         hooks.anomalies = { project, tenant, limit in
             anomalies.recent(project: project, tenant: tenant, limit: limit).map(AnomalyReport.init)

@@ -1,4 +1,5 @@
 package import Feeds
+import HTTPConventions
 import HTTPTypes
 package import HummingbirdCore
 import JSON
@@ -8,6 +9,7 @@ import NIOCore
 package import NodeCalls
 import PageFiles
 import PageParts
+package import UseCases
 
 /// The pages on which producers see how their games are doing, and do something about it.
 ///
@@ -16,7 +18,9 @@ import PageParts
 package struct DashboardResponder: Sendable {
     package typealias History = EventHistory & ReviewStore & ReplayStore & PlayStore
 
-    let reception: any Reception
+    let administration: Administration
+    let actions: LeaderboardActions
+    let operatorToken: OperatorToken
     let service: any LeaderboardService
     /// Nil if no events are kept.
     let history: (any History)?
@@ -45,10 +49,12 @@ package struct DashboardResponder: Sendable {
 
     /// - Parameter secret: 32 bytes that seal the sessions, the same on all nodes
     package init(
-        _ reception: any Reception, of service: any LeaderboardService, history: (any History)?, secret: [UInt8],
-        settings: Settings, logger: Logger
+        administration: Administration, actions: LeaderboardActions, operatorToken: OperatorToken,
+        service: any LeaderboardService, history: (any History)?, secret: [UInt8], settings: Settings, logger: Logger
     ) {
-        self.reception = reception
+        self.administration = administration
+        self.actions = actions
+        self.operatorToken = operatorToken
         self.service = service
         self.history = history
         self.settings = settings
@@ -71,34 +77,39 @@ package struct DashboardResponder: Sendable {
         do {
             return try await answer(request, path, Form(target.count > 1 ? target[1] : ""))
         } catch {
-            let problem = problem(of: error)
+            let problem = AdminProblem(explaining: error)
             log(problem, of: error)
-            return page(problemPage(problem), status: problem.status)
+            return .page(problemPage(problem), status: problem.code.status)
         }
     }
 
     private func answer(_ request: Request, _ path: [String], _ query: Form) async throws -> Response {
         let isChange = request.method == .post
         guard isChange || request.method == .get || request.method == .head else {
-            throw DashboardProblem(405, "Pages are read and forms are sent. Nothing else works here.")
+            throw AdminProblem(.methodNotAllowed, "Pages are read and forms are sent. Nothing else works here.")
         }
         if path.first == "assets" { return try asset(path) }
         let form = isChange ? try await form(of: request) : Form()
         switch (path.first, isChange) {
         case ("sign-in", false):
-            return page(signInPage(next: query["next"], isWrong: false, hasLostForm: query["form"] == "lost"))
+            return .page(signInPage(next: query["next"], isWrong: false, hasLostForm: query["form"] == "lost"))
         case ("sign-in", true): return try await signIn(form)
         case ("enter", true): return try await makeLink(request)
         case ("enter", false): return try await enter(query)
         case ("sign-out", true): return redirect(to: "/sign-in", cookie: "\(cookieName)=; Max-Age=0")
         default: break
         }
-        guard let token = session(of: request), let desk = try await reception.desk(for: token) else {
+        guard let token = session(of: request),
+            let administrator = try await administration.owner(ofToken: token, operator: operatorToken)
+        else {
             let next = (isChange ? request.previousPath : request.head.path) ?? "/"
-            return redirect(to: "/sign-in?next=\(Form.encoded(next))\(isChange ? "&form=lost" : "")")
+            return .redirect(to: "/sign-in?next=\(Form.encoded(next))\(isChange ? "&form=lost" : "")")
         }
-        var visit = Visit(self, desk, query: query, form: form, at: settings.now())
-        return try await visit.answer(path, isChange: isChange)
+        let state = PageState(
+            administrator: administrator, query: query, form: form, now: settings.now(), publicURL: settings.address(),
+            hasHistory: history != nil)
+        var context = RequestContext(dashboard: self, state: state)
+        return try await context.respond(to: path, isChange: isChange)
     }
 
     private func form(of request: Request) async throws -> Form {
@@ -112,7 +123,7 @@ package struct DashboardResponder: Sendable {
             } else {
                 true
             }
-        guard isOwn else { throw DashboardProblem(403, "The form was sent from another site.") }
+        guard isOwn else { throw AdminProblem(.forbidden, "The form was sent from another site.") }
         let body = try await request.body.collect(upTo: Self.bodyByteCountMax)
         return Form(String(buffer: body))
     }
@@ -134,8 +145,8 @@ package struct DashboardResponder: Sendable {
 
     private func signIn(_ form: Form) async throws -> Response {
         let token = form["token"]?.split(whereSeparator: \.isWhitespace).joined() ?? ""
-        guard try await reception.desk(for: token) != nil else {
-            return page(signInPage(next: form["next"], isWrong: true), status: 403)
+        guard try await administration.owner(ofToken: token, operator: operatorToken) != nil else {
+            return .page(signInPage(next: form["next"], isWrong: true), status: 403)
         }
         return welcome(token, next: form["next"])
     }
@@ -144,7 +155,7 @@ package struct DashboardResponder: Sendable {
     private func makeLink(_ request: Request) async throws -> Response {
         let header = request.headers[.authorization] ?? ""
         let token = header.hasPrefix("Bearer ") ? String(header.dropFirst(7)) : ""
-        guard try await reception.desk(for: token) != nil else {
+        guard try await administration.owner(ofToken: token, operator: operatorToken) != nil else {
             var writer = JSONWriter()
             writer.object {
                 $0.member("code", "invalid_token")
@@ -164,8 +175,8 @@ package struct DashboardResponder: Sendable {
 
     private func enter(_ query: Form) async throws -> Response {
         guard let code = query["code"], let token = sessions.token(ofLink: code, at: settings.now()) else {
-            throw DashboardProblem(
-                403,
+            throw AdminProblem(
+                .forbidden,
                 "The link was used before, or is too old. laurel dashboard prints a new one. "
                     + "Or go to the first page, and sign in with a token.")
         }
@@ -186,44 +197,15 @@ package struct DashboardResponder: Sendable {
 
     // MARK: Answers
 
-    func redirect(to address: String, cookie: String? = nil) -> Response {
-        var headers: HTTPFields = [.location: address]
-        if let cookie {
-            let secure = settings.isSecure ? "; Secure" : ""
-            headers[.setCookie] = "\(cookie); Path=/; HttpOnly; SameSite=Strict\(secure)"
-        }
-        return Response(status: .seeOther, headers: headers)
-    }
-
-    private static let policy =
-        "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; "
-        + "form-action 'self'; frame-ancestors 'none'; base-uri 'none'"
-
-    /// - Parameter frames: addresses of other sites whose pages it shows
-    func page(_ page: HTML, status: Int = 200, frames: [String] = []) -> Response {
-        // Scheme and host.
-        let origins = Set(frames.map { $0.split(whereSeparator: "/?#".contains).prefix(2).joined(separator: "//") })
-        let policy = Self.policy + (frames.isEmpty ? "" : "; frame-src \(origins.sorted().joined(separator: " "))")
-        return Response(
-            status: .init(code: status),
-            headers: [
-                .contentType: "text/html; charset=utf-8", .contentSecurityPolicy: policy,
-                .xContentTypeOptions: "nosniff", .referrerPolicy: "same-origin",
-            ], body: ResponseBody(byteBuffer: ByteBuffer(string: page.text)))
-    }
-
-    /// - Parameter name: of letters, digits, points, hyphens and underscores
-    func download(_ bytes: [UInt8], type: String, as name: String) -> Response {
-        Response(
-            status: .ok,
-            headers: [
-                .contentType: type, .contentDisposition: "attachment; filename=\"\(name)\"",
-                .xContentTypeOptions: "nosniff",
-            ], body: ResponseBody(byteBuffer: ByteBuffer(bytes: bytes)))
+    private func redirect(to address: String, cookie: String) -> Response {
+        var response = Response.redirect(to: address)
+        response.headers[.setCookie] =
+            "\(cookie); Path=/; HttpOnly; SameSite=Strict\(settings.isSecure ? "; Secure" : "")"
+        return response
     }
 
     private func asset(_ path: [String]) throws -> Response {
-        guard path.count == 3, let text = PageFile.text(of: path[2]) else { throw DashboardProblem.notFound }
+        guard path.count == 3, let text = PageFile.text(of: path[2]) else { throw AdminProblem.notFound }
         let isCurrent = "/assets/\(path[1])" == PageFile.path
         return Response(
             status: .ok,
@@ -233,18 +215,9 @@ package struct DashboardResponder: Sendable {
             ], body: ResponseBody(byteBuffer: ByteBuffer(string: text)))
     }
 
-    func log(_ problem: DashboardProblem, of error: any Error) {
-        guard problem.status >= 500 else { return }
-        logger.warning("a page of the dashboard failed: \(type(of: error)) \(problem.words)")
-    }
-
-    func problem(of error: any Error) -> DashboardProblem {
-        switch error {
-        case let problem as DashboardProblem: problem
-        case let error as ServiceError: DashboardProblem(error)
-        case let error as FeedError: DashboardProblem(503, "The history can't be read now: \(error.reason)")
-        default: DashboardProblem(500, "Something went wrong. The server's log has the details.")
-        }
+    func log(_ problem: AdminProblem, of error: any Error) {
+        guard problem.code.status >= 500 else { return }
+        logger.warning("a page of the dashboard failed: \(type(of: error)) \(problem.detail)")
     }
 }
 

@@ -4,30 +4,31 @@ import HTTPConventions
 import Leaderboards
 import PageFiles
 import PageParts
+import UseCases
 
-/// What all pages have in common.
-extension Visit {
-    private enum Section: String, CaseIterable {
-        case today = "Today"
-        case leaderboards = "Leaderboards"
-        case review = "Review"
-        case players = "Players"
-        case connections = "Connections"
-        case plan = "Plan"
+private enum Section: String, CaseIterable {
+    case today = "Today"
+    case leaderboards = "Leaderboards"
+    case review = "Review"
+    case players = "Players"
+    case connections = "Connections"
+    case plan = "Plan"
 
-        var path: String { self == .today ? "" : "/" + rawValue.lowercased() }
-    }
+    var path: String { self == .today ? "" : "/" + rawValue.lowercased() }
+}
 
+/// The layout and the controls that all pages share.
+extension View {
     /// - Parameters:
     ///   - current: the name of the section that the page is in
     ///   - scripts: further files
     func frame(_ title: String, in current: String?, scripts: [String] = [], _ main: HTML) -> HTML {
-        let own = project ?? menu.items.first
+        let own = state.project ?? state.menu.items.first
         let home = own.map { "/p/\($0.id.text)" } ?? "/"
         let reviews: HTML? =
             openReviews.isEmpty
             ? nil
-            : " <span class=\"count\">\(openReviews.count)\(hasMoreReviews ? "+" : "")<span class=\"unseen\"> to review</span></span>"
+            : " <span class=\"count\">\(openReviews.count)\(state.hasMoreReviews ? "+" : "")<span class=\"unseen\"> to review</span></span>"
         let sections: [HTML] = Section.allCases.map { section in
             let mark: HTML = section.rawValue == current ? " aria-current=\"page\"" : ""
             let count = section == .review ? reviews : nil
@@ -35,17 +36,17 @@ extension Visit {
         }
         let serviceMark: HTML = current == "Service" ? " aria-current=\"page\"" : ""
         let serviceLink: HTML? =
-            desk.visitor.isOperator ? "<li><a href=\"/service\"\(serviceMark)>Service</a></li>" : nil
-        var projects = menu.items
+            isOperator ? "<li><a href=\"/service\"\(serviceMark)>Service</a></li>" : nil
+        var projects = state.menu.items
         if let own, !projects.contains(where: { $0.id == own.id }) { projects.insert(own, at: 0) }
         var links: [HTML] = projects.map { project in
             let mark: HTML = project.id == own?.id ? " aria-current=\"true\"" : ""
             let badge: HTML? = project.environment == .test ? " <span class=\"badge\">test</span>" : nil
             return "<li><a href=\"/p/\(project.id.text)\"\(mark)>\(project.name)\(badge)</a></li>"
         }
-        if menu.next != nil { links.append("<li><a href=\"/p\">All projects…</a></li>") }
+        if state.menu.next != nil { links.append("<li><a href=\"/p\">All projects…</a></li>") }
         if own != nil { links.append("<li><a href=\"\(home)/members\">Members…</a></li>") }
-        if let own, desk.may(.rename, in: own) {
+        if let own, state.administrator.may(.manage, in: own.tenant) {
             links.append("<li><a href=\"\(home)/name\">Rename this project…</a></li>")
         }
         let body: HTML = """
@@ -72,13 +73,13 @@ extension Visit {
                 <p>As of <time datetime="\(now.description)">\(Words.clock(now))</time> UTC</p>
                 <ul>
                   <li><a href="/docs/">Help</a></li>
-                  <li><form method="post" action="/sign-out"><button class="link">Sign out (\(desk.visitor.email ?? desk.visitor.name))</button></form></li>
+                  <li><form method="post" action="/sign-out"><button class="link">Sign out (\(state.email ?? state.administrator.text))</button></form></li>
                 </ul>
               </div>
             </footer>
             """
         // After a refusal the browser is at the form's address, where live.js would fetch another page.
-        let scripts = scripts.filter { refusal == nil || $0 != "live.js" }
+        let scripts = scripts.filter { state.refusal == nil || $0 != "live.js" }
         return HTML.document(
             "\(title) · \(own?.name ?? "Laurel") · Laurel", at: now, scripts: ["laurel.js"] + scripts, body)
     }
@@ -101,6 +102,14 @@ extension Visit {
 
     func link(to player: String) -> HTML {
         "<a href=\"\(home)/player?user=\(Form.encoded(player))\"><bdi>\(player)</bdi></a>"
+    }
+
+    var hiddenLink: HTML { "<a href=\"\(home)/hidden\">Hidden and banned players</a>" }
+
+    func link(toBoard id: String) -> HTML { "<a href=\"\(home)/leaderboards/\(Form.encoded(id))\">\(id)</a>" }
+
+    var earlierEvents: HTML {
+        "<p class=\"small soft\">These are the latest. A developer can <a href=\"/docs/events#reading\">export all events</a>.</p>"
     }
 }
 

@@ -1,37 +1,68 @@
+import Feeds
+import HTTPConventions
 import Leaderboards
 import NodeCalls
 import PageParts
 import Sharding
+import UseCases
 
-extension DashboardProblem {
-    init(_ error: ServiceError) {
+extension AdminProblem {
+    static var notFound: Self { Self(.notFound, "There is nothing here. It may have been deleted.") }
+
+    /// Words any error for a user of the dashboard.
+    init(explaining error: any Error) {
+        switch error {
+        case let problem as AdminProblem: self = problem
+        case let error as ActionError: self.init(action: error)
+        case let error as ServiceError: self.init(service: error)
+        case let error as FeedError: self.init(.unavailable, "The history can't be read now: \(error.reason)")
+        default: self.init(.storeFailed, "Something went wrong. The server's log has the details.")
+        }
+    }
+
+    private init(action error: ActionError) {
+        switch error {
+        case .blocked: self.init(.invalidFields, "The project’s request filter blocks this name. Choose another one.")
+        case .liveProject: self.init(.forbidden, "This is for test projects only.")
+        case .noHistory: self.init(.notPossible, "This server keeps no history.")
+        case .unknownReview, .unknownReplay: self = .notFound
+        case .decidedConcurrently: self.init(.notPossible, "Somebody else has decided just now.")
+        case .replayFailed(let reason): self.init(.notPossible, "The scores couldn’t be ranked again. \(reason)")
+        }
+    }
+
+    private init(service error: ServiceError) {
         switch error {
         case .refused(let refusal): self.init(refusal)
         case .overloaded, .unavailable, .moved:
-            self.init(503, "The service is busy or starting. Nothing was changed: try again in a moment.")
-        case .outcomeUnknown: self.init(503, "It isn't known whether that was done. Look before you try again.")
-        case .noSpace: self.init(503, "The disk is full, so nothing can be changed. An operator has to look into it.")
-        case .corrupted: self.init(500, "Stored data is damaged. An operator has to look into it.")
+            self.init(.unavailable, "The service is busy or starting. Nothing was changed: try again in a moment.")
+        case .outcomeUnknown:
+            self.init(.unavailable, "It isn't known whether that was done. Look before you try again.")
+        case .noSpace:
+            self.init(.unavailable, "The disk is full, so nothing can be changed. An operator has to look into it.")
+        case .corrupted: self.init(.storeFailed, "Stored data is damaged. An operator has to look into it.")
         }
     }
 
     private init(_ refusal: Refusal) {
         switch refusal {
-        case .unknownLeaderboard: self.init(404, "There is no such leaderboard. It may have been deleted.")
-        case .leaderboardExists: self.init(409, "There is a leaderboard with this name already.")
-        case .invalidDefinition(let problems): self.init(422, problems.map(\.message).joined(separator: " "))
-        case .versionConflict: self.init(409, "Somebody else has changed it in the meantime. Look at it again.")
-        case .immutable(let field): self.init(422, "\(field) can’t be changed once there are scores.")
-        case .unknownUser: self.init(404, "This player has no score here.")
-        case .unknownWindow, .unknownSeason: self.init(404, "There is no such season.")
-        case .planLimit(let what, let limit): self.init(403, "Your plan allows \(Words.number(limit)) \(what).")
-        case .limitReached(let what, let limit): self.init(403, "At most \(Words.number(limit)) \(what) are possible.")
+        case .unknownLeaderboard: self.init(.notFound, "There is no such leaderboard. It may have been deleted.")
+        case .leaderboardExists: self.init(.notPossible, "There is a leaderboard with this name already.")
+        case .invalidDefinition(let problems): self.init(.invalidFields, problems.map(\.message).joined(separator: " "))
+        case .versionConflict:
+            self.init(.notPossible, "Somebody else has changed it in the meantime. Look at it again.")
+        case .immutable(let field): self.init(.invalidFields, "\(field) can’t be changed once there are scores.")
+        case .unknownUser: self.init(.notFound, "This player has no score here.")
+        case .unknownWindow, .unknownSeason: self.init(.notFound, "There is no such season.")
+        case .planLimit(let what, let limit): self.init(.forbidden, "Your plan allows \(Words.number(limit)) \(what).")
+        case .limitReached(let what, let limit):
+            self.init(.forbidden, "At most \(Words.number(limit)) \(what) are possible.")
         case .objection(.tournamentClosed), .objection(.notJoined), .objection(.joiningClosed):
-            self.init(409, "The tournament takes no scores now.")
-        case .objection(.tournamentFull): self.init(409, "The tournament is full.")
-        case .objection(.noAttemptsLeft): self.init(409, "These players have used all their attempts.")
-        case .objection(.plainSet): self.init(422, "This is a sorted set of Redis, which has no rules.")
-        default: self.init(422, "That isn't possible.")
+            self.init(.notPossible, "The tournament takes no scores now.")
+        case .objection(.tournamentFull): self.init(.notPossible, "The tournament is full.")
+        case .objection(.noAttemptsLeft): self.init(.notPossible, "These players have used all their attempts.")
+        case .objection(.plainSet): self.init(.invalidFields, "This is a sorted set of Redis, which has no rules.")
+        default: self.init(.invalidFields, "That isn't possible.")
         }
     }
 }

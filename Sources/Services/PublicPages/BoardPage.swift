@@ -27,7 +27,7 @@ extension BoardPages {
         if query.has("overlay") { return overlay(board, shown, rows) }
         var first = found
         first.entries = Array(found.entries.prefix(10))
-        let glance = BoardGlance(description: description, page: first)
+        let summary = BoardSummary(description: description, page: first)
         let wanted = query["user"]
         var own: Entry?
         if let wanted, let name = UserName.decoded(Array(wanted.utf8)),
@@ -36,8 +36,8 @@ extension BoardPages {
             own = try await page(of: description, selector, .around(user: name, radius: 0))?.entries.first
         }
         let title = board.title ?? board.leaderboard
-        let end: HTML? = glance.end.map { end -> HTML in
-            if glance.isOver(at: clock.now()) { return " It is over." }
+        let end: HTML? = summary.end.map { end -> HTML in
+            if summary.isOver(at: clock.now()) { return " It is over." }
             let left = Words.seconds(from: clock.now(), to: end)
             return
                 " It ends in <strong><time datetime=\"\(end.description)\" data-left=\"long\">\(Words.span(left))</time></strong>."
@@ -45,7 +45,7 @@ extension BoardPages {
         let missing: HTML? =
             wanted != nil && own == nil
             ? "<p class=\"hint\" role=\"status\"><bdi>\(wanted!)</bdi> isn’t on it.</p>" : nil
-        let ground: HTML? = glance.ground.map { "<div class=\"ground\"><div class=\"wide\">\($0)</div></div>" }
+        let ground: HTML? = summary.ground.map { "<div class=\"ground\"><div class=\"wide\">\($0)</div></div>" }
         return HTML.document(
             "\(title) · \(project.name)", at: clock.now(), scripts: ["laurel.js", "board.js"], kind: "stage",
             style: board.style,
@@ -61,7 +61,7 @@ extension BoardPages {
                   <button class="button">Find me</button>
                 </form>\(missing)
               </header>
-              \(table(board, shown, of: own, glance, rows))
+              \(table(board, shown, of: own, summary, rows))
             </main>
             \(ground)
             <footer><p class="wide"><a href="/docs/"><img src="\(PageFile.path)/laurel.svg" alt="Laurel" width="60" height="20"></a> counts every place exactly, and at once.</p></footer>
@@ -80,12 +80,12 @@ extension BoardPages {
     }
 
     private func table(
-        _ board: PublicBoard, _ page: Page, of own: Entry?, _ glance: BoardGlance?, _ rowCount: Int
+        _ board: PublicBoard, _ page: Page, of own: Entry?, _ summary: BoardSummary?, _ rowCount: Int
     ) -> HTML {
         let format = ScoreFormat(page.entries.map(\.score) + (own.map { [$0.score] } ?? []))
         let isOn = page.entries.contains { $0.user == own?.user }
         let further: HTML? = isOn ? nil : own.map { "<tbody>\(BoardRows.row($0, format, isOwn: true))</tbody>" }
-        let places = glance.map { Charts.places($0.scores) } ?? []
+        let places = summary.map { Charts.places($0.scores) } ?? []
         let rows: [HTML] = page.entries.enumerated().map { index, entry in
             BoardRows.row(
                 entry, format, isOwn: entry.user == own?.user, x: places.indices.contains(index) ? places[index] : nil)

@@ -6,23 +6,17 @@ from stage import REPOSITORY
 
 SOURCES = REPOSITORY / "Sources/Services/Dashboard"
 CODE = "\n".join(path.read_text() for path in sorted(SOURCES.rglob("*.swift")))
+TABLE = (SOURCES / "Route.swift").read_text().split("static let all = [")[1].split("\n    ]")[0]
 
-
-def routes(function: str) -> list[str]:
-    """The cases of a routing function of Visit.swift, as paths below a project with * for a variable segment."""
-    table = (SOURCES / "Visit.swift").read_text().split(f"func {function}(_ path: [String])")[1].split("default:")[0]
-    found = [""] * table.count("case (nil, _)")
-    for first, count, place, word in re.findall(r'case \("(.+?)", (\d)\)(?: where path\[(\d)\] == "(.+?)")?:', table):
-        found.append("/".join(["", first, *(word if str(index) == place else "*" for index in range(1, int(count)))]))
-    assert len(found) == table.count("case "), f"The sweep can't read all cases of Visit.{function}."
-    return found
-
-
-PAGES, TARGETS = routes("page"), routes("change")
+# Paths below a project, with * for a variable segment.
+PAGES, POSTS = (re.findall(rf'{method}:\s+"(.*?)"', TABLE) for method in ("get", "post"))
+assert (len(PAGES), len(POSTS)) == (TABLE.count(".self"), TABLE.count("post:")), "The sweep can't read all of Route.all."
+TARGETS = list(dict.fromkeys(POSTS))
 # Values of the field `do`, by which forms with one target differ.
 ACTIONS = sorted(set(re.findall(r'(?:name="do" value=|\("do", |form\["do"\] == )"([\w-]+)"', CODE)) | {
-    action for table in re.findall(r'switch form\["do"\] {(.*?)default:', CODE, re.DOTALL)
-    for case in re.findall(r'case (".*?"):', table) for action in re.findall(r"[\w-]+", case)})
+    action for table in re.findall(r'switch context\.form\["do"\] {(.*?)default:', CODE, re.DOTALL)
+    for case in re.findall(r'case (".*?"):', table) for action in re.findall(r"[\w-]+", case)} | {
+    action for listed in re.findall(r"actions: \[(.*?)\]", TABLE, re.DOTALL) for action in re.findall(r"[\w-]+", listed)})
 PARAMETERS = sorted(set(re.findall(r'query(?:\[|\.\w+\()"(\w+)"', CODE)) | {"user"})
 
 

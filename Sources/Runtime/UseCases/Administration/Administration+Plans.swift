@@ -39,6 +39,7 @@ extension Administration {
         of tenant: TenantID?, before: Int64? = nil, limit: Int, _ call: AdminCall
     ) async throws -> AdminPage<AuditEntry> {
         let tenant = try call.administrator.scope(tenant)
+        await hooks.auditWriter?.flush()
         return try await reading {
             if let tenant { _ = try await existingTenant(tenant, call) }
             let entries = try await store.audit(of: tenant, before: before, limit: limit)
@@ -48,7 +49,7 @@ extension Administration {
     }
 
     /// Adds a line about a change that was made elsewhere.
-    package func note(
+    func note(
         _ action: String, _ target: String, in tenant: TenantID, _ call: AdminCall
     ) async throws {
         try await reading {
@@ -68,6 +69,12 @@ extension Administration {
             let now = try await currentUse(of: id)
             return (rows, now)
         }
+    }
+
+    /// The number of scores submitted on each of the days.
+    package func scoreCounts(of project: Project, days: ClosedRange<Int>, _ call: AdminCall) async throws -> [Int] {
+        let (rows, now) = try await usage(of: project.id, days: days.lowerBound - 1...days.upperBound, call)
+        return DailyCounts.scores(rows, now: now, days: days, isNew: project.createdAt.day >= days.lowerBound)
     }
 
     func currentUse(of id: ProjectID) async throws -> [String: Int64] {

@@ -44,6 +44,8 @@ package struct Administration: Sendable {
         package var cluster: (any ClusterInspection)?
         /// The regions; nil if the node isn't in one.
         package var regions: (any RegionInspection)?
+        /// Flushed before the audit log is read, so that callers see their own actions.
+        package var auditWriter: AuditWriter?
         /// For failures that don't fail a request.
         package var logger = Logger(label: "admin")
 

@@ -22,6 +22,11 @@ package enum Administrator: Hashable, Sendable {
         return tenant == own
     }
 
+    package func may(_ right: Right, in tenant: TenantID) -> Bool {
+        guard case .member(_, let own, let role) = self else { return true }
+        return tenant == own && right.roles.contains(role)
+    }
+
     /// Throws unless the caller has the right in the tenant.
     ///
     /// - Parameter tenant: nil for what belongs to the service as a whole

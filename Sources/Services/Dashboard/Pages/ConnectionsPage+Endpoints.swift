@@ -1,26 +1,20 @@
 import ControlPlane
 import Feeds
+import HTTPConventions
 import HummingbirdCore
 import Leaderboards
 import PageParts
+import UseCases
 
-/// Where do events go, and do they arrive?
-extension Visit {
+/// The webhook endpoints.
+extension ConnectionsPage {
     private static let choices = [
         (types: "season.closed", words: "Ended seasons"), (types: "leader.changed", words: "New leaders"),
         (types: "", words: "Everything"),
     ]
 
-    /// Endpoints that get nothing, although nobody wanted that.
-    func pausedEndpoints() async throws -> [EndpointGlance] {
-        guard let project, !project.settings.endpoints.isEmpty else { return [] }
-        return try await (desk.endpoints(of: project.id) ?? []).filter { endpoint in
-            endpoint.standing.pause.map { $0.reason != .asked } ?? false
-        }
-    }
-
     /// A title if something doesn't arrive.
-    func trouble(among endpoints: [EndpointGlance]) -> HTML? {
+    func trouble(among endpoints: [EndpointSummary]) -> HTML? {
         let troubled = endpoints.filter { $0.standing.pause != nil || $0.standing.failingSince != nil }
         guard let first = troubled.first else { return nil }
         return troubled.count == 1
@@ -28,14 +22,14 @@ extension Visit {
             : "<strong>\(Words.first(troubled.count)) addresses</strong> get no events."
     }
 
-    func waiting(_ endpoints: [EndpointGlance]) -> HTML? {
+    func waiting(_ endpoints: [EndpointSummary]) -> HTML? {
         let count = endpoints.reduce(0) { $0 + ($1.counts[.waiting] ?? 0) }
         guard count > 0, trouble(among: endpoints) != nil else { return nil }
         return
             "<p class=\"also\">Nothing is lost: <strong>\(Words.count(count, "event"))</strong> \(count == 1 ? "is" : "are") waiting, and will be sent in order.</p>"
     }
 
-    func endpoints(_ endpoints: [EndpointGlance]) -> HTML {
+    func section(_ endpoints: [EndpointSummary]) -> HTML {
         let troubled = endpoints.filter { $0.standing.pause != nil || $0.standing.failingSince != nil }
         let cases: [HTML] = troubled.map(article)
         let rows: [HTML] = endpoints.filter { $0.standing.pause == nil && $0.standing.failingSince == nil }.map {
@@ -63,7 +57,7 @@ extension Visit {
             """
     }
 
-    private func article(_ endpoint: EndpointGlance) -> HTML {
+    private func article(_ endpoint: EndpointSummary) -> HTML {
         let state: HTML = endpoint.standing.pause == nil ? "failing" : "paused"
         let waiting = endpoint.counts[.waiting] ?? 0
         let resume: HTML =
@@ -78,32 +72,6 @@ extension Visit {
             <article class="case"><header><h3><a href="\(home)/connections/\(endpoint.endpoint.id.text)">\(endpoint.place)</a></h3><p><span class="badge bad">\(state)</span></p></header>
               <p class="reason">\(endpoint.reason(now))</p>\(deliveries(Array(endpoint.latest.prefix(3)), of: endpoint))
               \(mayChange ? acts : nil)</article>
-            """
-    }
-
-    /// - Parameter resends: whether each can be sent again
-    func deliveries(_ deliveries: [Delivery], of endpoint: EndpointGlance, resends: Bool = false) -> HTML? {
-        if deliveries.isEmpty { return nil }
-        let address = "\(home)/connections/\(endpoint.endpoint.id.text)"
-        let rows: [HTML] = deliveries.map { delivery in
-            let about: HTML? = delivery.leaderboard.isEmpty ? nil : " <small>\(delivery.leaderboard)</small>"
-            let tried: HTML =
-                delivery.attemptCount == 0
-                ? "not yet" : "\(delivery.attemptCount == 1 ? "once" : "\(delivery.attemptCount) times")"
-            let took = delivery.last.map { "\($0.milliseconds) ms" } ?? ""
-            let again: HTML? =
-                resends
-                ? "<td class=\"act\">\(button("Send again<span class=\"unseen\"> \(delivery.type)</span>", to: address, [("do", "retry"), ("event", delivery.event)], kind: "quiet"))</td>"
-                : nil
-            return """
-                <tr><th scope="row"><a href="\(address)?event=\(Form.encoded(delivery.event))"><code>\(delivery.type)</code></a>\(about)</th>\
-                <td class="extra">\(Words.whenShort(delivery.queuedAt, now)), \(tried)</td><td>\(delivery.last?.words)</td><td class="num extra">\(took)</td>\(again)</tr>
-                """
-        }
-        let act: HTML? = resends ? "<th scope=\"col\" class=\"act\"><span class=\"unseen\">Action</span></th>" : nil
-        return """
-            <table class="list tight"><thead><tr><th scope="col">Event</th><th scope="col" class="extra">Tried</th><th scope="col">Answer</th><th scope="col" class="num extra">Took</th>\(act)</tr></thead>
-            <tbody>\(rows)</tbody></table>
             """
     }
 
@@ -123,17 +91,20 @@ extension Visit {
             """
     }
 
-    func makeEndpoint() async throws -> Response {
-        guard let project else { throw DashboardProblem.notFound }
-        guard let url = form.trimmed("url") else { throw DashboardProblem(422, "Give the address of your server.") }
-        let choice = form["types"] ?? ""
-        guard Self.choices.contains(where: { $0.types == choice }) else { throw DashboardProblem.notFound }
+    static func makeEndpoint(_ context: RequestContext) async throws -> Response {
+        guard let url = context.form.trimmed("url") else {
+            throw AdminProblem(.invalidFields, "Give the address of your server.")
+        }
+        let choice = context.form["types"] ?? ""
+        guard choices.contains(where: { $0.types == choice }) else { throw AdminProblem.notFound }
         let types = choice.isEmpty ? [] : [choice]
         do {
-            let secret = try await desk.makeEndpoint(url, types, in: project.id)
-            return try await page(showing: (url, secret))
-        } catch let problem as DashboardProblem where problem.status == 422 {
-            throw DashboardProblem(422, String(problem.words.trimmingPrefix("url: ")))
+            let new = EndpointEdit(url: url, types: types)
+            let secret = try await context.administration.createEndpoint(new, in: context.project.id, context.call)
+                .secret
+            return try await reveal(context, secret, of: url)
+        } catch let problem as AdminProblem where problem.code.status == 422 {
+            throw AdminProblem(.invalidFields, String(problem.detail.trimmingPrefix("url: ")))
         }
     }
 }

@@ -1,27 +1,41 @@
 import ControlPlane
 import EventDocuments
+import HTTPConventions
 import HummingbirdCore
 import Leaderboards
 import PageParts
+import UseCases
 
-/// Which programs may speak for the game?
-extension Visit {
+/// Manages a project's API keys and webhook endpoints.
+struct ConnectionsPage: DashboardPage {
+    let state: PageState
+    let keys: [UsedKey]
+    /// Nil if the node keeps no history.
+    let endpoints: [EndpointSummary]?
+    /// A key or secret that was just created, and is shown only once.
+    var fresh: (name: String, key: String)?
+
     private static let uses: [(name: String, scopes: Scopes, words: String)] = [
         ("game", [.read, .write], "send scores, read"), ("site", .read, "read"), ("all", .all, "everything"),
     ]
 
-    /// - Parameter fresh: a key or a secret that was made just now, which is shown this once
-    func connectionsPage(_ fresh: (name: String, key: String)? = nil) async throws -> HTML {
-        guard let project else { throw DashboardProblem.notFound }
-        let keys = try await desk.keys(of: project.id).filter { $0.record.replacedBy == nil }
-        let mayManage = desk.may(.manageKeys, in: project)
-        let endpoints = try await desk.endpoints(of: project.id)
+    static func load(_ context: RequestContext) async throws -> any View { try await read(context) }
+
+    private static func read(_ context: RequestContext) async throws -> Self {
+        let keys = try await validKeys(context).filter { $0.record.replacedBy == nil }
+        let endpoints = try await EndpointSummary.all(context)
+        return Self(state: context.state, keys: keys, endpoints: endpoints)
+    }
+
+    func render() -> HTML {
+        let mayManage = may(.manage)
         let title: HTML =
             trouble(among: endpoints ?? [])
             ?? (keys.isEmpty
                 ? "<strong>No key</strong> yet: no game can send scores."
                 : "<strong>\(Words.first(keys.count)) \(keys.count == 1 ? "key" : "keys")</strong> can speak for \(project.name).")
-        let rows: [HTML] = keys.map { record, lastUse in
+        let rows: [HTML] = keys.map { key in
+            let record = key.record
             let scopes =
                 Self.uses.first { $0.scopes == record.grant.scopes }?.words
                 ?? record.grant.scopes.names.joined(separator: ", ")
@@ -29,7 +43,7 @@ extension Visit {
             let end: HTML? = record.expiresAt.map { " <small>ends on \(Words.date($0))</small>" }
             return """
                 <tr><th scope="row"><strong>\(record.name)</strong> <small><code>\(record.hint)…</code></small></th><td class="extra">\(scopes)\(boards)</td>\
-                <td>\(lastUse.map { Words.ago($0, now) } ?? "not yet")\(end)</td>\
+                <td>\(key.lastUsedAt.map { Words.ago($0, now) } ?? "not yet")\(end)</td>\
                 <td class="act">\(mayManage ? actions(on: record) : nil)</td></tr>
                 """
         }
@@ -47,7 +61,7 @@ extension Visit {
             <header class="field"><div class="wide"><h1 class="say">\(title)</h1>\(waiting(endpoints ?? []))</div></header>
             <div class="wide page">
               \(fresh.map(shown))
-              \(endpoints.map { self.endpoints($0) })
+              \(endpoints.map { section($0) })
               <section aria-labelledby="keys"><h2 id="keys">Keys</h2>\(table)</section>
               \(mayManage ? newKey() : nil)
             </div>
@@ -108,33 +122,43 @@ extension Visit {
             """
     }
 
-    func changeKey() async throws -> Response {
-        guard let project else { throw DashboardProblem.notFound }
-        if form["do"] == "make" {
-            guard form.trimmed("name") != nil, let use = Self.uses.first(where: { $0.name == form["can"] }) else {
-                throw DashboardProblem(422, "A key needs a name, so that you know later whose it is.")
+    static func submit(_ context: RequestContext) async throws -> Response {
+        if context.form.has("url") { return try await makeEndpoint(context) }
+        if context.form["do"] == "make" {
+            guard context.form.trimmed("name") != nil, let use = uses.first(where: { $0.name == context.form["can"] })
+            else {
+                throw AdminProblem(.invalidFields, "A key needs a name, so that you know later whose it is.")
             }
-            let name = try typedName()
-            let fresh = try await desk.makeKey(named: name, use.scopes, in: project.id)
-            return try await page(showing: (name, fresh))
+            let name = try NamePage.name(in: context.form)
+            let new = NewKey(name: name, grant: KeyGrant(scopes: use.scopes))
+            let fresh = try await context.administration.createKey(new, in: context.project.id, context.call)
+            return try await reveal(context, fresh.key.text, of: name)
         }
-        let known = try await desk.keys(of: project.id)
-        guard let key = known.first(where: { $0.record.id.text == form["key"] })?.record else {
-            throw DashboardProblem.notFound
+        let known = try await validKeys(context)
+        guard let key = known.first(where: { $0.record.id.text == context.form["key"] })?.record else {
+            throw AdminProblem.notFound
         }
-        switch form["do"] {
+        switch context.form["do"] {
         case "replace":
-            let fresh = try await desk.replaceKey(key.id)
-            return try await page(showing: (key.name, fresh))
+            let fresh = try await context.administration.rotateKey(key.id, overlapSeconds: 86_400, context.call)
+            return try await reveal(context, fresh.key.text, of: key.name)
         case "revoke":
-            try await desk.revokeKey(key.id)
-            return dashboard.redirect(to: "\(home)/connections?done=revoke")
-        default: throw DashboardProblem.notFound
+            _ = try await context.administration.revokeKey(key.id, context.call)
+            return .redirect(to: "\(context.home)/connections?done=revoke")
+        default: throw AdminProblem.notFound
         }
     }
 
     /// The answer itself has the key, since nothing may keep it to show it behind a redirect.
-    func page(showing key: (name: String, key: String)) async throws -> Response {
-        dashboard.page(try await connectionsPage(key), status: 201)
+    static func reveal(_ context: RequestContext, _ secret: String, of name: String) async throws -> Response {
+        var page = try await read(context)
+        page.fresh = (name, secret)
+        return .page(page.render(), status: 201)
+    }
+
+    private static func validKeys(_ context: RequestContext) async throws -> [UsedKey] {
+        try await AdminPage<UsedKey>.filled(to: .max, after: nil, id: \.record.id) {
+            try await context.administration.keys(of: context.project.id, after: $0, limit: $1, context.call)
+        }.items
     }
 }

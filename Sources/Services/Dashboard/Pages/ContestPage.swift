@@ -3,26 +3,45 @@ import NodeCalls
 import PageParts
 import Sharding
 
-/// Who plays with whom, and for what?
-extension Visit {
+/// Shows a leaderboard's tournament, groups, rewards and upcoming seasons.
+struct ContestPage: DashboardPage {
+    let state: PageState
+    let definition: LeaderboardDefinition
+    let standing: TournamentStanding?
+    /// One for each group rule.
+    let groups: [GroupPage]
+    let rewards: [RewardPage]
+
     private static let contestRowCount = 10
 
-    func contestPage(_ id: String) async throws -> HTML {
-        let definition = try await service.describe(key(id)).value.definition
-        let address = "\(home)/leaderboards/\(Form.encoded(id))"
+    static func load(_ context: RequestContext) async throws -> any View {
+        let definition = try await context.leaderboard().definition
         let standing =
             definition.contest.tournament == nil
-            ? nil : try await service.apply(TournamentRequest(key(id), user: [])).value
-        var sections: [HTML] = []
-        for rule in definition.contest.groups { sections.append(try await groups(id, rule, definition.usualBoard)) }
-        for window in definition.windows where definition.contest.rewards.contains(where: { $0.window == window.name })
-        {
+            ? nil : try await context.service.apply(TournamentRequest(context.key, user: [])).value
+        var groups: [GroupPage] = []
+        for rule in definition.contest.groups {
+            var board = definition.usualBoard
+            board.dimension = rule.dimension
+            let question = GroupQuestion(context.key, board, offset: 0, limit: contestRowCount)
+            groups.append(try await context.service.answer(question).value)
+        }
+        var rewards: [RewardPage] = []
+        for window in definition.windows where definition.contest.rewards.map(\.window).contains(window.name) {
             for season in [BoardSelector.currentSeason, BoardSelector.previousSeason] {
-                if let section = try await winners(id, BoardSelector(window: window.name, season: season)) {
-                    sections.append(section)
+                let board = BoardSelector(window: window.name, season: season)
+                let question = RewardQuestion(context.key, board, offset: 0, limit: contestRowCount)
+                do throws(ServiceError) { rewards.append(try await context.service.answer(question).value) } catch {
+                    guard error == .refused(.unknownSeason) else { throw error }
                 }
             }
         }
+        return Self(state: context.state, definition: definition, standing: standing, groups: groups, rewards: rewards)
+    }
+
+    func render() -> HTML {
+        let sections: [HTML] =
+            zip(definition.contest.groups, groups).map { section($0, $1) } + rewards.compactMap(winners)
         let title: HTML =
             standing.map { "<strong>\(Words.count($0.playerCount, "player"))</strong> joined \(id) in \($0.season)." }
             ?? "What is <strong>at stake</strong> on \(id)?"
@@ -30,10 +49,10 @@ extension Visit {
             "The contest of \(id)", in: "Leaderboards",
             """
             <header class="field"><div class="wide">
-              <p class="when"><a href="\(home)/leaderboards">Leaderboards</a> / <a href="\(address)">\(id)</a></p>
+              <p class="when"><a href="\(home)/leaderboards">Leaderboards</a> / <a href="\(boardPath)">\(id)</a></p>
               <h1 class="say">\(title)</h1><p class="also">\(terms(of: definition, standing))</p></div></header>
             <div class="wide page split">\(sections)\(resets(of: definition))
-              <div class="beside">\(testing(definition, address))\(builds(definition.contest.builds, address))</div></div>
+              <div class="beside">\(testing(definition))\(builds(definition.contest.builds))</div></div>
             \(contestDone(on: id))
             """)
     }
@@ -58,10 +77,7 @@ extension Visit {
 
     func moment(_ time: Timestamp) -> String { "\(Words.date(time)) at \(Words.clock(time)) UTC" }
 
-    private func groups(_ id: String, _ rule: GroupRule, _ board: BoardSelector) async throws -> HTML {
-        var board = board
-        board.dimension = rule.dimension
-        let page = try await service.answer(GroupQuestion(key(id), board, offset: 0, limit: Self.contestRowCount)).value
+    private func section(_ rule: GroupRule, _ page: GroupPage) -> HTML {
         let format = ScoreFormat(page.groups.map(\.score))
         let rows: [HTML] = page.groups.map { group in
             """
@@ -82,16 +98,7 @@ extension Visit {
             """
     }
 
-    /// Nil if the season has none, or there is no such season.
-    private func winners(_ id: String, _ board: BoardSelector) async throws -> HTML? {
-        let page: RewardPage
-        do throws(ServiceError) {
-            page = try await service.answer(RewardQuestion(key(id), board, offset: 0, limit: Self.contestRowCount))
-                .value
-        } catch {
-            guard error == .refused(.unknownSeason) else { throw error }
-            return nil
-        }
+    private func winners(_ page: RewardPage) -> HTML? {
         guard let season = page.season, !page.winners.isEmpty else { return nil }
         let rows: [HTML] = page.winners.map { winner in
             let claimed = winner.claim.claimedAt.map(Words.shortDay) ?? (page.isFinal ? "not yet" : "")

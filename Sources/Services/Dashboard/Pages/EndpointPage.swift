@@ -3,18 +3,24 @@ import Feeds
 import HummingbirdCore
 import Leaderboards
 import PageParts
+import UseCases
 
-/// What did this address get, and what didn't it take?
-extension Visit {
-    private func endpoint(_ id: String) async throws -> EndpointGlance {
-        guard let project,
-            let found = try await desk.endpoints(of: project.id)?.first(where: { $0.endpoint.id.text == id })
-        else { throw DashboardProblem.notFound }
-        return found
+/// Shows the deliveries to one webhook endpoint.
+struct EndpointPage: DashboardPage {
+    let state: PageState
+    let endpoint: EndpointSummary
+    /// The attempts to deliver the event that the query names.
+    var attempts: [DeliveryAttempt] = []
+
+    static func load(_ context: RequestContext) async throws -> any View {
+        let endpoint = try await find(context)
+        guard let event = context.query["event"] else { return Self(state: context.state, endpoint: endpoint) }
+        let delivery = try await context.administration.delivery(
+            of: event, to: endpoint.endpoint.id, of: context.project.id, context.call)
+        return Self(state: context.state, endpoint: endpoint, attempts: delivery.attempts)
     }
 
-    func endpointPage(_ id: String) async throws -> HTML {
-        let endpoint = try await endpoint(id)
+    func render() -> HTML {
         let address = "\(home)/connections/\(id)"
         let failed = endpoint.counts[.failed] ?? 0
         let title: HTML =
@@ -29,7 +35,7 @@ extension Visit {
             failed == 0 ? nil : " \(Words.count(failed, "event")) given up.",
         ]
         let earlier: HTML? =
-            endpoint.latest.count < EndpointGlance.latestCountMax
+            endpoint.latest.count < EndpointSummary.latestCountMax
             ? nil
             : "<p class=\"small soft\">These are the latest \(endpoint.latest.count). <code>laurel webhooks deliveries</code> prints earlier ones too.</p>"
         return frame(
@@ -38,7 +44,7 @@ extension Visit {
             <header class="field"><div class="wide"><p class="when"><a href="\(home)/connections">Connections</a></p>
               <h1 class="say">\(title)</h1><p class="also">\(also.compactMap(\.self))</p></div></header>
             <div class="wide page">
-              \(try await attempts(endpoint))
+              \(attemptTable())
               <section aria-labelledby="got"><h2 id="got">What it got</h2>\
             \(deliveries(endpoint.latest, of: endpoint, resends: mayChange) ?? "<p>Nothing yet. It gets \(endpoint.gets).</p>")\(earlier)</section>
               \(mayChange ? actions(on: endpoint, address, failed) : nil)
@@ -49,9 +55,8 @@ extension Visit {
     }
 
     /// Everything about one event.
-    private func attempts(_ endpoint: EndpointGlance) async throws -> HTML? {
-        guard let event = query["event"], let project else { return nil }
-        let attempts = try await desk.attempts(of: event, to: endpoint.endpoint.id, in: project.id)
+    private func attemptTable() -> HTML? {
+        guard let event = query["event"] else { return nil }
         let rows: [HTML] = attempts.map { attempt in
             let answer: HTML? =
                 attempt.answer.isEmpty
@@ -73,7 +78,7 @@ extension Visit {
             """
     }
 
-    private func actions(on endpoint: EndpointGlance, _ address: String, _ failed: Int) -> HTML {
+    private func actions(on endpoint: EndpointSummary, _ address: String, _ failed: Int) -> HTML {
         let isPaused = endpoint.standing.pause != nil
         let again: HTML? =
             failed == 0
@@ -91,7 +96,7 @@ extension Visit {
             """
     }
 
-    private func dialog(_ endpoint: EndpointGlance, _ address: String) -> HTML {
+    private func dialog(_ endpoint: EndpointSummary, _ address: String) -> HTML {
         """
         <dialog id="delete" class="dialog" aria-labelledby="delete-title">
           <form method="post" action="\(address)"><input type="hidden" name="do" value="delete">
@@ -110,27 +115,36 @@ extension Visit {
 
     private func done() -> HTML? { query["done"].flatMap { Self.results[$0] }.map { toast($0) } }
 
-    func changeEndpoint(_ id: String) async throws -> Response {
-        let glance = try await endpoint(id)
-        let (endpoint, project) = (glance.endpoint.id, project!.id)
-        let action: EndpointAction
-        switch form["do"] {
+    static func submit(_ context: RequestContext) async throws -> Response {
+        let summary = try await find(context)
+        let (admin, call) = (context.administration, context.call)
+        let (id, project) = (summary.endpoint.id, context.project.id)
+        let action = context.form["do"] ?? ""
+        switch context.form["do"] {
         case "secret":
-            return try await page(showing: (glance.place, desk.replaceSecret(of: endpoint, in: project)))
+            let secret = try await admin.rotateEndpoint(id, of: project, overlapSeconds: 86_400, call).secret
+            return try await ConnectionsPage.reveal(context, secret, of: summary.place)
         case "delete":
-            try await desk.carryOut(.delete, on: endpoint, in: project)
-            return dashboard.redirect(to: "\(home)/connections")
-        case "test": action = .test
-        case "pause": action = .pause
-        case "resume": action = .resume
-        case "skip": action = .skip
-        case "retry-failed": action = .retryFailed
+            try await admin.deleteEndpoint(id, of: project, call)
+            return .redirect(to: "\(context.home)/connections")
+        case "test": _ = try await admin.testEndpoint(id, of: project, leaderboard: nil, call)
+        case "pause": _ = try await admin.pauseEndpoint(id, of: project, call)
+        case "resume", "skip": _ = try await admin.resumeEndpoint(id, of: project, skipsWaiting: action == "skip", call)
+        case "retry-failed":
+            var replay = Administration.EndpointReplay()
+            replay.onlyFailed = true
+            _ = try await admin.replay(replay, to: id, of: project, call)
         case "retry":
-            guard let event = form["event"] else { throw DashboardProblem.notFound }
-            action = .retry(event: event)
-        default: throw DashboardProblem.notFound
+            guard let event = context.form["event"] else { throw AdminProblem.notFound }
+            _ = try await admin.retryDelivery(of: event, to: id, of: project, call)
+        default: throw AdminProblem.notFound
         }
-        try await desk.carryOut(action, on: endpoint, in: project)
-        return dashboard.redirect(to: "\(home)/connections/\(id)?done=\(form["do"]!)")
+        return .redirect(to: "\(context.home)/connections/\(id.text)?done=\(action)")
+    }
+
+    private static func find(_ context: RequestContext) async throws -> EndpointSummary {
+        let found = try await EndpointSummary.all(context)?.first { $0.endpoint.id.text == context.id }
+        guard let found else { throw AdminProblem.notFound }
+        return found
     }
 }

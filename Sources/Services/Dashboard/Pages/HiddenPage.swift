@@ -4,39 +4,54 @@ import NodeCalls
 import PageParts
 import Sharding
 import TaskGroups
+import UseCases
 
-/// Who is hidden, and where?
-extension Visit {
+/// Lists hidden and banned players.
+struct HiddenPage: DashboardPage {
+    let state: PageState
+    let listing: AdminPage<LeaderboardDescription>
+    let lists: [List]
+
+    struct List {
+        /// Nil for players who are hidden on all leaderboards.
+        var board: LeaderboardDescription?
+        /// One more than is shown, if there are more.
+        var names: [[UInt8]]
+    }
+
     private static let hiddenCountMax = 100
     private static let hidingBoardCountMax = 200
 
     /// The start of each list. With `after`, the rest of one: that of the leaderboard `on`, or else the project's.
     /// With `behind`, the lists of the leaderboards after that one.
-    func hiddenPage() async throws -> HTML {
-        let id = project?.id.text ?? ""
-        let after: [UInt8]? = query["after"].flatMap { playerName($0) }
-        var sections: [HTML] = []
-        var listing = Listing<LeaderboardDescription>()
-        if let board = query["on"] {
-            listing.items = [try await service.describe(key(board)).value]
-        } else if let board = query["behind"] {
-            listing = try await leaderboards(after: board, limit: Self.hidingBoardCountMax)
+    static func load(_ context: RequestContext) async throws -> any View {
+        let after: [UInt8]? = context.query["after"].flatMap { playerName($0) }
+        var lists: [List] = []
+        var listing = AdminPage<LeaderboardDescription>()
+        if let board = context.query["on"] {
+            listing.items = [try await context.service.describe(context.key(board)).value]
+        } else if let board = context.query["behind"] {
+            listing = try await context.leaderboards(after: board, limit: hidingBoardCountMax)
         } else {
-            let banned = try await service.banned(project: id, after: after, limit: Self.hiddenCountMax + 1)
-            if !banned.isEmpty { sections.append(hiddenSection(banned, on: nil)) }
+            let banned = try await context.service.banned(
+                project: context.project.id.text, after: after, limit: hiddenCountMax + 1)
+            if !banned.isEmpty { lists.append(List(names: banned)) }
             if after == nil {
-                listing = try await leaderboards(after: nil, limit: Self.hidingBoardCountMax)
+                listing = try await context.leaderboards(after: nil, limit: hidingBoardCountMax)
             }
         }
-        let boards = listing.items
-        let lists: [[[UInt8]]] = try await boards.concurrentMap { board in
-            let question = HiddenQuestion(board.key, after: after, limit: Self.hiddenCountMax + 1)
-            return try await service.answer(question).value.names
+        let found: [List] = try await listing.items.concurrentMap { board in
+            let question = HiddenQuestion(board.key, after: after, limit: hiddenCountMax + 1)
+            let names = try await context.service.answer(question).value.names
+            return List(board: board, names: names)
         }
-        for (board, names) in zip(boards, lists) where !names.isEmpty {
-            sections.append(hiddenSection(names, on: board))
-        }
-        let scope = listing.next == nil && query["behind"] == nil ? "" : " on these \(boards.count) leaderboards"
+        lists += found.filter { !$0.names.isEmpty }
+        return Self(state: context.state, listing: listing, lists: lists)
+    }
+
+    func render() -> HTML {
+        let sections: [HTML] = lists.map { hiddenSection($0.names, on: $0.board) }
+        let scope = listing.next == nil && query["behind"] == nil ? "" : " on these \(listing.items.count) leaderboards"
         let title: HTML =
             sections.isEmpty
             ? "<strong>Nobody</strong> is hidden\(scope)." : "These players are <strong>hidden</strong>."
@@ -50,11 +65,6 @@ extension Visit {
             """)
     }
 
-    var hiddenLink: HTML { "<a href=\"\(home)/hidden\">Hidden and banned players</a>" }
-
-    /// - Parameters:
-    ///   - names: one more than is shown, if there are more
-    ///   - board: nil for those who are hidden on all leaderboards
     private func hiddenSection(_ names: [[UInt8]], on board: LeaderboardDescription?) -> HTML {
         let shown: [String] = names.prefix(Self.hiddenCountMax).map { text(of: $0) }
         var (heading, address, list): (HTML, String, String) = ("On all boards", "\(home)/player", "\(home)/hidden?")

@@ -1,37 +1,39 @@
 import ControlPlane
+import HTTPConventions
 import HummingbirdCore
+import JSON
 import PageParts
+import UseCases
 
 /// A leaderboard for everybody, with one switch.
-extension Visit {
-    func publication(_ id: String, _ address: String) -> HTML? {
-        guard let board = project?.settings.publicBoards.first(where: { $0.leaderboard == id }) else {
+extension LeaderboardPage {
+    func publication(_ id: String) -> HTML? {
+        guard let board = project.settings.publicBoards.first(where: { $0.leaderboard == id }) else {
             guard mayChange else { return nil }
             return """
                 <section><h2>Only your team sees it</h2><p>Players can have a page of it, which moves by itself.</p>\
-                \(button("Make a public page", to: address, [("do", "publish")]))</section>
+                \(button("Make a public page", to: boardPath, [("do", "publish")]))</section>
                 """
         }
-        let link = "\(dashboard.settings.address())/b/\(board.slug)"
-        let end = mayChange ? button("Take it down", to: address, [("do", "unpublish")], kind: "quiet") : nil
+        let link = "\(state.publicURL)/b/\(board.slug)"
+        let end = mayChange ? button("Take it down", to: boardPath, [("do", "unpublish")], kind: "quiet") : nil
         return """
             <section><h2>Everybody can see it</h2><p><a href="\(link)">\(link)</a></p>\
             <p class="small"><a href="\(link)?overlay&rows=5">For streams</a>, and <a href="/docs/guides/live-boards">for your own site</a></p>\(publicHeading)\(end)</section>
             """
     }
 
-    func setPublic(_ isPublic: Bool, _ id: String) async throws -> Response {
-        guard let project else { throw DashboardProblem.notFound }
-        var boards = project.settings.publicBoards.filter { $0.leaderboard != id }
-        if isPublic { boards.append(PublicBoard(slug: Self.slug(of: id), leaderboard: id)) }
-        do { try await desk.setPublicBoards(boards, of: project) } catch let problem as DashboardProblem {
+    static func setPublic(_ context: RequestContext, _ isPublic: Bool) async throws -> Response {
+        var boards = context.project.settings.publicBoards.filter { $0.leaderboard != context.id }
+        if isPublic { boards.append(PublicBoard(slug: slug(of: context.id), leaderboard: context.id)) }
+        do { try await save(context, boards) } catch let problem as AdminProblem {
             // Another project has that address.
-            guard isPublic, problem.status == 422 else { throw problem }
-            boards[boards.count - 1].slug = Self.slug(of: "\(id)-\(project.id.text)")
-            try await desk.setPublicBoards(boards, of: project)
+            guard isPublic, problem.code.status == 422 else { throw problem }
+            boards[boards.count - 1].slug = slug(of: "\(context.id)-\(context.project.id.text)")
+            try await save(context, boards)
         }
-        return dashboard.redirect(
-            to: "\(home)/leaderboards/\(Form.encoded(id))?done=\(isPublic ? "publish" : "unpublish")")
+        return .redirect(
+            to: "\(context.boardPath)?done=\(isPublic ? "publish" : "unpublish")")
     }
 
     /// `the-race` for `The race`.
@@ -41,14 +43,27 @@ extension Visit {
     }
 
     /// Says so, and takes it back.
-    func publicationDone(_ address: String) -> HTML? {
+    func publicationDone() -> HTML? {
         switch query["done"] {
         case "publish":
             toast(
-                "Everybody who has the link can see it now.", undo: button("Undo", to: address, [("do", "unpublish")]))
+                "Everybody who has the link can see it now.", undo: button("Undo", to: boardPath, [("do", "unpublish")])
+            )
         case "unpublish":
-            toast("Only your team sees it now.", undo: button("Undo", to: address, [("do", "publish")]))
+            toast("Only your team sees it now.", undo: button("Undo", to: boardPath, [("do", "publish")]))
         default: nil
         }
+    }
+
+    /// Says what heads a public page, to those who can change it.
+    var publicHeading: HTML? {
+        guard may(.manage) else { return nil }
+        return
+            "<p class=\"small\">It is headed “<bdi>\(project.name)</bdi>”. <a href=\"\(home)/name\">Rename the project</a></p>"
+    }
+
+    private static func save(_ context: RequestContext, _ boards: [PublicBoard]) async throws {
+        let patch: JSONValue = ["public_boards": .array(boards.map(\.json))]
+        _ = try await context.administration.configureProject(context.project.id, by: patch, context.call)
     }
 }

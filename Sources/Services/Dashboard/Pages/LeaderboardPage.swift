@@ -3,107 +3,124 @@ import Leaderboards
 import NodeCalls
 import PageParts
 import Sharding
+import UseCases
 
-/// Who leads, who is near, and what does it take?
-extension Visit {
+/// Shows one ranking of a leaderboard.
+struct LeaderboardPage: DashboardPage {
+    let state: PageState
+    let board: BoardSelector
+    let summary: BoardSummary
+    let page: Page
+    /// The player to centre on.
+    let wanted: String?
+    let isMissing: Bool
+    var seasons: [SeasonDescription] = []
+    var distribution: ScoreDistribution?
+
     private static let rowCount = 15
 
-    func leaderboardPage(_ id: String) async throws -> HTML {
-        let description = try await service.describe(key(id)).value
+    static func load(_ context: RequestContext) async throws -> any View {
+        let description = try await context.leaderboard()
         let definition = description.definition
-        let board = board(of: definition)
-        guard let glance = try await glance(description, at: board) else { throw DashboardProblem.notFound }
+        let board = context.board(of: definition)
+        guard let summary = try await context.summary(description, at: board) else { throw AdminProblem.notFound }
         var wanted: String?
         var request = PageRequest.from(
-            offset: (query.integer("from", in: 1...Int(UInt32.max)) ?? 1) - 1, limit: Self.rowCount)
-        if let (text, name) = try? player(query) {
-            (wanted, request) = (text, .around(user: name, radius: Self.rowCount / 2))
+            offset: (context.query.integer("from", in: 1...Int(UInt32.max)) ?? 1) - 1, limit: rowCount)
+        if let (text, name) = try? context.player(context.query) {
+            (wanted, request) = (text, .around(user: name, radius: rowCount / 2))
         }
-        let found = try await page(of: description, board, request)
+        let found = try await context.page(of: description, board, request)
         let isMissing = found == nil
-        let top = PageRequest.from(offset: 0, limit: Self.rowCount)
-        guard let page = try await isMissing ? page(of: description, board, top) : found else {
-            throw DashboardProblem.notFound
+        let top = PageRequest.from(offset: 0, limit: rowCount)
+        guard let page = try await isMissing ? context.page(of: description, board, top) : found else {
+            throw AdminProblem.notFound
         }
-        let address = "\(home)/leaderboards/\(Form.encoded(id))"
-        let place = seasonQuery(board)
+        var loaded = Self(
+            state: context.state, board: board, summary: summary, page: page, wanted: wanted, isMissing: isMissing)
+        if let window = window(of: board, in: definition) {
+            loaded.seasons = try await context.service.seasons(description.key, window: window.name).value
+        }
+        if summary.page.total >= 20 {
+            loaded.distribution = try await context.service.distribution(
+                description.key, board, ReadOptions(), isFromOtherEnd: definition.isPlainSet
+            ).value
+        }
+        return loaded
+    }
+
+    func render() -> HTML {
+        let definition = summary.definition
+        let place = Self.seasonQuery(board)
         return frame(
             id, in: "Leaderboards", scripts: ["live.js"],
             """
             <header class="field"><div class="wide">
               <p class="when" data-live><a href="\(home)/leaderboards">Leaderboards</a> / \(id)</p>
-              <h1 class="say" data-fresh="lead">\(whoLeads(glance))</h1>
-              <p class="also" data-fresh="count">\(howMany(glance))</p>\(figures(glance))</div>\(ground(glance))
+              <h1 class="say" data-fresh="lead">\(whoLeads())</h1>
+              <p class="also" data-fresh="count">\(howMany())</p>\(figures())</div>\(ground())
             </header>
             <div class="wide page split">
               <section aria-labelledby="ranking"><h2 id="ranking" class="unseen">Ranking</h2>
-                \(try await seasons(id, definition, board, glance.page))
+                \(seasonTabs())
                 \(isMissing ? missing(wanted ?? "") : nil)
                 \(ranking(page, of: wanted))
-                <form id="hide" method="post" action="\(address)"><input type="hidden" name="do" value="hide"><input type="hidden" name="place" value="\(place)"></form>
-                \(pager(page, address, place))
+                <form id="hide" method="post" action="\(boardPath)"><input type="hidden" name="do" value="hide"><input type="hidden" name="place" value="\(place)"></form>
+                \(pager(page, place))
               </section>
               <div class="beside">
                 <section><h2>Find a player</h2>
-                  <form class="input joined" action="\(address)"><label class="unseen" for="who">Name</label>
+                  <form class="input joined" action="\(boardPath)"><label class="unseen" for="who">Name</label>
                   <input id="who" name="user" value="\(wanted ?? "")" placeholder="Name" autocomplete="off"><button class="button">Find</button></form></section>
-                \(try await marks(id, board, glance))
-                <section><h2>How it counts</h2><p>\(definition.shownInSentences)</p>\(expiry(definition))\(missingSnapshots(description))\(mayChange ? "<p><a href=\"\(address)/rules\">Change the rules</a>, or see what <a href=\"\(address)/replay\">other rules</a> would have made of it</p>" : nil)</section>
-                <section><h2>The end</h2><p class="links"><a href="\(address)/end">Who would win if it ended now?</a></p><p class="links"><a href="\(address)/contest">Rewards, groups and the next seasons</a></p></section>
-                \(publication(id, address))
-                <section><h2>Take it with you</h2><p><a href="\(address)/table.csv?\(place)">This ranking as a table</a>, for spreadsheets</p></section>
+                \(marks())
+                <section><h2>How it counts</h2><p>\(definition.shownInSentences)</p>\(expiry(definition))\(missingSnapshots(summary.description))\(mayChange ? "<p><a href=\"\(boardPath)/rules\">Change the rules</a>, or see what <a href=\"\(boardPath)/replay\">other rules</a> would have made of it</p>" : nil)</section>
+                <section><h2>The end</h2><p class="links"><a href="\(boardPath)/end">Who would win if it ended now?</a></p><p class="links"><a href="\(boardPath)/contest">Rewards, groups and the next seasons</a></p></section>
+                \(publication(id))
+                <section><h2>Take it with you</h2><p><a href="\(boardPath)/table.csv?\(place)">This ranking as a table</a>, for spreadsheets</p></section>
               </div>
             </div>
-            \(done(on: id, address, place))\(changeDone(on: id, address))\(endDone())\(publicationDone(address))
+            \(done(on: id, place))\(changeDone(on: id))\(endDone())\(publicationDone())
             """)
     }
 
-    /// The ranking that the address asks for.
-    func board(of definition: LeaderboardDefinition) -> BoardSelector {
-        var board = definition.usualBoard
-        if let window = query["window"] { board.window = window == "all" ? nil : window }
-        board.season = board.window == nil ? nil : query["season"]
-        return board
-    }
-
-    private func whoLeads(_ glance: BoardGlance) -> HTML {
-        let season = glance.page.season ?? ""
-        guard let leader = glance.leader else {
-            if isOver(glance) { return "Nobody is on <strong>\(glance.id)</strong> in \(season), which is over." }
-            if season.isEmpty { return "Nobody is on <strong>\(glance.id)</strong> yet." }
-            return "Nobody is on <strong>\(glance.id)</strong> in this season yet."
+    private func whoLeads() -> HTML {
+        let season = summary.page.season ?? ""
+        guard let leader = summary.leader else {
+            if isOver() { return "Nobody is on <strong>\(summary.id)</strong> in \(season), which is over." }
+            if season.isEmpty { return "Nobody is on <strong>\(summary.id)</strong> yet." }
+            return "Nobody is on <strong>\(summary.id)</strong> in this season yet."
         }
         let name = link(to: text(of: leader.user))
-        if isOver(glance) { return "<strong>\(name)</strong> is first on \(glance.id) in \(season), which is over." }
-        guard let lead = glance.lead else { return "<strong>\(name)</strong> is alone on \(glance.id)." }
-        if glance.page.entries[1].rank == leader.rank || lead == "0" {
-            return "<strong>\(name)</strong> leads \(glance.id), with <strong>the same score</strong> as the next."
+        if isOver() { return "<strong>\(name)</strong> is first on \(summary.id) in \(season), which is over." }
+        guard let lead = summary.lead else { return "<strong>\(name)</strong> is alone on \(summary.id)." }
+        if summary.page.entries[1].rank == leader.rank || lead == "0" {
+            return "<strong>\(name)</strong> leads \(summary.id), with <strong>the same score</strong> as the next."
         }
-        return "<strong>\(name)</strong> leads \(glance.id) by <strong>\(lead)</strong>."
+        return "<strong>\(name)</strong> leads \(summary.id) by <strong>\(lead)</strong>."
     }
 
-    private func isOver(_ glance: BoardGlance) -> Bool {
-        guard let end = glance.end else { return false }
-        return glance.page.isOverByTestClock ?? (end <= now)
+    private func isOver() -> Bool {
+        guard let end = summary.end else { return false }
+        return summary.page.isOverByTestClock ?? (end <= now)
     }
 
-    private func howMany(_ glance: BoardGlance) -> HTML {
-        let total = glance.page.total
-        if total == 0 { return isOver(glance) ? "" : "The next score takes the lead." }
-        let count = glance.page.entries.count
+    private func howMany() -> HTML {
+        let total = summary.page.total
+        if total == 0 { return isOver() ? "" : "The next score takes the lead." }
+        let count = summary.page.entries.count
         let spread: HTML? =
             total > 2
-            ? glance.spread.map { gap in
+            ? summary.spread.map { gap in
                 gap == "0" ? " The first \(count) have the same score." : " The first \(count) are within \(gap)."
             } : nil
         return "<strong>\(Words.count(total, "player"))</strong> \(total == 1 ? "is" : "are") on it.\(spread)"
     }
 
     /// What the ground shows.
-    private func figures(_ glance: BoardGlance) -> HTML? {
-        guard let spread = glance.spread, spread != "0" else { return nil }
-        let format = ScoreFormat(glance.page.entries.map(\.score))
-        let rows = zip(glance.page.entries, Charts.places(glance.scores)).map { entry, x in
+    private func figures() -> HTML? {
+        guard let spread = summary.spread, spread != "0" else { return nil }
+        let format = ScoreFormat(summary.page.entries.map(\.score))
+        let rows = zip(summary.page.entries, Charts.places(summary.scores)).map { entry, x in
             Figures.Row(
                 name: Words.ordinal(entry.rank.number),
                 values: [text(of: entry.user), format.text(entry.score, column: 0)], x: x)
@@ -113,33 +130,32 @@ extension Visit {
         ).table
     }
 
-    private func ground(_ glance: BoardGlance) -> HTML? {
-        glance.ground.map { "<div class=\"wide ground\" data-fresh=\"ground\">\($0)</div>" }
+    private func ground() -> HTML? {
+        summary.ground.map { "<div class=\"wide ground\" data-fresh=\"ground\">\($0)</div>" }
     }
 
     // MARK: Seasons
 
     /// A ranking as part of an address.
-    private func seasonQuery(_ board: BoardSelector) -> String {
+    private static func seasonQuery(_ board: BoardSelector) -> String {
         "window=\(Form.encoded(board.window ?? "all"))" + (board.season.map { "&season=\(Form.encoded($0))" } ?? "")
     }
 
-    private func seasons(
-        _ id: String, _ definition: LeaderboardDefinition, _ board: BoardSelector, _ page: Page
-    ) async throws -> HTML? {
-        guard let window = definition.windows.first(where: { $0.name == board.window }) ?? definition.windows.first
-        else {
-            return nil
-        }
-        let all = try await service.seasons(key(id), window: window.name).value
+    private static func window(of board: BoardSelector, in definition: LeaderboardDefinition) -> WindowDefinition? {
+        definition.windows.first { $0.name == board.window } ?? definition.windows.first
+    }
+
+    private func seasonTabs() -> HTML? {
+        let (definition, page, all) = (summary.definition, summary.page, seasons)
+        guard let window = Self.window(of: board, in: definition) else { return nil }
         // Three at a time: those among which the page's own is.
         let own = all.firstIndex { board.window == window.name && $0.season.id == page.season } ?? 0
         let start = own - own % 3
         let found = all.dropFirst(start).prefix(3)
-        func tab(_ address: String, _ words: String, isCurrent: Bool, isExtra: Bool = false) -> HTML {
+        func tab(_ selection: String, _ words: String, isCurrent: Bool, isExtra: Bool = false) -> HTML {
             let mark: HTML = isCurrent ? " aria-current=\"page\"" : ""
             return
-                "<li class=\"\(isExtra ? "extra" : "")\"><a href=\"\(home)/leaderboards/\(Form.encoded(id))?\(address)\"\(mark)>\(words)</a></li>"
+                "<li class=\"\(isExtra ? "extra" : "")\"><a href=\"\(boardPath)?\(selection)\"\(mark)>\(words)</a></li>"
         }
         var tabs: [HTML] = found.enumerated().map { index, season in
             let selector = BoardSelector(window: window.name, season: season.season.id)
@@ -147,11 +163,13 @@ extension Visit {
             // A season that is over stays open for late scores, or until the shard closes it.
             let isNow = start + index == 0 && !season.isClosed
             return tab(
-                seasonQuery(selector), isNow ? "Now, \(season.season.id)" : season.season.id,
+                Self.seasonQuery(selector), isNow ? "Now, \(season.season.id)" : season.season.id,
                 isCurrent: isCurrent, isExtra: index == 2 && all.count == 3)
         }
         func step(_ words: String, to index: Int) -> HTML {
-            tab(seasonQuery(BoardSelector(window: window.name, season: all[index].season.id)), words, isCurrent: false)
+            tab(
+                Self.seasonQuery(BoardSelector(window: window.name, season: all[index].season.id)), words,
+                isCurrent: false)
         }
         if start > 0 { tabs.insert(step("Later", to: start - 1), at: 0) }
         if start + 3 < all.count { tabs.append(step("Earlier", to: start + 3)) }
@@ -204,30 +222,27 @@ extension Visit {
             "<p class=\"error\" role=\"status\"><bdi>\(player)</bdi> has no score here. Names are compared letter by letter.\(hint)</p>"
     }
 
-    private func pager(_ page: Page, _ address: String, _ place: String) -> HTML? {
+    private func pager(_ page: Page, _ place: String) -> HTML? {
         let end = page.offset + page.entries.count
         var links: [HTML] = []
         if page.offset > 0 {
             let from = max(1, page.offset + 1 - Self.rowCount)
             links.append(
-                "<a class=\"button\" href=\"\(address)?\(place)&from=\(from)\">Places \(Words.number(from)) to \(Words.number(page.offset))</a> "
+                "<a class=\"button\" href=\"\(boardPath)?\(place)&from=\(from)\">Places \(Words.number(from)) to \(Words.number(page.offset))</a> "
             )
         }
         if end < page.total {
             let last = min(end + Self.rowCount, page.total)
             links.append(
-                "<a class=\"button\" href=\"\(address)?\(place)&from=\(end + 1)\">Places \(Words.number(end + 1)) to \(Words.number(last))</a>"
+                "<a class=\"button\" href=\"\(boardPath)?\(place)&from=\(end + 1)\">Places \(Words.number(end + 1)) to \(Words.number(last))</a>"
             )
         }
         return links.isEmpty ? nil : "<nav class=\"pager\" aria-label=\"Places\">\(links)</nav>"
     }
 
     /// The scores that it takes.
-    private func marks(_ id: String, _ board: BoardSelector, _ glance: BoardGlance) async throws -> HTML? {
-        guard glance.page.total >= 20 else { return nil }
-        let found = try await service.distribution(
-            key(id), board, ReadOptions(), isFromOtherEnd: glance.definition.isPlainSet
-        ).value
+    private func marks() -> HTML? {
+        guard let found = distribution else { return nil }
         let names = [1: "Top 1%", 10: "Top 10%", 25: "Top quarter", 50: "Top half"]
         let format = ScoreFormat(found.marks.filter { names[$0.percent] != nil }.map(\.score))
         let items: [HTML] = found.marks.compactMap { mark in
@@ -246,30 +261,52 @@ extension Visit {
         return "<p class=\"error\">It gets no new snapshots while it has more than \(limit).</p>"
     }
 
-    // MARK: Hiding
+    // MARK: Forms
 
-    func hideOrShow(on id: String) async throws -> Response {
-        let (text, name) = try player(form)
-        let isHidden = form["do"] == "hide"
-        _ = try await service.setHidden(isHidden, key(id), user: name)
-        try await desk.note(isHidden ? "player.hide" : "player.show", "\(id)/\(text)", in: project!)
-        let place = Form(form["place"] ?? "")
+    static func query(afterRefusing form: Form) -> Form { Form(form["place"] ?? "") }
+
+    static func submit(_ context: RequestContext) async throws -> Response {
+        switch context.form["do"] {
+        case "hide", "show": try await hideOrShow(context)
+        case "publish", "unpublish": try await setPublic(context, context.form["do"] == "publish")
+        default: throw AdminProblem.notFound
+        }
+    }
+
+    private static func hideOrShow(_ context: RequestContext) async throws -> Response {
+        let (text, name) = try context.player(context.form)
+        let isHidden = context.form["do"] == "hide"
+        try await context.actions.setHidden(isHidden, user: name, on: context.id, by: context.principal)
+        let place = Form(context.form["place"] ?? "")
         let board = BoardSelector(window: place["window"], season: place["season"])
-        return dashboard.redirect(
+        return .redirect(
             to:
-                "\(home)/leaderboards/\(Form.encoded(id))?\(seasonQuery(board))&done=\(isHidden ? "hide" : "show")&who=\(Form.encoded(text))"
+                "\(context.boardPath)?\(seasonQuery(board))&done=\(isHidden ? "hide" : "show")&who=\(Form.encoded(text))"
         )
     }
 
-    private func done(on id: String, _ address: String, _ place: String) -> HTML? {
+    private func done(on id: String, _ place: String) -> HTML? {
         guard let done = query["done"], let who = query["who"] else { return nil }
         let fields = [("user", who), ("place", place)]
         if done == "hide" {
             return toast(
                 "<bdi>\(who)</bdi> is hidden on \(id). Only they can still see themselves.",
-                undo: button("Undo", to: address, fields + [("do", "show")]))
+                undo: button("Undo", to: boardPath, fields + [("do", "show")]))
         }
         return toast(
-            "<bdi>\(who)</bdi> is back on \(id).", undo: button("Hide again", to: address, fields + [("do", "hide")]))
+            "<bdi>\(who)</bdi> is back on \(id).", undo: button("Hide again", to: boardPath, fields + [("do", "hide")]))
+    }
+
+    /// Says so.
+    private func endDone() -> HTML? {
+        guard query["done"] == "end", let season = query["season"] else { return nil }
+        return toast("The season \(season) is over. The next score begins another one.")
+    }
+
+    /// Says so, and has the rules as they were.
+    private func changeDone(on id: String) -> HTML? {
+        guard query["done"] == "change" else { return nil }
+        let old = ["lowest", "highest", "idle", "seasons"].map { ($0, query[$0] ?? "") }
+        return toast("The new rules hold on \(id).", undo: button("Undo", to: boardPath, old + [("do", "change")]))
     }
 }

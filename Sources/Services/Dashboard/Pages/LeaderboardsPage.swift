@@ -1,16 +1,25 @@
 import Leaderboards
 import PageParts
 import Sharding
+import UseCases
 
-/// Which boards are in play, how close are they, when do they end?
-extension Visit {
+/// Lists the leaderboards of a project, with their leaders and remaining time.
+struct LeaderboardsPage: DashboardPage {
+    let state: PageState
+    let after: String?
+    let listing: AdminPage<BoardSummary>
+
     private static let boardCountMax = 200
 
-    func leaderboardsPage() async throws -> HTML {
-        let after = query["after"]
-        let listing = try await glances(after: after, limit: Self.boardCountMax)
+    static func load(_ context: RequestContext) async throws -> any View {
+        let after = context.query["after"]
+        let listing = try await context.summaries(after: after, limit: boardCountMax)
+        if listing.items.isEmpty, after == nil { return NewLeaderboardPage(state: context.state, isFirst: true) }
+        return Self(state: context.state, after: after, listing: listing)
+    }
+
+    func render() -> HTML {
         let boards = listing.items
-        if boards.isEmpty, after == nil { return firstLeaderboardPage() }
         let count = Words.first(boards.count) + (after == nil ? "" : " more")
         let title: HTML =
             "<strong>\(count) \(boards.count == 1 ? "board" : "boards")</strong> \(boards.count == 1 ? "is" : "are") in play\(listing.next == nil ? "" : ", and others follow")."

@@ -1,28 +1,41 @@
 import ControlPlane
+import HTTPConventions
 import HummingbirdCore
 import PageParts
+import UseCases
 
-/// Who may sign in, and what may they do?
-extension Visit {
+/// Manages the members of a tenant, their roles and their tokens.
+struct MembersPage: DashboardPage {
+    let state: PageState
+    let after: MemberID?
+    let listing: AdminPage<Member>
+    /// A token that was just created, and is shown only once.
+    var fresh: (email: String, token: String)?
+
     private static let memberCountMax = 100
     private static let tokenName = "dashboard"
 
     /// The members of the project's tenant. With `after`, the rest of the list.
-    ///
-    /// - Parameter fresh: a token that was made just now, which is shown this once
-    func membersPage(_ fresh: (email: String, token: String)? = nil) async throws -> HTML {
-        guard let project else { throw DashboardProblem.notFound }
-        let after = query["after"].flatMap { MemberID($0) }
-        let listing = try await desk.members(of: project.tenant, after: after, limit: Self.memberCountMax)
+    static func load(_ context: RequestContext) async throws -> any View { try await read(context) }
+
+    private static func read(_ context: RequestContext) async throws -> Self {
+        let after = context.query["after"].flatMap { MemberID($0) }
+        let listing = try await AdminPage<Member>.filled(to: memberCountMax, after: after, id: \.id) {
+            try await context.administration.members(of: context.project.tenant, after: $0, limit: $1, context.call)
+        }
+        return Self(state: context.state, after: after, listing: listing)
+    }
+
+    func render() -> HTML {
         let members = listing.items
-        let roles = Member.Role.allCases.filter { desk.may($0 == .owner ? .manageOwners : .manageMembers, in: project) }
+        let roles = Member.Role.allCases.filter { may($0 == .owner ? .own : .manage) }
         let count = Words.first(members.count) + (after == nil ? "" : " more")
         let title: HTML =
             members.isEmpty && after == nil
             ? "<bdi>\(project.name)</bdi> has <strong>no members</strong> yet."
             : "<strong>\(count) \(members.count > 1 ? "members" : "member")</strong> can work on <bdi>\(project.name)</bdi>\(listing.next == nil ? "" : ", and others follow")."
         let rows: [HTML] = members.map { member in
-            let badge: HTML? = member.email == desk.visitor.email ? " <span class=\"badge\">you</span>" : nil
+            let badge: HTML? = member.email == state.email ? " <span class=\"badge\">you</span>" : nil
             return """
                 <tr><th scope="row"><strong><bdi>\(member.email)</bdi></strong>\(badge)</th>\
                 <td>\(member.role.rawValue)</td><td class="extra">\(member.role.words)</td>\
@@ -104,7 +117,7 @@ extension Visit {
             """
         }
         let name: HTML = "<bdi>\(member.email)</bdi>"
-        let isOwn = member.email == desk.visitor.email
+        let isOwn = member.email == state.email
         let warning: HTML? = isOwn ? "<p>This is you. You can’t take back a role that you give up.</p>" : nil
         let role = dialog(
             "role", "What may \(name) do?", "\(choice(among: roles, member.role))\(warning)", "Change the role")
@@ -121,45 +134,50 @@ extension Visit {
 
     // MARK: Changing
 
-    func changeMember() async throws -> Response {
-        guard let project else { throw DashboardProblem.notFound }
-        if form["do"] == "add" {
-            let (email, role) = (try typedEmail(), try chosenRole())
-            return try await pageWithToken(for: try await desk.addMember(email, as: role, to: project.tenant))
+    static func submit(_ context: RequestContext) async throws -> Response {
+        if context.form["do"] == "add" {
+            let (email, role) = (try email(in: context.form), try role(in: context.form))
+            let member = try await context.administration.addMember(
+                email, as: role, to: context.project.tenant, context.call)
+            return try await pageWithToken(context, for: member)
         }
-        guard let id = form["member"].flatMap({ MemberID($0) }) else { throw DashboardProblem.notFound }
-        let member = try await desk.member(id)
-        guard member.tenant == project.tenant else { throw DashboardProblem.notFound }
-        switch form["do"] {
-        case "token": return try await pageWithToken(for: member)
+        guard let id = context.form["member"].flatMap({ MemberID($0) }) else { throw AdminProblem.notFound }
+        let member = try await context.administration.member(id, context.call)
+        guard member.tenant == context.project.tenant else { throw AdminProblem.notFound }
+        switch context.form["do"] {
+        case "token": return try await pageWithToken(context, for: member)
         case "role":
-            try await desk.setRole(of: id, to: try chosenRole())
-            return dashboard.redirect(to: "\(home)/members?done=role")
+            _ = try await context.administration.setRole(of: id, to: role(in: context.form), context.call)
+            return .redirect(to: "\(context.home)/members?done=role")
         case "remove":
-            try await desk.removeMember(id)
-            return dashboard.redirect(to: "\(home)/members?done=remove")
-        default: throw DashboardProblem.notFound
+            _ = try await context.administration.removeMember(id, context.call)
+            return .redirect(to: "\(context.home)/members?done=remove")
+        default: throw AdminProblem.notFound
         }
     }
 
     /// The answer itself has the token, since nothing may keep it to show it behind a redirect.
-    private func pageWithToken(for member: Member) async throws -> Response {
-        let token = try await desk.makeToken(named: Self.tokenName, for: member.id)
-        return dashboard.page(try await membersPage((member.email, token)), status: 201)
+    private static func pageWithToken(_ context: RequestContext, for member: Member) async throws -> Response {
+        let token = try await context.administration.createToken(
+            NewToken(name: tokenName), for: member.id, context.call
+        ).token
+        var page = try await read(context)
+        page.fresh = (member.email, token.text)
+        return .page(page.render(), status: 201)
     }
 
     /// In lower case.
-    private func typedEmail() throws -> String {
+    private static func email(in form: Form) throws -> String {
         let email = form.trimmed("email")?.lowercased() ?? ""
         guard Member.isEmail(email) else {
-            throw DashboardProblem(422, "An e-mail address has the form name@example.com.")
+            throw AdminProblem(.invalidFields, "An e-mail address has the form name@example.com.")
         }
         return email
     }
 
-    private func chosenRole() throws -> Member.Role {
+    private static func role(in form: Form) throws -> Member.Role {
         guard let role = Member.Role(rawValue: form["role"] ?? "") else {
-            throw DashboardProblem(422, "Choose one of the roles.")
+            throw AdminProblem(.invalidFields, "Choose one of the roles.")
         }
         return role
     }

@@ -1,16 +1,23 @@
 import ControlPlane
+import HTTPConventions
 import HummingbirdCore
 import PageParts
+import UseCases
 
-/// What is the project called?
-extension Visit {
-    private static let nameByteCountMax = 200
+/// Renames a project.
+struct NamePage: DashboardPage {
+    let state: PageState
 
-    func namePage() throws -> HTML {
-        guard let project else { throw DashboardProblem.notFound }
+    static let nameByteCountMax = 200
+
+    static func load(_ context: RequestContext) async throws -> any View {
+        Self(state: context.state)
+    }
+
+    func render() -> HTML {
         let (address, mistake) = ("\(home)/name", mistake())
         let field: HTML =
-            desk.may(.rename, in: project)
+            may(.manage)
             ? """
             <form class="stack" method="post" action="\(address)">
               <div class="input\(mistake.mark)"><label for="name">Name</label>
@@ -32,27 +39,20 @@ extension Visit {
             """)
     }
 
+    static func submit(_ context: RequestContext) async throws -> Response {
+        _ = try await context.administration.renameProject(context.project.id, to: name(in: context.form), context.call)
+        return .redirect(to: "\(context.home)/name?was=\(Form.encoded(context.project.name))")
+    }
+
     /// The name for a project or a key in the form.
-    func typedName() throws -> String {
+    static func name(in form: Form) throws -> String {
         // The admin API has the same rule where it reads a request.
         guard let name = form.trimmed("name"), name.utf8.count <= Self.nameByteCountMax,
             !name.unicodeScalars.contains(where: { [.control, .format].contains($0.properties.generalCategory) })
         else {
-            throw DashboardProblem(422, "A name has 1 to \(Self.nameByteCountMax) bytes, and no invisible characters.")
+            throw AdminProblem(
+                .invalidFields, "A name has 1 to \(Self.nameByteCountMax) bytes, and no invisible characters.")
         }
         return name
-    }
-
-    func rename() async throws -> Response {
-        guard let project else { throw DashboardProblem.notFound }
-        try await desk.rename(project.id, to: typedName())
-        return dashboard.redirect(to: "\(home)/name?was=\(Form.encoded(project.name))")
-    }
-
-    /// Says what heads a public page, to those who can change it.
-    var publicHeading: HTML? {
-        guard let project, desk.may(.rename, in: project) else { return nil }
-        return
-            "<p class=\"small\">It is headed “<bdi>\(project.name)</bdi>”. <a href=\"\(home)/name\">Rename the project</a></p>"
     }
 }

@@ -1,9 +1,11 @@
 import ControlPlane
+import HTTPConventions
 import HummingbirdCore
 import Leaderboards
 import NodeCalls
 import PageParts
 import Sharding
+import UseCases
 
 /// The four questions that make a leaderboard.
 struct NewBoard: Sendable {
@@ -57,9 +59,20 @@ struct NewBoard: Sendable {
     }
 }
 
-extension Visit {
-    /// How do I begin?
-    func firstLeaderboardPage() -> HTML {
+/// Creates a leaderboard.
+struct NewLeaderboardPage: DashboardPage {
+    let state: PageState
+    /// Whether it replaces a page of a project that has no leaderboard yet.
+    var isFirst = false
+
+    static func load(_ context: RequestContext) async throws -> any View {
+        Self(state: context.state)
+    }
+
+    func render() -> HTML {
+        guard isFirst else {
+            return questions("<h1 class=\"say\"><strong>New leaderboard</strong>: four questions.</h1>")
+        }
         guard mayChange else {
             return frame(
                 "Today", in: "Today",
@@ -68,26 +81,24 @@ extension Visit {
                 <p class="also">Somebody with the role of a developer can make the first leaderboard.</p>\(otherProjects)</div></header>
                 """)
         }
-        return newLeaderboardPage(
+        return questions(
             "<h1 class=\"say\">Nothing here yet. <strong>Make your first leaderboard</strong>: four questions.</h1>\(otherProjects)"
         )
     }
 
     /// The dashboard opens on the first project, and the visitor's data may be in another.
     private var otherProjects: HTML? {
-        let others = menu.items.filter { $0.id != project?.id }
+        let others = state.menu.items.filter { $0.id != project.id }
         if others.isEmpty { return nil }
         var links: [HTML] = others.prefix(5).enumerated().map { index, other in
             "\(index == 0 ? "" : ", ")<a href=\"/p/\(other.id.text)\"><bdi>\(other.name)</bdi></a>"
         }
         if others.count > links.count { links.append(", or <a href=\"/p\">all projects</a>") }
         return
-            "<p class=\"also\">This is the project <bdi>\(project?.name ?? "")</bdi>. Your scores may be in another: \(links).</p>"
+            "<p class=\"also\">This is the project <bdi>\(project.name)</bdi>. Your scores may be in another: \(links).</p>"
     }
 
-    func newLeaderboardPage(
-        _ heading: HTML = "<h1 class=\"say\"><strong>New leaderboard</strong>: four questions.</h1>"
-    ) -> HTML {
+    private func questions(_ heading: HTML) -> HTML {
         let mistake = mistake()
         let new = NewBoard(mistake.isMade ? mistake.typed : query)
         func choices<Value: Equatable>(
@@ -130,118 +141,12 @@ extension Visit {
             """)
     }
 
-    func createLeaderboard() async throws -> Response {
-        guard let project, let id = form["id"], LeaderboardDefinition.isID(Array(id.utf8)) else {
-            throw DashboardProblem(422, "A name has 1 to 128 letters, digits and _ - . :")
+    static func submit(_ context: RequestContext) async throws -> Response {
+        guard let id = context.form["id"], LeaderboardDefinition.isID(Array(id.utf8)) else {
+            throw AdminProblem(.invalidFields, "A name has 1 to 128 letters, digits and _ - . :")
         }
-        _ = try await service.create(key(id), NewBoard(form).definition)
-        try await desk.note("leaderboard.create", id, in: project)
-        let isFirst = try await service.list(project: project.id.text, after: nil, limit: 2).count == 1
-        return dashboard.redirect(to: isFirst ? home : "\(home)/leaderboards/\(Form.encoded(id))")
-    }
-
-    // MARK: The first score
-
-    /// How do I send the first score? The page notices by itself when it arrives.
-    func firstScorePage(of board: String) async throws -> HTML {
-        // It can do everything, so only who may do everything sees it.
-        let key = desk.visitor.isOperator ? dashboard.settings.firstKeys[project?.id.text ?? ""] : nil
-        let text = key ?? "your key"
-        let address = dashboard.settings.address() + "/v1/scores/update"
-        let advice: HTML =
-            key == nil
-            ? "You get a key under <a href=\"\(home)/connections\">Connections</a>." : "This key can do everything."
-        let body = "{\"leaderboard\":\"\(board)\",\"user\":\"ann\",\"score\":120}"
-        let marked: HTML = "<mark>\(text)</mark>"
-        let examples: [(String, HTML)] = [
-            (
-                "curl",
-                """
-                curl \(address) \\
-                  -H 'X-Api-Key: \(marked)' \\
-                  -H 'Content-Type: application/json' \\
-                  -d '\(body)'
-                """
-            ),
-            (
-                "JavaScript",
-                """
-                const answer = await fetch('\(address)', {
-                  method: 'POST',
-                  headers: { 'X-Api-Key': '\(marked)', 'Content-Type': 'application/json' },
-                  body: JSON.stringify({ leaderboard: '\(board)', user: 'ann', score: 120 })
-                })
-                console.log((await answer.json()).rank)
-                """
-            ),
-            (
-                "Python",
-                """
-                import json, urllib.request
-
-                score = {'leaderboard': '\(board)', 'user': 'ann', 'score': 120}
-                request = urllib.request.Request('\(address)', json.dumps(score).encode(),
-                    {'X-Api-Key': '\(marked)', 'Content-Type': 'application/json'})
-                print(json.load(urllib.request.urlopen(request))['rank'])
-                """
-            ),
-            (
-                "Swift",
-                """
-                import Foundation
-
-                var request = URLRequest(url: URL(string: "\(address)")!)
-                request.httpMethod = "POST"
-                request.allHTTPHeaderFields = ["X-Api-Key": "\(marked)", "Content-Type": "application/json"]
-                request.httpBody = Data(#"\(body)"#.utf8)
-                let (answer, _) = try await URLSession.shared.data(for: request)
-                print(String(decoding: answer, as: UTF8.self))
-                """
-            ),
-            (
-                "C#",
-                """
-                using System.Text;
-
-                var http = new HttpClient();
-                http.DefaultRequestHeaders.Add("X-Api-Key", "\(marked)");
-                var score = "{\\"leaderboard\\":\\"\(board)\\",\\"user\\":\\"ann\\",\\"score\\":120}";
-                var answer = await http.PostAsync("\(address)", new StringContent(score, Encoding.UTF8, "application/json"));
-                Console.WriteLine(await answer.Content.ReadAsStringAsync());
-                """
-            ),
-        ]
-        let tabs: [HTML] = examples.enumerated().map { index, example in
-            let mark: HTML = index == 0 ? " checked" : ""
-            return
-                "<input type=\"radio\" name=\"language\" id=\"l\(index)\"\(mark)><label for=\"l\(index)\">\(example.0)</label>"
-        }
-        let texts: [HTML] = examples.map { name, code in
-            "<pre tabindex=\"0\" role=\"group\" aria-label=\"\(name)\"><code>\(code)</code></pre>"
-        }
-        return frame(
-            "Today", in: "Today", scripts: ["wait.js"],
-            """
-            <header class="field loud"><div class="wide">
-              <p class="when">\(Words.day(now))</p>
-              <h1 class="say">Nobody has played yet. <strong>Send your first score</strong>, and this page comes to life.</h1>
-              <p class="also">The leaderboard <strong>\(board)</strong> is ready. Paste this where your game counts points, or into a terminal.</p>
-            </div></header>
-            <div class="wide page split">
-              <section aria-labelledby="send">
-                <h2 id="send" class="unseen">Send your first score</h2>
-                <fieldset class="code"><legend class="unseen">Language</legend>\(tabs)\(texts)</fieldset>
-                <p class="small">\(advice) Keep it on your servers: players’ devices use <a href="/docs/sdks#on-a-players-device">tokens</a>.</p>
-                <p class="small">The <a href="/docs/sdks">SDKs</a> also retry, and keep scores while a player is offline. Scores that you have already can be <a href="/docs/guides/importing">imported</a>.</p>
-                <p class="waits" role="status" data-pulse="\(home)/pulse">Waiting for your first score. This page will notice.</p>
-              </section>
-              <div class="beside"><section><h2>What comes back</h2>
-                <p>The player’s place, in the same answer: <code>"rank":1</code>. By then it’s safe on disk.</p></section>
-              <section><h2>Then</h2><ul class="links">
-                <li><a href="\(home)/new">Make another leaderboard</a></li>
-                <li><a href="\(home)/connections">Give the game a key of its own</a></li></ul></section></div>
-            </div>
-            <noscript><meta http-equiv="refresh" content="5"></noscript>
-            """)
+        _ = try await context.actions.create(id, NewBoard(context.form).definition, by: context.principal)
+        let isFirst = try await context.service.list(project: context.project.id.text, after: nil, limit: 2).count == 1
+        return .redirect(to: isFirst ? context.home : "\(context.home)/leaderboards/\(Form.encoded(id))")
     }
 }

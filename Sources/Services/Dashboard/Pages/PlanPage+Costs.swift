@@ -1,13 +1,14 @@
 import Charges
 import ControlPlane
+import HTTPConventions
 import HummingbirdCore
 import Invoices
 import Leaderboards
 import PageParts
-import Sheets
+import UseCases
 
-/// The parts of the page Plan that are about money, and the page of an invoice.
-extension Visit {
+/// The parts of the page Plan that are about money.
+extension PlanPage {
     func costs(_ account: Account, _ statement: Statement, before: Account, _ rule: String) -> HTML {
         let (month, currency) = (statement.month, statement.currency)
         let expected = statement.prices.total(of: account.usage.forecast(at: now))
@@ -87,33 +88,10 @@ extension Visit {
             """
     }
 
-    /// - Parameter name: a month, with `.pdf` or `.csv` for a file
-    func invoice(_ name: String) async throws -> Response {
-        guard let project, let month = Month(String(name.prefix(7))),
-            let statement = try await desk.account(of: project.tenant, in: month).statement
-        else { throw DashboardProblem.notFound }
-        let invoice = Invoice(statement)
-        switch name.dropFirst(7) {
-        case ".csv":
-            return dashboard.download(
-                Array(statement.sheet.csv.utf8), type: "text/csv; charset=utf-8", as: "\(invoice.number).csv")
-        case ".pdf":
-            guard let bytes = invoice.pdf else { throw DashboardProblem(409, Invoice.pdfProblem) }
-            return dashboard.download(bytes, type: "application/pdf", as: "\(invoice.number).pdf")
-        case "":
-            let main: HTML = """
-                <header class="field"><div class="wide"><h1 class="say">\(invoice.title)</h1></div></header>
-                <div class="wide page">\(invoice.html)<p class="acts"><a class="button" href="\(home)/plan/\(name).pdf">Download as PDF</a></p></div>
-                """
-            return dashboard.page(frame(invoice.title, in: "Plan", main))
-        default: throw DashboardProblem.notFound
-        }
-    }
-
     // MARK: The budget
 
     func budget(_ account: Account, _ statement: Statement, _ project: Project) -> HTML? {
-        guard desk.may(.setBudgets, in: project) else { return nil }
+        guard may(.manage) else { return nil }
         let mistake = mistake(if: form.has("budget"))
         let saved = account.moneyBudget?.percents ?? MonthlyBudget.usualPercents
         let chosen = mistake.isMade ? Self.percents(in: mistake.typed) : saved
@@ -132,23 +110,24 @@ extension Visit {
             """
     }
 
-    func changeBudget(of tenant: TenantID) async throws -> Response {
-        let account = try await desk.account(of: tenant, in: Month(day: now.day))
+    static func changeBudget(_ context: RequestContext) async throws -> Response {
+        let account = try await context.account()
         var budgets = account.budgets.filter { $0.meter != nil }
-        if let text = form["budget"]?.filter({ !$0.isWhitespace }), !text.isEmpty {
+        if let text = context.form["budget"]?.filter({ !$0.isWhitespace }), !text.isEmpty {
             // With three digits behind it, nobody knows whether a comma parts thousands.
             let isDecimalComma = text.suffix(3).contains(",")
             guard let amount = DecimalAmount(rawValue: isDecimalComma ? text.replacing(",", with: ".") : text),
                 amount != .zero
             else {
-                throw DashboardProblem(
-                    422, "A budget is a number above 0, such as 1200 or 49.50, without signs between its thousands.")
+                throw AdminProblem(
+                    .invalidFields,
+                    "A budget is a number above 0, such as 1200 or 49.50, without signs between its thousands.")
             }
-            budgets.insert(MonthlyBudget(.money(amount: amount), percents: Self.percents(in: form)), at: 0)
+            budgets.insert(MonthlyBudget(.money(amount: amount), percents: percents(in: context.form)), at: 0)
         }
-        try await desk.setBudgets(budgets, of: tenant)
+        try await context.administration.setBudgets(budgets, of: context.project.tenant, context.call)
         let marks = (account.moneyBudget?.percents ?? []).map { "&at\($0)=on" }.joined()
-        return dashboard.redirect(to: "\(home)/plan?was=\(account.moneyBudget?.amount.rawValue ?? "")\(marks)")
+        return .redirect(to: "\(context.home)/plan?was=\(account.moneyBudget?.amount.rawValue ?? "")\(marks)")
     }
 
     func savedBudget() -> HTML? {

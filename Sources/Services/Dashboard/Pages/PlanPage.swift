@@ -2,11 +2,21 @@ import Charges
 import ControlPlane
 import HummingbirdCore
 import Invoices
+import JSON
 import Leaderboards
 import PageParts
+import UseCases
 
-/// How much of the plan is used, and what will the month cost?
-extension Visit {
+/// Shows how much of the plan is used, and the month's costs.
+struct PlanPage: DashboardPage {
+    let state: PageState
+    let plan: Plan
+    let use: [String: Int64]
+    let account: Account
+    let statements: [Statement]
+    /// The previous month, if this one has a statement.
+    let before: Account?
+
     private struct Share {
         var name: String
         var used: Int64
@@ -17,11 +27,19 @@ extension Visit {
         func text(_ number: Int64) -> String { isSize ? Words.size(Int(number)) : Words.number(Int(number)) }
     }
 
-    func planPage() async throws -> HTML {
-        guard let project else { throw DashboardProblem.notFound }
-        let (plan, use) = try await desk.plan(of: project.id)
+    static func load(_ context: RequestContext) async throws -> any View {
+        let limits = try await context.administration.limits(of: context.project.id, context.call)
+        let account = try await context.account()
+        let statements = try await context.administration.statements(of: context.project.tenant, context.call)
+        var before: Account?
+        if let month = account.statement?.month { before = try await context.account(in: month.previous) }
+        return Self(
+            state: context.state, plan: limits.plan, use: limits.use, account: account, statements: statements,
+            before: before)
+    }
+
+    func render() -> HTML {
         let quota = plan.quota
-        let account = try await desk.account(of: project.tenant, in: Month(day: now.day))
         let requests = account.usage.of(project: project.id.text).quantities[.requests]
         let shares = [
             Share(name: "Requests this month", used: requests, included: quota.requestsPerMonth),
@@ -34,10 +52,10 @@ extension Visit {
         let limits: HTML = """
             <section aria-labelledby="limits"><h2 id="limits">Limits of \(project.name)</h2>\(table(shares))\(choice(quota, project))</section>
             """
-        let statements = table(try await desk.statements(of: project.tenant))
-        guard let statement = account.statement else {
+        let statements = table(self.statements)
+        guard let statement = account.statement, let before else {
             let rule: HTML? =
-                shares.contains { $0.included != nil } ? "<p class=\"also\">\(rule(quota, project))</p>" : nil
+                shares.contains { $0.included != nil } ? "<p class=\"also\">\(Self.rule(quota, project))</p>" : nil
             return frame(
                 "Plan", in: "Plan",
                 """
@@ -45,51 +63,20 @@ extension Visit {
                 <div class="wide page">\(limits)\(statements)</div>
                 """)
         }
-        let before = try await desk.account(of: project.tenant, in: statement.month.previous)
         return frame(
             "Plan", in: "Plan",
             """
-            \(costs(account, statement, before: before, rule(quota, project)))
+            \(costs(account, statement, before: before, Self.rule(quota, project)))
             <div class="wide page split">\(lines(of: statement, plan))\(budget(account, statement, project))\(statements)\(limits)</div>
             \(savedBudget())
             """)
     }
 
-    func changePlan() async throws -> Response {
-        guard let project else { throw DashboardProblem.notFound }
-        guard let stops = form["stop"] else { return try await changeBudget(of: project.tenant) }
-        try await desk.setStopsAtLimits(stops == "yes", of: project.id)
-        return dashboard.redirect(to: "\(home)/plan#limits")
-    }
-
-    /// What the first page says of budgets and limits.
-    func planWarnings(_ project: Project) async throws -> [HTML] {
-        let account = try await desk.account(of: project.tenant, in: Month(day: now.day))
-        let quota = try await desk.quota(of: project)
-        func item(_ part: Consumption, _ what: String, _ more: String) -> HTML? {
-            guard let percent = part.reached else { return nil }
-            let figures = [part.used, part.limit].map {
-                part.meter?.words($0) ?? account.statement?.currency.words($0) ?? ""
-            }
-            let subject = part.meter.map { " for \($0.name.lowercased())" } ?? ""
-            return """
-                <li class="todo"><h3>You have reached \(percent)% of \(what)\(subject)</h3><p>\(figures[0]) of \(figures[1]). \(more)</p>
-                <a class="button" href="\(home)/plan">See the plan</a></li>
-                """
-        }
-        let budgets = account.budgets.compactMap { account.consumption(of: $0) }
-        let limits = quota.consumptions(by: account.usage.of(project: project.id.text))
-        return budgets.compactMap { item($0, "\(account.usage.month.name)’s budget", "A budget stops nothing.") }
-            + limits.compactMap { item($0, "your plan’s limit", rule(quota, project)) }
-    }
-
-    private func rule(_ quota: Quota, _ project: Project) -> String {
-        if !quota.limitsPlaying {
-            return "However much they play, your players can keep playing."
-        }
-        return quota.letsPlay(project)
-            ? "At a limit your players can keep playing. Only new leaderboards and keys are refused."
-            : "At a limit, further requests or new entries are refused."
+    static func submit(_ context: RequestContext) async throws -> Response {
+        guard let stops = context.form["stop"] else { return try await changeBudget(context) }
+        let patch: JSONValue = ["stop_at_limits": .boolean(stops == "yes")]
+        _ = try await context.administration.configureProject(context.project.id, by: patch, context.call)
+        return .redirect(to: "\(context.home)/plan#limits")
     }
 
     private func choice(_ quota: Quota, _ project: Project) -> HTML? {
@@ -122,6 +109,15 @@ extension Visit {
             <table class="list"><thead><tr><th scope="col">What</th><th scope="col" class="num">Used</th><th scope="col" class="strip">Limit</th></tr></thead><tbody>\(rows)</tbody></table>
             <p class="small soft">Requests are added up every 15 seconds, so the latest ones may be missing. A player has an entry in each ranking that they are in, such as all time and each season.</p>
             """
+    }
+
+    static func rule(_ quota: Quota, _ project: Project) -> String {
+        if !quota.limitsPlaying {
+            return "However much they play, your players can keep playing."
+        }
+        return quota.letsPlay(project)
+            ? "At a limit your players can keep playing. Only new leaderboards and keys are refused."
+            : "At a limit, further requests or new entries are refused."
     }
 }
 

@@ -1,16 +1,27 @@
 import ControlPlane
 import EventDocuments
 import Feeds
+import HTTPConventions
 import HummingbirdCore
 import Leaderboards
 import NodeCalls
 import PageParts
 import Sharding
 import TaskGroups
+import UseCases
 
-/// How is this player doing?
-extension Visit {
-    private struct Standing: Sendable {
+/// Shows a player's ranks and events, and bans or erases the player.
+struct PlayerPage: DashboardPage {
+    let state: PageState
+    let name: String
+    let events: [EventDocument]
+    let boards: AdminPage<LeaderboardDescription>
+    let isPartial: Bool
+    let standings: [Standing]
+    let isBanned: Bool
+    let hiddenOn: [LeaderboardDescription]
+
+    struct Standing: Sendable {
         var board: LeaderboardDescription
         var season: String?
         var page: Page
@@ -21,23 +32,31 @@ extension Visit {
     private static let eventCountMax = 20
 
     /// With `after`, their places on the leaderboards after that one.
-    func playerPage() async throws -> HTML {
-        guard let (name, bytes) = try? player(query) else { return findPage() }
+    static func load(_ context: RequestContext) async throws -> any View {
+        guard let (name, bytes) = try? context.player(context.query) else {
+            return FindPlayerPage(state: context.state)
+        }
         let events =
-            try await dashboard.history?.latest(of: project?.id.text ?? "", user: name, limit: Self.eventCountMax) ?? []
-        let boards = try await leaderboards(after: query["after"], limit: Self.standingBoardCountMax)
-        let isPartial = boards.next != nil || query["after"] != nil
-        let recent = isPartial ? try await leaderboards(in: events, besides: boards.items) : []
-        let standings = try await standings(of: bytes, on: boards.items + recent)
-        if standings.isEmpty, events.isEmpty, !isPartial { return findPage(missing: name) }
+            try await context.history?.latest(of: context.project.id.text, user: name, limit: eventCountMax) ?? []
+        let boards = try await context.leaderboards(after: context.query["after"], limit: standingBoardCountMax)
+        let isPartial = boards.next != nil || context.query["after"] != nil
+        let recent = isPartial ? try await leaderboards(context, in: events, besides: boards.items) : []
+        let standings = try await standings(context, of: bytes, on: boards.items + recent)
+        if standings.isEmpty, events.isEmpty, !isPartial { return FindPlayerPage(state: context.state, name: name) }
+        let isBanned = try await context.service.isBanned(bytes, in: context.project.id.text)
+        let hiddenOn = try await leaderboards(context, hiding: bytes, among: standings)
+        return Self(
+            state: context.state, name: name, events: events, boards: boards, isPartial: isPartial,
+            standings: standings, isBanned: isBanned, hiddenOn: hiddenOn)
+    }
+
+    func render() -> HTML {
         let further = boards.link(
             "Look at further leaderboards", to: "\(home)/player?user=\(Form.encoded(name))&after=")
         let partial: HTML? =
             isPartial
             ? "<p class=\"small soft\">This covers \(Words.count(boards.items.count, "leaderboard")) in the order of their names, and those of the player’s latest events.</p>\(further)"
             : nil
-        let isBanned = try await isBanned(bytes)
-        let hiddenOn = try await leaderboards(hiding: bytes, among: standings)
         let best = standings.min { ($0.entry.rank, $1.page.total) < ($1.entry.rank, $0.page.total) }
         let title: HTML =
             best.map { best in
@@ -60,13 +79,13 @@ extension Visit {
     }
 
     /// The leaderboards that events name, as far as they still exist.
-    private func leaderboards(
-        in events: [EventDocument], besides known: [LeaderboardDescription]
+    private static func leaderboards(
+        _ context: RequestContext, in events: [EventDocument], besides known: [LeaderboardDescription]
     ) async throws -> [LeaderboardDescription] {
         var boards: [LeaderboardDescription] = []
         for id in Set(events.map(\.leaderboard)).subtracting(known.map(\.key.id)).sorted() where !id.isEmpty {
             do throws(ServiceError) {
-                boards.append(try await service.describe(key(id)).value)
+                boards.append(try await context.service.describe(context.key(id)).value)
             } catch {
                 guard case .refused = error else { throw error }
             }
@@ -75,41 +94,38 @@ extension Visit {
     }
 
     /// Their entries in the all-time rankings and the current seasons, which a hidden player has as well.
-    private func standings(of user: [UInt8], on boards: [LeaderboardDescription]) async throws -> [Standing] {
+    private static func standings(_ context: RequestContext, of user: [UInt8], on boards: [LeaderboardDescription])
+        async throws -> [Standing]
+    {
         let rankings = boards.flatMap { board in
             board.definition.windows.filter { $0.snapshotsKept == nil }.map { (board, Optional($0.name)) } + [
                 (board, nil)
             ]
         }
         return try await rankings.concurrentMap { board, window in
-            let page = try await page(of: board, BoardSelector(window: window), .around(user: user, radius: 0))
+            let page = try await context.page(of: board, BoardSelector(window: window), .around(user: user, radius: 0))
             guard let page, let entry = page.entries.first else { return nil }
             return Standing(board: board, season: page.season, page: page, entry: entry)
         }.compactMap(\.self)
     }
 
     /// The last possible name before this one. In a list in the order of names, the user comes next, if at all.
-    private func predecessor(of user: [UInt8]) -> [UInt8]? {
+    private static func predecessor(of user: [UInt8]) -> [UInt8]? {
         var before = user
         let last = before.removeLast()
         if last > 0 { before += [last - 1] + [UInt8](repeating: 255, count: 255 - before.count - 1) }
         return before.isEmpty ? nil : before
     }
 
-    private func isBanned(_ user: [UInt8]) async throws -> Bool {
-        let found = try await service.banned(project: project?.id.text ?? "", after: predecessor(of: user), limit: 1)
-        return found.first == user
-    }
-
     /// The leaderboards that hide the user themselves, whatever the project does.
-    private func leaderboards(
-        hiding user: [UInt8], among standings: [Standing]
-    ) async throws -> [LeaderboardDescription] {
+    private static func leaderboards(_ context: RequestContext, hiding user: [UInt8], among standings: [Standing])
+        async throws -> [LeaderboardDescription]
+    {
         var seen: Set<String> = []
         let boards = standings.map(\.board).filter { seen.insert($0.key.id).inserted }
         let before = predecessor(of: user)
         let answers: [Bool] = try await boards.concurrentMap { board in
-            let found = try await service.answer(HiddenQuestion(board.key, after: before, limit: 1)).value.names
+            let found = try await context.service.answer(HiddenQuestion(board.key, after: before, limit: 1)).value.names
             return found.first == user
         }
         return zip(boards, answers).filter { $0.1 }.map { $0.0 }
@@ -192,31 +208,26 @@ extension Visit {
             """
     }
 
-    func changePlayer() async throws -> Response {
-        guard let project else { throw DashboardProblem.notFound }
-        let (text, name) = try player(form)
-        let action = form["do"] ?? ""
+    static func query(afterRefusing form: Form) -> Form { Form("user=" + Form.encoded(form["user"] ?? "")) }
+
+    static func submit(_ context: RequestContext) async throws -> Response {
+        let (text, name) = try context.player(context.form)
+        let action = context.form["do"] ?? ""
         switch action {
         case "hide", "show":
-            try await service.setBanned(action == "hide", project: project.id.text, user: name)
-            try await desk.note("player.\(action)", text, in: project)
+            try await context.actions.setBanned(action == "hide", user: name, by: context.principal)
         case "forget":
-            guard form["sure"] == text else {
-                throw DashboardProblem(422, "The name that you typed isn’t theirs, so nothing was erased.")
+            guard context.form["sure"] == text else {
+                throw AdminProblem(.invalidFields, "The name that you typed isn’t theirs, so nothing was erased.")
             }
-            var erasure: Erasure
             var last: String?
             repeat {
-                erasure = try await service.erase(project: project.id.text, user: name, after: last)
-                last = erasure.last
+                last = try await context.actions.erase(name, after: last, by: context.principal).last
             } while last != nil
-            try await service.forget(project: project.id.text, user: name)
-            // Without the name, which nobody must keep.
-            try await desk.note("player.forget", "a player", in: project)
-            return dashboard.redirect(to: "\(home)/player?done=forget")
-        default: throw DashboardProblem.notFound
+            return .redirect(to: "\(context.home)/player?done=forget")
+        default: throw AdminProblem.notFound
         }
-        return dashboard.redirect(to: "\(home)/player?user=\(Form.encoded(text))&done=\(action)")
+        return .redirect(to: "\(context.home)/player?user=\(Form.encoded(text))&done=\(action)")
     }
 
     private func done(_ name: String) -> HTML? {
@@ -229,26 +240,6 @@ extension Visit {
         case "show": return toast("<bdi>\(name)</bdi> is shown again on all boards.")
         default: return nil
         }
-    }
-
-    private func findPage(missing name: String? = nil) -> HTML {
-        // A page doesn't show the space that a pasted name brings along.
-        let trimmed = query.trimmed("user")
-        let hint: HTML? =
-            trimmed == name ? nil : trimmed.map { " This one begins or ends with a space. Try \(link(to: $0))." }
-        let words: HTML =
-            name.map {
-                "<h1 class=\"say\"><strong><bdi>\($0)</bdi></strong> has never played here.</h1><p class=\"also\">Names are compared letter by letter.\(hint)</p>"
-            }
-            ?? "<h1 class=\"say\">Which <strong>player</strong>?</h1>"
-        return frame(
-            "Find a player", in: nil,
-            """
-            <header class="field"><div class="wide">\(words)</div></header>
-            <div class="wide page"><form class="input joined" action="\(home)/player">
-              <label for="who">Their name, as your game sends it</label><input id="who" name="user" value="\(name ?? "")" required autocomplete="off"><button class="button first">Find</button></form></div>
-            \(query["done"] == "forget" ? toast("They are forgotten. Nobody can bring them back.") : nil)
-            """)
     }
 }
 

@@ -5,24 +5,33 @@ import HummingbirdCore
 import Leaderboards
 import PageParts
 import Sheets
+import UseCases
 
-/// Who plays, and do they come back?
-extension Visit {
-    private var zone: TimeZoneRules { project?.settings.zone ?? .utc }
+/// Shows how many people play, and how many come back.
+struct PlayersPage: DashboardPage {
+    let state: PageState
+    let progress: CountingProgress
+    let course: PlayerCourse
+    let hours: ScoreCourse
+    let trends: [BoardTrend]
+
+    private var zone: TimeZoneRules { project.settings.zone }
     private static let trendCountMax = 10
 
-    private var today: Int { zone.day(at: now) }
-
-    func playersPage() async throws -> HTML {
-        guard let project else { throw DashboardProblem.notFound }
-        let id = project.id.text
-        guard let history = dashboard.history, let progress = try await history.countingProgress(of: id) else {
-            return nobodyPage(isCounted: dashboard.history != nil && project.settings.history != .nothing)
+    static func load(_ context: RequestContext) async throws -> any View {
+        let (id, today) = (context.project.id.text, context.today)
+        guard let history = context.history, let progress = try await history.countingProgress(of: id) else {
+            return NoPlayersPage(
+                state: context.state, isCounted: context.history != nil && context.project.settings.history != .nothing)
         }
         let course = try await history.players(of: id)
-        let days = course.days(today - 29...today)
         let hours = try await history.scores(from: ScoreSpan(.hour, (today - 6) * 24, project: id), count: 7 * 24)
-        let trends = try await history.trends(of: id, today: today, limit: Self.trendCountMax + 1)
+        let trends = try await history.trends(of: id, today: today, limit: trendCountMax + 1)
+        return Self(state: context.state, progress: progress, course: course, hours: hours, trends: trends)
+    }
+
+    func render() -> HTML {
+        let days = course.days(today - 29...today)
         let asOf = Words.whenPast(zone.local(at: progress.asOf).asUTC, zone.local(at: now).asUTC)
         return frame(
             "Players", in: "Players",
@@ -41,36 +50,6 @@ extension Visit {
                 <p>A player is somebody who sent a score. Days are those of \(zone.id). The last score that was counted came \(asOf).</p>
                 <p>As CSV: <a href="\(home)/players/players.csv">players</a>, <a href="\(home)/players/retention.csv">who comes back</a>, <a href="\(home)/players/leaderboards.csv">leaderboards</a>, <a href="\(home)/players/hours.csv">hours</a>.</p></section>
             </div>
-            """)
-    }
-
-    func playersTable(_ name: String) async throws -> Response {
-        guard let id = project?.id.text, let history = dashboard.history else { throw DashboardProblem.notFound }
-        let year = today - 364...today
-        let sheet: Sheet =
-            switch name {
-            case "players.csv": Sheet(try await history.players(of: id).days(year))
-            case "retention.csv": Sheet(try await history.players(of: id).cohorts(year, byWeeks: false, today: today))
-            case "leaderboards.csv": Sheet(try await history.trends(of: id, today: today, limit: Int(Int32.max)))
-            case "hours.csv":
-                try await history.scores(from: ScoreSpan(.hour, (today - 27) * 24, project: id), count: 28 * 24).sheet
-            default: throw DashboardProblem.notFound
-            }
-        return dashboard.download(Array(sheet.csv.utf8), type: "text/csv; charset=utf-8", as: "\(id)-\(name)")
-    }
-
-    private func nobodyPage(isCounted: Bool) -> HTML {
-        let title: HTML =
-            isCounted ? "<strong>Nobody</strong> has played yet." : "Players <strong>aren’t counted</strong> here."
-        let reason =
-            isCounted
-            ? "With the first score you see here who plays, and who comes back."
-            : "That takes a history, and this project keeps none."
-        return frame(
-            "Players", in: "Players",
-            """
-            <header class="field"><div class="wide"><h1 class="say">\(title)</h1>
-            <p class="also">\(reason) <a href="/docs/guides/players">How it works</a></p><p class="also">\(hiddenLink)</p></div></header>
             """)
     }
 
@@ -159,5 +138,44 @@ extension Visit {
             <table class="list"><thead><tr><th scope="col">Scores on</th><th scope="col" class="num extra">Today</th>\
             <th scope="col" class="num">7 days before</th><th scope="col" class="num">Change</th></tr></thead><tbody>\(rows)</tbody></table>\(more)
             """
+    }
+}
+
+private struct NoPlayersPage: View {
+    let state: PageState
+    let isCounted: Bool
+
+    func render() -> HTML {
+        let title: HTML =
+            isCounted ? "<strong>Nobody</strong> has played yet." : "Players <strong>aren’t counted</strong> here."
+        let reason =
+            isCounted
+            ? "With the first score you see here who plays, and who comes back."
+            : "That takes a history, and this project keeps none."
+        return frame(
+            "Players", in: "Players",
+            """
+            <header class="field"><div class="wide"><h1 class="say">\(title)</h1>
+            <p class="also">\(reason) <a href="/docs/guides/players">How it works</a></p><p class="also">\(hiddenLink)</p></div></header>
+            """)
+    }
+}
+
+/// The page's figures as CSV files.
+enum PlayersTable: Resource {
+    static func respond(_ context: RequestContext) async throws -> Response {
+        guard let history = context.history else { throw AdminProblem.notFound }
+        let (id, name, today) = (context.project.id.text, context.id, context.today)
+        let year = today - 364...today
+        let sheet: Sheet =
+            switch name {
+            case "players.csv": Sheet(try await history.players(of: id).days(year))
+            case "retention.csv": Sheet(try await history.players(of: id).cohorts(year, byWeeks: false, today: today))
+            case "leaderboards.csv": Sheet(try await history.trends(of: id, today: today, limit: Int(Int32.max)))
+            case "hours.csv":
+                try await history.scores(from: ScoreSpan(.hour, (today - 27) * 24, project: id), count: 28 * 24).sheet
+            default: throw AdminProblem.notFound
+            }
+        return .download(Array(sheet.csv.utf8), type: "text/csv; charset=utf-8", as: "\(id)-\(name)")
     }
 }

@@ -1,15 +1,24 @@
 import ControlPlane
 import PageParts
+import UseCases
 
-/// Which projects are there, beyond those in the menu?
-extension Visit {
+/// Lists all projects, including those that the menu has no room for.
+struct ProjectsPage: DashboardPage {
+    let state: PageState
+    let tenant: TenantID?
+    let projects: AdminPage<Project>
+
     private static let projectCountMax = 100
 
     /// With `tenant`, only theirs. With `after`, the rest of the list.
-    func projectsPage() async throws -> HTML {
-        let tenant = query["tenant"].flatMap { TenantID($0) }
-        let projects = try await desk.projects(
-            of: tenant, after: query["after"].flatMap { ProjectID($0) }, limit: Self.projectCountMax)
+    static func load(_ context: RequestContext) async throws -> any View {
+        let tenant = context.query["tenant"].flatMap { TenantID($0) }
+        let projects = try await context.projects(
+            of: tenant, after: context.query["after"].flatMap { ProjectID($0) }, limit: projectCountMax)
+        return Self(state: context.state, tenant: tenant, projects: projects)
+    }
+
+    func render() -> HTML {
         let rows: [HTML] = projects.items.map { project in
             let badge: HTML? = project.environment == .test ? " <span class=\"badge\">test</span>" : nil
             return """

@@ -7,35 +7,36 @@ import NodeCalls
 import PageParts
 import Sharding
 import Sheets
+import UseCases
 
 /// A whole ranking as a table for spreadsheets.
-extension Visit {
+enum RankingTable: Resource {
     private static let rowsAtOnce = 1000
 
-    /// `GET /p/{project}/leaderboards/{id}/table.csv`
-    func rankingTable(_ id: String) async throws -> Response {
-        let description = try await service.describe(key(id)).value
+    static func respond(_ context: RequestContext) async throws -> Response {
+        let description = try await context.leaderboard()
         let definition = description.definition
-        let board = board(of: definition)
-        guard let first = try await page(of: description, board, .from(offset: 0, limit: Self.rowsAtOnce)) else {
-            throw DashboardProblem.notFound
+        let board = context.board(of: definition)
+        guard let first = try await context.page(of: description, board, .from(offset: 0, limit: rowsAtOnce)) else {
+            throw AdminProblem.notFound
         }
         let header = "place,player," + first.columns.map(TableCell.text).joined(separator: ",") + ",last score\r\n"
         return Response(
             status: .ok,
             headers: [
                 .contentType: "text/csv; charset=utf-8", .xContentTypeOptions: "nosniff",
-                .contentDisposition: "attachment; filename=\"\(id.replacing(":", with: "_")).csv\"",
+                .contentDisposition: "attachment; filename=\"\(context.id.replacing(":", with: "_")).csv\"",
             ],
             body: ResponseBody { writer in
                 // Excel takes UTF-8 only with a byte order mark.
                 try await writer.write(ByteBuffer(string: "\u{FEFF}" + header))
                 var part = first
                 while !part.entries.isEmpty {
-                    try await writer.write(ByteBuffer(string: part.entries.map(Self.row).joined()))
+                    try await writer.write(ByteBuffer(string: part.entries.map(row).joined()))
                     let next = part.offset + part.entries.count
                     guard next < part.total,
-                        let more = try await page(of: description, board, .from(offset: next, limit: Self.rowsAtOnce))
+                        let more = try await context.page(
+                            of: description, board, .from(offset: next, limit: rowsAtOnce))
                     else { break }
                     part = more
                 }

@@ -1,32 +1,42 @@
 import Cryptography
 import Feeds
+import HTTPConventions
 import HummingbirdCore
 import Leaderboards
 import NodeCalls
 import PageParts
 import Sharding
+import UseCases
 
-/// Who would have which place if other rules had held from the beginning?
-extension Visit {
-    func replayPage(_ id: String) async throws -> HTML {
-        let definition = try await service.describe(key(id)).value.definition
-        let address = "\(home)/leaderboards/\(Form.encoded(id))"
-        let replay = try await dashboard.history?.replay(of: key(id))
+/// Re-ranks all scores by other rules, and compares the result with the current ranking.
+struct ReplayPage: DashboardPage {
+    let state: PageState
+    let definition: LeaderboardDefinition
+    let replay: Replay?
+    let comparison: DraftComparison?
+
+    static func load(_ context: RequestContext) async throws -> any View {
+        let definition = try await context.leaderboard().definition
+        let replay = try await context.history?.replay(of: context.key)
         let isReady = replay?.progress.stage == .ready && replay?.progress.isExchanging == false
-        let comparison = isReady ? try await service.compareDraft(of: key(id)) : nil
+        let comparison = isReady ? try await context.service.compareDraft(of: context.key) : nil
+        return Self(state: context.state, definition: definition, replay: replay, comparison: comparison)
+    }
+
+    func render() -> HTML {
         let main: HTML =
             if let replay, let comparison {
-                changes(comparison, replay, address)
+                changes(comparison, replay)
             } else if let replay {
-                waiting(replay, address)
+                waiting(replay)
             } else {
-                otherRules(than: definition, address)
+                otherRules(than: definition)
             }
         return frame(
             "Other rules for \(id)", in: "Leaderboards", scripts: replay == nil ? [] : ["live.js"],
             """
             <header class="field"><div class="wide">
-              <p class="when"\(replay == nil ? nil : " data-live" as HTML)><a href="\(home)/leaderboards">Leaderboards</a> / <a href="\(address)">\(id)</a></p>
+              <p class="when"\(replay == nil ? nil : " data-live" as HTML)><a href="\(home)/leaderboards">Leaderboards</a> / <a href="\(boardPath)">\(id)</a></p>
               <h1 class="say" data-fresh="title">\(title(replay, comparison, id))</h1>
               <p class="also">Now: \(definition.inSentences)</p></div></header>
             <div class="wide page" data-fresh="replay">\(main)</div>
@@ -48,7 +58,7 @@ extension Visit {
             : "<strong>\(Words.first(count)) \(count == 1 ? "player" : "players")</strong> would change places on \(id)."
     }
 
-    private func otherRules(than definition: LeaderboardDefinition, _ address: String) -> HTML {
+    private func otherRules(than definition: LeaderboardDefinition) -> HTML {
         guard let column = definition.columns.first, definition.columns.count == 1 else {
             return
                 "<p>This leaderboard compares several values. Its rules can be changed <a href=\"/docs/guides/rules\">with a file</a>.</p>"
@@ -66,7 +76,7 @@ extension Visit {
         }
         return """
             <section aria-labelledby="rules"><h2 id="rules">Rank all scores again</h2>
-              <form class="stack" method="post" action="\(address)"><input type="hidden" name="do" value="replay">\(mistake.message)
+              <form class="stack" method="post" action="\(boardPath)"><input type="hidden" name="do" value="replay">\(mistake.message)
                 \(choice("operator", "What counts", NewBoard.operations.map { ($0.name, $0.operation, $0.words) }, sent?.operation ?? column.operator))
                 \(choice("order", "What is better", NewBoard.orders.map { ($0.name, $0.order, $0.words) }, sent?.order ?? column.order))
                 <div class="input"><label for="without">Whose scores don’t count</label><input id="without" name="without" value="\(mistake.typed["without"] ?? "")" autocomplete="off" aria-describedby="without-hint"><p class="hint" id="without-hint">Names, with commas between. Empty: everybody’s count.</p></div>
@@ -75,15 +85,15 @@ extension Visit {
             """
     }
 
-    private func waiting(_ replay: Replay, _ address: String) -> HTML {
+    private func waiting(_ replay: Replay) -> HTML {
         let reason: HTML =
             replay.progress.problem.map { "<p class=\"reason\">\($0)</p>" }
             ?? "<p>This page shows who would move as soon as all scores are there.</p>"
         return
-            "<section>\(reason)\(mayChange ? button("Forget it", to: address, [("do", "drop-replay")]) : nil)</section>"
+            "<section>\(reason)\(mayChange ? button("Forget it", to: boardPath, [("do", "drop-replay")]) : nil)</section>"
     }
 
-    private func changes(_ comparison: DraftComparison, _ replay: Replay, _ address: String) -> HTML {
+    private func changes(_ comparison: DraftComparison, _ replay: Replay) -> HTML {
         let isAdopted = replay.progress.isAdopted
         let moves: [HTML] = comparison.moves.map { move in
             let after = move.after.map { Words.number($0.number) } ?? "none"
@@ -101,52 +111,47 @@ extension Visit {
         let gaps: [HTML] = replay.gaps.map { "<li>\($0)</li>" }
         let act =
             isAdopted
-            ? button("Back to the former rules", to: address, [("do", "undo-replay")])
-            : button("Let these rules hold", to: address, [("do", "adopt-replay")], kind: "button first")
+            ? button("Back to the former rules", to: boardPath, [("do", "undo-replay")])
+            : button("Let these rules hold", to: boardPath, [("do", "adopt-replay")], kind: "button first")
         let table: HTML? =
             moves.isEmpty
             ? nil
             : "<section><h2>Who moves furthest</h2><table class=\"list tight\"><thead><tr><th scope=\"col\">Player</th><th scope=\"col\" class=\"num\">Now</th><th scope=\"col\" class=\"num\">Then</th></tr></thead><tbody>\(moves)</tbody></table></section>"
         return """
             <section><p>\(isAdopted ? "Before" : "Then"): \(replay.draft.inSentences)</p>\(gaps.isEmpty ? nil : "<ul class=\"small\">\(gaps)</ul>" as HTML)
-            \(mayChange ? "<div class=\"acts\">\(act)\(button("Forget it", to: address, [("do", "drop-replay")]))</div>" : nil)</section>
+            \(mayChange ? "<div class=\"acts\">\(act)\(button("Forget it", to: boardPath, [("do", "drop-replay")]))</div>" : nil)</section>
             \(table)
             <div class="split">\(first("Now", comparison.firstBefore))\(first(isAdopted ? "Before" : "Then", comparison.firstAfter))</div>
             """
     }
 
-    func changeReplay(of id: String) async throws -> Response {
-        guard let history = dashboard.history else { throw DashboardProblem(409, "This server keeps no history.") }
-        let page = "\(home)/leaderboards/\(Form.encoded(id))/replay"
-        if form["do"] == "replay" {
-            try await history.start(try await wantedReplay(of: id))
-        } else {
-            guard let replay = try await history.replay(of: key(id)) else { throw DashboardProblem.notFound }
-            if form["do"] == "drop-replay" {
-                try await service.dropReplay(replay, in: history)
-            } else {
-                _ = try await history.exchange(replay, isAdopted: form["do"] == "adopt-replay", at: now)
-            }
+    static func submit(_ context: RequestContext) async throws -> Response {
+        switch context.form["do"] {
+        case "replay": try await start(context)
+        case "drop-replay": try await context.actions.dropReplay(of: context.id, by: context.principal)
+        default:
+            _ = try await context.actions.setAdopted(
+                context.form["do"] == "adopt-replay", of: context.id, by: context.principal)
         }
-        try await desk.note("leaderboard.\(form["do"]!)", id, in: project!)
-        return dashboard.redirect(to: page)
+        return .redirect(to: "\(context.boardPath)/replay")
     }
 
-    private func wantedReplay(of id: String) async throws -> Replay {
-        let current = try await service.describe(key(id)).value.definition
+    private static func start(_ context: RequestContext) async throws {
+        let current = try await context.leaderboard().definition
         var new = current
-        let board = NewBoard(form)
+        let board = NewBoard(context.form)
         (new.columns[0].operator, new.columns[0].order) = (board.operation, board.order)
-        if let problem = current.draftProblems(of: new).first { throw DashboardProblem(422, problem.message) }
-        var progress = Replay.Progress(at: now)
-        for name in (form["without"] ?? "").split(separator: ",") {
+        var progress = Replay.Progress(at: context.now)
+        for name in (context.form["without"] ?? "").split(separator: ",") {
             let name = name.trimmingPrefix(while: \.isWhitespace)
             if name.isEmpty { continue }
             guard let user = playerName(String(name)) else {
-                throw DashboardProblem(422, "Nobody can be called \(name).")
+                throw AdminProblem(.invalidFields, "Nobody can be called \(name).")
             }
             progress.withoutUsers.append(text(of: user))
         }
-        return Replay(key(id), id: "rpl_" + dashboard.settings.random(8).hexadecimal, by: new, progress)
+        let replay = Replay(
+            context.key, id: "rpl_" + context.dashboard.settings.random(8).hexadecimal, by: new, progress)
+        try await context.actions.startReplay(replay, from: current, by: context.principal)
     }
 }

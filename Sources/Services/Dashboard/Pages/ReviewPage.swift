@@ -7,21 +7,45 @@ import NodeCalls
 import PageParts
 import Sharding
 import TaskGroups
+import UseCases
 
-/// Is this score real?
-extension Visit {
+/// Lets moderators decide on suspicious scores.
+struct ReviewPage: DashboardPage {
+    let state: PageState
+    let checksScores: Bool
+    /// One for each open review that is shown.
+    let evidence: [Evidence?]
+    let decided: [Review]
+    let names: [String: String]
+
+    /// A suspicious score, with the player's other scores and the leaderboard's best.
+    struct Evidence {
+        let score: Double
+        let own: [Double]
+        let best: [Double]
+    }
+
     private static let caseCountMax = 20
     static let withoutHistory = "Checking scores takes a history, and this service keeps none."
 
-    /// As the start of a sentence.
-    var openReviewCount: String { hasMoreReviews ? "More than \(openReviews.count)" : Words.first(openReviews.count) }
+    static func load(_ context: RequestContext) async throws -> any View {
+        let checksScores = try await hasReviewRules(context)
+        let open = Array(context.openReviews.prefix(caseCountMax))
+        let evidence = try await open.concurrentMap { try await Self.evidence(context, for: $0) }
+        var decided = try await context.reviews(.kept, limit: caseCountMax + 1)
+        decided += try await context.reviews(.hidden, limit: caseCountMax + 1)
+        decided.sort { $0.decision?.at ?? $0.finding.at > $1.decision?.at ?? $1.finding.at }
+        let names = await context.names(of: decided.prefix(caseCountMax).compactMap { $0.decision?.by })
+        return Self(
+            state: context.state, checksScores: checksScores, evidence: evidence, decided: decided, names: names)
+    }
 
-    func reviewPage() async throws -> HTML {
-        let cases = try await Array(openReviews.prefix(Self.caseCountMax)).concurrentMap { try await article($0) }
+    func render() -> HTML {
+        let cases: [HTML] = zip(openReviews, evidence).map { article($0, $1) }
         let more: HTML? =
             openReviews.count > cases.count
             ? "<p class=\"small soft\">These are the latest \(cases.count). The others come up as you decide.</p>" : nil
-        let decided = try await decidedEarlier()
+        let decided = decidedEarlier()
         let title: HTML =
             switch openReviews.count {
             case 0: "<strong>Nothing</strong> is waiting for your decision."
@@ -34,7 +58,7 @@ extension Visit {
             : "<h2>No score is checked</h2><p>\(whyUnchecked)</p>"
         let empty: HTML? = openReviews.isEmpty ? "<section class=\"empty\">\(clear)</section>" : nil
         let rules: HTML? =
-            dashboard.history == nil ? nil : " · <a href=\"\(reviewRulesAddress)\">Which scores come here?</a>"
+            !state.hasHistory ? nil : " · <a href=\"\(reviewRulesAddress)\">Which scores come here?</a>"
         return frame(
             "Review", in: "Review", scripts: ["review.js"],
             """
@@ -45,12 +69,11 @@ extension Visit {
     }
 
     /// Whether a leaderboard of the project has a rule. The rules of a deleted one don't count.
-    func hasReviewRules() async throws -> Bool {
-        guard let history = dashboard.history, let project else { return false }
-        let all = try await history.reviewRules(of: project.id.text)
+    static func hasReviewRules(_ context: RequestContext) async throws -> Bool {
+        let all = try await context.history?.reviewRules(of: context.project.id.text) ?? [:]
         for (board, rules) in all where !rules.isEmpty {
             do throws(ServiceError) {
-                _ = try await service.describe(board)
+                _ = try await context.service.describe(board)
                 return true
             } catch {
                 // A leaderboard that can't be asked now still exists.
@@ -60,22 +83,10 @@ extension Visit {
         return false
     }
 
-    /// What Today says if no score waits.
-    var nothingToReview: HTML {
-        if checksScores {
-            return "<h3>All clear</h3><p>When a score looks too good to be true, it waits here until you decide.</p>"
+    private func article(_ review: Review, _ evidence: Evidence?) -> HTML {
+        let chart: HTML? = evidence.flatMap {
+            Charts.evidence("\(review.id)-chart", $0.score, own: $0.own, best: $0.best)
         }
-        return "<h3>No score is checked</h3><p>\(whyUnchecked)</p>"
-    }
-
-    /// Why no score is checked, and how to change that.
-    var whyUnchecked: HTML {
-        if dashboard.history == nil { return "\(Self.withoutHistory)" }
-        return
-            "No leaderboard has a rule that says which scores are too good to be true. \(mayChange ? "You" : "A developer") can <a href=\"\(reviewRulesAddress)\">set a rule</a>."
-    }
-
-    private func article(_ review: Review) async throws -> HTML {
         let finding = review.finding
         let seen: HTML = review.hides ? "Until you decide, only they can see it." : "Everybody can see it."
         return """
@@ -83,7 +94,7 @@ extension Visit {
               <header><h2 id="\(review.id)">\(link(to: finding.user)) sent \(Details.number(finding.score)) to \(link(toBoard: review.key.id))</h2>
               <p class="soft small">Sent \(Words.whenPast(finding.at, now)). \(seen)</p></header>
               <p class="reason">\(finding.reason)</p>
-              \(try await evidence(review))
+              \(chart)
               \(mayChange ? choice(review) : nil)
             </article>
             """
@@ -97,36 +108,34 @@ extension Visit {
         """
     }
 
-    /// The score beside their others, and beside the best.
-    private func evidence(_ review: Review) async throws -> HTML? {
+    private static func evidence(_ context: RequestContext, for review: Review) async throws -> Evidence? {
         guard review.finding.rule.kind != .pace, let score = Double(review.finding.score) else { return nil }
-        let events = try await dashboard.history?.latest(of: review.key.project, user: review.finding.user, limit: 100)
+        let events = try await context.history?.latest(of: review.key.project, user: review.finding.user, limit: 100)
         let own = (events ?? []).filter {
             $0.leaderboard == review.key.id && $0.type.isScore && $0.id != review.finding.event
         }
-        guard let page = try await page(review.key.id, BoardSelector(), .from(offset: 0, limit: 11)) else { return nil }
+        let page: Page
+        do throws(ServiceError) {
+            page = try await context.service.page(
+                review.key, BoardSelector(), .from(offset: 0, limit: 11), ReadOptions()
+            ).value
+        } catch {
+            guard case .refused = error else { throw error }
+            return nil
+        }
         let best = page.entries.filter { text(of: $0.user) != review.finding.user }.prefix(10)
-        return Charts.evidence(
-            "\(review.id)-chart", score, own: own.compactMap { Details($0).score }.prefix(12).map(\.self),
+        return Evidence(
+            score: score, own: own.compactMap { Details($0).score }.prefix(12).map(\.self),
             best: best.map { $0.score.value(0).double })
     }
 
-    private func decidedEarlier() async throws -> HTML? {
-        guard let history = dashboard.history, let project else { return nil }
-        var decided: [Review] = []
-        for state in [Review.State.kept, .hidden] {
-            var query = ReviewQuery(project: project.id.text)
-            (query.state, query.limit) = (state, Self.caseCountMax + 1)
-            decided += try await history.reviews(query)
-        }
+    private func decidedEarlier() -> HTML? {
         if decided.isEmpty { return nil }
-        let latest = decided.sorted { $0.decision?.at ?? $0.finding.at > $1.decision?.at ?? $1.finding.at }.prefix(
-            Self.caseCountMax)
+        let latest = decided.prefix(Self.caseCountMax)
         let more: HTML? =
             decided.count > latest.count
             ? "<p class=\"small soft\">These are the latest \(latest.count). A developer can <a href=\"/docs/guides/reviews#review\">list all decisions</a>.</p>"
             : nil
-        let names = await names(of: latest.compactMap { $0.decision?.by })
         let rows: [HTML] = latest.map { review in
             let isKept = review.state == .kept
             let when = review.decision.map { "by \(names[$0.by] ?? $0.by), \(Words.whenPast($0.at, now))" } ?? ""
@@ -155,19 +164,12 @@ extension Visit {
 
     private static let decisions: [String: Review.State] = ["keep": .kept, "hide": .hidden, "reopen": .open]
 
-    func decide() async throws -> Response {
-        guard let project, let history = dashboard.history, let id = form["case"], !id.utf8.contains(0),
-            let action = form["do"], let state = Self.decisions[action]
-        else { throw DashboardProblem.notFound }
-        var query = ReviewQuery(project: project.id.text)
-        query.id = id
-        guard let review = try await history.reviews(query).first else { throw DashboardProblem.notFound }
-        let decision = Review.Decision(at: now, by: desk.visitor.name, note: "")
-        guard try await service.decide(review, state, decision, in: history) != nil else {
-            throw DashboardProblem(409, "Somebody else has decided just now.")
-        }
-        try await desk.note("review.\(action)", "\(review.key.id)/\(review.finding.user)", in: project)
-        return dashboard.redirect(to: "\(home)/review?done=\(action)&case=\(Form.encoded(id))")
+    static func submit(_ context: RequestContext) async throws -> Response {
+        guard context.history != nil, let id = context.form["case"], !id.utf8.contains(0),
+            let action = context.form["do"], let state = decisions[action]
+        else { throw AdminProblem.notFound }
+        _ = try await context.actions.decide(review: id, state, by: context.principal)
+        return .redirect(to: "\(context.home)/review?done=\(action)&case=\(Form.encoded(id))")
     }
 
     private func decision() -> HTML? {

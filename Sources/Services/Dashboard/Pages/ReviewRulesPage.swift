@@ -1,55 +1,27 @@
 import ControlPlane
 import EventDocuments
 import Feeds
+import HTTPConventions
 import HummingbirdCore
 import Leaderboards
 import NodeCalls
 import PageParts
 import Sharding
+import UseCases
 
-/// Which scores are too good to be true?
-extension Visit {
-    private static let checkedBoardCountMax = 200
+/// Sets the rules that send the scores of one leaderboard to review.
+struct ReviewRulesPage: DashboardPage {
+    let state: PageState
+    let definition: LeaderboardDefinition
+    let rules: [ReviewRule]
 
-    var reviewRulesAddress: String { "\(home)/review/rules" }
-
-    func reviewRulesAddress(of id: String) -> String { "\(reviewRulesAddress)/\(Form.encoded(id))" }
-
-    /// The rules of each leaderboard. With `after`, the rest of the list.
-    func reviewRulesPage() async throws -> HTML {
-        let all = try await reviewStore().reviewRules(of: project?.id.text ?? "")
-        let listing = try await leaderboards(after: query["after"], limit: Self.checkedBoardCountMax)
-        let rows: [HTML] = listing.items.map { board in
-            if board.definition.isPlainSet {
-                return """
-                    <tr><th scope="row">\(board.key.id)</th><td><p class="soft">\(ReviewRule.notForPlainSets)</p></td></tr>
-                    """
-            }
-            return """
-                <tr><th scope="row"><a href="\(reviewRulesAddress(of: board.key.id))">\(board.key.id)</a></th>\
-                <td>\(list(all[board.key] ?? [], on: board.definition))</td></tr>
-                """
-        }
-        let table: HTML =
-            rows.isEmpty
-            ? "<p>There is no leaderboard to check. <a href=\"\(home)/leaderboards\">Make one first</a>.</p>"
-            : """
-            <table class="list"><thead><tr><th scope="col">Board</th><th scope="col">What comes to Review</th></tr></thead>
-            <tbody>\(rows)</tbody></table>
-            """
-        return frame(
-            "Rules of reviews", in: "Review",
-            """
-            <header class="field"><div class="wide"><p class="when"><a href="\(home)/review">Review</a></p>
-            <h1 class="say">Which scores are <strong>too good</strong> to be true?</h1>
-            <p class="also">Each leaderboard has its own rules.\(mayChange ? " Choose one to set them." : "")</p></div></header>
-            <div class="wide page"><section>\(table)\(listing.link("More leaderboards", to: "\(reviewRulesAddress)?after="))</section></div>
-            """)
+    static func load(_ context: RequestContext) async throws -> any View {
+        let definition = try await checkedDefinition(context)
+        let rules = try await context.reviewStore().reviewRules(of: context.project.id.text)[context.key] ?? []
+        return Self(state: context.state, definition: definition, rules: rules)
     }
 
-    func reviewRulesPage(_ id: String) async throws -> HTML {
-        let definition = try await checkedDefinition(of: id)
-        let rules = try await reviewStore().reviewRules(of: key(id).project)[key(id)] ?? []
+    func render() -> HTML {
         let main: HTML =
             mayChange
             ? rulesForm(rules, of: id, definition)
@@ -67,14 +39,8 @@ extension Visit {
             """)
     }
 
-    private func list(_ rules: [ReviewRule], on definition: LeaderboardDefinition) -> HTML {
-        if rules.isEmpty { return "<p class=\"soft\">No score is checked.</p>" }
-        let sentences: [HTML] = rules.map { "<p>\($0.sentence(on: definition))</p>" }
-        return "\(sentences)"
-    }
-
     private func rulesForm(_ rules: [ReviewRule], of id: String, _ definition: LeaderboardDefinition) -> HTML {
-        let values = refusal == nil ? Form(encoded(rules)) : form
+        let values = state.refusal == nil ? Form(Self.encoded(rules)) : form
         var wrongName: String?
         do throws(WrongField) { _ = try ReviewRule.all(in: values) } catch { wrongName = error.name }
         func input(_ name: String, _ label: HTML, _ hint: HTML) -> HTML {
@@ -111,18 +77,15 @@ extension Visit {
 
     // MARK: Changing
 
-    func changeReviewRules(of id: String) async throws -> Response {
-        guard let project else { throw DashboardProblem.notFound }
-        let store = try reviewStore()
-        _ = try await checkedDefinition(of: id)
+    static func submit(_ context: RequestContext) async throws -> Response {
+        _ = try context.reviewStore()
+        _ = try await checkedDefinition(context)
         let rules: [ReviewRule]
-        do throws(WrongField) { rules = try ReviewRule.all(in: form) } catch {
-            throw DashboardProblem(422, error.words)
+        do throws(WrongField) { rules = try ReviewRule.all(in: context.form) } catch {
+            throw AdminProblem(.invalidFields, error.words)
         }
-        let old = try await store.reviewRules(of: key(id).project)[key(id)] ?? []
-        try await store.setReviewRules(rules, of: key(id))
-        try await desk.note("review.rules", id, in: project)
-        return dashboard.redirect(to: "\(reviewRulesAddress(of: id))?done=change&\(encoded(old))")
+        let old = try await context.actions.setReviewRules(rules, of: context.id, by: context.principal)
+        return .redirect(to: "\(context.reviewRulesAddress(of: context.id))?done=change&\(encoded(old))")
     }
 
     /// Says so, and has the rules as they were.
@@ -132,18 +95,13 @@ extension Visit {
             "The new rules hold on \(id).", undo: button("Undo", to: reviewRulesAddress(of: id), old.flatMap(\.fields)))
     }
 
-    private func encoded(_ rules: [ReviewRule]) -> String {
+    private static func encoded(_ rules: [ReviewRule]) -> String {
         rules.flatMap(\.fields).map { "\($0.0)=\(Form.encoded($0.1))" }.joined(separator: "&")
     }
 
-    private func checkedDefinition(of id: String) async throws -> LeaderboardDefinition {
-        let definition = try await service.describe(key(id)).value.definition
-        if definition.isPlainSet { throw DashboardProblem(404, ReviewRule.notForPlainSets) }
+    private static func checkedDefinition(_ context: RequestContext) async throws -> LeaderboardDefinition {
+        let definition = try await context.leaderboard().definition
+        if definition.isPlainSet { throw AdminProblem(.notFound, ReviewRule.notForPlainSets) }
         return definition
-    }
-
-    private func reviewStore() throws -> any ReviewStore {
-        guard let history = dashboard.history else { throw DashboardProblem(404, Self.withoutHistory) }
-        return history
     }
 }

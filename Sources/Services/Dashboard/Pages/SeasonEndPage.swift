@@ -4,19 +4,28 @@ import Leaderboards
 import NodeCalls
 import PageParts
 import Sharding
+import UseCases
 
-/// What would everybody hear if the season ended now?
-extension Visit {
+/// Previews the result of the current season, and ends it early.
+struct SeasonEndPage: DashboardPage {
+    let state: PageState
+    let definition: LeaderboardDefinition
+    let board: BoardSelector
+    let page: Page
+
     private static let winnerCount = 10
 
-    func seasonEndPage(_ id: String) async throws -> HTML {
-        let description = try await service.describe(key(id)).value
+    static func load(_ context: RequestContext) async throws -> any View {
+        let description = try await context.leaderboard()
         let definition = description.definition
         let board = definition.usualBoard
-        guard let page = try await page(of: description, board, .from(offset: 0, limit: Self.winnerCount)) else {
-            throw DashboardProblem.notFound
+        guard let page = try await context.page(of: description, board, .from(offset: 0, limit: winnerCount)) else {
+            throw AdminProblem.notFound
         }
-        let address = "\(home)/leaderboards/\(Form.encoded(id))"
+        return Self(state: context.state, definition: definition, board: board, page: page)
+    }
+
+    func render() -> HTML {
         let title: HTML =
             page.entries.first.map { "<strong>\(link(to: text(of: $0.user)))</strong> would win \(id)." }
             ?? "Nobody would win <strong>\(id)</strong> yet."
@@ -52,19 +61,19 @@ extension Visit {
             "The end of \(id)", in: "Leaderboards",
             """
             <header class="field"><div class="wide">
-              <p class="when"><a href="\(home)/leaderboards">Leaderboards</a> / <a href="\(address)">\(id)</a></p>
+              <p class="when"><a href="\(home)/leaderboards">Leaderboards</a> / <a href="\(boardPath)">\(id)</a></p>
               <h1 class="say">\(title)</h1><p class="also">\(end)</p></div></header>
             <div class="wide page"><section aria-labelledby="winners"><h2 id="winners">If it ended now</h2>
               <table class="ranking"><thead><tr><th scope="col" class="place">Place</th><th scope="col">Player</th><th scope="col" class="num">Score</th></tr></thead><tbody>\(rows)</tbody></table></section>
               \(told)\(mayEnd ? "<section><h2>Or end it now</h2><p><a class=\"button danger\" href=\"#now\">End the season…</a></p></section>" : nil)</div>
-            \(mayEnd ? ending(id, board.window ?? "", page.season ?? "", address) : nil)
+            \(mayEnd ? ending(id, board.window ?? "", page.season ?? "") : nil)
             """)
     }
 
-    private func ending(_ id: String, _ window: String, _ season: String, _ address: String) -> HTML {
+    private func ending(_ id: String, _ window: String, _ season: String) -> HTML {
         """
         <dialog id="now" class="dialog" aria-labelledby="now-title">
-          <form method="post" action="\(address)"><input type="hidden" name="do" value="end"><input type="hidden" name="window" value="\(window)"><input type="hidden" name="season" value="\(season)">
+          <form method="post" action="\(boardPath)"><input type="hidden" name="do" value="end"><input type="hidden" name="window" value="\(window)"><input type="hidden" name="season" value="\(season)">
             <h2 id="now-title">End the season \(season) of \(id) now?</h2>
             <p>Its places are final then, and your programs hear of it. The next score begins another season. Nobody can take this back.</p>
             <p class="acts"><button class="button danger first">End it</button> <a class="button" href="#main" data-close>Let it go on</a></p></form>
@@ -72,18 +81,13 @@ extension Visit {
         """
     }
 
-    func endSeason(of id: String) async throws -> Response {
-        guard let window = form["window"], let season = form["season"] else { throw DashboardProblem.notFound }
-        _ = try await service.apply(SeasonEndRequest(key(id), window: window, season: season))
-        try await desk.note("season.end", "\(id)/\(window)/\(season)", in: project!)
-        return dashboard.redirect(
-            to: "\(home)/leaderboards/\(Form.encoded(id))?done=end&season=\(Form.encoded(season))"
+    static func submit(_ context: RequestContext) async throws -> Response {
+        guard let window = context.form["window"], let season = context.form["season"] else {
+            throw AdminProblem.notFound
+        }
+        _ = try await context.actions.endSeason(season, window: window, of: context.id, by: context.principal)
+        return .redirect(
+            to: "\(context.boardPath)?done=end&season=\(Form.encoded(season))"
                 + "&window=\(Form.encoded(window))")
-    }
-
-    /// Says so.
-    func endDone() -> HTML? {
-        guard query["done"] == "end", let season = query["season"] else { return nil }
-        return toast("The season \(season) is over. The next score begins another one.")
     }
 }

@@ -1,16 +1,43 @@
 import ControlPlane
+import HTTPConventions
 import HummingbirdCore
 import Leaderboards
 import PageParts
+import UseCases
 
-/// Can the operator sleep tonight?
-extension Visit {
+/// Shows the operator the service's health, its tenants and the audit log.
+struct ServicePage: DashboardPage {
+    let state: PageState
+    let report: ServiceReport
+    let changes: AdminPage<AuditEntry>
+    let names: [String: String]
+    let tenants: AdminPage<Tenant>
+    /// The first projects of each tenant.
+    let projects: [AdminPage<Project>]
+    let panelURLs: [String]
+
     private static let serviceRowCount = 20
 
-    func servicePage() async throws -> HTML {
-        guard desk.visitor.isOperator else { throw DashboardProblem(403, "Only an operator may see the service.") }
-        let report = try await desk.service()
-        let changes = try await desk.changes(before: query["before"].flatMap { Int64($0) }, limit: Self.serviceRowCount)
+    static func load(_ context: RequestContext) async throws -> any View {
+        guard context.isOperator else { throw AdminProblem(.forbidden, "Only an operator may see the service.") }
+        let report = try await ServiceReport.load(context)
+        let before = context.query["before"].flatMap { Int64($0) }
+        let audit = try await context.administration.audit(
+            of: nil, before: before, limit: serviceRowCount + 1, context.call)
+        let changes = AdminPage(audit.items, limit: serviceRowCount) { String($0.revision) }
+        let names = await context.names(of: changes.items.flatMap { [$0.note.actor, $0.note.target] })
+        let after = context.query["after"].flatMap { TenantID($0) }
+        let tenants = try await AdminPage<Tenant>.filled(to: serviceRowCount, after: after, id: \.id) {
+            try await context.administration.tenants(after: $0, limit: $1, context.call)
+        }
+        var projects: [AdminPage<Project>] = []
+        for tenant in tenants.items { projects.append(try await context.projects(of: tenant.id, limit: 10)) }
+        return Self(
+            state: context.state, report: report, changes: changes, names: names, tenants: tenants, projects: projects,
+            panelURLs: context.dashboard.settings.panels)
+    }
+
+    func render() -> HTML {
         let title: HTML =
             switch report.problems.count {
             case 0: "<strong>All is well.</strong>"
@@ -25,17 +52,16 @@ extension Visit {
         let figures: [HTML] = report.figures.map {
             "<tr><th scope=\"row\">\($0.name)</th><td class=\"num\">\($0.value)</td></tr>"
         }
-        let tenants = try await tenants()
-        let names = await names(of: changes.items.flatMap { [$0.note.actor, $0.note.target] })
         let audit: [HTML] = changes.items.map { change in
             let actor = names[change.note.actor] ?? change.note.actor
             // A node of a later version may have written an action that this one doesn't know.
             let words = AuditWords.ofAction[change.note.action] ?? change.note.action
             var name = names[change.note.target] ?? change.note.target
             if change.note.action == "player.forget" { name = String(name.prefix { $0 != "/" }) }
+            let doubt = change.note.detail == "outcome unknown" ? " (outcome unknown)" : ""
             let target: HTML? = name.isEmpty ? nil : " <bdi>\(name)</bdi>"
             return
-                "<li><time datetime=\"\(change.at.description)\">\(Words.whenShort(change.at, now))</time> <span><strong>\(actor)</strong> \(words)\(target)</span></li>"
+                "<li><time datetime=\"\(change.at.description)\">\(Words.whenShort(change.at, now))</time> <span><strong>\(actor)</strong> \(words)\(target)\(doubt)</span></li>"
         }
         return frame(
             "Service", in: "Service",
@@ -44,22 +70,18 @@ extension Visit {
             <div class="wide page">\(todo)\(nodes(report))\(readers(report))\(panels())
               <div class="half">
               <section aria-labelledby="node"><h2 id="node">This node</h2><table class="list"><thead class="unseen"><tr><th scope="col">What</th><th scope="col">Value</th></tr></thead><tbody>\(figures)</tbody></table></section>
-              \(tenants)
+              \(tenantTable())
               </div>
               <section aria-labelledby="audit"><h2 id="audit">Who changed what</h2><ol class="happened dated">\(audit)</ol>\(changes.link("Earlier changes", to: "/service?before="))</section>
             </div>
             """)
     }
-}
 
-extension Visit {
-    /// With `after`, the rest of the list.
-    private func tenants() async throws -> HTML {
-        let tenants = try await desk.tenants(
-            after: query["after"].flatMap { TenantID($0) }, limit: Self.serviceRowCount)
+    var response: Response { .page(render(), frames: panelURLs) }
+
+    private func tenantTable() -> HTML {
         var rows: [HTML] = []
-        for tenant in tenants.items {
-            let own = try await desk.projects(of: tenant.id, after: nil, limit: 10)
+        for (tenant, own) in zip(tenants.items, projects) {
             var links: [HTML] = own.items.map { "<a href=\"/p/\($0.id.text)\">\($0.name)</a><br>" }
             if own.next != nil { links.append("<a href=\"/p?tenant=\(tenant.id.text)\">and more</a>") }
             let badge: HTML? =
@@ -79,13 +101,14 @@ extension Visit {
         let shardCount = Double(report.nodes.reduce(0) { $0 + $1.ownedCount })
         let rows: [HTML] = report.nodes.map { node in
             let badge: HTML? = node.state == "alive" ? nil : " <span class=\"badge bad\">\(node.state)</span>"
+            let place = [node.zone, node.version].filter { !$0.isEmpty }.joined(separator: ", ")
             let action: HTML =
                 node.isDrained
                 ? button(
                     "Bring back", to: "/service", [("do", "resume"), ("node", String(node.number))], kind: "quiet")
                 : "<a class=\"quiet\" href=\"#drain-\(String(node.number))\">Drain<span class=\"unseen\"> \(node.name)</span></a>"
             return """
-                <tr><th scope="row"><strong>\(node.name)</strong>\(badge) <small>\(node.place)</small></th>\
+                <tr><th scope="row"><strong>\(node.name)</strong>\(badge) <small>\(place)</small></th>\
                 <td class="extra">\(Charts.share(Double(node.ownedCount), of: max(1, shardCount)))<small>owns \(node.ownedCount), follows \(node.followedCount)</small></td>\
                 <td class="act">\(action)</td></tr>
                 """
@@ -119,20 +142,20 @@ extension Visit {
     }
 
     private func panels() -> HTML? {
-        let addresses = dashboard.settings.panels
-        if addresses.isEmpty { return nil }
-        let frames: [HTML] = addresses.enumerated().map { index, address in
+        if panelURLs.isEmpty { return nil }
+        let frames: [HTML] = panelURLs.enumerated().map { index, address in
             "<iframe src=\"\(address)\" title=\"Panel \(index + 1) of Grafana\" loading=\"lazy\"></iframe>"
         }
         return
             "<section aria-labelledby=\"panels\"><h2 id=\"panels\">From Grafana</h2><div class=\"panels\">\(frames)</div></section>"
     }
 
-    func changeNode() async throws -> Response {
-        guard desk.visitor.isOperator, let node = form["node"].flatMap({ UInt64($0) }), let action = form["do"],
+    static func submit(_ context: RequestContext) async throws -> Response {
+        guard context.isOperator, let node = context.form["node"].flatMap({ UInt64($0) }),
+            let action = context.form["do"],
             ["drain", "resume"].contains(action)
-        else { throw DashboardProblem.notFound }
-        try await desk.setDrained(action == "drain", node: node)
-        return dashboard.redirect(to: "/service")
+        else { throw AdminProblem.notFound }
+        try await context.administration.setDrained(action == "drain", node: node, context.call)
+        return .redirect(to: "/service")
     }
 }

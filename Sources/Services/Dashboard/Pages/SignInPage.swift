@@ -1,6 +1,8 @@
+import HTTPConventions
 import Leaderboards
 import PageFiles
 import PageParts
+import UseCases
 
 extension DashboardResponder {
     func signInPage(next: String?, isWrong: Bool, hasLostForm: Bool = false) -> HTML {
@@ -41,15 +43,15 @@ extension DashboardResponder {
             """)
     }
 
-    func problemPage(_ problem: DashboardProblem) -> HTML {
+    func problemPage(_ problem: AdminProblem) -> HTML {
         HTML.document(
             "Laurel", at: nil, kind: "stage door",
             """
             <main class="wide">
               <div class="sign">
                 <a href="/"><img src="\(PageFile.path)/laurel.svg" alt="Laurel" width="120" height="40"></a>
-                <h1>\(problem.status == 404 ? "Nothing here" : "That didn’t work")</h1>
-                <p class="also">\(problem.words)</p>
+                <h1>\(problem.code.status == 404 ? "Nothing here" : "That didn’t work")</h1>
+                <p class="also">\(problem.detail)</p>
                 <p class="acts"><a class="button first" href="/">To the first page</a></p>
               </div>
             </main>

@@ -1,28 +1,53 @@
+import Charges
 import ControlPlane
 import EventDocuments
 import Feeds
 import HTTPTypes
 import HummingbirdCore
+import Invoices
 import Leaderboards
 import NodeCalls
 import PageParts
 import Sharding
+import UseCases
 
-/// How is my game doing, and does anything need me?
-extension Visit {
-    private static let todayBoardCountMax = 100
+/// A project's home page: recent activity, and whatever needs attention.
+struct TodayPage: DashboardPage {
+    let state: PageState
+    let boards: [BoardSummary]
+    let isPartial: Bool
+    let counts: [Int]
+    let news: [EventDocument]
+    let endpoints: [EndpointSummary]
+    let account: Account
+    let quota: Quota
+    let checksScores: Bool
 
-    func todayPage() async throws -> HTML {
-        guard let project else { throw DashboardProblem.notFound }
-        let listing = try await glances(limit: Self.todayBoardCountMax)
+    fileprivate static let todayBoardCountMax = 100
+
+    static func load(_ context: RequestContext) async throws -> any View {
+        let listing = try await context.summaries(limit: todayBoardCountMax)
         let (boards, isPartial) = (listing.items, listing.next != nil)
-        guard !boards.isEmpty else { return firstLeaderboardPage() }
+        guard !boards.isEmpty else { return NewLeaderboardPage(state: context.state, isFirst: true) }
         guard isPartial || boards.contains(where: { $0.description.entryCount > 0 }) else {
-            return try await firstScorePage(of: boards[0].id)
+            // The first key has all scopes, so only the operator sees it.
+            let key = context.isOperator ? context.dashboard.settings.firstKeys[context.project.id.text] : nil
+            return FirstScorePage(state: context.state, board: boards[0].id, key: key)
         }
         // Two weeks, and the two before.
-        let counts = try await desk.scores(of: project.id, days: now.day - 27...now.day)
-        let news = try await dashboard.history?.latest(of: project.id.text, user: nil, limit: 100) ?? []
+        let counts = try await context.administration.scoreCounts(
+            of: context.project, days: context.now.day - 27...context.now.day, context.call)
+        let news = try await context.history?.latest(of: context.project.id.text, user: nil, limit: 100) ?? []
+        let endpoints = context.project.settings.endpoints.isEmpty ? [] : try await EndpointSummary.all(context) ?? []
+        let account = try await context.account()
+        let quota = try await context.administration.quota(of: context.project.tenant, context.call)
+        let checksScores = try await ReviewPage.hasReviewRules(context)
+        return Self(
+            state: context.state, boards: boards, isPartial: isPartial, counts: counts, news: news,
+            endpoints: endpoints, account: account, quota: quota, checksScores: checksScores)
+    }
+
+    func render() -> HTML {
         let played = boards.sorted { $0.page.total > $1.page.total }.prefix(5)
         let more: HTML? =
             boards.count > played.count
@@ -43,7 +68,7 @@ extension Visit {
               \(landscape(counts))
             </header>
             <div class="wide page split">
-              <section aria-labelledby="waiting">\(todos(try await pausedEndpoints(), try await planWarnings(project)))</section>
+              <section aria-labelledby="waiting">\(todos())</section>
               <div class="beside"><section aria-labelledby="happened"><h2 id="happened">What happened</h2>\(happened(news))</section></div>
               <section aria-labelledby="boards"><h2 id="boards">Leaderboards\(more)</h2>\(self.table(Array(played)))\(partial)</section>
             </div>
@@ -58,7 +83,7 @@ extension Visit {
     }
 
     /// Who took the lead last, and which season ends next.
-    private func leadAndEnd(_ news: [EventDocument], _ boards: [BoardGlance]) -> HTML {
+    private func leadAndEnd(_ news: [EventDocument], _ boards: [BoardSummary]) -> HTML {
         var sentences: [HTML] = []
         let leaders = boards.map { board in (board.id, board.leader.map { text(of: $0.user) }) }
         let lead = news.first { event in
@@ -80,8 +105,6 @@ extension Visit {
         }
         return "\(sentences)"
     }
-
-    func link(toBoard id: String) -> HTML { "<a href=\"\(home)/leaderboards/\(Form.encoded(id))\">\(id)</a>" }
 
     // MARK: The course of the scores
 
@@ -110,7 +133,8 @@ extension Visit {
 
     // MARK: What waits, and what happened
 
-    private func todos(_ paused: [EndpointGlance], _ warnings: [HTML]) -> HTML {
+    private func todos() -> HTML {
+        let paused = endpoints.filter { $0.standing.pause.map { $0.reason != .asked } ?? false }
         var items: [HTML] = paused.map { endpoint in
             """
             <li class="todo"><h3>\(endpoint.place) gets no events any more</h3><p>\(endpoint.reason(now))</p>
@@ -123,11 +147,11 @@ extension Visit {
                 openReviews.count == 1 ? "One score looks" : "\(openReviewCount) scores look"
             items.append(
                 """
-                <li class="todo"><h3>\(title) too good to be true</h3><p>\(hasMoreReviews ? "The latest are on" : "On") \(boards).</p>
+                <li class="todo"><h3>\(title) too good to be true</h3><p>\(state.hasMoreReviews ? "The latest are on" : "On") \(boards).</p>
                 <a class="button first" href="\(home)/review">Review \(openReviews.count == 1 ? "it" : "them")</a></li>
                 """)
         }
-        items += warnings
+        items += planWarnings()
         guard !items.isEmpty else {
             return
                 "<h2 id=\"waiting\">Nothing is waiting for you</h2><ul class=\"todos\"><li class=\"todo done\">\(nothingToReview)</li></ul>"
@@ -145,10 +169,6 @@ extension Visit {
             "<li><time datetime=\"\(event.at.description)\">\(Words.whenShort(event.at, now))</time> <span>\(words(for: event))</span></li>"
         }
         return "<ol class=\"happened\">\(items)</ol>\(items.count < news.count ? earlierEvents : nil)"
-    }
-
-    var earlierEvents: HTML {
-        "<p class=\"small soft\">These are the latest. A developer can <a href=\"/docs/events#reading\">export all events</a>.</p>"
     }
 
     private func words(for event: EventDocument) -> HTML {
@@ -179,9 +199,38 @@ extension Visit {
         }
     }
 
-    /// `GET /p/{project}/pulse`: 200 as soon as Today no longer waits for the first score.
-    func pulse() async throws -> Response {
-        let boards = try await leaderboards(after: nil, limit: Self.todayBoardCountMax)
+    /// What the first page says of budgets and limits.
+    private func planWarnings() -> [HTML] {
+        func item(_ part: Consumption, _ what: String, _ more: String) -> HTML? {
+            guard let percent = part.reached else { return nil }
+            let figures = [part.used, part.limit].map {
+                part.meter?.words($0) ?? account.statement?.currency.words($0) ?? ""
+            }
+            let subject = part.meter.map { " for \($0.name.lowercased())" } ?? ""
+            return """
+                <li class="todo"><h3>You have reached \(percent)% of \(what)\(subject)</h3><p>\(figures[0]) of \(figures[1]). \(more)</p>
+                <a class="button" href="\(home)/plan">See the plan</a></li>
+                """
+        }
+        let budgets = account.budgets.compactMap { account.consumption(of: $0) }
+        let limits = quota.consumptions(by: account.usage.of(project: project.id.text))
+        return budgets.compactMap { item($0, "\(account.usage.month.name)’s budget", "A budget stops nothing.") }
+            + limits.compactMap { item($0, "your plan’s limit", PlanPage.rule(quota, project)) }
+    }
+
+    /// What Today says if no score waits.
+    private var nothingToReview: HTML {
+        if checksScores {
+            return "<h3>All clear</h3><p>When a score looks too good to be true, it waits here until you decide.</p>"
+        }
+        return "<h3>No score is checked</h3><p>\(whyUnchecked)</p>"
+    }
+}
+
+/// Polled by `FirstScorePage`: returns 200 once the first score has arrived.
+enum Pulse: Resource {
+    static func respond(_ context: RequestContext) async throws -> Response {
+        let boards = try await context.leaderboards(after: nil, limit: TodayPage.todayBoardCountMax)
         let hasBegun = boards.next != nil || boards.items.contains { $0.entryCount > 0 }
         return Response(status: hasBegun ? .ok : .noContent)
     }

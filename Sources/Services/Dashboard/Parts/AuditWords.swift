@@ -37,6 +37,7 @@ enum AuditWords {
         "plan.prices": "set the prices of the plan",
         "player.forget": "erased a player of",
         "player.hide": "hid the player",
+        "player.remove": "removed the entry of",
         "player.show": "showed again the player",
         "project.configure": "changed the settings of the project",
         "project.create": "made the project",

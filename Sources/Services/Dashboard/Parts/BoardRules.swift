@@ -1,5 +1,7 @@
+import HTTPConventions
 import Leaderboards
 import PageParts
+import UseCases
 
 /// What can be changed of a leaderboard that has scores.
 struct BoardRules: Equatable, Sendable {
@@ -17,7 +19,7 @@ struct BoardRules: Equatable, Sendable {
     }
 
     /// - Parameter form: an empty field lifts a rule
-    init(_ form: Form, for definition: LeaderboardDefinition) throws(DashboardProblem) {
+    init(_ form: Form, for definition: LeaderboardDefinition) throws(AdminProblem) {
         self.init(of: definition)
         lowest = try form.value("lowest", definition.columns.first?.type)
         highest = try form.value("highest", definition.columns.first?.type)
@@ -70,18 +72,18 @@ struct BoardRules: Equatable, Sendable {
 }
 
 extension Form {
-    fileprivate func value(_ name: String, _ type: Column.ValueType?) throws(DashboardProblem) -> Column.Value? {
+    fileprivate func value(_ name: String, _ type: Column.ValueType?) throws(AdminProblem) -> Column.Value? {
         guard let text = self[name]?.filter({ !$0.isWhitespace }) else { return nil }
         if type == .integer, let number = Int64(text) { return .integer(number) }
         if type == .decimal, let number = Double(text), number.isFinite { return .decimal(number) }
         let example = type == .integer ? "1000" : "38.5"
-        throw DashboardProblem(422, "“\(text)” isn’t a number such as \(example).")
+        throw AdminProblem(.invalidFields, "“\(text)” isn’t a number such as \(example).")
     }
 
-    fileprivate func count(_ name: String, upTo maximum: Int) throws(DashboardProblem) -> Int? {
+    fileprivate func count(_ name: String, upTo maximum: Int) throws(AdminProblem) -> Int? {
         guard let text = self[name] else { return nil }
         guard let number = integer(name, in: 1...maximum) else {
-            throw DashboardProblem(422, "“\(text)” isn’t a number from 1 to \(Words.number(maximum)).")
+            throw AdminProblem(.invalidFields, "“\(text)” isn’t a number from 1 to \(Words.number(maximum)).")
         }
         return number
     }

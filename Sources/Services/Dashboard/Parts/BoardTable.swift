@@ -5,31 +5,9 @@ import PageParts
 import Sharding
 import TaskGroups
 
-extension Visit {
-    private func glance(_ description: LeaderboardDescription) async throws -> BoardGlance? {
-        try await glance(description, at: description.definition.usualBoard)
-    }
-
-    func glance(_ description: LeaderboardDescription, at board: BoardSelector) async throws -> BoardGlance? {
-        let page = try await page(of: description, board, .from(offset: 0, limit: 10))
-        return page.map { BoardGlance(description: description, page: $0) }
-    }
-
-    /// Leaderboards of the project, in the order of their names.
-    func leaderboards(after id: String?, limit: Int) async throws -> Listing<LeaderboardDescription> {
-        if let id, !LeaderboardDefinition.isID(Array(id.utf8)) { throw DashboardProblem.notFound }
-        let found = try await service.list(project: project?.id.text ?? "", after: id, limit: limit + 1)
-        return Listing(found, limit: limit) { $0.key.id }
-    }
-
-    func glances(after id: String? = nil, limit: Int) async throws -> Listing<BoardGlance> {
-        let found = try await leaderboards(after: id, limit: limit)
-        let glances = try await found.items.concurrentMap { try await glance($0) }
-        return Listing(items: glances.compactMap(\.self), next: found.next)
-    }
-
+extension View {
     /// Rows of a list of leaderboards.
-    func rows(_ boards: [BoardGlance]) -> [HTML] {
+    func rows(_ boards: [BoardSummary]) -> [HTML] {
         boards.map { board in
             let spread = board.spread.map { gap in
                 let last = "The \(Words.ordinal(board.page.entries.count))"
@@ -58,7 +36,7 @@ extension Visit {
         }
     }
 
-    func table(_ boards: [BoardGlance]) -> HTML {
+    func table(_ boards: [BoardSummary]) -> HTML {
         """
         <table class="list">
           <thead><tr><th scope="col">Board</th><th scope="col" class="extra">How close it is</th><th scope="col" class="num">Players</th><th scope="col" class="num">Ends in</th></tr></thead>

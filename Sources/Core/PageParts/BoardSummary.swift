@@ -2,7 +2,7 @@ package import Leaderboards
 package import Sharding
 
 /// A leaderboard at a glance: the first ten of what is being played now.
-package struct BoardGlance: Sendable {
+package struct BoardSummary: Sendable {
     package let description: LeaderboardDescription
     package let page: Page
 

@@ -1,0 +1,36 @@
+import HummingbirdCore
+import PageParts
+import UseCases
+
+/// The handler of a route: a page or a download.
+protocol Resource: SendableMetatype {
+    static func respond(_ context: RequestContext) async throws -> Response
+    /// Handles one of the page's forms. If it throws, the page is shown again with the reason.
+    static func submit(_ context: RequestContext) async throws -> Response
+    /// The query with which the page is then shown.
+    static func query(afterRefusing form: Form) -> Form
+}
+
+extension Resource {
+    static func submit(_ context: RequestContext) async throws -> Response { throw AdminProblem.notFound }
+    static func query(afterRefusing form: Form) -> Form { Form() }
+}
+
+/// Loaded data that renders itself without I/O.
+protocol View: RequestScoped {
+    func render() -> HTML
+    var response: Response { get }
+}
+
+extension View {
+    var response: Response { .page(render()) }
+}
+
+protocol DashboardPage: Resource, View {
+    /// Reads everything that the page shows. Returns another view if there is nothing to show yet.
+    static func load(_ context: RequestContext) async throws -> any View
+}
+
+extension DashboardPage {
+    static func respond(_ context: RequestContext) async throws -> Response { try await load(context).response }
+}

@@ -1,0 +1,54 @@
+import Analytics
+import ControlPlane
+import Feeds
+import Leaderboards
+import PageParts
+import UseCases
+
+/// The values of a request that every page can render. It holds no service, so rendering can't do I/O.
+struct PageState: Sendable {
+    let administrator: Administrator
+    var query: Form
+    let form: Form
+    let now: Timestamp
+    /// The address of the HTTP API.
+    let publicURL: String
+    let hasHistory: Bool
+    /// Nil for the operator.
+    var email: String?
+    /// The first projects, for the menu.
+    var menu = AdminPage<Project>()
+    /// Nil on pages outside of a project.
+    var project: Project?
+    /// The path segment that matched the route's `*`.
+    var id = ""
+    /// The latest scores that await a decision.
+    var openReviews: [Review] = []
+    var hasMoreReviews = false
+    /// Why the submitted form was refused, when its page is shown again.
+    var refusal: AdminProblem?
+}
+
+/// Shorthands for the state, shared by pages and the request context.
+protocol RequestScoped {
+    var state: PageState { get }
+}
+
+extension RequestScoped {
+    var query: Form { state.query }
+    var form: Form { state.form }
+    var now: Timestamp { state.now }
+    var id: String { state.id }
+    var openReviews: [Review] { state.openReviews }
+    var isOperator: Bool { state.administrator == .operator }
+
+    /// Precondition, also of the members below: the page is one of `Route.all`, which are all inside a project.
+    var project: Project { state.project! }
+    var today: Int { project.settings.zone.day(at: now) }
+    var home: String { "/p/\(project.id.text)" }
+    var boardPath: String { "\(home)/leaderboards/\(Form.encoded(id))" }
+    var mayChange: Bool { may(.configure) }
+
+    /// Whether to offer a control. The use case behind it checks the right itself.
+    func may(_ right: Right) -> Bool { state.administrator.may(right, in: project.tenant) }
+}

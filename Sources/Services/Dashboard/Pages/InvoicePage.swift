@@ -1,0 +1,38 @@
+import Charges
+import HTTPConventions
+import HummingbirdCore
+import Invoices
+import PageParts
+import Sheets
+import UseCases
+
+/// Shows the invoice of a month, or downloads it if the path ends in `.pdf` or `.csv`.
+struct InvoicePage: View, Resource {
+    let state: PageState
+    let invoice: Invoice
+
+    static func respond(_ context: RequestContext) async throws -> Response {
+        guard let month = Month(String(context.id.prefix(7))),
+            let statement = try await context.account(in: month).statement
+        else { throw AdminProblem.notFound }
+        let invoice = Invoice(statement)
+        switch context.id.dropFirst(7) {
+        case ".csv":
+            return .download(
+                Array(statement.sheet.csv.utf8), type: "text/csv; charset=utf-8", as: "\(invoice.number).csv")
+        case ".pdf":
+            guard let bytes = invoice.pdf else { throw AdminProblem(.notPossible, Invoice.pdfProblem) }
+            return .download(bytes, type: "application/pdf", as: "\(invoice.number).pdf")
+        case "": return Self(state: context.state, invoice: invoice).response
+        default: throw AdminProblem.notFound
+        }
+    }
+
+    func render() -> HTML {
+        let main: HTML = """
+            <header class="field"><div class="wide"><h1 class="say">\(invoice.title)</h1></div></header>
+            <div class="wide page">\(invoice.html)<p class="acts"><a class="button" href="\(home)/plan/\(id).pdf">Download as PDF</a></p></div>
+            """
+        return frame(invoice.title, in: "Plan", main)
+    }
+}

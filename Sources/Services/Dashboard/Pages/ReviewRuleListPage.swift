@@ -1,0 +1,52 @@
+import ControlPlane
+import EventDocuments
+import Feeds
+import Leaderboards
+import PageParts
+import Sharding
+import UseCases
+
+/// Lists the review rules of a project.
+struct ReviewRuleListPage: DashboardPage {
+    let state: PageState
+    let all: [LeaderboardKey: [ReviewRule]]
+    let listing: AdminPage<LeaderboardDescription>
+
+    private static let checkedBoardCountMax = 200
+
+    /// The rules of each leaderboard. With `after`, the rest of the list.
+    static func load(_ context: RequestContext) async throws -> any View {
+        let all = try await context.reviewStore().reviewRules(of: context.project.id.text)
+        let listing = try await context.leaderboards(after: context.query["after"], limit: checkedBoardCountMax)
+        return Self(state: context.state, all: all, listing: listing)
+    }
+
+    func render() -> HTML {
+        let rows: [HTML] = listing.items.map { board in
+            if board.definition.isPlainSet {
+                return """
+                    <tr><th scope="row">\(board.key.id)</th><td><p class="soft">\(ReviewRule.notForPlainSets)</p></td></tr>
+                    """
+            }
+            return """
+                <tr><th scope="row"><a href="\(reviewRulesAddress(of: board.key.id))">\(board.key.id)</a></th>\
+                <td>\(list(all[board.key] ?? [], on: board.definition))</td></tr>
+                """
+        }
+        let table: HTML =
+            rows.isEmpty
+            ? "<p>There is no leaderboard to check. <a href=\"\(home)/leaderboards\">Make one first</a>.</p>"
+            : """
+            <table class="list"><thead><tr><th scope="col">Board</th><th scope="col">What comes to Review</th></tr></thead>
+            <tbody>\(rows)</tbody></table>
+            """
+        return frame(
+            "Rules of reviews", in: "Review",
+            """
+            <header class="field"><div class="wide"><p class="when"><a href="\(home)/review">Review</a></p>
+            <h1 class="say">Which scores are <strong>too good</strong> to be true?</h1>
+            <p class="also">Each leaderboard has its own rules.\(mayChange ? " Choose one to set them." : "")</p></div></header>
+            <div class="wide page"><section>\(table)\(listing.link("More leaderboards", to: "\(reviewRulesAddress)?after="))</section></div>
+            """)
+    }
+}

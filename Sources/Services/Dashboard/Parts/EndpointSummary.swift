@@ -1,0 +1,103 @@
+import ControlPlane
+import Feeds
+import HTTPTypes
+import Leaderboards
+import PageParts
+import UseCases
+
+/// A webhook endpoint with its latest deliveries.
+struct EndpointSummary {
+    let endpoint: WebhookEndpoint
+    let standing: EndpointStanding
+    /// Of the last seven days.
+    let counts: [Delivery.State: Int]
+    /// The newest first.
+    let latest: [Delivery]
+
+    static let latestCountMax = 50
+
+    /// The project's endpoints, or nil if the node keeps no history.
+    static func all(_ context: RequestContext) async throws -> [Self]? {
+        let (administration, project) = (context.administration, context.project.id)
+        guard administration.hasWebhooks else { return nil }
+        var all: [Self] = []
+        for found in try await administration.endpoints(of: project, context.call) {
+            let latest = try await administration.deliveries(
+                to: found.endpoint.id, of: project, nil, after: nil, limit: latestCountMax, context.call)
+            all.append(Self(endpoint: found.endpoint, standing: found.standing, counts: found.counts, latest: latest))
+        }
+        return all
+    }
+
+    /// `hooks.example.com/laurel`
+    var place: String {
+        let parts = endpoint.url.split(separator: "/", maxSplits: 2, omittingEmptySubsequences: false)
+        let text = String(parts.last ?? "")
+        return text.hasSuffix("/") ? String(text.dropLast()) : text
+    }
+
+    /// Why it gets nothing, in a sentence or two.
+    func reason(_ now: Timestamp) -> HTML {
+        guard let pause = standing.pause else {
+            guard let since = standing.failingSince else { return "" }
+            return "It has taken nothing since \(Words.whenPast(since, now)). Laurel goes on trying."
+        }
+        let when = Words.whenPast(pause.at, now)
+        return switch pause.reason {
+        case .gone:
+            "It answered <strong>410 Gone</strong> \(when). That means “never ask again”, so Laurel stopped. Has the address moved?"
+        case .failing: "It took nothing for five days, so Laurel stopped \(when). Is the server still there?"
+        case .asked: "Somebody paused it \(when)."
+        }
+    }
+
+    /// `new leaders, ended seasons`
+    var gets: String {
+        if endpoint.types.isEmpty { return "everything" }
+        let names = ["season.closed": "ended seasons", "leader.changed": "new leaders"]
+        return endpoint.types.map { names[$0] ?? $0 }.joined(separator: ", ")
+    }
+
+    /// Half of the latest took no longer.
+    var usualMilliseconds: Int? {
+        let times = latest.filter { $0.state == .delivered }.compactMap(\.last?.milliseconds).sorted()
+        return times.isEmpty ? nil : times[times.count / 2]
+    }
+}
+
+extension DeliveryAttempt.Result {
+    /// `502 Bad Gateway`, or why there was no answer.
+    var words: HTML {
+        guard let status else { return "<span class=\"badge bad\">none</span> \(problem ?? "")" }
+        let kind: HTML = 200..<300 ~= status ? "" : " bad"
+        return "<span class=\"badge\(kind)\">\(status)</span> \(HTTPResponse.Status(code: status).reasonPhrase)"
+    }
+}
+
+extension View {
+    /// - Parameter resends: whether each can be sent again
+    func deliveries(_ deliveries: [Delivery], of endpoint: EndpointSummary, resends: Bool = false) -> HTML? {
+        if deliveries.isEmpty { return nil }
+        let address = "\(home)/connections/\(endpoint.endpoint.id.text)"
+        let rows: [HTML] = deliveries.map { delivery in
+            let about: HTML? = delivery.leaderboard.isEmpty ? nil : " <small>\(delivery.leaderboard)</small>"
+            let tried: HTML =
+                delivery.attemptCount == 0
+                ? "not yet" : "\(delivery.attemptCount == 1 ? "once" : "\(delivery.attemptCount) times")"
+            let took = delivery.last.map { "\($0.milliseconds) ms" } ?? ""
+            let again: HTML? =
+                resends
+                ? "<td class=\"act\">\(button("Send again<span class=\"unseen\"> \(delivery.type)</span>", to: address, [("do", "retry"), ("event", delivery.event)], kind: "quiet"))</td>"
+                : nil
+            return """
+                <tr><th scope="row"><a href="\(address)?event=\(Form.encoded(delivery.event))"><code>\(delivery.type)</code></a>\(about)</th>\
+                <td class="extra">\(Words.whenShort(delivery.queuedAt, now)), \(tried)</td><td>\(delivery.last?.words)</td><td class="num extra">\(took)</td>\(again)</tr>
+                """
+        }
+        let act: HTML? = resends ? "<th scope=\"col\" class=\"act\"><span class=\"unseen\">Action</span></th>" : nil
+        return """
+            <table class="list tight"><thead><tr><th scope="col">Event</th><th scope="col" class="extra">Tried</th><th scope="col">Answer</th><th scope="col" class="num extra">Took</th>\(act)</tr></thead>
+            <tbody>\(rows)</tbody></table>
+            """
+    }
+}

@@ -1,0 +1,59 @@
+import HTTPConventions
+import NodeCalls
+import PageParts
+import UseCases
+
+/// The health of this node and its cluster, worded for the operator.
+struct ServiceReport {
+    var problems: [String] = []
+    /// Empty on a standalone node.
+    var nodes: [ClusterOverview.Node] = []
+    /// The consumers of each log, and their lag.
+    var readers: [(log: String, reader: String, waiting: String)] = []
+    var figures: [(name: String, value: String)] = []
+
+    private static let anomalyCountMax = 5
+
+    static func load(_ context: RequestContext) async throws -> Self {
+        let (administration, call) = (context.administration, context.call)
+        let readiness = await context.service.readiness()
+        var report = Self(figures: [("State", readiness.text), ("Shards", "\(context.service.shardCount)")])
+        if readiness != .ready { report.problems.append("This node is \(readiness.text).") }
+        if let cluster = try await administration.overview(call) { report.add(cluster) }
+        do {
+            let (status, gaps) = try await administration.historyStatus(call)
+            report.add(status, gapCount: gaps.count)
+        } catch let problem as AdminProblem where problem.code == .notPossible {
+            report.figures.append(("History", "off"))
+        } catch let problem as AdminProblem {
+            report.problems.append("The history can’t be asked. \(problem.detail)")
+        }
+        let anomalies = try await administration.anomalies(of: nil, limit: anomalyCountMax + 1, call)
+        report.problems += anomalies.prefix(anomalyCountMax).map { "\($0.project): \($0.explanation)" }
+        if anomalies.count > anomalyCountMax {
+            report.problems.append("There are earlier anomalies too. laurel anomalies list prints them.")
+        }
+        return report
+    }
+
+    private mutating func add(_ status: FeedStatus, gapCount: Int) {
+        if let problem = status.problem { problems.append("The history doesn’t go on: \(problem)") }
+        if gapCount > 0 {
+            problems.append("The history lacks \(gapCount) pieces. laurel feed refill fills them from a backup.")
+        }
+        let lag = "The history has yet to read"
+        if let bytes = status.waitingBytes { figures.append((lag, Words.size(Int(clamping: bytes)))) }
+        if let count = status.waitingRecords { figures.append((lag, Words.count(Int(clamping: count), "record"))) }
+    }
+
+    private mutating func add(_ cluster: ClusterOverview) {
+        problems += cluster.problems.map { $0.prefix(1).uppercased() + $0.dropFirst() + "." }
+        nodes = cluster.nodes
+        for log in cluster.logs {
+            if let fill = log.fill { figures.append(("Log \(log.name) is full to", "\(Int(fill * 100))%")) }
+            for (name, waiting) in log.readers {
+                readers.append((log.name, name, waiting.map { Words.count(Int(clamping: $0), "record") } ?? "unknown"))
+            }
+        }
+    }
+}

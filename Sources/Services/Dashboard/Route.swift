@@ -1,0 +1,134 @@
+import ControlPlane
+import Feeds
+import HTTPConventions
+import HTTPTypes
+import HummingbirdCore
+import PageParts
+import UseCases
+
+/// A page below `/p/{project}`, and the path to which its forms are posted. `*` matches any one segment.
+struct Route: Sendable {
+    let get: String
+    let page: any Resource.Type
+    var post: String?
+    /// The values of the field `do` that belong to this page, where pages share a target. Nil for all others.
+    var actions: [String]?
+
+    /// The first match wins.
+    static let all = [
+        Route(get: "", page: TodayPage.self),
+        Route(get: "/pulse", page: Pulse.self),
+        Route(get: "/name", page: NamePage.self, post: "/name"),
+        Route(get: "/members", page: MembersPage.self, post: "/members"),
+        Route(get: "/new", page: NewLeaderboardPage.self, post: "/leaderboards"),
+        Route(get: "/leaderboards", page: LeaderboardsPage.self),
+        Route(get: "/leaderboards/*/table.csv", page: RankingTable.self),
+        Route(get: "/leaderboards/*/end", page: SeasonEndPage.self, post: "/leaderboards/*", actions: ["end"]),
+        Route(
+            get: "/leaderboards/*/rules", page: RulesPage.self, post: "/leaderboards/*", actions: ["change", "delete"]),
+        Route(
+            get: "/leaderboards/*/replay", page: ReplayPage.self, post: "/leaderboards/*",
+            actions: ["replay", "adopt-replay", "undo-replay", "drop-replay"]),
+        Route(
+            get: "/leaderboards/*/contest", page: ContestPage.self, post: "/leaderboards/*",
+            actions: ["refuse-build", "allow-build", "advance", "fill"]),
+        Route(get: "/leaderboards/*", page: LeaderboardPage.self, post: "/leaderboards/*"),
+        Route(get: "/player", page: PlayerPage.self, post: "/player"),
+        Route(get: "/players", page: PlayersPage.self),
+        Route(get: "/players/*", page: PlayersTable.self),
+        Route(get: "/hidden", page: HiddenPage.self),
+        Route(get: "/review", page: ReviewPage.self, post: "/review"),
+        Route(get: "/review/rules", page: ReviewRuleListPage.self),
+        Route(get: "/review/rules/*", page: ReviewRulesPage.self, post: "/review/rules/*"),
+        Route(get: "/connections", page: ConnectionsPage.self, post: "/connections"),
+        Route(get: "/connections/*", page: EndpointPage.self, post: "/connections/*"),
+        Route(get: "/plan", page: PlanPage.self, post: "/plan"),
+        Route(get: "/plan/*", page: InvoicePage.self),
+    ]
+
+    struct Match {
+        let page: any Resource.Type
+        var id = ""
+        var acceptsForm = true
+    }
+
+    /// A form that no page accepts matches the page at its path, which then shows the refusal.
+    static func match(_ path: ArraySlice<String>, form: Form?) -> Match? {
+        for route in all where form == nil || route.actions?.contains(form?["do"] ?? "") != false {
+            guard let pattern = (form == nil ? route.get : route.post)?.split(separator: "/"),
+                pattern.elementsEqual(path, by: { $0 == "*" || $0 == $1 })
+            else { continue }
+            let id = zip(pattern, path).first { $0.0 == "*" }?.1
+            return Match(page: route.page, id: id ?? "", acceptsForm: form != nil)
+        }
+        return form == nil ? nil : match(path, form: nil)
+    }
+}
+
+extension RequestContext {
+    private static let menuCount = 20
+    private static let openReviewCountMax = 100
+
+    mutating func respond(to path: [String], isChange: Bool) async throws -> Response {
+        if case .member(let id, _, _) = state.administrator {
+            state.email = try await administration.member(id, call).email
+        }
+        state.menu = try await projects(of: nil, limit: Self.menuCount)
+        if path.isEmpty {
+            guard let first = state.menu.items.first else {
+                throw AdminProblem(
+                    .notFound, "You have no project yet. The person who runs Laurel for you can make one.")
+            }
+            return .redirect(to: "/p/\(first.id.text)")
+        }
+        if path == ["p"], !isChange { return try await ProjectsPage.respond(self) }
+        var match: Route.Match? = Route.Match(page: ServicePage.self)
+        if path != ["service"] {
+            state.project = try await project(at: path)
+            match = Route.match(path.dropFirst(2), form: isChange ? form : nil)
+            state.id = match?.id ?? ""
+        }
+        return try await isChange ? submit(match) : show(match)
+    }
+
+    private func project(at path: [String]) async throws -> Project {
+        guard path[0] == "p", path.count > 1, let id = ProjectID(path[1]) else { throw AdminProblem.notFound }
+        do {
+            let project = try await administration.project(id, call)
+            if project.isDeleted { throw AdminProblem.notFound }
+            return project
+        } catch let problem as AdminProblem where problem.code == .unknownProject {
+            throw AdminProblem.notFound
+        }
+    }
+
+    private mutating func show(_ match: Route.Match?) async throws -> Response {
+        guard let match else { throw AdminProblem.notFound }
+        if state.project != nil {
+            let found = try await reviews(.open, limit: Self.openReviewCountMax + 1)
+            state.openReviews = Array(found.prefix(Self.openReviewCountMax))
+            state.hasMoreReviews = found.count > Self.openReviewCountMax
+        }
+        return try await match.page.respond(self)
+    }
+
+    private mutating func submit(_ match: Route.Match?) async throws -> Response {
+        do {
+            // The use cases would refuse a viewer too, but only after the form has been validated.
+            guard state.project == nil || mayChange else {
+                throw AdminProblem(.forbidden, "Your role lets you look, but not change anything.")
+            }
+            guard let match, match.acceptsForm else { throw AdminProblem.notFound }
+            return try await match.page.submit(self)
+        } catch {
+            let problem = AdminProblem(explaining: error)
+            state.refusal = problem
+            state.query = match?.page.query(afterRefusing: form) ?? Form()
+            // If the page fails too, the form's error is the one to report.
+            guard var response = try? await show(match) else { throw error }
+            dashboard.log(problem, of: error)
+            response.status = .init(code: problem.code.status)
+            return response
+        }
+    }
+}

@@ -100,6 +100,20 @@ extension View {
             "<form method=\"post\" action=\"\(address)\">\(hidden)<button class=\"\(kind)\"\(key)>\(label)</button></form>"
     }
 
+    /// A dialog that confirms an action on the record that `field` names.
+    func dialog(
+        _ action: String, on field: (name: String, id: String), to address: String, _ title: HTML, _ body: HTML,
+        _ label: HTML, kind: String = "first"
+    ) -> HTML {
+        """
+        <dialog id="\(action)-\(field.id)" class="dialog" aria-labelledby="\(action)-\(field.id)-title">
+          <form method="post" action="\(address)"><input type="hidden" name="do" value="\(action)"><input type="hidden" name="\(field.name)" value="\(field.id)">
+            <h2 id="\(action)-\(field.id)-title">\(title)</h2>\(body)
+            <p class="acts"><button class="button \(kind)">\(label)</button> <a class="button" href="#main" data-close>Not now</a></p></form>
+        </dialog>
+        """
+    }
+
     func link(to player: String) -> HTML {
         "<a href=\"\(home)/player?user=\(Form.encoded(player))\"><bdi>\(player)</bdi></a>"
     }

@@ -15,7 +15,7 @@ struct RequestContext: RequestScoped, Sendable {
     let dashboard: DashboardResponder
     var state: PageState
 
-    var administration: Administration { dashboard.administration }
+    var admin: Administration { dashboard.administration }
     var actions: LeaderboardActions { dashboard.actions }
     var service: any LeaderboardService { dashboard.service }
     var history: (any DashboardResponder.History)? { dashboard.history }
@@ -70,12 +70,12 @@ extension RequestContext {
 
     func projects(of tenant: TenantID?, after id: ProjectID? = nil, limit: Int) async throws -> AdminPage<Project> {
         try await .filled(to: limit, after: id, id: \.id) {
-            try await administration.projects(of: tenant, after: $0, limit: $1, call)
+            try await admin.projects(of: tenant, after: $0, limit: $1, call)
         }
     }
 
     func account(in month: Month? = nil) async throws -> Account {
-        try await administration.account(of: project.tenant, in: month ?? Month(day: now.day), call)
+        try await admin.account(of: project.tenant, in: month ?? Month(day: now.day), call)
     }
 
     func reviews(_ state: Review.State, limit: Int) async throws -> [Review] {
@@ -100,14 +100,14 @@ extension RequestContext {
     private func name(of text: String) async throws -> String? {
         let word = text.trimmingPrefix("member ").trimmingPrefix("key ")
         if word.hasPrefix(MemberID.prefix), let id = MemberID(word) {
-            return try await administration.member(id, call).email
+            return try await admin.member(id, call).email
         }
         if word.hasPrefix(TokenID.prefix), let id = TokenID(word) {
-            let token = try await administration.token(id, call)
-            let member = try await administration.member(token.member, call)
+            let token = try await admin.token(id, call)
+            let member = try await admin.member(token.member, call)
             return "\(token.name) of \(member.email)"
         }
         guard word.hasPrefix(KeyID.prefix), let id = KeyID(word) else { return nil }
-        return try await administration.key(id, call).record.name + " (\(id.text))"
+        return try await admin.key(id, call).record.name + " (\(id.text))"
     }
 }

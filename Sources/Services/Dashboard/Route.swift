@@ -71,7 +71,7 @@ extension RequestContext {
 
     mutating func respond(to path: [String], isChange: Bool) async throws -> Response {
         if case .member(let id, _, _) = state.administrator {
-            state.email = try await administration.member(id, call).email
+            state.email = try await admin.member(id, call).email
         }
         state.menu = try await projects(of: nil, limit: Self.menuCount)
         if path.isEmpty {
@@ -94,7 +94,7 @@ extension RequestContext {
     private func project(at path: [String]) async throws -> Project {
         guard path[0] == "p", path.count > 1, let id = ProjectID(path[1]) else { throw AdminProblem.notFound }
         do {
-            let project = try await administration.project(id, call)
+            let project = try await admin.project(id, call)
             if project.isDeleted { throw AdminProblem.notFound }
             return project
         } catch let problem as AdminProblem where problem.code == .unknownProject {

@@ -7,6 +7,8 @@ import Sharding
 
 // Operations on nodes and shards. Only operators may use them, not members of tenants.
 extension Administration {
+    package var isClustered: Bool { hooks.cluster?.clusterName != nil }
+
     /// The node's view of itself and its cluster.
     package func inspection(_ call: AdminCall) throws -> any ClusterInspection {
         try call.administrator.check(.operate, in: nil)
@@ -88,6 +90,11 @@ extension Administration {
             await inspection.ordersChanged(released: decision.released)
         }
         return Ordered(moves: moves, isDone: isDone, orders: decision.orders)
+    }
+
+    /// Moves the shards of a node to others, so that it can be switched off, or lets it have shards again.
+    package func setDrained(_ isDrained: Bool, node: UInt64, _ call: AdminCall) async throws {
+        _ = try await order(call) { try isDrained ? $0.drain(node, $1) : $0.resume(node, $1) }
     }
 
     /// Returns false if there was nothing to change.

@@ -2,7 +2,6 @@ import ControlPlane
 import Feeds
 import HTTPConventions
 import HummingbirdCore
-import Leaderboards
 import PageParts
 import UseCases
 
@@ -100,8 +99,7 @@ extension ConnectionsPage {
         let types = choice.isEmpty ? [] : [choice]
         do {
             let new = EndpointEdit(url: url, types: types)
-            let secret = try await context.administration.createEndpoint(new, in: context.project.id, context.call)
-                .secret
+            let secret = try await context.admin.createEndpoint(new, in: context.project.id, context.call).secret
             return try await reveal(context, secret, of: url)
         } catch let problem as AdminProblem where problem.code.status == 422 {
             throw AdminProblem(.invalidFields, String(problem.detail.trimmingPrefix("url: ")))

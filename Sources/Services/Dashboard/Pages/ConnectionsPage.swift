@@ -2,7 +2,6 @@ import ControlPlane
 import EventDocuments
 import HTTPConventions
 import HummingbirdCore
-import Leaderboards
 import PageParts
 import UseCases
 
@@ -102,24 +101,15 @@ struct ConnectionsPage: DashboardPage {
     }
 
     private func dialogs(_ key: KeyRecord) -> HTML {
-        func dialog(_ action: String, _ title: HTML, _ words: HTML, _ label: HTML, kind: String) -> HTML {
-            """
-            <dialog id="\(action)-\(key.id.text)" class="dialog" aria-labelledby="\(action)-\(key.id.text)-title">
-              <form method="post" action="\(home)/connections"><input type="hidden" name="do" value="\(action)"><input type="hidden" name="key" value="\(key.id.text)">
-                <h2 id="\(action)-\(key.id.text)-title">\(title)</h2><p>\(words)</p>
-                <p class="acts"><button class="button \(kind)">\(label)</button> <a class="button" href="#main" data-close>Not now</a></p></form>
-            </dialog>
-            """
-        }
-        return """
-            \(dialog(
-                "replace", "Replace the key “\(key.name)”?",
-                "You get a new key now. The old one keeps working for a day, so nobody is cut off while you switch.",
-                "Make a new key", kind: "first"))
-            \(dialog(
-                "revoke", "Revoke the key “\(key.name)”?", "Requests with it are refused from now on. You can’t undo it.",
-                "Revoke it", kind: "danger first"))
-            """
+        let (field, address) = (("key", key.id.text), "\(home)/connections")
+        let replace = dialog(
+            "replace", on: field, to: address, "Replace the key “\(key.name)”?",
+            "<p>You get a new key now. The old one keeps working for a day, so nobody is cut off while you switch.</p>",
+            "Make a new key")
+        let revoke = dialog(
+            "revoke", on: field, to: address, "Revoke the key “\(key.name)”?",
+            "<p>Requests with it are refused from now on. You can’t undo it.</p>", "Revoke it", kind: "danger first")
+        return "\(replace)\n\(revoke)"
     }
 
     static func submit(_ context: RequestContext) async throws -> Response {
@@ -131,7 +121,7 @@ struct ConnectionsPage: DashboardPage {
             }
             let name = try NamePage.name(in: context.form)
             let new = NewKey(name: name, grant: KeyGrant(scopes: use.scopes))
-            let fresh = try await context.administration.createKey(new, in: context.project.id, context.call)
+            let fresh = try await context.admin.createKey(new, in: context.project.id, context.call)
             return try await reveal(context, fresh.key.text, of: name)
         }
         let known = try await validKeys(context)
@@ -140,10 +130,10 @@ struct ConnectionsPage: DashboardPage {
         }
         switch context.form["do"] {
         case "replace":
-            let fresh = try await context.administration.rotateKey(key.id, overlapSeconds: 86_400, context.call)
+            let fresh = try await context.admin.rotateKey(key.id, overlapSeconds: 86_400, context.call)
             return try await reveal(context, fresh.key.text, of: key.name)
         case "revoke":
-            _ = try await context.administration.revokeKey(key.id, context.call)
+            _ = try await context.admin.revokeKey(key.id, context.call)
             return .redirect(to: "\(context.home)/connections?done=revoke")
         default: throw AdminProblem.notFound
         }
@@ -158,7 +148,7 @@ struct ConnectionsPage: DashboardPage {
 
     private static func validKeys(_ context: RequestContext) async throws -> [UsedKey] {
         try await AdminPage<UsedKey>.filled(to: .max, after: nil, id: \.record.id) {
-            try await context.administration.keys(of: context.project.id, after: $0, limit: $1, context.call)
+            try await context.admin.keys(of: context.project.id, after: $0, limit: $1, context.call)
         }.items
     }
 }

@@ -47,10 +47,10 @@ extension ContestPage {
         } else if action == "fill" {
             var filling = Filling()
             filling.seed = UInt64(truncatingIfNeeded: context.now.milliseconds)
-            _ = try await context.actions.fill(context.id, with: filling, by: context.principal)
+            try await context.actions.fill(context.id, with: filling, by: context.principal)
         } else {
             guard let seconds = context.form.integer("seconds", in: 1...604_800) else { throw AdminProblem.notFound }
-            _ = try await context.actions.setClock(of: context.id, advancedBy: seconds, by: context.principal)
+            try await context.actions.setClock(of: context.id, advancedBy: seconds, by: context.principal)
         }
         return .redirect(to: "\(context.boardPath)/contest?done=\(action)")
     }
@@ -63,10 +63,9 @@ extension ContestPage {
         var definition = current
         definition.contest.builds.refused.removeAll { $0 == build }
         if isRefused { definition.contest.builds.refused.append(build) }
-        _ = try await context.actions.change(context.id, from: current, to: definition, by: context.principal)
+        try await context.actions.change(context.id, from: current, to: definition, by: context.principal)
     }
 
-    /// Says so.
     func contestDone(on id: String) -> HTML? {
         switch query["done"] {
         case "refuse-build": toast("\(id) refuses scores of that build from now on.")

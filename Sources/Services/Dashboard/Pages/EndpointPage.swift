@@ -15,7 +15,7 @@ struct EndpointPage: DashboardPage {
     static func load(_ context: RequestContext) async throws -> any View {
         let endpoint = try await find(context)
         guard let event = context.query["event"] else { return Self(state: context.state, endpoint: endpoint) }
-        let delivery = try await context.administration.delivery(
+        let delivery = try await context.admin.delivery(
             of: event, to: endpoint.endpoint.id, of: context.project.id, context.call)
         return Self(state: context.state, endpoint: endpoint, attempts: delivery.attempts)
     }
@@ -117,7 +117,7 @@ struct EndpointPage: DashboardPage {
 
     static func submit(_ context: RequestContext) async throws -> Response {
         let summary = try await find(context)
-        let (admin, call) = (context.administration, context.call)
+        let (admin, call) = (context.admin, context.call)
         let (id, project) = (summary.endpoint.id, context.project.id)
         let action = context.form["do"] ?? ""
         switch context.form["do"] {

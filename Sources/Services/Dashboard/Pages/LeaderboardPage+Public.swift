@@ -32,8 +32,7 @@ extension LeaderboardPage {
             boards[boards.count - 1].slug = slug(of: "\(context.id)-\(context.project.id.text)")
             try await save(context, boards)
         }
-        return .redirect(
-            to: "\(context.boardPath)?done=\(isPublic ? "publish" : "unpublish")")
+        return .redirect(to: "\(context.boardPath)?done=\(isPublic ? "publish" : "unpublish")")
     }
 
     /// `the-race` for `The race`.
@@ -64,6 +63,6 @@ extension LeaderboardPage {
 
     private static func save(_ context: RequestContext, _ boards: [PublicBoard]) async throws {
         let patch: JSONValue = ["public_boards": .array(boards.map(\.json))]
-        _ = try await context.administration.configureProject(context.project.id, by: patch, context.call)
+        _ = try await context.admin.configureProject(context.project.id, by: patch, context.call)
     }
 }

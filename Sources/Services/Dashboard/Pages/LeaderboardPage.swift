@@ -297,7 +297,6 @@ struct LeaderboardPage: DashboardPage {
             "<bdi>\(who)</bdi> is back on \(id).", undo: button("Hide again", to: boardPath, fields + [("do", "hide")]))
     }
 
-    /// Says so.
     private func endDone() -> HTML? {
         guard query["done"] == "end", let season = query["season"] else { return nil }
         return toast("The season \(season) is over. The next score begins another one.")

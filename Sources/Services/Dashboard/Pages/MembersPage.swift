@@ -21,7 +21,7 @@ struct MembersPage: DashboardPage {
     private static func read(_ context: RequestContext) async throws -> Self {
         let after = context.query["after"].flatMap { MemberID($0) }
         let listing = try await AdminPage<Member>.filled(to: memberCountMax, after: after, id: \.id) {
-            try await context.administration.members(of: context.project.tenant, after: $0, limit: $1, context.call)
+            try await context.admin.members(of: context.project.tenant, after: $0, limit: $1, context.call)
         }
         return Self(state: context.state, after: after, listing: listing)
     }
@@ -106,27 +106,19 @@ struct MembersPage: DashboardPage {
     }
 
     private func dialogs(_ member: Member, _ roles: [Member.Role]) -> HTML {
-        let id = member.id.text
-        func dialog(_ action: String, _ title: HTML, _ body: HTML, _ label: HTML, kind: String = "first") -> HTML {
-            """
-            <dialog id="\(action)-\(id)" class="dialog" aria-labelledby="\(action)-\(id)-title">
-              <form method="post" action="\(home)/members"><input type="hidden" name="do" value="\(action)"><input type="hidden" name="member" value="\(id)">
-                <h2 id="\(action)-\(id)-title">\(title)</h2>\(body)
-                <p class="acts"><button class="button \(kind)">\(label)</button> <a class="button" href="#main" data-close>Not now</a></p></form>
-            </dialog>
-            """
-        }
+        let (field, address) = (("member", member.id.text), "\(home)/members")
         let name: HTML = "<bdi>\(member.email)</bdi>"
         let isOwn = member.email == state.email
         let warning: HTML? = isOwn ? "<p>This is you. You can’t take back a role that you give up.</p>" : nil
         let role = dialog(
-            "role", "What may \(name) do?", "\(choice(among: roles, member.role))\(warning)", "Change the role")
+            "role", on: field, to: address, "What may \(name) do?", "\(choice(among: roles, member.role))\(warning)",
+            "Change the role")
         let token = dialog(
-            "token", "Make a token for \(name)?",
+            "token", on: field, to: address, "Make a token for \(name)?",
             "<p>Their other tokens stay valid. To end them all, remove the member and add them again.</p>",
             "Make a token")
         let removal = dialog(
-            "remove", "Remove \(name)?",
+            "remove", on: field, to: address, "Remove \(name)?",
             "<p>\(isOwn ? "This is you. You are" : "They are") signed out at once, and all \(isOwn ? "your" : "their") tokens end. Keys stay valid.</p>",
             "Remove the member", kind: "danger first")
         return "\(role)\(token)\(removal)"
@@ -137,20 +129,19 @@ struct MembersPage: DashboardPage {
     static func submit(_ context: RequestContext) async throws -> Response {
         if context.form["do"] == "add" {
             let (email, role) = (try email(in: context.form), try role(in: context.form))
-            let member = try await context.administration.addMember(
-                email, as: role, to: context.project.tenant, context.call)
+            let member = try await context.admin.addMember(email, as: role, to: context.project.tenant, context.call)
             return try await pageWithToken(context, for: member)
         }
         guard let id = context.form["member"].flatMap({ MemberID($0) }) else { throw AdminProblem.notFound }
-        let member = try await context.administration.member(id, context.call)
+        let member = try await context.admin.member(id, context.call)
         guard member.tenant == context.project.tenant else { throw AdminProblem.notFound }
         switch context.form["do"] {
         case "token": return try await pageWithToken(context, for: member)
         case "role":
-            _ = try await context.administration.setRole(of: id, to: role(in: context.form), context.call)
+            _ = try await context.admin.setRole(of: id, to: role(in: context.form), context.call)
             return .redirect(to: "\(context.home)/members?done=role")
         case "remove":
-            _ = try await context.administration.removeMember(id, context.call)
+            _ = try await context.admin.removeMember(id, context.call)
             return .redirect(to: "\(context.home)/members?done=remove")
         default: throw AdminProblem.notFound
         }
@@ -158,9 +149,7 @@ struct MembersPage: DashboardPage {
 
     /// The answer itself has the token, since nothing may keep it to show it behind a redirect.
     private static func pageWithToken(_ context: RequestContext, for member: Member) async throws -> Response {
-        let token = try await context.administration.createToken(
-            NewToken(name: tokenName), for: member.id, context.call
-        ).token
+        let token = try await context.admin.createToken(NewToken(name: tokenName), for: member.id, context.call).token
         var page = try await read(context)
         page.fresh = (member.email, token.text)
         return .page(page.render(), status: 201)

@@ -10,9 +10,7 @@ struct NamePage: DashboardPage {
 
     static let nameByteCountMax = 200
 
-    static func load(_ context: RequestContext) async throws -> any View {
-        Self(state: context.state)
-    }
+    static func load(_ context: RequestContext) async throws -> any View { Self(state: context.state) }
 
     func render() -> HTML {
         let (address, mistake) = ("\(home)/name", mistake())
@@ -40,7 +38,7 @@ struct NamePage: DashboardPage {
     }
 
     static func submit(_ context: RequestContext) async throws -> Response {
-        _ = try await context.administration.renameProject(context.project.id, to: name(in: context.form), context.call)
+        _ = try await context.admin.renameProject(context.project.id, to: name(in: context.form), context.call)
         return .redirect(to: "\(context.home)/name?was=\(Form.encoded(context.project.name))")
     }
 

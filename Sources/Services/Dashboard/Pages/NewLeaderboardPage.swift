@@ -65,9 +65,7 @@ struct NewLeaderboardPage: DashboardPage {
     /// Whether it replaces a page of a project that has no leaderboard yet.
     var isFirst = false
 
-    static func load(_ context: RequestContext) async throws -> any View {
-        Self(state: context.state)
-    }
+    static func load(_ context: RequestContext) async throws -> any View { Self(state: context.state) }
 
     func render() -> HTML {
         guard isFirst else {
@@ -145,7 +143,7 @@ struct NewLeaderboardPage: DashboardPage {
         guard let id = context.form["id"], LeaderboardDefinition.isID(Array(id.utf8)) else {
             throw AdminProblem(.invalidFields, "A name has 1 to 128 letters, digits and _ - . :")
         }
-        _ = try await context.actions.create(id, NewBoard(context.form).definition, by: context.principal)
+        try await context.actions.create(id, NewBoard(context.form).definition, by: context.principal)
         let isFirst = try await context.service.list(project: context.project.id.text, after: nil, limit: 2).count == 1
         return .redirect(to: isFirst ? context.home : "\(context.home)/leaderboards/\(Form.encoded(id))")
     }

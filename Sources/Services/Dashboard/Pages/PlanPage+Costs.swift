@@ -125,7 +125,7 @@ extension PlanPage {
             }
             budgets.insert(MonthlyBudget(.money(amount: amount), percents: percents(in: context.form)), at: 0)
         }
-        try await context.administration.setBudgets(budgets, of: context.project.tenant, context.call)
+        try await context.admin.setBudgets(budgets, of: context.project.tenant, context.call)
         let marks = (account.moneyBudget?.percents ?? []).map { "&at\($0)=on" }.joined()
         return .redirect(to: "\(context.home)/plan?was=\(account.moneyBudget?.amount.rawValue ?? "")\(marks)")
     }

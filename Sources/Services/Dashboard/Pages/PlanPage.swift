@@ -1,9 +1,7 @@
 import Charges
 import ControlPlane
 import HummingbirdCore
-import Invoices
 import JSON
-import Leaderboards
 import PageParts
 import UseCases
 
@@ -28,9 +26,9 @@ struct PlanPage: DashboardPage {
     }
 
     static func load(_ context: RequestContext) async throws -> any View {
-        let limits = try await context.administration.limits(of: context.project.id, context.call)
+        let limits = try await context.admin.limits(of: context.project.id, context.call)
         let account = try await context.account()
-        let statements = try await context.administration.statements(of: context.project.tenant, context.call)
+        let statements = try await context.admin.statements(of: context.project.tenant, context.call)
         var before: Account?
         if let month = account.statement?.month { before = try await context.account(in: month.previous) }
         return Self(
@@ -75,7 +73,7 @@ struct PlanPage: DashboardPage {
     static func submit(_ context: RequestContext) async throws -> Response {
         guard let stops = context.form["stop"] else { return try await changeBudget(context) }
         let patch: JSONValue = ["stop_at_limits": .boolean(stops == "yes")]
-        _ = try await context.administration.configureProject(context.project.id, by: patch, context.call)
+        _ = try await context.admin.configureProject(context.project.id, by: patch, context.call)
         return .redirect(to: "\(context.home)/plan#limits")
     }
 

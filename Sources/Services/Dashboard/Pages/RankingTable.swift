@@ -1,9 +1,7 @@
-import EventDocuments
 import HTTPTypes
 import HummingbirdCore
 import Leaderboards
 import NIOCore
-import NodeCalls
 import PageParts
 import Sharding
 import Sheets

@@ -130,7 +130,7 @@ struct ReplayPage: DashboardPage {
         case "replay": try await start(context)
         case "drop-replay": try await context.actions.dropReplay(of: context.id, by: context.principal)
         default:
-            _ = try await context.actions.setAdopted(
+            try await context.actions.setAdopted(
                 context.form["do"] == "adopt-replay", of: context.id, by: context.principal)
         }
         return .redirect(to: "\(context.boardPath)/replay")

@@ -165,10 +165,10 @@ struct ReviewPage: DashboardPage {
     private static let decisions: [String: Review.State] = ["keep": .kept, "hide": .hidden, "reopen": .open]
 
     static func submit(_ context: RequestContext) async throws -> Response {
-        guard context.history != nil, let id = context.form["case"], !id.utf8.contains(0),
+        guard context.history != nil, let id = context.form["case"],
             let action = context.form["do"], let state = decisions[action]
         else { throw AdminProblem.notFound }
-        _ = try await context.actions.decide(review: id, state, by: context.principal)
+        try await context.actions.decide(review: id, state, by: context.principal)
         return .redirect(to: "\(context.home)/review?done=\(action)&case=\(Form.encoded(id))")
     }
 

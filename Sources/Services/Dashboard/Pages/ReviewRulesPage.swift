@@ -4,7 +4,6 @@ import Feeds
 import HTTPConventions
 import HummingbirdCore
 import Leaderboards
-import NodeCalls
 import PageParts
 import Sharding
 import UseCases

@@ -1,7 +1,6 @@
 import HTTPConventions
 import HummingbirdCore
 import Leaderboards
-import NodeCalls
 import PageParts
 import Sharding
 import UseCases
@@ -113,7 +112,7 @@ struct RulesPage: DashboardPage {
         let new = try BoardRules(context.form, for: definition)
         // Undoing takes any version; what somebody has looked at must still be what changes.
         let version = context.form["version"].flatMap { UInt32($0) } ?? definition.version
-        _ = try await context.actions.change(
+        try await context.actions.change(
             context.id, from: definition, to: new.applied(to: definition), ifVersion: version, by: context.principal)
         let was = old.fields.map { "\($0.name)=\(Form.encoded($0.value))" }.joined(separator: "&")
         return .redirect(to: "\(context.boardPath)?done=change&\(was)")

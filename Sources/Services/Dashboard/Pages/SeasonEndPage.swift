@@ -1,7 +1,6 @@
 import HummingbirdCore
 import JSON
 import Leaderboards
-import NodeCalls
 import PageParts
 import Sharding
 import UseCases
@@ -85,7 +84,7 @@ struct SeasonEndPage: DashboardPage {
         guard let window = context.form["window"], let season = context.form["season"] else {
             throw AdminProblem.notFound
         }
-        _ = try await context.actions.endSeason(season, window: window, of: context.id, by: context.principal)
+        try await context.actions.endSeason(season, window: window, of: context.id, by: context.principal)
         return .redirect(
             to: "\(context.boardPath)?done=end&season=\(Form.encoded(season))"
                 + "&window=\(Form.encoded(window))")

@@ -2,7 +2,9 @@ import ControlPlane
 import HTTPConventions
 import HummingbirdCore
 import Leaderboards
+import NodeCalls
 import PageParts
+import Placement
 import UseCases
 
 /// Shows the operator the service's health, its tenants and the audit log.
@@ -22,13 +24,12 @@ struct ServicePage: DashboardPage {
         guard context.isOperator else { throw AdminProblem(.forbidden, "Only an operator may see the service.") }
         let report = try await ServiceReport.load(context)
         let before = context.query["before"].flatMap { Int64($0) }
-        let audit = try await context.administration.audit(
-            of: nil, before: before, limit: serviceRowCount + 1, context.call)
+        let audit = try await context.admin.audit(of: nil, before: before, limit: serviceRowCount + 1, context.call)
         let changes = AdminPage(audit.items, limit: serviceRowCount) { String($0.revision) }
         let names = await context.names(of: changes.items.flatMap { [$0.note.actor, $0.note.target] })
         let after = context.query["after"].flatMap { TenantID($0) }
         let tenants = try await AdminPage<Tenant>.filled(to: serviceRowCount, after: after, id: \.id) {
-            try await context.administration.tenants(after: $0, limit: $1, context.call)
+            try await context.admin.tenants(after: $0, limit: $1, context.call)
         }
         var projects: [AdminPage<Project>] = []
         for tenant in tenants.items { projects.append(try await context.projects(of: tenant.id, limit: 10)) }
@@ -97,27 +98,27 @@ struct ServicePage: DashboardPage {
     }
 
     private func nodes(_ report: ServiceReport) -> HTML? {
-        if report.nodes.isEmpty { return nil }
-        let shardCount = Double(report.nodes.reduce(0) { $0 + $1.ownedCount })
-        let rows: [HTML] = report.nodes.map { node in
-            let badge: HTML? = node.state == "alive" ? nil : " <span class=\"badge bad\">\(node.state)</span>"
-            let place = [node.zone, node.version].filter { !$0.isEmpty }.joined(separator: ", ")
+        guard let cluster = report.cluster, !cluster.listed.isEmpty else { return nil }
+        let shardCount = Double(cluster.listed.reduce(0) { $0 + $1.shardCount(.owner) })
+        let rows: [HTML] = cluster.listed.map { node in
+            let badge: HTML? =
+                node.member.state == .alive ? nil : " <span class=\"badge bad\">\(node.member.state.rawValue)</span>"
+            let place = [node.member.zone, node.member.version].filter { !$0.isEmpty }.joined(separator: ", ")
             let action: HTML =
-                node.isDrained
-                ? button(
-                    "Bring back", to: "/service", [("do", "resume"), ("node", String(node.number))], kind: "quiet")
-                : "<a class=\"quiet\" href=\"#drain-\(String(node.number))\">Drain<span class=\"unseen\"> \(node.name)</span></a>"
+                cluster.isDrained(node)
+                ? button("Bring back", to: "/service", [("do", "resume"), ("node", node.numberText)], kind: "quiet")
+                : "<a class=\"quiet\" href=\"#drain-\(node.numberText)\">Drain<span class=\"unseen\"> \(node.name)</span></a>"
             return """
                 <tr><th scope="row"><strong>\(node.name)</strong>\(badge) <small>\(place)</small></th>\
-                <td class="extra">\(Charts.share(Double(node.ownedCount), of: max(1, shardCount)))<small>owns \(node.ownedCount), follows \(node.followedCount)</small></td>\
+                <td class="extra">\(Charts.share(Double(node.shardCount(.owner)), of: max(1, shardCount)))<small>owns \(node.shardCount(.owner)), follows \(node.shardCount(.follower))</small></td>\
                 <td class="act">\(action)</td></tr>
                 """
         }
-        let dialogs: [HTML] = report.nodes.filter { !$0.isDrained }.map { node in
+        let dialogs: [HTML] = cluster.listed.filter { !cluster.isDrained($0) }.map { node in
             """
-            <dialog id="drain-\(String(node.number))" class="dialog" aria-labelledby="drain-\(String(node.number))-title">
-              <form method="post" action="/service"><input type="hidden" name="do" value="drain"><input type="hidden" name="node" value="\(String(node.number))">
-                <h2 id="drain-\(String(node.number))-title">Drain \(node.name)?</h2>
+            <dialog id="drain-\(node.numberText)" class="dialog" aria-labelledby="drain-\(node.numberText)-title">
+              <form method="post" action="/service"><input type="hidden" name="do" value="drain"><input type="hidden" name="node" value="\(node.numberText)">
+                <h2 id="drain-\(node.numberText)-title">Drain \(node.name)?</h2>
                 <p>Its shards move to the other nodes, and players won’t notice. Then you can switch it off.</p>
                 <p class="acts"><button class="button first">Drain it</button> <a class="button" href="#main" data-close>Not now</a></p></form>
             </dialog>
@@ -155,7 +156,17 @@ struct ServicePage: DashboardPage {
             let action = context.form["do"],
             ["drain", "resume"].contains(action)
         else { throw AdminProblem.notFound }
-        try await context.administration.setDrained(action == "drain", node: node, context.call)
+        try await context.admin.setDrained(action == "drain", node: node, context.call)
         return .redirect(to: "/service")
+    }
+}
+
+extension NodeSight {
+    fileprivate var numberText: String { String(member.id.number) }
+    fileprivate var name: String { member.name.isEmpty ? member.title : member.name }
+
+    fileprivate func shardCount(_ role: ShardRole) -> Int {
+        guard case .success(let report)? = report else { return 0 }
+        return report.shards.count { $0.role == role }
     }
 }

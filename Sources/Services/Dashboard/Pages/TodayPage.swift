@@ -6,7 +6,6 @@ import HTTPTypes
 import HummingbirdCore
 import Invoices
 import Leaderboards
-import NodeCalls
 import PageParts
 import Sharding
 import UseCases
@@ -35,12 +34,12 @@ struct TodayPage: DashboardPage {
             return FirstScorePage(state: context.state, board: boards[0].id, key: key)
         }
         // Two weeks, and the two before.
-        let counts = try await context.administration.scoreCounts(
+        let counts = try await context.admin.scoreCounts(
             of: context.project, days: context.now.day - 27...context.now.day, context.call)
         let news = try await context.history?.latest(of: context.project.id.text, user: nil, limit: 100) ?? []
         let endpoints = context.project.settings.endpoints.isEmpty ? [] : try await EndpointSummary.all(context) ?? []
         let account = try await context.account()
-        let quota = try await context.administration.quota(of: context.project.tenant, context.call)
+        let quota = try await context.admin.quota(of: context.project.tenant, context.call)
         let checksScores = try await ReviewPage.hasReviewRules(context)
         return Self(
             state: context.state, boards: boards, isPartial: isPartial, counts: counts, news: news,

@@ -1,6 +1,4 @@
-import ControlPlane
 import Leaderboards
-import NodeCalls
 import PageParts
 import Sharding
 import TaskGroups

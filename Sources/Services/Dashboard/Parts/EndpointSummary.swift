@@ -18,7 +18,7 @@ struct EndpointSummary {
 
     /// The project's endpoints, or nil if the node keeps no history.
     static func all(_ context: RequestContext) async throws -> [Self]? {
-        let (administration, project) = (context.administration, context.project.id)
+        let (administration, project) = (context.admin, context.project.id)
         guard administration.hasWebhooks else { return nil }
         var all: [Self] = []
         for found in try await administration.endpoints(of: project, context.call) {

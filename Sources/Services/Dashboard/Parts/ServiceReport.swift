@@ -1,3 +1,4 @@
+import CommitLogs
 import HTTPConventions
 import NodeCalls
 import PageParts
@@ -6,8 +7,8 @@ import UseCases
 /// The health of this node and its cluster, worded for the operator.
 struct ServiceReport {
     var problems: [String] = []
-    /// Empty on a standalone node.
-    var nodes: [ClusterOverview.Node] = []
+    /// Nil on a standalone node.
+    var cluster: ClusterState?
     /// The consumers of each log, and their lag.
     var readers: [(log: String, reader: String, waiting: String)] = []
     var figures: [(name: String, value: String)] = []
@@ -15,11 +16,11 @@ struct ServiceReport {
     private static let anomalyCountMax = 5
 
     static func load(_ context: RequestContext) async throws -> Self {
-        let (administration, call) = (context.administration, context.call)
+        let (administration, call) = (context.admin, context.call)
         let readiness = await context.service.readiness()
         var report = Self(figures: [("State", readiness.text), ("Shards", "\(context.service.shardCount)")])
         if readiness != .ready { report.problems.append("This node is \(readiness.text).") }
-        if let cluster = try await administration.overview(call) { report.add(cluster) }
+        if administration.isClustered { report.add(try await administration.status(call)) }
         do {
             let (status, gaps) = try await administration.historyStatus(call)
             report.add(status, gapCount: gaps.count)
@@ -46,13 +47,16 @@ struct ServiceReport {
         if let count = status.waitingRecords { figures.append((lag, Words.count(Int(clamping: count), "record"))) }
     }
 
-    private mutating func add(_ cluster: ClusterOverview) {
-        problems += cluster.problems.map { $0.prefix(1).uppercased() + $0.dropFirst() + "." }
-        nodes = cluster.nodes
-        for log in cluster.logs {
-            if let fill = log.fill { figures.append(("Log \(log.name) is full to", "\(Int(fill * 100))%")) }
-            for (name, waiting) in log.readers {
-                readers.append((log.name, name, waiting.map { Words.count(Int(clamping: $0), "record") } ?? "unknown"))
+    private mutating func add(_ status: ClusterStatus) {
+        problems += status.problems.map { $0.prefix(1).uppercased() + $0.dropFirst() + "." }
+        cluster = status.state
+        for log in status.logGroups {
+            if let used = log.byteCount, let room = log.byteCountMax, room > 0 {
+                figures.append(("Log \(log.name) is full to", "\(Int(Double(used) / Double(room) * 100))%"))
+            }
+            for consumer in log.consumers {
+                let lag = consumer.unacknowledgedCount.map { Words.count(Int(clamping: $0), "record") }
+                readers.append((log.name, consumer.name, lag ?? "unknown"))
             }
         }
     }

@@ -1,3 +1,5 @@
+import JSON
+
 // Nodes, shards and logs, as the admin API describes them. Numbers of nodes are text, since they need 64 bits.
 
 struct ClusterStatus: Decodable, Sendable {
@@ -8,9 +10,9 @@ struct ClusterStatus: Decodable, Sendable {
     /// Number of shards by their state.
     var shards: [String: Int64]
     var logs: [LogGroup]
-    var consumers: [LogConsumer]
-    var quarantines: [ShardQuarantine]
-    var moves: [ShardMove]
+    var consumers: [JSONValue]
+    var quarantines: [JSONValue]
+    var moves: [JSONValue]
     var orders: [Order]
     var division: ShardDivision?
 }
@@ -44,29 +46,6 @@ struct LogGroup: Decodable, Sendable {
     var problem: String?
 }
 
-struct LogConsumer: Decodable, Sendable {
-    var name: String
-    var log: String
-    /// Nil: all.
-    var shards: [Int64]?
-    var unacknowledged: Int64?
-    var oldest: Int64?
-    var holdsCut: Bool
-}
-
-struct ShardQuarantine: Decodable, Sendable {
-    var shard: Int64
-    var reason: String?
-}
-
-struct ShardMove: Decodable, Sendable {
-    var shard: Int64
-    var from: String?
-    var to: String?
-    /// Only in the status of a cluster.
-    var state: String?
-}
-
 /// An order of an operator.
 struct Order: Decodable, Sendable {
     var kind: String
@@ -81,7 +60,7 @@ struct Order: Decodable, Sendable {
 /// The result of an order.
 struct OrderResult: Decodable, Sendable {
     var orders: [Answer<Order>]
-    var moves: [ShardMove]
+    var moves: [JSONValue]
 }
 
 struct Shard: Decodable, Sendable {
@@ -98,7 +77,7 @@ struct Shard: Decodable, Sendable {
     /// The rest is missing in lists.
     var leaderboards: Int64?
     var memoryBytes: Int64?
-    var views: [View]?
+    var views: [JSONValue]?
     var ordersKnown: Bool?
 
     struct Follower: Decodable, Sendable, Cell {
@@ -107,22 +86,6 @@ struct Shard: Decodable, Sendable {
         var lag: Int64?
 
         var cell: String { "\(node)(-\(lag.cell))" }
-    }
-
-    /// The shard as one node sees it.
-    struct View: Decodable, Sendable {
-        var node: String
-        var role: String?
-        var behind: Bool?
-        var epoch: Int64?
-        var number: Int64?
-        var position: Int64?
-        var hash: String?
-        var checkpoint: Int64?
-        var leaderboards: Int64?
-        var memoryBytes: Int64?
-        var problem: String?
-        var quarantine: String?
     }
 }
 
@@ -158,16 +121,8 @@ struct ShardLoss: Decodable, Sendable {
     var madeFrom: Int64?
     var lostFrom: Int64?
     var lostTo: Int64?
-    var ahead: [Witness]
+    var ahead: [JSONValue]
     var problems: [String]
-
-    struct Witness: Decodable, Sendable {
-        var seenIn: String
-        var node: String?
-        var generation: Int64?
-        var number: Int64?
-        var epoch: Int64?
-    }
 }
 
 struct LogInspection: Decodable, Sendable {
@@ -188,7 +143,7 @@ struct LogInspection: Decodable, Sendable {
 }
 
 struct ConsumerList: Decodable, Sendable {
-    var items: [Answer<LogConsumer>]
+    var items: [Answer<JSONValue>]
     var unanswered: [UnansweredLog]
 
     struct UnansweredLog: Decodable, Sendable {
@@ -198,7 +153,7 @@ struct ConsumerList: Decodable, Sendable {
 }
 
 struct RemovedConsumer: Decodable, Sendable {
-    var consumers: [LogConsumer]
+    var consumers: [JSONValue]
 }
 
 struct Checkpoints: Decodable, Sendable {

@@ -1,3 +1,5 @@
+import JSON
+
 /// A page of events. `next` is always there, to be asked with later.
 struct EventPage: Decodable, Sendable {
     var items: [Answer<Event>]
@@ -16,13 +18,5 @@ struct FeedStatus: Decodable, Sendable {
     var heldBytesMax: Int?
     var waitingRecords: Int64?
     var problem: String?
-    var gaps: [FeedGap]
-}
-
-struct FeedGap: Decodable, Sendable {
-    var shard: Int
-    var firstRecord: Int64
-    var lastRecord: Int64
-    var reason: String
-    var at: String
+    var gaps: [JSONValue]
 }

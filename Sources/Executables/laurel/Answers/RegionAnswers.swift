@@ -1,3 +1,5 @@
+import JSON
+
 // Regions, as the admin API describes them.
 
 struct RegionsStatus: Decodable, Sendable {
@@ -12,18 +14,10 @@ struct RegionsStatus: Decodable, Sendable {
     struct Homes: Decodable, Sendable {
         var `default`: String
         /// Single leaderboards, which come before the rules.
-        var moved: [HomeRule]?
+        var moved: [JSONValue]?
         /// In the order of the file: the first match decides.
-        var rules: [HomeRule]
+        var rules: [JSONValue]
     }
-}
-
-/// A rule for the home region of leaderboards.
-struct HomeRule: Decodable, Sendable {
-    var project: String
-    var leaderboard: String
-    /// Missing among the rules of one region.
-    var home: String?
 }
 
 struct Region: Decodable, Sendable {
@@ -38,8 +32,8 @@ struct Region: Decodable, Sendable {
     var mirror: Mirror?
     /// The rest is missing in lists.
     var defaultHome: Bool?
-    var rules: [HomeRule]?
-    var logs: [MirroredLog]?
+    var rules: [JSONValue]?
+    var logs: [JSONValue]?
 
     struct Gateway: Decodable, Sendable {
         var address: String
@@ -54,14 +48,6 @@ struct Region: Decodable, Sendable {
         var ageMs: Double?
 
         var cell: String { ageMs == nil ? state : "\(milliseconds(ageMs)) old" }
-    }
-
-    struct MirroredLog: Decodable, Sendable {
-        var group: Int64
-        var end: Int64?
-        var originEnd: Int64?
-        var behind: Int64?
-        var problem: String?
     }
 }
 

@@ -1,4 +1,5 @@
 import ArgumentParser
+import JSON
 
 /// The arguments of commands about one leaderboard, which print what the HTTP API answers.
 struct BoardOptions: ParsableArguments {
@@ -20,19 +21,12 @@ struct BoardOptions: ParsableArguments {
     /// Prints the elements of one member of an answer as a table.
     func show(_ list: String, of answer: JSONValue, _ names: String...) throws {
         if json { return try Output.json(answer) }
-        Output.say(Table(columns: names.map(Column.init(member:)), items: answer[list].elements).text)
+        Output.say(Table(columns: names.map(Column.init(member:)), items: answer[field: list].elements).text)
     }
 
     /// Prints members of an answer as lines.
     func show(_ answer: JSONValue, _ names: String...) throws {
         if json { return try Output.json(answer) }
         Output.say(Table.lines(of: answer, names.map(Column.init(member:))))
-    }
-}
-
-extension Column<JSONValue> {
-    /// A score with several columns is in `scores`.
-    init(member name: String) {
-        self.init(name) { name == "score" && $0[name] == .null ? $0["scores"] : $0[name] }
     }
 }

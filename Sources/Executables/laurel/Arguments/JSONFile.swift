@@ -1,5 +1,6 @@
 import Foundation
 import HostProcess
+import JSON
 
 /// Documents that people have written.
 enum JSONFile {

@@ -1,4 +1,5 @@
 import ArgumentParser
+import JSON
 
 /// Options of commands that may move shards.
 struct OrderOptions: ParsableArguments {
@@ -17,9 +18,9 @@ extension AdminOptions {
     /// Prints the shards that move, or would move.
     func show(moves answer: Answer<OrderResult>, names: NodeNames) throws {
         if json { return try Output.json(answer.document) }
-        let moves: [ShardMove] = answer.content.moves.map { names.named($0) }
+        let moves: [JSONValue] = answer.content.moves.map { names.named($0) }
         guard !moves.isEmpty else { return Output.say("Nothing moves.") }
-        let columns: [Column<ShardMove>] = [Column("shard", \.shard), Column("from", \.from), Column("to", \.to)]
+        let columns: [JSONColumn] = ["shard", "from", "to"]
         Output.say(Table(columns: columns, items: moves).text)
     }
 }

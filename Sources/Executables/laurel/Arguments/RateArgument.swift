@@ -1,4 +1,5 @@
 import ArgumentParser
+import JSON
 
 /// A rate as people type it: `100/s`, `50/10s:200`, `1000/m`; or `none`.
 struct RateArgument: ExpressibleByArgument {
@@ -17,7 +18,7 @@ struct RateArgument: ExpressibleByArgument {
             guard let number = Int64(parts[1]) else { return nil }
             burst = number
         }
-        value = .object(["requests": .integer(requests), "seconds": .integer(seconds), "burst": .integer(burst)])
+        value = ["requests": .integer(requests), "seconds": .integer(seconds), "burst": .integer(burst)]
     }
 
     private static func seconds(_ text: Substring) -> Int64? {
@@ -42,7 +43,4 @@ struct LimitArgument: ExpressibleByArgument {
             return nil
         }
     }
-
-    /// The text of a limit in tables. Nil: unlimited.
-    static func text(_ limit: Int64?) -> String { limit?.cell ?? "unlimited" }
 }

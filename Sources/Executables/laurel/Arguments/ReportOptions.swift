@@ -1,5 +1,6 @@
 import ArgumentParser
 import Foundation
+import JSON
 
 /// The days of a report.
 struct DayOptions: ParsableArguments {

@@ -1,3 +1,5 @@
+import JSON
+
 /// What has to change so that one definition becomes another.
 struct BoardDifference {
     struct Line: Hashable {
@@ -12,20 +14,24 @@ struct BoardDifference {
     ///   - old: as the node writes it, with all members
     ///   - new: the same
     init(from old: JSONValue, to new: JSONValue) {
-        columns(old["columns"].elements, new["columns"].elements)
-        compare("tie", old["tie"], new["tie"], isPossible: false)
-        compare("dimensions", old["dimensions"], new["dimensions"], isPossible: false)
-        windows(old["windows"].elements, new["windows"].elements)
+        columns(old[field: "columns"].elements, new[field: "columns"].elements)
+        compare("tie", old[field: "tie"], new[field: "tie"], isPossible: false)
+        compare("dimensions", old[field: "dimensions"], new[field: "dimensions"], isPossible: false)
+        windows(old[field: "windows"].elements, new[field: "windows"].elements)
         for name in ["idle_days", "seasons_kept"] {
-            compare("expire.\(name)", old["expire"][name], new["expire"][name], isPossible: true)
+            compare(
+                "expire.\(name)", old[field: "expire"][field: name], new[field: "expire"][field: name], isPossible: true
+            )
         }
-        tournament(old["tournament"], new["tournament"])
-        for name in ["builds", "rewards", "groups"] { compare(name, old[name], new[name], isPossible: true) }
+        tournament(old[field: "tournament"], new[field: "tournament"])
+        for name in ["builds", "rewards", "groups"] {
+            compare(name, old[field: name], new[field: name], isPossible: true)
+        }
     }
 
     /// Players stay in their cohorts, so these can't come, go or get another window.
     private mutating func tournament(_ old: JSONValue, _ new: JSONValue) {
-        let cohortWindows = [old, new].map { $0["cohort_size"] == .null ? JSONValue.null : $0["window"] }
+        let cohortWindows = [old, new].map { $0[field: "cohort_size"] == .null ? JSONValue.null : $0[field: "window"] }
         compare("tournament", old, new, isPossible: cohortWindows[0] == cohortWindows[1])
     }
 
@@ -35,31 +41,32 @@ struct BoardDifference {
     }
 
     private mutating func columns(_ old: [JSONValue], _ new: [JSONValue]) {
-        guard old.map(\.["name"]) == new.map(\.["name"]) else {
-            return compare("columns", .array(old.map(\.["name"])), .array(new.map(\.["name"])), isPossible: false)
+        guard old.map(\.[field: "name"]) == new.map(\.[field: "name"]) else {
+            return compare(
+                "columns", .array(old.map(\.[field: "name"])), .array(new.map(\.[field: "name"])), isPossible: false)
         }
         for (old, new) in zip(old, new) {
             for field in ["type", "order", "operator"] {
-                compare("\(old["name"].cell).\(field)", old[field], new[field], isPossible: false)
+                compare("\(old[field: "name"].cell).\(field)", old[field: field], new[field: field], isPossible: false)
             }
             for field in ["min", "max"] {
-                compare("\(old["name"].cell).\(field)", old[field], new[field], isPossible: true)
+                compare("\(old[field: "name"].cell).\(field)", old[field: field], new[field: field], isPossible: true)
             }
         }
     }
 
     private mutating func windows(_ old: [JSONValue], _ new: [JSONValue]) {
-        for window in old where !new.contains(where: { $0["name"] == window["name"] }) {
-            lines.append(Line(text: "window \(window["name"].cell): removed", isPossible: true))
+        for window in old where !new.contains(where: { $0[field: "name"] == window[field: "name"] }) {
+            lines.append(Line(text: "window \(window[field: "name"].cell): removed", isPossible: true))
         }
         for window in new {
-            let name = "window \(window["name"].cell)"
-            guard let before = old.first(where: { $0["name"] == window["name"] }) else {
+            let name = "window \(window[field: "name"].cell)"
+            guard let before = old.first(where: { $0[field: "name"] == window[field: "name"] }) else {
                 lines.append(Line(text: "\(name): new", isPossible: true))
                 continue
             }
-            let (from, to) = (before["snapshots"], window["snapshots"])
-            compare("\(name).grace", before["grace"], window["grace"], isPossible: true)
+            let (from, to) = (before[field: "snapshots"], window[field: "snapshots"])
+            compare("\(name).grace", before[field: "grace"], window[field: "grace"], isPossible: true)
             compare("\(name).snapshots", from, to, isPossible: (from == .null) == (to == .null))
             let free = ["grace", "snapshots"]
             compare(name, before.without(free), window.without(free), isPossible: false)

@@ -1,3 +1,5 @@
+import JSON
+
 /// The definitions of leaderboards, as they lie in a game's repository.
 struct BoardFile {
     struct Board {
@@ -12,17 +14,17 @@ struct BoardFile {
 
     /// - Parameter source: the file's name, for errors
     init(_ document: JSONValue, from source: String) throws {
-        guard case .object(let members) = document, case .array(let elements)? = members["leaderboards"] else {
+        guard case .array(let elements)? = document["leaderboards"] else {
             throw Failure(
                 .usage, "\(source) has no list of leaderboards. It should look like the output of laurel boards export."
             )
         }
-        if let other = members.keys.sorted().first(where: { $0 != "leaderboards" && $0 != "$schema" }) {
+        if let other = document.fields.keys.sorted().first(where: { $0 != "leaderboards" && $0 != "$schema" }) {
             throw Failure(.usage, "\(source) has the unknown member \(Output.printable(other)).")
         }
         boards = []
         for (index, element) in elements.enumerated() {
-            guard case .object(let members) = element, case .string(let id)? = members["id"] else {
+            guard case .string(let id)? = element["id"] else {
                 throw Failure(.usage, "\(source): leaderboards[\(index)] has no id.")
             }
             guard !boards.contains(where: { $0.id == id }) else {
@@ -32,7 +34,7 @@ struct BoardFile {
         }
     }
 
-    var json: JSONValue { .object(["leaderboards": .array(boards.map(\.definition))]) }
+    var json: JSONValue { ["leaderboards": .array(boards.map(\.definition))] }
 }
 
 /// A leaderboard as the node describes it.

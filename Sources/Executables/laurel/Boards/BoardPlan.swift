@@ -1,3 +1,5 @@
+import JSON
+
 /// What `laurel boards apply` does.
 struct BoardPlan {
     private struct Step {
@@ -54,7 +56,7 @@ struct BoardPlan {
                 }
                 // Null restores the default, which nothing else can say.
                 let patch = ["expire", "builds", "tournament", "rewards", "groups"].reduce(step.definition) {
-                    $0.setting($1, to: $0[$1])
+                    $0.setting($1, to: $0[field: $1])
                 }
                 try await client.change(step.id, patch, version: current.content.version)
             } catch let failure as Failure {

@@ -1,5 +1,6 @@
 import AsyncHTTPClient
 import Foundation
+import JSON
 import NIOCore
 import NIOHTTP1
 import NIOSSL
@@ -73,8 +74,18 @@ struct AdminClient {
             guard (try? JSONDecoder().decode(JSONValue.self, from: bytes)) != nil else {
                 throw failure(status: status, bytes)
             }
-            throw Failure(.unavailable, "\(address) gives a response that this version of laurel can't read: \(error)")
+            throw unreadable("\(error)")
         }
+    }
+
+    /// Rejects a document of another kind, which would be printed as a record without values.
+    func checked(_ answer: Answer<JSONValue>, has field: String) throws -> Answer<JSONValue> {
+        guard answer.document[field] != nil else { throw unreadable("it has no \(field).") }
+        return answer
+    }
+
+    private func unreadable(_ reason: String) -> Failure {
+        Failure(.unavailable, "\(address) gives a response that this version of laurel can't read: \(reason)")
     }
 
     /// The bytes of a document of any type.

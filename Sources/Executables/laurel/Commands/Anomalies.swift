@@ -1,13 +1,11 @@
 import ArgumentParser
+import JSON
 
 struct Anomalies: ParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Unusual behaviour of keys, projects and leaderboards.", subcommands: [List.self])
 
-    private static let columns: [Column<Anomaly>] = [
-        Column("at", \.at), Column("project", \.project), Column("key", \.key), Column("leaderboard", \.leaderboard),
-        Column("kind", \.kind), Column("explanation", \.explanation),
-    ]
+    private static let columns: [JSONColumn] = ["at", "project", "key", "leaderboard", "kind", "explanation"]
 
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(abstract: "List anomalies, the newest first.")
@@ -21,11 +19,8 @@ struct Anomalies: ParsableCommand {
             guard project == nil || tenant == nil else {
                 throw Failure(.usage, "A project has only one tenant: use either --project or --tenant.")
             }
-            try await options.run {
-                let path = project.map { "projects/\(escaped($0))/anomalies" } ?? "anomalies"
-                try options.show(
-                    await $0.list(path, query: [("tenant", tenant)], countMax: limit), as: Anomalies.columns)
-            }
+            let path = project.map { "projects/\(escaped($0))/anomalies" } ?? "anomalies"
+            try await options.list(path, query: [("tenant", tenant)], countMax: limit, show: columns)
         }
     }
 }

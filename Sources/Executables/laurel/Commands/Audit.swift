@@ -1,12 +1,10 @@
 import ArgumentParser
+import JSON
 
 struct Audit: ParsableCommand {
     static let configuration = CommandConfiguration(abstract: "Who changed what.", subcommands: [List.self])
 
-    private static let columns: [Column<AuditEntry>] = [
-        Column("at", \.at), Column("actor", \.actor), Column("action", \.action), Column("target", \.target),
-        Column("tenant", \.tenant), Column("detail", \.detail),
-    ]
+    private static let columns: [JSONColumn] = ["at", "actor", "action", "target", "tenant", "detail"]
 
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(abstract: "List changes, the newest first.")
@@ -16,10 +14,7 @@ struct Audit: ParsableCommand {
 
         func run() async throws {
             guard limit > 0 else { throw Failure(.usage, "--limit takes a number of at least 1.") }
-            try await options.run {
-                try options.show(
-                    await $0.list("audit", query: [("tenant", tenant)], countMax: limit), as: Audit.columns)
-            }
+            try await options.list("audit", query: [("tenant", tenant)], countMax: limit, show: columns)
         }
     }
 }

@@ -1,4 +1,5 @@
 import ArgumentParser
+import JSON
 
 struct Budgets: ParsableCommand {
     static let configuration = CommandConfiguration(

@@ -1,4 +1,5 @@
 import ArgumentParser
+import JSON
 
 struct Cluster: ParsableCommand {
     static let configuration = CommandConfiguration(
@@ -57,7 +58,7 @@ struct Cluster: ParsableCommand {
         if let division = status.division { parts.append(division.text) }
         // The table of nodes has their numbers.
         let names = NodeNames(status.nodes)
-        let moves: [ShardMove] = status.moves.map { names.named($0) }
+        let moves: [JSONValue] = status.moves.map { names.named($0) }
         if !moves.isEmpty { parts.append("Under way\n" + text(of: moves)) }
         // Accepted losses are kept forever and need no attention.
         let orders: [Order] = status.orders.filter { $0.kind != "loss" }.map { names.named($0) }
@@ -66,7 +67,7 @@ struct Cluster: ParsableCommand {
     }
 
     /// A new node starts a hundred moves, which would push the verdict off the screen.
-    private static func text(of moves: [ShardMove]) -> String {
+    private static func text(of moves: [JSONValue]) -> String {
         let shown = Output.isTerminal ? Array(moves.prefix(8)) : moves
         let table = Table(columns: moveColumns, items: shown).text
         return shown.count == moves.count ? table : "\(table)\nand \(moves.count - shown.count) more"
@@ -89,12 +90,8 @@ struct Cluster: ParsableCommand {
         },
         Column("replicas") { "\($0.replicasCurrent) of \($0.replicas) current" }, Column("problem", \.problem),
     ]
-    private static let quarantineColumns: [Column<ShardQuarantine>] = [
-        Column("shard", \.shard), Column("reason", \.reason),
-    ]
-    private static let moveColumns: [Column<ShardMove>] = [
-        Column("shard", \.shard), Column("from", \.from), Column("to", \.to), Column("state", \.state),
-    ]
+    private static let quarantineColumns: [JSONColumn] = ["shard", "reason"]
+    private static let moveColumns: [JSONColumn] = ["shard", "from", "to", "state"]
     private static let orderColumns: [Column<Order>] = [
         Column("kind", \.kind), Column("shard", \.shard), Column("node", \.node), Column("state", \.state),
         Column("by", \.by), Column("at", \.at), Column("reason", \.reason),

@@ -1,4 +1,5 @@
 import ArgumentParser
+import JSON
 
 struct Dashboard: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -9,7 +10,7 @@ struct Dashboard: AsyncParsableCommand {
     func run() async throws {
         try await options.run { client in
             let link = client.address + (try await client.signInPath())
-            try options.json ? Output.json(.object(["url": .string(link)])) : Output.say(link)
+            try options.json ? Output.json(["url": .string(link)]) : Output.say(link)
         }
     }
 }

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Foundation
+import JSON
 
 struct Feed: ParsableCommand {
     static let configuration = CommandConfiguration(
@@ -51,7 +52,8 @@ struct Feed: ParsableCommand {
             var data = event.content.data
             let about = ["leaderboard", "user"].compactMap { data.removeValue(forKey: $0)?.cell }
             let words =
-                [event.content.timestamp, event.content.type] + about + (data.isEmpty ? [] : [try text(.object(data))])
+                [event.content.timestamp, event.content.type] + about
+                + (data.isEmpty ? [] : [try text(JSONValue(fields: data))])
             return Output.printable(words.joined(separator: "  "))
         }
     }
@@ -80,10 +82,7 @@ struct Feed: ParsableCommand {
                 ]
                 Output.say(Table.lines(of: status.content, fields))
                 guard !status.content.gaps.isEmpty else { return }
-                let columns: [Column<FeedGap>] = [
-                    Column("shard", \.shard), Column("first_record", \.firstRecord),
-                    Column("last_record", \.lastRecord), Column("reason", \.reason), Column("at", \.at),
-                ]
+                let columns: [JSONColumn] = ["shard", "first_record", "last_record", "reason", "at"]
                 Output.say(Table(columns: columns, items: status.content.gaps).text)
             }
         }

@@ -1,4 +1,5 @@
 import ArgumentParser
+import JSON
 
 struct Filter: ParsableCommand {
     static let configuration = CommandConfiguration(
@@ -14,14 +15,16 @@ struct Filter: ParsableCommand {
         func run() async throws {
             try await options.run {
                 let filter: Answer<RequestFilter> = try await $0.send(.get, "projects/\(escaped(project))/filter")
-                let rules = filter.content.rules.filter { !met || $0.content.reported + $0.content.refused > 0 }
+                let rules = filter.content.rules.filter {
+                    !met || $0["reported"] != .integer(0) || $0["refused"] != .integer(0)
+                }
                 if options.json {
                     return try Output.json(
-                        filter.document.setting("rules", to: .array(rules.map(\.document))))
+                        filter.document.setting("rules", to: .array(rules)))
                 }
                 Output.say(Table.lines(of: filter.content, Filter.fields))
                 Output.say("")
-                Output.say(Table(columns: Filter.columns, items: rules.map(\.content)).text)
+                Output.say(Table(columns: Filter.columns, items: rules).text)
             }
         }
     }
@@ -29,8 +32,5 @@ struct Filter: ParsableCommand {
     private static let fields: [Column<RequestFilter>] = [
         Column("project", \.project), Column("mode", \.mode), Column("threshold", \.threshold),
     ]
-    private static let columns: [Column<RequestFilter.Rule>] = [
-        Column("id", \.id), Column("score", \.score), Column("enabled", \.enabled), Column("reported", \.reported),
-        Column("refused", \.refused), Column("title", \.title),
-    ]
+    private static let columns: [JSONColumn] = ["id", "score", "enabled", "reported", "refused", "title"]
 }

@@ -1,20 +1,17 @@
 import ArgumentParser
+import JSON
 
 struct Keys: ParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Keys of a project: list, create, show, change, rotate, revoke.",
         subcommands: [List.self, Create.self, Show.self, Change.self, Rotate.self, Revoke.self])
 
-    static let columns: [Column<Key>] = [
-        Column("id", \.id), Column("name", \.name), Column("hint", \.hint), Column("status", \.status),
-        Column("scopes", \.scopes), Column("expires_at", \.expiresAt), Column("last_used_at", \.lastUsedAt),
-    ]
-    static let fields: [Column<Key>] = [
-        Column("id", \.id), Column("project", \.project), Column("name", \.name), Column("hint", \.hint),
-        Column("status", \.status), Column("scopes", \.scopes),
-        Column("leaderboards") { $0.leaderboards?.cell ?? "all" }, Column("rate", \.rate),
-        Column("created_at", \.createdAt), Column("expires_at", \.expiresAt), Column("revoked_at", \.revokedAt),
-        Column("replaced_by", \.replacedBy), Column("last_used_at", \.lastUsedAt), Column("version", \.version),
+    static let columns: [JSONColumn] = ["id", "name", "hint", "status", "scopes", "expires_at", "last_used_at"]
+    static let fields: [JSONColumn] = [
+        "id", "project", "name", "hint", "status", "scopes",
+        Column("leaderboards") { $0[field: "leaderboards"].cell(ifNull: "all") },
+        Column("rate") { $0[field: "rate"].rateCell }, "created_at", "expires_at", "revoked_at", "replaced_by",
+        "last_used_at", "version",
     ]
 
     struct List: AsyncParsableCommand {
@@ -25,10 +22,7 @@ struct Keys: ParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run {
-                try options.show(
-                    await $0.list("projects/\(escaped(project))/keys", query: list.query), as: Keys.columns)
-            }
+            try await options.list("projects/\(escaped(project))/keys", query: list.query, show: columns)
         }
     }
 
@@ -54,7 +48,7 @@ struct Keys: ParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run { try options.show(await $0.send(.get, "keys/\(escaped(key))"), as: Keys.fields) }
+            try await options.send(.get, "keys/\(escaped(key))", show: fields)
         }
     }
 
@@ -69,12 +63,8 @@ struct Keys: ParsableCommand {
         func run() async throws {
             var body = grant.body
             if let name { body = body.setting("name", to: .string(name)) }
-            guard body != .object([:]) else { throw Failure.nothingToChange }
-            try await options.run { [body] in
-                try options.show(
-                    await $0.send(.patch, "keys/\(escaped(key))", body: body, version: change.ifVersion),
-                    as: Keys.fields)
-            }
+            guard body != [:] else { throw Failure.nothingToChange }
+            try await options.send(.patch, "keys/\(escaped(key))", body: body, version: change.ifVersion, show: fields)
         }
     }
 
@@ -104,10 +94,7 @@ struct Keys: ParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run {
-                try options.show(
-                    await $0.send(.post, "keys/\(escaped(key))/revoke", version: change.ifVersion), as: Keys.fields)
-            }
+            try await options.send(.post, "keys/\(escaped(key))/revoke", version: change.ifVersion, show: fields)
         }
     }
 }
@@ -130,7 +117,7 @@ struct GrantOptions: ParsableArguments {
             (
                 "leaderboards",
                 leaderboards.isEmpty
-                    ? nil : leaderboards == ["all"] ? .null : .array(leaderboards.map(JSONValue.string))
+                    ? nil : leaderboards == ["all"] ? .null : .strings(leaderboards)
             ), ("rate", rate?.value), ("expires_at", expires.map { $0 == "never" ? .null : .string($0) }))
     }
 }
@@ -140,7 +127,7 @@ struct FreshKeyOptions: ParsableArguments {
     @Option(help: "Write the key to this new file, readable only by its owner, instead of printing it.")
     var keyFile: String?
 
-    func make(_ options: AdminOptions, _ send: (AdminClient) async throws -> Answer<Key>) async throws {
-        try await options.make("key", \.key, file: keyFile, fields: Keys.fields, send)
+    func make(_ options: AdminOptions, _ send: (AdminClient) async throws -> Answer<JSONValue>) async throws {
+        try await options.make("key", file: keyFile, fields: Keys.fields, send)
     }
 }

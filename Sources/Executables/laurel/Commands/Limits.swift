@@ -1,4 +1,5 @@
 import ArgumentParser
+import JSON
 
 struct Limits: ParsableCommand {
     static let configuration = CommandConfiguration(
@@ -30,7 +31,7 @@ struct Limits: ParsableCommand {
             let body = JSONValue.members(
                 ("rate", rate?.value), ("key_rate", keyRate?.value), ("user_rate", userRate?.value),
                 ("address_rate", addressRate?.value))
-            guard body != .object([:]) else { throw Failure.nothingToChange }
+            guard body != [:] else { throw Failure.nothingToChange }
             try await options.run {
                 let _: Answer<ProjectSettings> = try await $0.send(
                     .patch, "projects/\(escaped(project))/settings", body: body, version: change.ifVersion)
@@ -58,10 +59,15 @@ struct Limits: ParsableCommand {
 
     private static func rows(_ limits: ProjectLimits) -> [Row] {
         let plan = "plan \(limits.plan)"
-        return Quota.limits.map { name, limit in
+        let quotas = Plans.limits.map {
             Row(
-                limit: name, owner: plan, value: LimitArgument.text(limit(limits.quota)), used: limits.use[name].cell)
-        } + [Row(limit: "rate", owner: plan, value: limits.quota.rate.cell, used: "-")]
-            + limits.rates.all.map { Row(limit: $0.name, owner: "project", value: $0.rate.cell, used: "-") }
+                limit: $0, owner: plan, value: limits.quota[field: $0].cell(ifNull: "unlimited"),
+                used: limits.use[$0].cell)
+        }
+        let own = rates.map { Row(limit: $0, owner: "project", value: limits.rates[field: $0].rateCell, used: "-") }
+        return quotas + [Row(limit: "rate", owner: plan, value: limits.quota[field: "rate"].rateCell, used: "-")] + own
     }
+
+    /// The project settings that are rate limits.
+    static let rates = ["rate", "key_rate", "user_rate", "address_rate"]
 }

@@ -1,4 +1,5 @@
 import ArgumentParser
+import JSON
 
 struct Log: ParsableCommand {
     static let configuration = CommandConfiguration(
@@ -20,10 +21,10 @@ struct Log: ParsableCommand {
                 let (records, problems) = try await read(client)
                 if options.json {
                     try Output.json(
-                        .object([
+                        [
                             "items": .array(records.map(\.document)),
-                            "problems": .array(problems.map(JSONValue.string)),
-                        ]))
+                            "problems": .strings(problems),
+                        ])
                 } else {
                     let names = await naming.nodeNames(from: client, options)
                     Output.say(Table(columns: Log.columns, items: records.map { names.named($0.content) }).text)

@@ -1,4 +1,5 @@
 import ArgumentParser
+import JSON
 
 extension Log {
     struct Consumers: ParsableCommand {
@@ -6,10 +7,10 @@ extension Log {
             abstract: "Consumers for which a cluster's log keeps its records.",
             subcommands: [List.self, Remove.self], defaultSubcommand: List.self)
 
-        static let columns: [Column<LogConsumer>] = [
-            Column("consumer", \.name), Column("log", \.log),
-            Column("shards") { $0.shards.map { $0.isEmpty ? "all" : $0.cell } ?? "all" },
-            Column("unacknowledged", \.unacknowledged), Column("oldest", \.oldest), Column("holds_cut", \.holdsCut),
+        static let columns: [JSONColumn] = [
+            Column("consumer") { $0["name"] }, "log",
+            Column("shards") { $0[field: "shards"].elements.isEmpty ? "all" : $0["shards"].cell }, "unacknowledged",
+            "oldest", "holds_cut",
         ]
 
         struct List: AsyncParsableCommand {

@@ -1,4 +1,5 @@
 import ArgumentParser
+import JSON
 
 /// `laurel members token`: the tokens with which members use the admin API.
 struct MemberTokens: ParsableCommand {
@@ -6,15 +7,10 @@ struct MemberTokens: ParsableCommand {
         commandName: "token", abstract: "Tokens of members: list, create, show, rotate, revoke.",
         subcommands: [List.self, Create.self, Show.self, Rotate.self, Revoke.self])
 
-    private static let common: [Column<MemberToken>] = [
-        Column("name", \.name), Column("hint", \.hint), Column("status", \.status), Column("created_at", \.createdAt),
-        Column("expires_at", \.expiresAt),
+    static let columns: [JSONColumn] = ["id", "name", "hint", "status", "created_at", "expires_at"]
+    static let fields: [JSONColumn] = [
+        "id", "member", "name", "hint", "status", "created_at", "expires_at", "revoked_at", "replaced_by", "version",
     ]
-    static let columns = [Column("id", \.id)] + common
-    static let fields =
-        [Column("id", \.id), Column("member", \.member)] + common + [
-            Column("revoked_at", \.revokedAt), Column("replaced_by", \.replacedBy), Column("version", \.version),
-        ]
 
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
@@ -24,10 +20,7 @@ struct MemberTokens: ParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run {
-                try options.show(
-                    await $0.list("members/\(escaped(member))/tokens", query: list.query), as: MemberTokens.columns)
-            }
+            try await options.list("members/\(escaped(member))/tokens", query: list.query, show: columns)
         }
     }
 
@@ -53,9 +46,7 @@ struct MemberTokens: ParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run {
-                try options.show(await $0.send(.get, "tokens/\(escaped(id))"), as: MemberTokens.fields)
-            }
+            try await options.send(.get, "tokens/\(escaped(id))", show: fields)
         }
     }
 
@@ -85,11 +76,7 @@ struct MemberTokens: ParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run {
-                try options.show(
-                    await $0.send(.post, "tokens/\(escaped(id))/revoke", version: change.ifVersion),
-                    as: MemberTokens.fields)
-            }
+            try await options.send(.post, "tokens/\(escaped(id))/revoke", version: change.ifVersion, show: fields)
         }
     }
 }
@@ -99,7 +86,7 @@ struct FreshTokenOptions: ParsableArguments {
     @Option(help: "Write the token to this new file, readable only by its owner, instead of printing it.")
     var tokenFile: String?
 
-    func make(_ options: AdminOptions, _ send: (AdminClient) async throws -> Answer<MemberToken>) async throws {
-        try await options.make("token", \.token, file: tokenFile, fields: MemberTokens.fields, send)
+    func make(_ options: AdminOptions, _ send: (AdminClient) async throws -> Answer<JSONValue>) async throws {
+        try await options.make("token", file: tokenFile, fields: MemberTokens.fields, send)
     }
 }

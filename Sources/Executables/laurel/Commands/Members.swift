@@ -1,16 +1,13 @@
 import ArgumentParser
+import JSON
 
 struct Members: ParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Members of a tenant, who can administer it: list, add, show, set-role, remove, token.",
         subcommands: [List.self, Add.self, Show.self, SetRole.self, Remove.self, MemberTokens.self])
 
-    private static let common: [Column<Member>] = [
-        Column("email", \.email), Column("role", \.role), Column("status", \.status),
-        Column("created_at", \.createdAt),
-    ]
-    static let columns = [Column("id", \.id)] + common
-    static let fields = [Column("id", \.id), Column("tenant", \.tenant)] + common + [Column("version", \.version)]
+    static let columns: [JSONColumn] = ["id", "email", "role", "status", "created_at"]
+    static let fields: [JSONColumn] = ["id", "tenant", "email", "role", "status", "created_at", "version"]
 
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(abstract: "List the members of a tenant.")
@@ -19,10 +16,7 @@ struct Members: ParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run {
-                try options.show(
-                    await $0.list("tenants/\(escaped(tenant))/members", query: list.query), as: Members.columns)
-            }
+            try await options.list("tenants/\(escaped(tenant))/members", query: list.query, show: columns)
         }
     }
 
@@ -35,11 +29,8 @@ struct Members: ParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run {
-                let body = JSONValue.members(("email", .string(email)), ("role", .string(role)))
-                try options.show(
-                    await $0.send(.post, "tenants/\(escaped(tenant))/members", body: body), as: Members.fields)
-            }
+            let body = JSONValue.members(("email", .string(email)), ("role", .string(role)))
+            try await options.send(.post, "tenants/\(escaped(tenant))/members", body: body, show: fields)
         }
     }
 
@@ -49,9 +40,7 @@ struct Members: ParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run {
-                try options.show(await $0.send(.get, "members/\(escaped(member))"), as: Members.fields)
-            }
+            try await options.send(.get, "members/\(escaped(member))", show: fields)
         }
     }
 
@@ -63,13 +52,9 @@ struct Members: ParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run {
-                try options.show(
-                    await $0.send(
-                        .patch, "members/\(escaped(member))", body: .members(("role", .string(role))),
-                        version: change.ifVersion),
-                    as: Members.fields)
-            }
+            try await options.send(
+                .patch, "members/\(escaped(member))", body: .members(("role", .string(role))),
+                version: change.ifVersion, show: fields)
         }
     }
 
@@ -81,10 +66,7 @@ struct Members: ParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run {
-                try options.show(
-                    await $0.send(.delete, "members/\(escaped(member))", version: change.ifVersion), as: Members.fields)
-            }
+            try await options.send(.delete, "members/\(escaped(member))", version: change.ifVersion, show: fields)
         }
     }
 }

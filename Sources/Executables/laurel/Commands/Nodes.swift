@@ -1,4 +1,5 @@
 import ArgumentParser
+import JSON
 
 struct Nodes: ParsableCommand {
     static let configuration = CommandConfiguration(
@@ -80,12 +81,7 @@ struct Nodes: ParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run { client in
-                let answer: Answer<OrderResult> = try await client.send(
-                    .post, "nodes/\(escaped(node))/resume", body: order.body)
-                let names = await naming.nodeNames(from: client, options)
-                try options.show(moves: answer, names: names)
-            }
+            try await options.send(.post, "nodes/\(escaped(node))/resume", body: order.body, showMoves: naming)
         }
     }
 
@@ -102,14 +98,9 @@ struct Nodes: ParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run { client in
-                let body = JSONValue.members(
-                    ("force", force ? .boolean(true) : nil), ("dry_run", order.dryRun ? .boolean(true) : nil))
-                let answer: Answer<OrderResult> = try await client.send(
-                    .post, "nodes/\(escaped(node))/remove", body: body)
-                let names = await naming.nodeNames(from: client, options)
-                try options.show(moves: answer, names: names)
-            }
+            let body = JSONValue.members(
+                ("force", force ? .boolean(true) : nil), ("dry_run", order.dryRun ? .boolean(true) : nil))
+            try await options.send(.post, "nodes/\(escaped(node))/remove", body: body, showMoves: naming)
         }
     }
 }

@@ -1,4 +1,5 @@
 import ArgumentParser
+import JSON
 
 struct OwnToken: ParsableCommand {
     static let configuration = CommandConfiguration(
@@ -8,6 +9,6 @@ struct OwnToken: ParsableCommand {
 
     func run() throws {
         let token = try options.bearerToken()
-        try options.json ? Output.json(.object(["token": .string(token)])) : Output.say(token)
+        try options.json ? Output.json(["token": .string(token)]) : Output.say(token)
     }
 }

@@ -1,15 +1,21 @@
 import ArgumentParser
+import JSON
 
 struct Plans: ParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Plans, which limit tenants: list, create, show, set.",
         subcommands: [List.self, Create.self, Show.self, Set.self])
 
-    static let columns: [Column<Plan>] =
-        [Column("id", \.id), Column("name", \.name)]
-        + Quota.limits.map { name, limit in Column(name) { LimitArgument.text(limit($0.quota)) } }
-        + [Column("rate", \.quota.rate)]
-    static let fields = columns + [Column("soft", \.quota.soft), Column("version", \.version)]
+    /// All limits but the rate, by the names of their metrics.
+    static let limits = [
+        "requests_per_month", "leaderboards", "entries", "stored_bytes", "streams", "projects", "keys",
+    ]
+    private static let limitColumns = limits.map { name in
+        JSONColumn(name) { $0[field: "quota"][field: name].cell(ifNull: "unlimited") }
+    }
+    private static let rate = JSONColumn("rate") { $0[field: "quota"][field: "rate"].rateCell }
+    static let columns: [JSONColumn] = ["id", "name"] + limitColumns + [rate]
+    static let fields: [JSONColumn] = columns + [JSONColumn("soft") { $0[field: "quota"]["soft"] }, "version"]
 
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(abstract: "List all plans.")
@@ -17,7 +23,7 @@ struct Plans: ParsableCommand {
 
         func run() async throws {
             try await options.run {
-                let plans: Answer<Page<Plan>> = try await $0.send(.get, "plans")
+                let plans: Answer<Page<JSONValue>> = try await $0.send(.get, "plans")
                 try options.show(plans.content.items, as: Plans.columns)
             }
         }
@@ -32,10 +38,8 @@ struct Plans: ParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run {
-                let body = JSONValue.members(("id", .string(plan)), ("name", .string(name)), ("quota", quota.body))
-                try options.show(await $0.send(.post, "plans", body: body), as: Plans.fields)
-            }
+            let body = JSONValue.members(("id", .string(plan)), ("name", .string(name)), ("quota", quota.body))
+            try await options.send(.post, "plans", body: body, show: fields)
         }
     }
 
@@ -45,7 +49,7 @@ struct Plans: ParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run { try options.show(await $0.send(.get, "plans/\(escaped(plan))"), as: Plans.fields) }
+            try await options.send(.get, "plans/\(escaped(plan))", show: fields)
         }
     }
 
@@ -59,13 +63,10 @@ struct Plans: ParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            guard name != nil || quota.body != .object([:]) else { throw Failure.nothingToChange }
-            try await options.run {
-                let body = JSONValue.members(("name", name.map(JSONValue.string)), ("quota", quota.body))
-                try options.show(
-                    await $0.send(.patch, "plans/\(escaped(plan))", body: body, version: change.ifVersion),
-                    as: Plans.fields)
-            }
+            guard name != nil || quota.body != [:] else { throw Failure.nothingToChange }
+            let body = JSONValue.members(("name", name.map(JSONValue.string)), ("quota", quota.body))
+            try await options.send(
+                .patch, "plans/\(escaped(plan))", body: body, version: change.ifVersion, show: fields)
         }
     }
 }

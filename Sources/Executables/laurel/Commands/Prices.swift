@@ -1,4 +1,5 @@
 import ArgumentParser
+import JSON
 
 struct Prices: ParsableCommand {
     static let configuration = CommandConfiguration(

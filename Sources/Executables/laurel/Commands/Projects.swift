@@ -1,15 +1,13 @@
 import ArgumentParser
+import JSON
 
 struct Projects: ParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Projects, the environments of a tenant: list, create, show, rename, delete.",
         subcommands: [List.self, Create.self, Show.self, Rename.self, Delete.self])
 
-    static let columns: [Column<Project>] = [
-        Column("id", \.id), Column("tenant", \.tenant), Column("name", \.name), Column("environment", \.environment),
-        Column("status", \.status), Column("created_at", \.createdAt),
-    ]
-    static let fields = columns + [Column("version", \.version)]
+    static let columns: [JSONColumn] = ["id", "tenant", "name", "environment", "status", "created_at"]
+    static let fields: [JSONColumn] = columns + ["version"]
 
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(abstract: "List the projects of a tenant, or of all.")
@@ -18,10 +16,7 @@ struct Projects: ParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run {
-                try options.show(
-                    await $0.list("projects", query: list.query + [("tenant", tenant)]), as: Projects.columns)
-            }
+            try await options.list("projects", query: list.query + [("tenant", tenant)], show: columns)
         }
     }
 
@@ -39,13 +34,10 @@ struct Projects: ParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run {
-                let body = JSONValue.members(
-                    ("name", .string(name)), ("id", id.map(JSONValue.string)),
-                    ("environment", environment.map(JSONValue.string)))
-                try options.show(
-                    await $0.send(.post, "tenants/\(escaped(tenant))/projects", body: body), as: Projects.fields)
-            }
+            let body = JSONValue.members(
+                ("name", .string(name)), ("id", id.map(JSONValue.string)),
+                ("environment", environment.map(JSONValue.string)))
+            try await options.send(.post, "tenants/\(escaped(tenant))/projects", body: body, show: fields)
         }
     }
 
@@ -55,9 +47,7 @@ struct Projects: ParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run {
-                try options.show(await $0.send(.get, "projects/\(escaped(project))"), as: Projects.fields)
-            }
+            try await options.send(.get, "projects/\(escaped(project))", show: fields)
         }
     }
 
@@ -69,13 +59,9 @@ struct Projects: ParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run {
-                try options.show(
-                    await $0.send(
-                        .patch, "projects/\(escaped(project))", body: .members(("name", .string(name))),
-                        version: change.ifVersion),
-                    as: Projects.fields)
-            }
+            try await options.send(
+                .patch, "projects/\(escaped(project))", body: .members(("name", .string(name))),
+                version: change.ifVersion, show: fields)
         }
     }
 
@@ -88,11 +74,7 @@ struct Projects: ParsableCommand {
 
         func run() async throws {
             try confirmation.check("This deletes project \(project).")
-            try await options.run {
-                try options.show(
-                    await $0.send(.delete, "projects/\(escaped(project))", version: change.ifVersion),
-                    as: Projects.fields)
-            }
+            try await options.send(.delete, "projects/\(escaped(project))", version: change.ifVersion, show: fields)
         }
     }
 }

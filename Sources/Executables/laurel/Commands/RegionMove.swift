@@ -1,4 +1,5 @@
 import ArgumentParser
+import JSON
 
 extension Regions {
     struct Move: AsyncParsableCommand {

@@ -1,4 +1,5 @@
 import ArgumentParser
+import JSON
 
 struct Regions: ParsableCommand {
     static let configuration = CommandConfiguration(
@@ -66,14 +67,13 @@ struct Regions: ParsableCommand {
         var head =
             "Region \(status.region), epoch \(status.epoch): " + (status.healthy ? "all is well" : "look at this")
         for problem in status.problems { head += "\n  \(Output.printable(problem))" }
-        let last = HomeRule(project: "*", leaderboard: "*", home: status.homes.default)
+        let last: JSONValue = [
+            "project": .string("*"), "leaderboard": .string("*"), "home": .string(status.homes.default),
+        ]
+        let rules = (status.homes.moved ?? []) + status.homes.rules + [last]
         return [
             head, Table(columns: columns, items: status.items.map(\.content)).text,
-            "Homes\n"
-                + Table(
-                    columns: ruleColumns + [Column("home", \.home)],
-                    items: (status.homes.moved ?? []) + status.homes.rules + [last]
-                ).text,
+            "Homes\n" + Table(columns: ruleColumns + ["home"], items: rules).text,
         ].joined(separator: "\n\n")
     }
 
@@ -93,15 +93,10 @@ struct Regions: ParsableCommand {
         return parts.joined(separator: "\n\n")
     }
 
-    private static let ruleColumns: [Column<HomeRule>] = [
-        Column("project", \.project), Column("leaderboard", \.leaderboard),
-    ]
+    private static let ruleColumns: [JSONColumn] = ["project", "leaderboard"]
     private static let gatewayColumns: [Column<Region.Gateway>] = [
         Column("address", \.address), Column("latency") { milliseconds($0.latencyMs) }, Column("failures", \.failures),
         Column("chosen", \.chosen), Column("epoch", \.epoch),
     ]
-    private static let logColumns: [Column<Region.MirroredLog>] = [
-        Column("group", \.group), Column("end", \.end), Column("origin_end", \.originEnd), Column("behind", \.behind),
-        Column("problem", \.problem),
-    ]
+    private static let logColumns: [JSONColumn] = ["group", "end", "origin_end", "behind", "problem"]
 }

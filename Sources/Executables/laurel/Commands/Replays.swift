@@ -1,4 +1,5 @@
 import ArgumentParser
+import JSON
 
 struct Replays: ParsableCommand {
     static let configuration = CommandConfiguration(
@@ -22,7 +23,7 @@ struct Replays: ParsableCommand {
             guard var body = boards.first(where: { $0.id == id })?.definition else {
                 throw Failure(.usage, "\(file) has no leaderboard \(Output.printable(id)).")
             }
-            if !without.isEmpty { body = body.setting("without_users", to: .array(without.map(JSONValue.string))) }
+            if !without.isEmpty { body = body.setting("without_users", to: .strings(without)) }
             if let until { body = body.setting("until", to: .string(until)) }
             try await options.run { client in
                 let started: Answer<ReplayDescription> = try await client.send(.post, Replays.path(id), body: body)

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Foundation
+import JSON
 
 struct Settings: ParsableCommand {
     static let configuration = CommandConfiguration(
@@ -45,10 +46,8 @@ struct Settings: ParsableCommand {
 
     private static func show(_ answer: Answer<ProjectSettings>, _ options: AdminOptions) throws {
         if options.json { return try Output.json(answer.document) }
-        guard case .object(let settings) = answer.content.settings.document else { return }
-        let rates = Dictionary(uniqueKeysWithValues: answer.content.settings.content.all.map { ($0.name, $0.rate) })
-        var columns = settings.sorted { $0.key < $1.key }.map { name, value in
-            Column<ProjectSettings>(name) { _ in rates[name].map(\.cell) ?? value.cell }
+        var columns = answer.content.settings.sorted { $0.key < $1.key }.map { name, value in
+            Column<ProjectSettings>(name) { _ in Limits.rates.contains(name) ? value.rateCell : value.cell }
         }
         columns.append(Column("set and not shown", \.hidden))
         columns.append(Column("version", \.version))
@@ -59,7 +58,7 @@ struct Settings: ParsableCommand {
     private static let secretNames = ["submit_secret", "player_tokens"]
 
     private static func patch(_ changes: [String], file: String?) throws -> JSONValue {
-        var patch = try file.map(read) ?? .object([:])
+        var patch = try file.map(read) ?? [:]
         for change in changes {
             guard let equals = change.firstIndex(of: "="), equals > change.startIndex else {
                 throw Failure(.usage, "'\(change)' is not NAME=VALUE.")
@@ -75,16 +74,13 @@ struct Settings: ParsableCommand {
             let value = (try? JSONDecoder().decode(JSONValue.self, from: Data(text.utf8))) ?? .string(text)
             patch = patch.setting(names[...], to: value)
         }
-        guard patch != .object([:]) else { throw Failure.nothingToChange }
+        guard patch != [:] else { throw Failure.nothingToChange }
         return patch
     }
 
     private static func read(_ path: String) throws -> JSONValue {
         let document = try JSONFile.read(path)
         // The output of settings get --json has the settings in a member.
-        if case .object(let members) = document, let settings = members["settings"], settings != .null {
-            return settings
-        }
-        return document
+        return document[field: "settings"] == .null ? document : document[field: "settings"]
     }
 }

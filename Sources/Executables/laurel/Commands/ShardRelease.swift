@@ -1,4 +1,5 @@
 import ArgumentParser
+import JSON
 
 extension Shards {
     struct Release: AsyncParsableCommand {
@@ -90,9 +91,6 @@ extension Shards {
             },
             Column("done", \.done),
         ]
-        private static let witnesses: [Column<ShardLoss.Witness>] = [
-            Column("seen_in", \.seenIn), Column("node", \.node), Column("generation", \.generation),
-            Column("number", \.number), Column("epoch", \.epoch),
-        ]
+        private static let witnesses: [JSONColumn] = ["seen_in", "node", "generation", "number", "epoch"]
     }
 }

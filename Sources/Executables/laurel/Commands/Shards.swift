@@ -1,4 +1,5 @@
 import ArgumentParser
+import JSON
 
 struct Shards: ParsableCommand {
     static let configuration = CommandConfiguration(
@@ -46,7 +47,7 @@ struct Shards: ParsableCommand {
                 if options.json { return try Output.json(found.document) }
                 let names = await naming.nodeNames(from: client, options)
                 let named: Shard = names.named(found.content)
-                let views: [Shard.View] = (found.content.views ?? []).map { names.named($0) }
+                let views: [JSONValue] = (found.content.views ?? []).map { names.named($0) }
                 Output.say(Table.lines(of: named, Shards.fields))
                 Output.say("")
                 Output.say(Table(columns: Shards.views, items: views).text)
@@ -58,11 +59,9 @@ struct Shards: ParsableCommand {
         columns + [
             Column("target", \.target), Column("leaderboards", \.leaderboards), Column("memory_bytes", \.memoryBytes),
         ]
-    private static let views: [Column<Shard.View>] = [
-        Column("node", \.node), Column("role", \.role), Column("behind", \.behind), Column("epoch", \.epoch),
-        Column("number", \.number), Column("position", \.position), Column("hash", \.hash),
-        Column("checkpoint", \.checkpoint), Column("leaderboards", \.leaderboards),
-        Column("memory_bytes", \.memoryBytes), Column("problem", \.problem), Column("quarantine", \.quarantine),
+    private static let views: [JSONColumn] = [
+        "node", "role", "behind", "epoch", "number", "position", "hash", "checkpoint", "leaderboards", "memory_bytes",
+        "problem", "quarantine",
     ]
 
     struct Move: AsyncParsableCommand {
@@ -115,12 +114,7 @@ struct Shards: ParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run { client in
-                let answer: Answer<OrderResult> = try await client.send(
-                    .post, "shards/\(escaped(shard))/unpin", body: order.body)
-                let names = await naming.nodeNames(from: client, options)
-                try options.show(moves: answer, names: names)
-            }
+            try await options.send(.post, "shards/\(escaped(shard))/unpin", body: order.body, showMoves: naming)
         }
     }
 
@@ -132,12 +126,7 @@ struct Shards: ParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run { client in
-                let answer: Answer<OrderResult> = try await client.send(
-                    .post, "shards/rebalance", body: order.body)
-                let names = await naming.nodeNames(from: client, options)
-                try options.show(moves: answer, names: names)
-            }
+            try await options.send(.post, "shards/rebalance", body: order.body, showMoves: naming)
         }
     }
 

@@ -1,4 +1,5 @@
 import ArgumentParser
+import JSON
 
 struct Statements: ParsableCommand {
     static let configuration = CommandConfiguration(

@@ -1,4 +1,5 @@
 import ArgumentParser
+import JSON
 
 struct Tenants: ParsableCommand {
     static let configuration = CommandConfiguration(
@@ -7,11 +8,8 @@ struct Tenants: ParsableCommand {
             List.self, Create.self, Show.self, Rename.self, Suspend.self, Resume.self, Delete.self, SetPlan.self,
         ])
 
-    static let columns: [Column<Tenant>] = [
-        Column("id", \.id), Column("name", \.name), Column("plan", \.plan), Column("status", \.status),
-        Column("created_at", \.createdAt),
-    ]
-    static let fields = columns + [Column("version", \.version)]
+    static let columns: [JSONColumn] = ["id", "name", "plan", "status", "created_at"]
+    static let fields: [JSONColumn] = columns + ["version"]
 
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(abstract: "List all tenants.")
@@ -19,9 +17,7 @@ struct Tenants: ParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run {
-                try options.show(await $0.list("tenants", query: list.query), as: Tenants.columns)
-            }
+            try await options.list("tenants", query: list.query, show: columns)
         }
     }
 
@@ -33,11 +29,9 @@ struct Tenants: ParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run {
-                let body = JSONValue.members(
-                    ("name", .string(name)), ("id", id.map(JSONValue.string)), ("plan", plan.map(JSONValue.string)))
-                try options.show(await $0.send(.post, "tenants", body: body), as: Tenants.fields)
-            }
+            let body = JSONValue.members(
+                ("name", .string(name)), ("id", id.map(JSONValue.string)), ("plan", plan.map(JSONValue.string)))
+            try await options.send(.post, "tenants", body: body, show: fields)
         }
     }
 
@@ -47,9 +41,7 @@ struct Tenants: ParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run {
-                try options.show(await $0.send(.get, "tenants/\(escaped(tenant))"), as: Tenants.fields)
-            }
+            try await options.send(.get, "tenants/\(escaped(tenant))", show: fields)
         }
     }
 
@@ -61,13 +53,9 @@ struct Tenants: ParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run {
-                try options.show(
-                    await $0.send(
-                        .patch, "tenants/\(escaped(tenant))", body: .members(("name", .string(name))),
-                        version: change.ifVersion),
-                    as: Tenants.fields)
-            }
+            try await options.send(
+                .patch, "tenants/\(escaped(tenant))", body: .members(("name", .string(name))),
+                version: change.ifVersion, show: fields)
         }
     }
 
@@ -79,11 +67,7 @@ struct Tenants: ParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run {
-                try options.show(
-                    await $0.send(.post, "tenants/\(escaped(tenant))/suspend", version: change.ifVersion),
-                    as: Tenants.fields)
-            }
+            try await options.send(.post, "tenants/\(escaped(tenant))/suspend", version: change.ifVersion, show: fields)
         }
     }
 
@@ -94,11 +78,7 @@ struct Tenants: ParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run {
-                try options.show(
-                    await $0.send(.post, "tenants/\(escaped(tenant))/resume", version: change.ifVersion),
-                    as: Tenants.fields)
-            }
+            try await options.send(.post, "tenants/\(escaped(tenant))/resume", version: change.ifVersion, show: fields)
         }
     }
 
@@ -112,10 +92,7 @@ struct Tenants: ParsableCommand {
 
         func run() async throws {
             try confirmation.check("This deletes tenant \(tenant) and all its projects.")
-            try await options.run {
-                try options.show(
-                    await $0.send(.delete, "tenants/\(escaped(tenant))", version: change.ifVersion), as: Tenants.fields)
-            }
+            try await options.send(.delete, "tenants/\(escaped(tenant))", version: change.ifVersion, show: fields)
         }
     }
 
@@ -127,13 +104,9 @@ struct Tenants: ParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run {
-                try options.show(
-                    await $0.send(
-                        .put, "tenants/\(escaped(tenant))/plan", body: .members(("plan", .string(plan))),
-                        version: change.ifVersion),
-                    as: Tenants.fields)
-            }
+            try await options.send(
+                .put, "tenants/\(escaped(tenant))/plan", body: .members(("plan", .string(plan))),
+                version: change.ifVersion, show: fields)
         }
     }
 }

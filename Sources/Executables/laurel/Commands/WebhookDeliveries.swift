@@ -1,11 +1,14 @@
 import ArgumentParser
+import JSON
 
 // What an endpoint got, and what is sent once more.
 extension Webhooks {
-    static let deliveryColumns: [Column<DeliveredEvent>] = [
-        Column("event", \.event), Column("type", \.type), Column("leaderboard", \.leaderboard),
-        Column("state", \.state), Column("queued_at", \.queuedAt), Column("attempts", \.attempts),
-        Column("last", \.last), Column("next_attempt", \.nextAttempt),
+    private static let lastOutcome = JSONColumn("last") { delivery -> String in
+        let last = delivery[field: "last"]
+        return last["status"].cell + (last[field: "problem"] == .null ? "" : " \(last["problem"].cell)")
+    }
+    static let deliveryColumns: [JSONColumn] = [
+        "event", "type", "leaderboard", "state", "queued_at", "attempts", lastOutcome, "next_attempt",
     ]
 
     struct Test: AsyncParsableCommand {
@@ -16,13 +19,9 @@ extension Webhooks {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run {
-                try options.show(
-                    await $0.send(
-                        .post, "projects/\(escaped(place.project))/endpoints/\(escaped(place.endpoint))/test",
-                        body: .members(("leaderboard", leaderboard.map(JSONValue.string)))),
-                    as: Webhooks.deliveryColumns)
-            }
+            try await options.send(
+                .post, "projects/\(escaped(place.project))/endpoints/\(escaped(place.endpoint))/test",
+                body: .members(("leaderboard", leaderboard.map(JSONValue.string))), show: deliveryColumns)
         }
     }
 
@@ -63,12 +62,9 @@ extension Webhooks {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run {
-                try options.show(
-                    await $0.list(
-                        "projects/\(escaped(place.project))/endpoints/\(escaped(place.endpoint))/deliveries",
-                        query: [("state", state)], countMax: max(1, limit)), as: Webhooks.deliveryColumns)
-            }
+            try await options.list(
+                "projects/\(escaped(place.project))/endpoints/\(escaped(place.endpoint))/deliveries",
+                query: [("state", state)], countMax: max(1, limit), show: deliveryColumns)
         }
     }
 
@@ -81,17 +77,14 @@ extension Webhooks {
 
         func run() async throws {
             try await options.run {
-                let answer: Answer<DeliveredEvent> = try await $0.send(
+                let answer: Answer<JSONValue> = try await $0.send(
                     .get,
                     "projects/\(escaped(place.project))/endpoints/\(escaped(place.endpoint))/deliveries/\(escaped(event))"
                 )
                 if options.json { return try Output.json(answer.document) }
                 Output.say(Table.lines(of: answer.content, Webhooks.deliveryColumns))
-                let columns: [Column<DeliveredEvent.Attempt>] = [
-                    Column("at", \.at), Column("status", \.status), Column("milliseconds", \.milliseconds),
-                    Column("problem", \.problem), Column("answer", \.answer),
-                ]
-                Output.say("\n" + Table(columns: columns, items: answer.content.tried ?? []).text)
+                let columns: [JSONColumn] = ["at", "status", "milliseconds", "problem", "answer"]
+                Output.say("\n" + Table(columns: columns, items: answer.content[field: "tried"].elements).text)
             }
         }
     }
@@ -103,13 +96,15 @@ extension Webhooks {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run {
-                try options.show(
-                    await $0.send(
-                        .post,
-                        "projects/\(escaped(place.project))/endpoints/\(escaped(place.endpoint))/deliveries/\(escaped(event))/retry"
-                    ), as: Webhooks.deliveryColumns)
-            }
+            try await options.send(
+                .post,
+                "projects/\(escaped(place.project))/endpoints/\(escaped(place.endpoint))/deliveries/\(escaped(event))/retry",
+                show: deliveryColumns)
         }
     }
+}
+
+private struct EndpointReplay: Decodable, Sendable {
+    var events: Int
+    var done: Bool
 }

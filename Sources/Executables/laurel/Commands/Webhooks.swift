@@ -1,4 +1,5 @@
 import ArgumentParser
+import JSON
 
 struct Webhooks: ParsableCommand {
     static let configuration = CommandConfiguration(
@@ -8,17 +9,15 @@ struct Webhooks: ParsableCommand {
             Test.self, Replay.self, Deliveries.self, ShowDelivery.self, Retry.self,
         ])
 
-    static let columns: [Column<Endpoint>] = [
-        Column("id", \.id), Column("url", \.url), Column("types") { $0.types.isEmpty ? "all" : $0.types.cell },
-        Column("status", \.status), Column("last_week", \.lastWeek),
-    ]
-    static let fields: [Column<Endpoint>] = [
-        Column("id", \.id), Column("project", \.project), Column("url", \.url),
-        Column("types") { $0.types.isEmpty ? "all" : $0.types.cell },
-        Column("leaderboards") { $0.leaderboards?.cell ?? "all" }, Column("ordered", \.ordered),
-        Column("status", \.status), Column("paused_at", \.pausedAt), Column("pause_reason", \.pauseReason),
-        Column("failing_since", \.failingSince), Column("old_secret_until", \.oldSecretUntil),
-        Column("last_week", \.lastWeek), Column("created_at", \.createdAt),
+    private static let types = JSONColumn("types") { $0[field: "types"].elements.isEmpty ? "all" : $0["types"].cell }
+    private static let lastWeek = JSONColumn("last_week") { endpoint in
+        ["delivered", "waiting", "failed"].map { "\(endpoint[field: "last_week"][$0].cell) \($0)" }.joined(
+            separator: ", ")
+    }
+    static let columns: [JSONColumn] = ["id", "url", types, "status", lastWeek]
+    static let fields: [JSONColumn] = [
+        "id", "project", "url", types, Column("leaderboards") { $0[field: "leaderboards"].cell(ifNull: "all") },
+        "ordered", "status", "paused_at", "pause_reason", "failing_since", "old_secret_until", lastWeek, "created_at",
     ]
 
     struct List: AsyncParsableCommand {
@@ -28,7 +27,7 @@ struct Webhooks: ParsableCommand {
 
         func run() async throws {
             try await options.run {
-                let page: Answer<Page<Endpoint>> = try await $0.send(.get, "projects/\(escaped(project))/endpoints")
+                let page: Answer<Page<JSONValue>> = try await $0.send(.get, "projects/\(escaped(project))/endpoints")
                 try options.show(page.content.items, as: Webhooks.columns)
             }
         }
@@ -58,11 +57,8 @@ struct Webhooks: ParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run {
-                try options.show(
-                    await $0.send(.get, "projects/\(escaped(place.project))/endpoints/\(escaped(place.endpoint))"),
-                    as: Webhooks.fields)
-            }
+            try await options.send(
+                .get, "projects/\(escaped(place.project))/endpoints/\(escaped(place.endpoint))", show: fields)
         }
     }
 
@@ -77,13 +73,10 @@ struct Webhooks: ParsableCommand {
         func run() async throws {
             var body = choice.body
             if let url { body = body.setting("url", to: .string(url)) }
-            guard body != .object([:]) else { throw Failure.nothingToChange }
-            try await options.run { [body] in
-                try options.show(
-                    await $0.send(
-                        .patch, "projects/\(escaped(place.project))/endpoints/\(escaped(place.endpoint))", body: body,
-                        version: change.ifVersion), as: Webhooks.fields)
-            }
+            guard body != [:] else { throw Failure.nothingToChange }
+            try await options.send(
+                .patch, "projects/\(escaped(place.project))/endpoints/\(escaped(place.endpoint))", body: body,
+                version: change.ifVersion, show: fields)
         }
     }
 
@@ -127,12 +120,8 @@ struct Webhooks: ParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run {
-                try options.show(
-                    await $0.send(
-                        .post, "projects/\(escaped(place.project))/endpoints/\(escaped(place.endpoint))/pause"),
-                    as: Webhooks.fields)
-            }
+            try await options.send(
+                .post, "projects/\(escaped(place.project))/endpoints/\(escaped(place.endpoint))/pause", show: fields)
         }
     }
 
@@ -143,12 +132,9 @@ struct Webhooks: ParsableCommand {
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            try await options.run {
-                try options.show(
-                    await $0.send(
-                        .post, "projects/\(escaped(place.project))/endpoints/\(escaped(place.endpoint))/resume",
-                        body: .members(("skip_waiting", .boolean(skipWaiting)))), as: Webhooks.fields)
-            }
+            try await options.send(
+                .post, "projects/\(escaped(place.project))/endpoints/\(escaped(place.endpoint))/resume",
+                body: .members(("skip_waiting", .boolean(skipWaiting))), show: fields)
         }
     }
 }
@@ -182,7 +168,7 @@ struct EventChoice: ParsableArguments {
             (
                 "leaderboards",
                 leaderboards.isEmpty
-                    ? nil : leaderboards == ["all"] ? .null : .array(leaderboards.map(JSONValue.string))
+                    ? nil : leaderboards == ["all"] ? .null : .strings(leaderboards)
             ), ("ordered", ordered.map(JSONValue.boolean)), ("top", top.map(JSONValue.integer)))
     }
 }
@@ -192,7 +178,7 @@ struct FreshSecretOptions: ParsableArguments {
     @Option(help: "Write the secret to this new file, readable only by its owner, instead of printing it.")
     var secretFile: String?
 
-    func make(_ options: AdminOptions, _ send: (AdminClient) async throws -> Answer<Endpoint>) async throws {
-        try await options.make("secret", \.secret, file: secretFile, fields: Webhooks.fields, send)
+    func make(_ options: AdminOptions, _ send: (AdminClient) async throws -> Answer<JSONValue>) async throws {
+        try await options.make("secret", file: secretFile, fields: Webhooks.fields, send)
     }
 }

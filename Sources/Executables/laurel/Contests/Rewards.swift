@@ -1,4 +1,5 @@
 import ArgumentParser
+import JSON
 
 struct Rewards: ParsableCommand {
     static let configuration = CommandConfiguration(
@@ -14,14 +15,16 @@ struct Rewards: ParsableCommand {
         func run() async throws {
             var (page, winners) = (JSONValue.null, [JSONValue]())
             repeat {
-                let cursor: String? = if case .string(let next) = page["next"] { next } else { nil }
+                let cursor: String? = if case .string(let next) = page[field: "next"] { next } else { nil }
                 let query = [("window", window), ("season", season), ("user", user), ("cursor", cursor)]
                 page = try await patiently { try await board.ask(.get, "rewards", query + [("limit", "1000")]) }
-                winners += page["winners"].elements
-            } while page["next"] != .null
+                winners += page[field: "winners"].elements
+            } while page[field: "next"] != .null
             let all = page.setting("winners", to: .array(winners))
             try board.show("winners", of: all, "rank", "user", "reward", "claimed_at", "prize")
-            if page["final"] != .boolean(true) { Output.remark("The season isn't final: its winners can change.\n") }
+            if page[field: "final"] != .boolean(true) {
+                Output.remark("The season isn't final: its winners can change.\n")
+            }
         }
     }
 

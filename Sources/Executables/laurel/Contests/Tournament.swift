@@ -1,4 +1,5 @@
 import ArgumentParser
+import JSON
 
 struct Tournament: ParsableCommand {
     static let configuration = CommandConfiguration(
@@ -40,8 +41,8 @@ struct Tournament: ParsableCommand {
 extension BoardOptions {
     fileprivate func show(standing: JSONValue) throws {
         try show(standing, "window", "season", "begin", "join_until", "play_until", "players", "cohorts")
-        if json || standing["me"] == .null { return }
+        if json || standing[field: "me"] == .null { return }
         Output.say("")
-        try show(standing["me"], "joined_at", "league", "cohort", "attempts_used", "attempts_left")
+        try show(standing[field: "me"], "joined_at", "league", "cohort", "attempts_used", "attempts_left")
     }
 }

@@ -1,3 +1,5 @@
+import JSON
+
 /// A value with a text for tables.
 protocol Cell: Sendable {
     var cell: String { get }
@@ -36,9 +38,15 @@ extension JSONValue: Cell {
         case .decimal(let number): String(number)
         case .string(let string): string
         case .array(let elements): elements.cell
-        case .object(let members):
-            members.sorted { $0.key < $1.key }.map { "\($0.key)=\($0.value.cell)" }.joined(separator: " ")
+        case .object: fields.sorted { $0.key < $1.key }.map { "\($0.key)=\($0.value.cell)" }.joined(separator: " ")
         }
+    }
+
+    func cell(ifNull text: String) -> String { self == .null ? text : cell }
+
+    /// A rate limit in the form that `RateArgument` parses.
+    var rateCell: String {
+        self == .null ? cell : "\(self["requests"].cell)/\(self["seconds"].cell)s:\(self["burst"].cell)"
     }
 }
 

@@ -1,5 +1,6 @@
 import Foundation
 import HostProcess
+import JSON
 
 /// A new file that only its owner can read, for a key or a token that is shown only once.
 ///
@@ -37,25 +38,23 @@ struct KeyFile {
 extension AdminOptions {
     /// Creates a record that contains a secret, and prints it. The secret is printed too, or written to a file.
     ///
-    /// - Parameters:
-    ///   - name: the member of the document that has the secret
-    ///   - secret: the same in the record
-    func make<Record>(
-        _ name: String, _ secret: @escaping @Sendable (Record) -> String?, file path: String?,
-        fields: [Column<Record>], _ send: (AdminClient) async throws -> Answer<Record>
+    /// - Parameter name: the member of the document that has the secret
+    func make(
+        _ name: String, file path: String?,
+        fields: [JSONColumn], _ send: (AdminClient) async throws -> Answer<JSONValue>
     ) async throws {
         let file = try path.map { try KeyFile($0) }
-        var answer: Answer<Record>
+        var answer: Answer<JSONValue>
         do {
-            answer = try await run(send)
+            answer = try await run { try await $0.checked(send($0), has: name) }
         } catch {
             file?.abandon()
             throw error
         }
         guard let file else {
-            return try show(answer, as: fields + [Column(name) { "\(secret($0).cell)  (shown this once)" }])
+            return try show(answer, as: fields + [Column(name) { "\($0[name].cell)  (shown this once)" }])
         }
-        try file.write(secret(answer.content).cell)
+        try file.write(answer.content[name].cell)
         answer.document = answer.document.setting(name, to: nil)
         try show(answer, as: fields)
     }

@@ -1,3 +1,5 @@
+import JSON
+
 /// Puts the names of nodes in place of their numbers. A node keeps its number if it has no name, or shares it.
 struct NodeNames: Sendable {
     private var names: [String: String] = [:]
@@ -22,17 +24,11 @@ struct NodeNames: Sendable {
         return copy
     }
 
-    func named(_ view: Shard.View) -> Shard.View {
-        var copy = view
-        copy.node = title(view.node)
-        return copy
-    }
-
-    func named(_ move: ShardMove) -> ShardMove {
-        var copy = move
-        copy.from = move.from.map(title)
-        copy.to = move.to.map(title)
-        return copy
+    func named(_ record: JSONValue) -> JSONValue {
+        ["node", "from", "to"].reduce(record) { record, field in
+            guard case .string(let id) = record[field: field] else { return record }
+            return record.setting(field, to: .string(title(id)))
+        }
     }
 
     func named(_ order: Order) -> Order {
@@ -50,12 +46,6 @@ struct NodeNames: Sendable {
     func named(_ record: LogInspection.Record) -> LogInspection.Record {
         var copy = record
         copy.node = title(record.node)
-        return copy
-    }
-
-    func named(_ witness: ShardLoss.Witness) -> ShardLoss.Witness {
-        var copy = witness
-        copy.node = witness.node.map(title)
         return copy
     }
 

@@ -1,5 +1,6 @@
 import Foundation
 import HostProcess
+import JSON
 import Synchronization
 
 /// Writes to standard output and standard error.
@@ -61,7 +62,7 @@ enum Output {
 extension AdminOptions {
     /// Prints a list as a table or as JSON.
     func show<Item>(_ items: [Answer<Item>], as columns: [Column<Item>]) throws {
-        if json { return try Output.json(.object(["items": .array(items.map(\.document))])) }
+        if json { return try Output.json(["items": .array(items.map(\.document))]) }
         Output.say(Table(columns: columns, items: items.map(\.content)).text)
     }
 

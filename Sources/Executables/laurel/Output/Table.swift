@@ -1,3 +1,5 @@
+import JSON
+
 /// A column of a table: its title, and the text for each record.
 struct Column<Record>: Sendable {
     var title: String
@@ -6,6 +8,20 @@ struct Column<Record>: Sendable {
     init<Value: Cell>(_ title: String, _ value: @escaping @Sendable (Record) -> Value) {
         self.title = title
         text = { value($0).cell }
+    }
+}
+
+/// A column of a table of JSON objects. A string literal shows the member of that name.
+typealias JSONColumn = Column<JSONValue>
+
+extension Column: ExpressibleByStringLiteral, ExpressibleByExtendedGraphemeClusterLiteral,
+    ExpressibleByUnicodeScalarLiteral
+where Record == JSONValue {
+    init(stringLiteral name: String) { self.init(member: name) }
+
+    /// A score with several columns is in `scores`.
+    init(member name: String) {
+        self.init(name) { name == "score" && $0[field: name] == .null ? $0[field: "scores"] : $0[field: name] }
     }
 }
 

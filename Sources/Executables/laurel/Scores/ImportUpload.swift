@@ -1,4 +1,5 @@
 import Foundation
+import JSON
 import ScoreFiles
 
 /// Sends a prepared import as one named upload, so that the server skips what it already has.
@@ -83,15 +84,15 @@ struct ImportUpload {
             let type =
                 !isRedis && found.longIntegers.contains(index) && !found.fractions.contains(index)
                 ? "integer" : "decimal"
-            return .object([
+            return [
                 "name": .string(index == 0 ? "score" : "score\(index + 1)"), "type": .string(type),
                 "operator": .string(rule),
-            ])
+            ]
         }
-        let definition = JSONValue.object([
+        let definition: JSONValue = [
             "id": .string(id), "columns": .array(columns),
-            "dimensions": .array(prepared.dimensions.map(JSONValue.string)),
-        ])
+            "dimensions": .strings(prepared.dimensions),
+        ]
         let board: DescribedBoard = try await patiently {
             try await client.send(.post, "leaderboards", body: definition).content
         }

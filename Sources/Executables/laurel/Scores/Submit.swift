@@ -1,4 +1,5 @@
 import ArgumentParser
+import JSON
 
 struct Submit: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -12,14 +13,14 @@ struct Submit: AsyncParsableCommand {
 
     func run() async throws {
         var body = try JSONFile.read(file)
-        if body["updates"] == .null {
-            body = .object(["updates": .array(body.elements.isEmpty ? [body] : body.elements)])
+        if body[field: "updates"] == .null {
+            body = ["updates": .array(body.elements.isEmpty ? [body] : body.elements)]
         }
         let answer: Answer<JSONValue> = try await project.run { client in
             try await client.send(.post, "scores/atomic", body: body, requestKey: idempotencyKey)
         }
         if json { return try Output.json(answer.document) }
         let columns = ["leaderboard", "user", "accepted", "score", "rank", "previous_rank"].map(Column.init(member:))
-        Output.say(Table(columns: columns, items: answer.document["results"].elements).text)
+        Output.say(Table(columns: columns, items: answer.document[field: "results"].elements).text)
     }
 }

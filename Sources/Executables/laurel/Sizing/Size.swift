@@ -1,4 +1,5 @@
 import ArgumentParser
+import JSON
 
 struct Size: ParsableCommand {
     static let configuration = CommandConfiguration(
@@ -61,8 +62,8 @@ struct Size: ParsableCommand {
             numbers["log_disk_bytes"] = sizing.logDiskBytes
         }
         var fields = numbers.mapValues(JSONValue.integer)
-        fields["warnings"] = .array(sizing.warnings.map(JSONValue.string))
-        return .object(fields)
+        fields["warnings"] = .strings(sizing.warnings)
+        return JSONValue(fields: fields)
     }
 
     /// A number such as `2500`, `40k` or `2.5M`.

@@ -1,6 +1,6 @@
-import JSON
-
 // Nodes, shards and logs, as the admin API describes them. Numbers of nodes are text, since they need 64 bits.
+
+import JSON
 
 struct ClusterStatus: Decodable, Sendable {
     var cluster: String

@@ -1,6 +1,6 @@
-import JSON
-
 // Regions, as the admin API describes them.
+
+import JSON
 
 struct RegionsStatus: Decodable, Sendable {
     /// The region of the node.

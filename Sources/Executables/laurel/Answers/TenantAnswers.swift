@@ -1,6 +1,6 @@
-import JSON
-
 // Tenants and what belongs to them, as the admin API describes them.
+
+import JSON
 
 struct ProjectLimits: Decodable, Sendable {
     var plan: String

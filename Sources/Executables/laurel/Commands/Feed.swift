@@ -14,14 +14,15 @@ struct Feed: ParsableCommand {
         @Argument(help: "The id of the project.") var project: String
         @Option(help: "Begin with the events since a time, such as 2026-12-24T18:00:00Z. Default: now.")
         var since: String?
-        @Option(help: "Only events of this type; several with commas between, such as leader.changed,season.closed.")
-        var type: String?
+        @Option(help: "Only events of these types, repeated or comma-separated, such as leader.changed,season.closed.")
+        var type: [ListArgument] = []
         @Option(help: "Only events of the leaderboard with this id.") var leaderboard: String?
         @Option(help: "Only events about this user.") var user: String?
         @Flag(help: "End at the newest event instead of waiting for more.") var once = false
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
+            let types = type.values?.joined(separator: ",")
             let start = since ?? Date.now.formatted(.iso8601)
             try await options.run { client in
                 var cursor: String?
@@ -29,7 +30,7 @@ struct Feed: ParsableCommand {
                     let page: Answer<EventPage> = try await client.send(
                         .get, "projects/\(escaped(project))/events",
                         query: [
-                            ("cursor", cursor), ("since", start), ("type", type), ("leaderboard", leaderboard),
+                            ("cursor", cursor), ("since", start), ("type", types), ("leaderboard", leaderboard),
                             ("user", user), ("limit", "1000"),
                         ])
                     for event in page.content.items { Output.say(try line(of: event)) }

@@ -101,8 +101,8 @@ struct Keys: ParsableCommand {
 
 /// The rights of a key.
 struct GrantOptions: ParsableArguments {
-    @Option(help: "read, write, admin: one or more, separated by commas. Default for a new key read,write.")
-    var scopes: String?
+    @Option(help: "read, write, admin: one or more, repeated or comma-separated. Default for a new key read,write.")
+    var scopes: [ListArgument] = []
     @Option(
         name: .customLong("leaderboard"),
         help: "The id of a leaderboard that the key is for, or a prefix followed by *. Can be repeated; all: for all."
@@ -113,12 +113,9 @@ struct GrantOptions: ParsableArguments {
 
     var body: JSONValue {
         .members(
-            ("scopes", scopes.map { .array($0.split(separator: ",").map { .string(String($0)) }) }),
-            (
-                "leaderboards",
-                leaderboards.isEmpty
-                    ? nil : leaderboards == ["all"] ? .null : .strings(leaderboards)
-            ), ("rate", rate?.value), ("expires_at", expires.map { $0 == "never" ? .null : .string($0) }))
+            ("scopes", scopes.values.map(JSONValue.strings)),
+            ("leaderboards", leaderboards.isEmpty ? nil : leaderboards == ["all"] ? .null : .strings(leaderboards)),
+            ("rate", rate?.value), ("expires_at", expires.map { $0 == "never" ? .null : .string($0) }))
     }
 }
 

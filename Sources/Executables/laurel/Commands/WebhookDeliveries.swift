@@ -32,13 +32,13 @@ extension Webhooks {
         @OptionGroup var place: EndpointPlace
         @Option(help: "Only events from this time on, such as 2026-12-24T18:00:00Z.") var from: String?
         @Option(help: "Only events before this time.") var to: String?
-        @Option(help: "Only events of this type; several with commas between.") var type: String?
+        @Option(help: "Only events of these types, repeated or comma-separated.") var type: [ListArgument] = []
         @Flag(help: "Only those that were given up.") var failed = false
         @Flag(help: "Say how many there are, and send nothing.") var dryRun = false
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
-            let types = type.map { JSONValue.array($0.split(separator: ",").map { .string(String($0)) }) }
+            let types = type.values.map(JSONValue.strings)
             try await options.run {
                 let answer: Answer<EndpointReplay> = try await $0.send(
                     .post, "projects/\(escaped(place.project))/endpoints/\(escaped(place.endpoint))/replay",

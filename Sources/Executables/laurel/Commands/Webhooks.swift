@@ -149,9 +149,9 @@ struct EndpointPlace: ParsableArguments {
 struct EventChoice: ParsableArguments {
     @Option(
         help:
-            "Only events of this type; several with commas between, such as season.closed,leader.changed. all: all but scores."
+            "Only events of these types, repeated or comma-separated, such as season.closed,leader.changed. all: all but scores."
     )
-    var type: String?
+    var type: [ListArgument] = []
     @Option(
         name: .customLong("leaderboard"),
         help:
@@ -164,12 +164,9 @@ struct EventChoice: ParsableArguments {
 
     var body: JSONValue {
         .members(
-            ("types", type.map { .array($0 == "all" ? [] : $0.split(separator: ",").map { .string(String($0)) }) }),
-            (
-                "leaderboards",
-                leaderboards.isEmpty
-                    ? nil : leaderboards == ["all"] ? .null : .strings(leaderboards)
-            ), ("ordered", ordered.map(JSONValue.boolean)), ("top", top.map(JSONValue.integer)))
+            ("types", type.values.map { .strings($0 == ["all"] ? [] : $0) }),
+            ("leaderboards", leaderboards.isEmpty ? nil : leaderboards == ["all"] ? .null : .strings(leaderboards)),
+            ("ordered", ordered.map(JSONValue.boolean)), ("top", top.map(JSONValue.integer)))
     }
 }
 

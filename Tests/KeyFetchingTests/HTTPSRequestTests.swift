@@ -10,6 +10,9 @@ import Testing
 /// Requests to a real server with TLS.
 @Suite("Requests for published keys", .timeLimit(.minutes(20)))
 struct HTTPSRequestTests {
+    /// Not the address of localhost, so a client that resolved the name itself would miss the server.
+    private static let ip = "127.0.0.2"
+
     /// What the server does, by the path.
     private final class Answers: ChannelInboundHandler {
         typealias InboundIn = HTTPServerRequestPart
@@ -39,6 +42,9 @@ struct HTTPSRequestTests {
             case "/announced": send(.ok, ["Content-Length": "101"], [String(repeating: "a", count: 101)])
             case "/long": send(.ok, [:], Array(repeating: "aaaaaaaaaa", count: 11))
             case "/cut": send(.ok, ["Content-Length": "50"], ["aaaaaaaaaa"], isCut: true)
+            case "/stalled":
+                context.writeAndFlush(
+                    wrapOutboundOut(.head(HTTPResponseHead(version: .http1_1, status: .ok))), promise: nil)
             default: break
             }
         }
@@ -60,7 +66,7 @@ struct HTTPSRequestTests {
                     try channel.pipeline.syncOperations.addHandler(Answers())
                 }
             }
-            .bind(host: "127.0.0.1", port: 0).get()
+            .bind(host: Self.ip, port: 0).get()
         do {
             try await body(server.localAddress!.port!, directory.path)
         } catch {
@@ -73,24 +79,27 @@ struct HTTPSRequestTests {
 
     private func request(
         _ path: String, _ port: Int, _ certificates: String, host: String = "localhost", authority: String = "ca",
-        timeout: TimeAmount = .minutes(5)
-    ) throws -> HTTPSRequest {
-        HTTPSRequest(
-            address: try SocketAddress(ipAddress: "127.0.0.1", port: port), host: host, path: path, byteCountMax: 100,
-            timeout: timeout, authorities: .file("\(certificates)/\(authority).crt"))
+        timeout: Duration = .seconds(300)
+    ) async throws -> String {
+        var fetcher = HTTPKeySetFetcher()
+        fetcher.timeout = timeout
+        fetcher.authorities = .file("\(certificates)/\(authority).crt")
+        let body = try await fetcher.get(
+            "https://\(host):\(port)\(path)", at: SocketAddress(ipAddress: Self.ip, port: port), byteCountMax: 100)
+        return String(decoding: body, as: UTF8.self)
     }
 
-    @Test("A response is received whole, with its status, and the server hears who asks for what")
+    @Test("A response is received whole from the checked address, and a redirect is an error")
     func responses() async throws {
         try await withServer { port, certificates in
-            for (path, status, body) in [
-                ("/keys?a=1", 200, #"{"keys":[]}"#), ("/chunked", 200, "one and two"), ("/moved", 302, ""),
-                ("/headers", 200, "localhost:\(port)|application/json|laurel"),
+            for (path, body) in [
+                ("/keys?a=1", #"{"keys":[]}"#), ("/chunked", "one and two"),
+                ("/headers", "localhost:\(port)|application/json|laurel"),
             ] {
-                let response = try await request(path, port, certificates).response()
-                #expect(response.head.status.code == status)
-                #expect(response.body.map { String(buffer: $0) } ?? "" == body)
+                let received = try await request(path, port, certificates, host: "LocalHost")
+                #expect(received == body)
             }
+            await #expect(throws: KeySetFetchError.status(302)) { try await request("/moved", port, certificates) }
         }
     }
 
@@ -99,11 +108,14 @@ struct HTTPSRequestTests {
         try await withServer { port, certificates in
             for path in ["/announced", "/long", "/cut"] {
                 await #expect(throws: (any Error).self, "\(path)") {
-                    try await request(path, port, certificates).response()
+                    try await request(path, port, certificates)
                 }
             }
             await #expect(throws: KeySetFetchError.timeout) {
-                try await request("/silence", port, certificates, timeout: .milliseconds(100)).response()
+                try await request("/silence", port, certificates, timeout: .milliseconds(100))
+            }
+            await #expect(throws: KeySetFetchError.timeout) {
+                try await request("/stalled", port, certificates, timeout: .seconds(1))
             }
         }
     }
@@ -112,22 +124,24 @@ struct HTTPSRequestTests {
     func certificates() async throws {
         try await withServer { port, certificates in
             // The certificate is for localhost and for no address.
-            for host in ["studio.example", "127.0.0.1"] {
+            for host in ["studio.example", Self.ip] {
                 await #expect(throws: (any Error).self) {
-                    try await request("/keys?a=1", port, certificates, host: host).response()
+                    try await request("/keys?a=1", port, certificates, host: host)
                 }
             }
             await #expect(throws: (any Error).self) {
-                try await request("/keys?a=1", port, certificates, authority: "stranger").response()
+                try await request("/keys?a=1", port, certificates, authority: "stranger")
             }
         }
     }
 
     @Test("A refused connection is an error at once")
     func refused() async throws {
-        let request = HTTPSRequest(
-            address: try SocketAddress(ipAddress: "127.0.0.1", port: try freePort()), host: "localhost", path: "/keys",
-            byteCountMax: 100, timeout: .minutes(5))
-        await #expect(throws: (any Error).self) { try await request.response() }
+        let port = try freePort()
+        await #expect(throws: (any Error).self) {
+            try await HTTPKeySetFetcher().get(
+                "https://localhost:\(port)/keys", at: SocketAddress(ipAddress: "127.0.0.1", port: port),
+                byteCountMax: 100)
+        }
     }
 }

@@ -10,7 +10,9 @@ import Testing
     func resolving() async throws {
         let url = try #require(KeySetURL("https://studio.example/keys"))
         func fetcher(_ address: String) -> HTTPKeySetFetcher {
-            HTTPKeySetFetcher { _, port in try SocketAddress(ipAddress: address, port: port) }
+            var fetcher = HTTPKeySetFetcher()
+            fetcher.resolve = { _, port in try SocketAddress(ipAddress: address, port: port) }
+            return fetcher
         }
         #expect(try await fetcher("1.1.1.1").publicAddress(of: url).ipAddress == "1.1.1.1")
         #expect(try await fetcher("2606:4700::1111").publicAddress(of: url).ipAddress == "2606:4700::1111")

@@ -165,7 +165,7 @@ package final class KeyCopy {
     /// The error about one key. Throws others, such as those of limits and rights.
     private func refusal(in reply: Reply) throws -> String? {
         guard case .error(let text) = reply else { return nil }
-        guard text.hasPrefix("ERR"), !text.contains("may or may not") else { throw target.problem(text) }
+        guard reply.isRejection else { throw target.problem(text) }
         return text
     }
 }

@@ -224,8 +224,7 @@ extension CommandError {
         case .refused(let refusal): self.init(refusal)
         case .overloaded: self.init("BUSY the node is overloaded, try again in a second")
         case .unavailable(let reason, _): self.init("LOADING \(reason)")
-        case .outcomeUnknown(let reason):
-            self.init("ERR the log failed, so the command may or may not have taken effect: \(reason)")
+        case .outcomeUnknown(let reason): self.init(Reply.outcomeUnknownPrefix + reason)
         case .moved: self.init("TRYAGAIN another node is taking over, try again")
         case .noSpace: self.init("MISCONF the disk is full: only reads are possible")
         case .corrupted(let reason): self.init("ERR stored data is damaged: \(reason)")

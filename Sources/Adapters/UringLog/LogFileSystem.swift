@@ -111,3 +111,14 @@ package enum LogLockError: Error, Hashable, Sendable {
     case held(by: Int32?)
     case failed(SystemError)
 }
+
+extension LogFileSystem {
+    func lockLog(in directory: String) throws(LogOpenError) -> any LogLock {
+        do throws(LogLockError) { return try lock(directory + "/" + LogDirectory.lock) } catch {
+            switch error {
+            case .held(let holder): throw .locked(by: holder)
+            case .failed(let error): throw LogOpenError(error)
+            }
+        }
+    }
+}

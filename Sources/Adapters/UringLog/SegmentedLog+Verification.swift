@@ -16,15 +16,7 @@ extension SegmentedLog {
         directory: String, fileSystem: any LogFileSystem = PosixFileSystem(), threads: Int = 2
     ) throws(LogOpenError) -> LogVerification {
         let started = ContinuousClock.now
-        let lock: any LogLock
-        do throws(LogLockError) {
-            lock = try fileSystem.lock(directory + "/" + LogDirectory.lock)
-        } catch {
-            switch error {
-            case .held(let holder): throw .locked(by: holder)
-            case .failed(let error): throw LogOpenError(error)
-            }
-        }
+        let lock = try fileSystem.lockLog(in: directory)
         defer { lock.release() }
         let recovery = try LogRecovery(
             fileSystem, directory, threads: threads, guards: .all, continuesAfterDamage: true)

@@ -52,15 +52,7 @@ package final class SegmentedLog: CallableLog {
         } catch {
             throw LogOpenError(error)
         }
-        let lock: any LogLock
-        do throws(LogLockError) {
-            lock = try fileSystem.lock(directory + "/" + LogDirectory.lock)
-        } catch {
-            switch error {
-            case .held(let holder): throw .locked(by: holder)
-            case .failed(let error): throw LogOpenError(error)
-            }
-        }
+        let lock = try fileSystem.lockLog(in: directory)
         do throws(LogOpenError) {
             let opening = LogOpening(
                 fileSystem: fileSystem, directory: directory, options: options, guards: guards,

@@ -2,6 +2,7 @@ import BackupFiles
 import CheckpointStores
 import CommitLogs
 import Foundation
+import InMemoryPorts
 import Leaderboards
 import LogRecords
 import Sharding

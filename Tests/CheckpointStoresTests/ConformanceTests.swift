@@ -1,4 +1,5 @@
 import CheckpointStores
+import InMemoryPorts
 import Leaderboards
 import PortConformance
 import RocksDBCheckpoints

@@ -1,6 +1,7 @@
 import Analytics
 import Feeds
 import Foundation
+import InMemoryPorts
 import JSON
 import Leaderboards
 import LogRecords

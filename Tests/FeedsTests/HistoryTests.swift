@@ -1,4 +1,5 @@
 import Feeds
+import InMemoryPorts
 import PortConformance
 import Testing
 

@@ -3,6 +3,7 @@ import ControlPlane
 import Feeds
 import HTTPTypes
 import HummingbirdTesting
+import InMemoryPorts
 import Leaderboards
 import LogRecords
 import Sharding

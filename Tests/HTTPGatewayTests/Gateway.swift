@@ -5,6 +5,7 @@ import HTTPConventions
 import HTTPTypes
 import Hummingbird
 import HummingbirdTesting
+import InMemoryPorts
 import Logging
 import NIOCore
 import Testing

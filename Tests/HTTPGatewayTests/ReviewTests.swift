@@ -1,6 +1,7 @@
 import EventDocuments
 import Feeds
 import HTTPTypes
+import InMemoryPorts
 import Leaderboards
 import Synchronization
 import Testing

@@ -1,6 +1,7 @@
 import Analytics
 import EventDocuments
 import Feeds
+import InMemoryPorts
 import Jobs
 import Leaderboards
 import LogRecords

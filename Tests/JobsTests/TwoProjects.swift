@@ -1,6 +1,7 @@
 import Analytics
 import EventDocuments
 import Feeds
+import InMemoryPorts
 import Leaderboards
 import LogRecords
 import NodeCalls

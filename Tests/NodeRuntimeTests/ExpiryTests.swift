@@ -1,5 +1,6 @@
 import CheckpointStores
 import CommitLogs
+import InMemoryPorts
 import Leaderboards
 import NodeCalls
 import NodeRuntime

@@ -1,6 +1,7 @@
 import CommitLogs
 import EventDocuments
 import Feeds
+import InMemoryPorts
 import Leaderboards
 import NodeCalls
 import NodeRuntime

@@ -1,5 +1,6 @@
 import ControlPlane
 import Feeds
+import InMemoryPorts
 import JSON
 import Leaderboards
 import LogRecords

@@ -3,6 +3,7 @@ import ControlPlane
 import Feeds
 import HTTPConventions
 import HTTPTypes
+import InMemoryPorts
 import Leaderboards
 import PortConformance
 import Testing

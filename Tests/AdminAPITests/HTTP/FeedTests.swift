@@ -1,5 +1,6 @@
 import Feeds
 import HTTPConventions
+import InMemoryPorts
 import JSON
 import Leaderboards
 import LogRecords

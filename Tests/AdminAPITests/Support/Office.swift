@@ -4,6 +4,7 @@ import ControlPlane
 import EventDocuments
 import Feeds
 import HTTPConventions
+import InMemoryPorts
 import JSON
 import Leaderboards
 import Logging

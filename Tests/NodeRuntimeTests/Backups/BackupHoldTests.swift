@@ -1,5 +1,6 @@
 import BackupFiles
 import CommitLogs
+import InMemoryPorts
 import Leaderboards
 import NodeCalls
 import NodeRuntime

@@ -1,6 +1,7 @@
 import BackupFiles
 import CheckpointStores
 import CommitLogs
+import InMemoryPorts
 import Leaderboards
 import LogRecords
 import NodeCalls

@@ -2,6 +2,7 @@ import CommitLogs
 import EventDocuments
 import Feeds
 import Foundation
+import InMemoryPorts
 import Leaderboards
 import NodeCalls
 import NodeRuntime

@@ -1,3 +1,4 @@
+import InMemoryPorts
 import NodeCalls
 import CommitLogs
 import Foundation

@@ -1,3 +1,4 @@
+import InMemoryPorts
 import LogRecords
 import NodeCalls
 import CheckpointStores

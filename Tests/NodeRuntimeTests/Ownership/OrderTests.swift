@@ -1,3 +1,4 @@
+import InMemoryPorts
 import NodeCalls
 import LogRecords
 import CommitLogs

@@ -1,5 +1,6 @@
 import CommitLogs
 import Histories
+import InMemoryPorts
 import Leaderboards
 import LogRecords
 import NodeCalls

@@ -1,4 +1,5 @@
 import CommitLogs
+import InMemoryPorts
 import Leaderboards
 import LogRecords
 import Sharding

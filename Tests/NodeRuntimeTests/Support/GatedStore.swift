@@ -1,5 +1,6 @@
 import CheckpointStores
 import Dispatch
+import InMemoryPorts
 import Leaderboards
 import Synchronization
 import TestSupport

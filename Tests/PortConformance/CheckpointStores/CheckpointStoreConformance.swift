@@ -1,4 +1,5 @@
 package import CheckpointStores
+package import InMemoryPorts
 import Randomness
 
 /// The checks that every `CheckpointStore` must pass, whatever keeps its bytes.

@@ -19,7 +19,7 @@ package final class ShardFolding {
     ///   - store: has a checkpoint of the shard; nil to begin before its first record
     package init(_ id: ShardID, from store: (any CheckpointStore)?) throws(RecoveryError) {
         self.id = id
-        recovery = ShardRecovery(environment: .offline(store ?? InMemoryCheckpointStore()))
+        recovery = ShardRecovery(environment: .offline(store ?? NoStorage()))
         recovered = try recovery.loadCheckpoint(id)
         if store != nil, recovered.tail.number == 0 { throw .gap(id, "its checkpoint can't be used") }
     }
@@ -63,7 +63,7 @@ extension ShardEnvironment {
     static func offline(_ store: any CheckpointStore) -> ShardEnvironment {
         ShardEnvironment(
             configuration: NodeConfiguration(), table: ShardTable(configuredCount: 1), clock: SystemClock(),
-            log: InMemoryCommitLog(), store: store,
+            log: NoStorage(), store: store,
             threads: NIOThreadPool(numberOfThreads: 1), budgets: ProjectBudgets(nil), logger: Logger(label: "offline"),
             fail: { _ in }, inBackground: { _ in false })
     }

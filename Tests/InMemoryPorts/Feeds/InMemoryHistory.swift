@@ -1,5 +1,6 @@
 package import Analytics
 package import EventDocuments
+package import Feeds
 package import Leaderboards
 internal import LogRecords
 package import Sharding

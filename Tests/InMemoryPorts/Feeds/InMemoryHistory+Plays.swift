@@ -1,4 +1,5 @@
 package import Analytics
+package import Feeds
 package import Leaderboards
 import Sharding
 

@@ -1,3 +1,4 @@
+package import Feeds
 package import Leaderboards
 
 extension InMemoryHistory: DeliveryStore {

@@ -1,3 +1,4 @@
+package import CheckpointStores
 import Leaderboards
 import Synchronization
 

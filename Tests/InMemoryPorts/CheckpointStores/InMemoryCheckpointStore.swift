@@ -1,3 +1,4 @@
+package import CheckpointStores
 package import Leaderboards
 
 /// A store in memory, for tests and for checking backups.

@@ -1,4 +1,5 @@
 package import EventDocuments
+package import Feeds
 package import Leaderboards
 
 extension InMemoryHistory: ReviewStore {

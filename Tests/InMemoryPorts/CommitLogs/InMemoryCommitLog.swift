@@ -1,3 +1,4 @@
+package import CommitLogs
 package import Leaderboards
 package import LogRecords
 internal import Synchronization

@@ -1,12 +1,12 @@
 package import Gossip
 import LaureldSettings
-package import Leaderboards
+import Leaderboards
 import LogRecords
 package import NodeCalls
 package import NodeRuntime
 package import Placement
 import ServiceLifecycle
-import Sharding
+package import Sharding
 import Synchronization
 package import UDPGossip
 

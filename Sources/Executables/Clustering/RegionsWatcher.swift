@@ -44,7 +44,7 @@ package final class RegionsWatcher: Service {
     package var refusal: String? { state.withLock { $0.refusal } }
 
     package func run() async {
-        await PeriodicJob("reloading the regions file", every: .seconds(2), logger: logger) { _ in
+        await PeriodicJob("reloading the regions file", every: .seconds(2), state: (), logger: logger) { _ in
             // Reading may block.
             try await NIOThreadPool.singleton.runIfActive { self.check() }
         }.run()

@@ -69,8 +69,10 @@ package final class StoredOrders: ClusterOrders, Service {
     }
 
     package func run() async {
-        await PeriodicJob("reading operator orders", every: .seconds(1), logger: logger) { _ in await self.refresh() }
-            .run()
+        await PeriodicJob("reading operator orders", every: .seconds(1), state: (), logger: logger) { _ in
+            await self.refresh()
+        }
+        .run()
     }
 
     private func read() async throws(ControlError) {

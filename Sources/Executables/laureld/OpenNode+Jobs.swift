@@ -58,7 +58,7 @@ extension OpenNode {
     /// Unlike the others, each node does this for its own shards.
     var settler: any Service {
         let (node, service) = (node, service)
-        return PeriodicJob("transaction recovery", every: .milliseconds(250), logger: context.logger) { _ in
+        return PeriodicJob("transaction recovery", every: .milliseconds(250), state: (), logger: context.logger) { _ in
             await service.settle(node.takeOverduePromises())
         }
     }

@@ -55,7 +55,7 @@ extension EventQuery {
     }
 
     /// Whether it asks for an event of the project.
-    func matches(_ event: EventDocument) -> Bool {
+    package func matches(_ event: EventDocument) -> Bool {
         (types.isEmpty || types.contains(event.type)) && (leaderboard.map { $0 == event.leaderboard } ?? true)
             && (user.map { $0 == event.user } ?? true) && (since.map { $0 <= event.at } ?? true)
     }

@@ -22,7 +22,7 @@ package struct PeriodicJob<State: Sendable>: Service, CustomStringConvertible {
 
     /// - Parameter state: passed from step to step, and reset after an error or while another node is responsible
     package init(
-        _ name: String, every interval: Duration, state: State = (), clock: any NodeClock = SystemClock(),
+        _ name: String, every interval: Duration, state: State, clock: any NodeClock = SystemClock(),
         logger: Logger, when isResponsible: @escaping @Sendable () async -> Bool = { true },
         step: @escaping @Sendable (inout State) async throws -> Void
     ) {

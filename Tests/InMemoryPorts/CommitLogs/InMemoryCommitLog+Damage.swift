@@ -1,4 +1,4 @@
-package import CommitLogs
+import CommitLogs
 package import Leaderboards
 internal import LogRecords
 internal import Synchronization

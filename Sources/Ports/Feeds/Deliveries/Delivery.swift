@@ -63,7 +63,7 @@ extension Delivery {
     }
 
     /// Whether the event that it has itself mentions a user.
-    func mentions(_ user: String) -> Bool { details?.contains(EventDocument.mention(of: user)) ?? false }
+    package func mentions(_ user: String) -> Bool { details?.contains(EventDocument.mention(of: user)) ?? false }
 }
 
 package struct EndpointKey: Hashable, Comparable, Sendable {

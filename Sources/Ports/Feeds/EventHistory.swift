@@ -53,12 +53,6 @@ extension EventQuery {
     package static var typesMessage: String {
         "It must be one or more of \(EventType.allCases.map(\.name).joined(separator: ", ")), with commas between."
     }
-
-    /// Whether it asks for an event of the project.
-    package func matches(_ event: EventDocument) -> Bool {
-        (types.isEmpty || types.contains(event.type)) && (leaderboard.map { $0 == event.leaderboard } ?? true)
-            && (user.map { $0 == event.user } ?? true) && (since.map { $0 <= event.at } ?? true)
-    }
 }
 
 /// A place in a history: events up to here have been seen. As text: `17-3`.

@@ -1,3 +1,4 @@
+import EventDocuments
 package import Feeds
 package import Leaderboards
 
@@ -162,4 +163,9 @@ extension InMemoryHistory: DeliveryStore {
             }
         }
     }
+}
+
+extension Delivery {
+    /// Whether the event that it has itself mentions a user.
+    fileprivate func mentions(_ user: String) -> Bool { details?.contains(EventDocument.mention(of: user)) ?? false }
 }

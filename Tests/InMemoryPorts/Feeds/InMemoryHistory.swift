@@ -189,3 +189,11 @@ extension InMemoryHistory: PublicationStore {
         state.withLock { $0.published[project] = place }
     }
 }
+
+extension EventQuery {
+    /// Whether it asks for an event of the project.
+    fileprivate func matches(_ event: EventDocument) -> Bool {
+        (types.isEmpty || types.contains(event.type)) && (leaderboard.map { $0 == event.leaderboard } ?? true)
+            && (user.map { $0 == event.user } ?? true) && (since.map { $0 <= event.at } ?? true)
+    }
+}

@@ -61,9 +61,6 @@ extension Delivery {
                 of: id, type, about: event.leaderboard, user: event.user, to: endpoint, at: place, queuedAt: queuedAt)
         }
     }
-
-    /// Whether the event that it has itself mentions a user.
-    package func mentions(_ user: String) -> Bool { details?.contains(EventDocument.mention(of: user)) ?? false }
 }
 
 package struct EndpointKey: Hashable, Comparable, Sendable {

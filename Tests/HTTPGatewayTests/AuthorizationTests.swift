@@ -7,6 +7,10 @@ import Testing
 
 @testable import HTTPGateway
 
+extension Route: CustomTestStringConvertible {
+    var testDescription: String { "\(method.rawValue) \(template)" }
+}
+
 /// Every route with every kind of credential: whether it is admitted, and the error if it isn't.
 @Suite struct AuthorizationTests {
     enum Credential: CaseIterable {
@@ -21,6 +25,7 @@ import Testing
     }
 
     struct Row {
+        var method: HTTPRequest.Method
         var path: String
         /// Repeated here, so that a mistake in the code's own table is found.
         var needs: Scopes?
@@ -29,81 +34,89 @@ import Testing
         var success = 200
         /// The answer to another tenant, for which the same path leads to another project.
         var foreign = "unknown_leaderboard"
+
+        var route: Route? {
+            if case .match(let match) = Route.find(method, path.prefix { $0 != "?" }) { match.route } else { nil }
+        }
     }
 
     static let score = #"{"leaderboard":"race","user":"ann","score":1}"#
-    static let rows: [Route: Row] = [
-        .healthz: Row(path: "/healthz"), .readyz: Row(path: "/readyz"),
-        .update: Row(path: "/v1/scores/update", needs: .write, body: score),
-        .bulk: Row(path: "/v1/scores/bulk", needs: .write, body: score, type: "application/x-ndjson"),
-        .create: Row(
-            path: "/v1/leaderboards", needs: .admin,
+    static let rows: [Row] = [
+        Row(method: .get, path: "/healthz"), Row(method: .get, path: "/readyz"),
+        Row(method: .post, path: "/v1/scores/update", needs: .write, body: score),
+        Row(method: .post, path: "/v1/scores/bulk", needs: .write, body: score, type: "application/x-ndjson"),
+        Row(
+            method: .post, path: "/v1/leaderboards", needs: .admin,
             body: #"{"id":"race2","columns":[{"name":"points","type":"integer","operator":"sum"}]}"#, success: 201,
             foreign: ""),
-        .list: Row(path: "/v1/leaderboards", needs: .read, foreign: ""),
-        .describe: Row(path: "/v1/leaderboards/race", needs: .read),
-        .seasons: Row(path: "/v1/leaderboards/race/seasons", needs: .read),
+        Row(method: .get, path: "/v1/leaderboards", needs: .read, foreign: ""),
+        Row(method: .get, path: "/v1/leaderboards/race", needs: .read),
+        Row(method: .get, path: "/v1/leaderboards/race/seasons", needs: .read),
         // Without live boards, which this gateway hasn't got.
-        .live: Row(path: "/v1/leaderboards/race/live", needs: .read, success: 503, foreign: "unavailable"),
-        .liveBoards: Row(path: "/v1/live?board=race", needs: .read, success: 503, foreign: "unavailable"),
-        .makeTicket: Row(path: "/v1/live/tickets", needs: .read, success: 201, foreign: ""),
-        .publicLive: Row(path: "/b/race/live", success: 404),
-        .endSeason: Row(
-            path: "/v1/leaderboards/race/seasons/end?window=daily", needs: .admin, success: 404,
+        Row(method: .get, path: "/v1/leaderboards/race/live", needs: .read, success: 503, foreign: "unavailable"),
+        Row(method: .get, path: "/v1/live?board=race", needs: .read, success: 503, foreign: "unavailable"),
+        Row(method: .post, path: "/v1/live/tickets", needs: .read, success: 201, foreign: ""),
+        Row(method: .get, path: "/b/race/live", success: 404),
+        Row(
+            method: .post, path: "/v1/leaderboards/race/seasons/end?window=daily", needs: .admin, success: 404,
             foreign: "unknown_leaderboard"),
-        .place: Row(path: "/v1/leaderboards/race/place?score=1", needs: .read),
-        .range: Row(path: "/v1/leaderboards/race/range", needs: .read),
-        .histogram: Row(path: "/v1/leaderboards/race/histogram", needs: .read),
-        .tiers: Row(path: "/v1/leaderboards/race/tiers?ranks=1", needs: .read),
-        .resets: Row(path: "/v1/leaderboards/race/resets", needs: .read),
-        .distribution: Row(path: "/v1/leaderboards/race/distribution", needs: .read),
-        .change: Row(path: "/v1/leaderboards/race", needs: .admin, body: #"{"tie":"last"}"#),
-        .delete: Row(path: "/v1/leaderboards/race", needs: .admin, success: 204),
-        .top: Row(path: "/v1/leaderboards/race/top", needs: .read),
-        .rank: Row(path: "/v1/leaderboards/race/rank/ann", needs: .read),
-        .around: Row(path: "/v1/leaderboards/race/around/ann", needs: .read),
-        .ranks: Row(path: "/v1/leaderboards/race/ranks", needs: .read, body: #"{"users":["ann"]}"#),
-        .hidden: Row(path: "/v1/leaderboards/race/hidden", needs: .admin),
-        .hide: Row(path: "/v1/leaderboards/race/hidden/ann", needs: .admin, success: 204),
-        .show: Row(path: "/v1/leaderboards/race/hidden/ann", needs: .admin, success: 204),
-        .banned: Row(path: "/v1/hidden", needs: .admin, foreign: ""),
-        .ban: Row(path: "/v1/hidden/ann", needs: .admin, success: 204, foreign: ""),
-        .pardon: Row(path: "/v1/hidden/ann", needs: .admin, success: 204, foreign: ""),
-        .erase: Row(path: "/v1/users/ann", needs: .admin, foreign: ""),
-        .rules: Row(path: "/v1/leaderboards/race/rules", needs: .admin),
-        .setRules: Row(path: "/v1/leaderboards/race/rules", needs: .admin, body: #"{"rules":[]}"#),
-        .tryRules: Row(path: "/v1/leaderboards/race/rules/try", needs: .admin, body: #"{"rules":[]}"#),
-        .reviews: Row(path: "/v1/reviews", needs: .admin, foreign: ""),
-        .decide: Row(
-            path: "/v1/reviews/evt_1_1_0_c0_00000001.jump", needs: .admin, body: #"{"decision":"keep"}"#,
+        Row(method: .get, path: "/v1/leaderboards/race/place?score=1", needs: .read),
+        Row(method: .get, path: "/v1/leaderboards/race/range", needs: .read),
+        Row(method: .get, path: "/v1/leaderboards/race/histogram", needs: .read),
+        Row(method: .get, path: "/v1/leaderboards/race/tiers?ranks=1", needs: .read),
+        Row(method: .get, path: "/v1/leaderboards/race/resets", needs: .read),
+        Row(method: .get, path: "/v1/leaderboards/race/distribution", needs: .read),
+        Row(method: .patch, path: "/v1/leaderboards/race", needs: .admin, body: #"{"tie":"last"}"#),
+        Row(method: .delete, path: "/v1/leaderboards/race", needs: .admin, success: 204),
+        Row(method: .get, path: "/v1/leaderboards/race/top", needs: .read),
+        Row(method: .get, path: "/v1/leaderboards/race/rank/ann", needs: .read),
+        Row(method: .get, path: "/v1/leaderboards/race/around/ann", needs: .read),
+        Row(method: .post, path: "/v1/leaderboards/race/ranks", needs: .read, body: #"{"users":["ann"]}"#),
+        Row(method: .get, path: "/v1/leaderboards/race/hidden", needs: .admin),
+        Row(method: .put, path: "/v1/leaderboards/race/hidden/ann", needs: .admin, success: 204),
+        Row(method: .delete, path: "/v1/leaderboards/race/hidden/ann", needs: .admin, success: 204),
+        Row(method: .get, path: "/v1/hidden", needs: .admin, foreign: ""),
+        Row(method: .put, path: "/v1/hidden/ann", needs: .admin, success: 204, foreign: ""),
+        Row(method: .delete, path: "/v1/hidden/ann", needs: .admin, success: 204, foreign: ""),
+        Row(method: .delete, path: "/v1/users/ann", needs: .admin, foreign: ""),
+        Row(method: .get, path: "/v1/leaderboards/race/rules", needs: .admin),
+        Row(method: .put, path: "/v1/leaderboards/race/rules", needs: .admin, body: #"{"rules":[]}"#),
+        Row(method: .post, path: "/v1/leaderboards/race/rules/try", needs: .admin, body: #"{"rules":[]}"#),
+        Row(method: .get, path: "/v1/reviews", needs: .admin, foreign: ""),
+        Row(
+            method: .post, path: "/v1/reviews/evt_1_1_0_c0_00000001.jump", needs: .admin, body: #"{"decision":"keep"}"#,
             success: 404, foreign: "unknown_review"),
-        .replays: Row(path: "/v1/leaderboards/race/replays", needs: .admin),
-        .startReplay: Row(
-            path: "/v1/leaderboards/race/replays", needs: .admin, body: #"{"tie":"last"}"#, success: 201),
-        .replay: Row(path: "/v1/leaderboards/race/replays/rpl_1", needs: .admin, success: 404),
-        .dropReplay: Row(path: "/v1/leaderboards/race/replays/rpl_1", needs: .admin, success: 404),
-        .adoptReplay: Row(path: "/v1/leaderboards/race/replays/rpl_1/adopt", needs: .admin, success: 404),
-        .undoReplay: Row(path: "/v1/leaderboards/race/replays/rpl_1/undo", needs: .admin, success: 404),
-        .exportEvents: Row(path: "/v1/events/export", needs: .read, foreign: ""),
-        .events: Row(path: "/v1/events", needs: .read, foreign: ""),
-        .atomic: Row(path: "/v1/scores/atomic", needs: .write, body: #"{"updates":[\#(score)]}"#),
-        .receipt: Row(path: "/v1/leaderboards/race/receipts/k", needs: .write, success: 404),
-        .tournament: Row(path: "/v1/leaderboards/race/tournament", needs: .read, success: 404),
-        .join: Row(path: "/v1/leaderboards/race/tournament/players/ann", needs: .write, success: 404),
-        .grantAttempts: Row(
-            path: "/v1/leaderboards/race/tournament/players/ann/attempts?extra=1", needs: .admin, success: 404),
-        .rewards: Row(path: "/v1/leaderboards/race/rewards?window=w", needs: .read, success: 404),
-        .claim: Row(path: "/v1/leaderboards/race/rewards/ann/claim?window=w&season=s", needs: .write, success: 404),
-        .groups: Row(path: "/v1/leaderboards/race/groups", needs: .read, success: 404),
-        .group: Row(path: "/v1/leaderboards/race/groups/a", needs: .read, success: 404),
-        .joinGroup: Row(path: "/v1/leaderboards/race/memberships/ann?group=a", needs: .write, success: 404),
-        .leaveGroup: Row(path: "/v1/leaderboards/race/memberships/ann", needs: .write, success: 404),
-        .clock: Row(path: "/v1/leaderboards/race/clock", needs: .read),
+        Row(method: .get, path: "/v1/leaderboards/race/replays", needs: .admin),
+        Row(
+            method: .post, path: "/v1/leaderboards/race/replays", needs: .admin, body: #"{"tie":"last"}"#, success: 201),
+        Row(method: .get, path: "/v1/leaderboards/race/replays/rpl_1", needs: .admin, success: 404),
+        Row(method: .delete, path: "/v1/leaderboards/race/replays/rpl_1", needs: .admin, success: 404),
+        Row(method: .post, path: "/v1/leaderboards/race/replays/rpl_1/adopt", needs: .admin, success: 404),
+        Row(method: .post, path: "/v1/leaderboards/race/replays/rpl_1/undo", needs: .admin, success: 404),
+        Row(method: .get, path: "/v1/events/export", needs: .read, foreign: ""),
+        Row(method: .get, path: "/v1/events", needs: .read, foreign: ""),
+        Row(method: .post, path: "/v1/scores/atomic", needs: .write, body: #"{"updates":[\#(score)]}"#),
+        Row(method: .get, path: "/v1/leaderboards/race/receipts/k", needs: .write, success: 404),
+        Row(method: .get, path: "/v1/leaderboards/race/tournament", needs: .read, success: 404),
+        Row(method: .put, path: "/v1/leaderboards/race/tournament/players/ann", needs: .write, success: 404),
+        Row(
+            method: .put, path: "/v1/leaderboards/race/tournament/players/ann/attempts?extra=1", needs: .admin,
+            success: 404),
+        Row(method: .get, path: "/v1/leaderboards/race/rewards?window=w", needs: .read, success: 404),
+        Row(
+            method: .post, path: "/v1/leaderboards/race/rewards/ann/claim?window=w&season=s", needs: .write,
+            success: 404),
+        Row(method: .get, path: "/v1/leaderboards/race/groups", needs: .read, success: 404),
+        Row(method: .get, path: "/v1/leaderboards/race/groups/a", needs: .read, success: 404),
+        Row(method: .put, path: "/v1/leaderboards/race/memberships/ann?group=a", needs: .write, success: 404),
+        Row(method: .delete, path: "/v1/leaderboards/race/memberships/ann", needs: .write, success: 404),
+        Row(method: .get, path: "/v1/leaderboards/race/clock", needs: .read),
         // These projects are live.
-        .setClock: Row(
-            path: "/v1/leaderboards/race/clock?seconds=1", needs: .admin, success: 403, foreign: "live_project"),
-        .fill: Row(path: "/v1/leaderboards/race/fill", needs: .admin, success: 403, foreign: "live_project"),
-        .removeEntry: Row(path: "/v1/leaderboards/race/entries/ann", needs: .admin, success: 204),
+        Row(
+            method: .post, path: "/v1/leaderboards/race/clock?seconds=1", needs: .admin, success: 403,
+            foreign: "live_project"),
+        Row(method: .post, path: "/v1/leaderboards/race/fill", needs: .admin, success: 403, foreign: "live_project"),
+        Row(method: .delete, path: "/v1/leaderboards/race/entries/ann", needs: .admin, success: 204),
     ]
 
     /// The expected error code; nil if the request is admitted.
@@ -119,20 +132,25 @@ import Testing
         case .writes: return unless(.write)
         case .administers: return unless(.admin)
         case .elsewhere:
-            return [.list, .events, .exportEvents, .reviews, .makeTicket].contains(route) ? nil : "foreign_leaderboard"
+            let open = [
+                "GET /v1/leaderboards", "GET /v1/events", "GET /v1/events/export", "GET /v1/reviews",
+                "POST /v1/live/tickets",
+            ]
+            return open.contains(route.testDescription) ? nil : "foreign_leaderboard"
         case .player: return unless([.read, .write])
         case .otherPlayer:
             // A receipt is for those who know its key.
-            return needs == .write && route != .receipt ? "foreign_user" : unless([.read, .write])
+            return needs == .write && !route.template.hasSuffix("/receipts/{key}")
+                ? "foreign_user" : unless([.read, .write])
         case .otherTenant: return row.foreign.isEmpty ? nil : row.foreign
         }
     }
 
     @Test(
-        "Each route admits the right callers, and tells the others why not", arguments: Route.allCases,
+        "Each route admits the right callers, and tells the others why not", arguments: GatewayResponder.routes,
         Credential.allCases)
     func matrix(route: Route, credential: Credential) async throws {
-        let row = try #require(Self.rows[route], "a route without a row")
+        let row = try #require(Self.rows.first { $0.route == route }, "a route without a row")
         let gateway = Gateway()
         try await gateway.run { client in
             try await client.createSum("race")
@@ -149,7 +167,7 @@ import Testing
         }
         let refusal = Self.refusal(route, row, credential)
         if let text { #expect(!answer.body.contains(text)) }
-        if route == .bulk, let refusal,
+        if route.template == "/v1/scores/bulk", let refusal,
             ["foreign_leaderboard", "foreign_user", "unknown_leaderboard"].contains(refusal)
         {
             #expect(answer.status == 200)

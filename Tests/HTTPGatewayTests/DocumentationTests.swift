@@ -14,7 +14,7 @@ import Testing
 
     @Test("Every error code has a section with its status")
     func errors() throws {
-        let text = try document("errors.md")
+        let text = try document("reference/errors.md")
         for code in ProblemCode.allCases {
             #expect(text.contains("\n### \(code.rawValue)\n\n**\(code.status)** \(code.title)."), "\(code.rawValue)")
         }
@@ -40,7 +40,9 @@ import Testing
             }
         }
         let routes = Dictionary(
-            uniqueKeysWithValues: Route.allCases.map { ("\($0.method.rawValue) \($0.template)", $0.parameters) })
+            uniqueKeysWithValues: GatewayResponder.routes.map {
+                ("\($0.method.rawValue) \($0.template)", $0.parameters)
+            })
         #expect(Set(described.keys) == Set(routes.keys))
         for (name, parameters) in routes {
             #expect(Set(described[name] ?? []) == Set(parameters.map(\.rawValue)), "\(name)")
@@ -70,11 +72,11 @@ import Testing
         }
     }
 
-    @Test("The guide names every route")
-    func guide() throws {
-        let text = try document("http-api.md")
-        for route in Route.allCases {
-            #expect(text.contains("`\(route.method.rawValue) \(route.template)`"), "\(route)")
+    @Test("The reference names every route")
+    func reference() throws {
+        let text = try document("reference/http-api.md")
+        for route in GatewayResponder.routes {
+            #expect(text.contains("`\(route.method.rawValue) \(route.template)`"), "\(route.testDescription)")
         }
     }
 }

@@ -100,6 +100,11 @@ extension GatewayResponder {
 }
 
 extension GatewayResponder {
+    static let healthRoutes = [
+        Route.unauthenticated(.get, "/healthz") { gateway, _, _, _ in try gateway.healthz() },
+        Route.unauthenticated(.get, "/readyz") { gateway, _, _, _ in try await gateway.readyz() },
+    ]
+
     private func requireProgress() throws {
         if configuration.isStuck() {
             throw Problem(.unavailable, "The node is stuck. Its log says where.", retryAfter: 5)

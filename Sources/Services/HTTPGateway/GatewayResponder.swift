@@ -1,8 +1,8 @@
+import UseCases
 import ControlPlane
 import HTTPConventions
 import HTTPTypes
 import Hummingbird
-import JSON
 import Leaderboards
 import Logging
 import NIOCore
@@ -47,6 +47,11 @@ final class GatewayResponder: Sendable {
         tickets = other.tickets
         errorPage = other.errorPage
         refusalDelay = other.refusalDelay
+    }
+
+    var actions: LeaderboardActions {
+        LeaderboardActions(
+            service: service, history: configuration.history, gatekeeper: gatekeeper, audit: configuration.audit)
     }
 
     // MARK: From the request to the answer
@@ -177,12 +182,7 @@ final class GatewayResponder: Sendable {
             .unfinished {
                 do {
                     let query = try Query(text, for: match.route)
-                    var response =
-                        switch match.route {
-                        case .readyz: try await self.readyz()
-                        case .publicLive: try await self.publicLive(match, query, context)
-                        default: try self.healthz()
-                        }
+                    var response = try await match.route.respond(self, context, match, query)
                     response.complete(requestID)
                     return response
                 } catch {
@@ -211,91 +211,12 @@ final class GatewayResponder: Sendable {
     private func begin(
         _ inquiry: Inquiry, _ match: Route.Match, _ query: Query, _ receiver: @escaping Progress.Receiver
     ) throws {
-        let reader = try reader(for: inquiry, match, query)
-        switch match.route {
-        case .update: try update(inquiry, receiver)
-        case .top: try reader.top(inquiry, match, query, receiver)
-        case .rank: try reader.rank(inquiry, match, query, receiver)
-        case .around: try reader.around(inquiry, match, query, receiver)
-        default: receiver(.unfinished { try await reader.answer(inquiry, match, query) })
-        }
-    }
-
-    private func answer(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
-        switch match.route {
-        case .healthz, .readyz, .publicLive, .update, .top, .rank, .around:
-            preconditionFailure("These are answered above.")
-        case .bulk: try await bulk(inquiry, query)
-        case .create: try await create(inquiry, query)
-        case .list: try await list(inquiry, query)
-        case .describe: try await describe(inquiry, match)
-        case .change: try await change(inquiry, match)
-        case .delete: try await delete(inquiry, match)
-        case .ranks: try await ranks(inquiry, match, query)
-        case .removeEntry: try await removeEntry(inquiry, match)
-        case .seasons: try await seasons(inquiry, match, query)
-        case .endSeason: try await endSeason(inquiry, match, query)
-        case .distribution: try await distribution(inquiry, match, query)
-        case .place: try await place(inquiry, match, query)
-        case .range: try await range(inquiry, match, query)
-        case .histogram: try await histogram(inquiry, match, query)
-        case .tiers: try await tiers(inquiry, match, query)
-        case .resets: try await resets(inquiry, match, query)
-        case .live: try await live(inquiry, match, query)
-        case .liveBoards: try await liveBoards(inquiry, query)
-        case .makeTicket: makeTicket(inquiry)
-        case .events: try await events(inquiry, query)
-        case .exportEvents: try exportEvents(inquiry, query)
-        case .hidden: try await hidden(inquiry, match, query)
-        case .hide: try await setHidden(true, inquiry, match)
-        case .show: try await setHidden(false, inquiry, match)
-        case .banned: try await banned(inquiry, query)
-        case .ban: try await setBanned(true, inquiry, match)
-        case .pardon: try await setBanned(false, inquiry, match)
-        case .erase: try await erase(inquiry, match, query)
-        case .rules: try await rules(inquiry, match)
-        case .setRules: try await setRules(inquiry, match)
-        case .tryRules: try await tryRules(inquiry, match, query)
-        case .reviews: try await reviews(inquiry, query)
-        case .decide: try await decide(inquiry, match)
-        case .replays: try await replays(inquiry, match)
-        case .startReplay: try await startReplay(inquiry, match)
-        case .replay: try await replay(inquiry, match)
-        case .dropReplay: try await dropReplay(inquiry, match)
-        case .adoptReplay: try await exchange(inquiry, match, isAdopted: true)
-        case .undoReplay: try await exchange(inquiry, match, isAdopted: false)
-        case .atomic: try await atomic(inquiry)
-        case .receipt: try await receipt(inquiry, match)
-        case .tournament: try await tournament(inquiry, match, query)
-        case .join: try await join(inquiry, match, query)
-        case .grantAttempts: try await grantAttempts(inquiry, match, query)
-        case .rewards: try await rewards(inquiry, match, query)
-        case .claim: try await claim(inquiry, match, query)
-        case .groups: try await groups(inquiry, match, query)
-        case .group: try await group(inquiry, match, query)
-        case .joinGroup: try await setGroup(inquiry, match, query)
-        case .leaveGroup: try await setGroup(inquiry, match, query)
-        case .clock: try await showClock(inquiry, match)
-        case .setClock: try await setClock(inquiry, match, query)
-        case .fill: try await fill(inquiry, match, query)
-        }
+        try match.route.begin(reader(for: inquiry, match, query), inquiry, match, query, receiver)
     }
 
     private func split(_ target: String) -> (path: Substring, query: Substring) {
         guard let mark = target.utf8.firstIndex(of: UInt8(ascii: "?")) else { return (target[...], "") }
         return (target[..<mark], target[target.index(after: mark)...])
-    }
-}
-
-extension Problem {
-    /// Nil for an error that isn't answered.
-    fileprivate init?(answering error: any Error) {
-        switch error {
-        case let problem as Problem: self = problem
-        case let error as JSONError: self.init(error)
-        case let error as ServiceError: self.init(error)
-        default: return nil
-        }
     }
 }
 
@@ -319,6 +240,7 @@ final class Inquiry: Sendable {
 
     /// The project whose leaderboards the request is about.
     var project: String { access.caller.project.text }
+    var principal: Principal { Principal(access.caller, requestID: requestID) }
 
     func key(_ match: Route.Match) throws(Problem) -> LeaderboardKey {
         LeaderboardKey(project: project, id: try match.leaderboardID())

@@ -28,8 +28,8 @@ extension GatewayResponder {
         return AccessRequest(
             credential: credential, project: project,
             address: context.client, scope: scope,
-            // An invalid id is reported later, by the route. The id of a review doesn't name a leaderboard.
-            leaderboard: match.id.isEmpty || match.route == .decide ? nil : (try? match.leaderboardID()),
+            // An invalid id is reported later, by the route.
+            leaderboard: match.route.namesLeaderboard ? (try? match.leaderboardID()) : nil,
             country: context.country, known: context.knownKey)
     }
 
@@ -55,7 +55,7 @@ extension GatewayResponder {
     func player(_ inquiry: Inquiry, _ match: Route.Match) throws(Problem) -> [UInt8] {
         let (user, caller) = (try match.userName(), inquiry.access.caller)
         if let denial = caller.denial(ofScoreOn: try match.leaderboardID().utf8, for: user) { throw Problem(denial) }
-        try Screen(gatekeeper, caller)?.check(String(decoding: user, as: UTF8.self), as: .user, at: "user")
+        try CallerFilter(gatekeeper, caller)?.check(String(decoding: user, as: UTF8.self), as: .user, at: "user")
         return user
     }
 

@@ -3,18 +3,23 @@ import Leaderboards
 import NodeCalls
 import Tenancy
 
+/// When a read with a player's token goes through `PlayerService`.
+enum PlayerView {
+    case always, chosenByHandler
+    /// The most frequent reads show the player anyway, and keep their fast path.
+    case exceptPlainPage, exceptOwnEntry
+}
+
 /// Reads with a player's token, which show no sign of a ban.
 extension GatewayResponder {
     /// The responder that has the caller's point of view. New routes with the scope `read` get it by default.
     func reader(for inquiry: Inquiry, _ match: Route.Match, _ query: Query) throws(Problem) -> GatewayResponder {
         guard let player = inquiry.access.caller.userName, match.route.scope == .read else { return self }
-        switch match.route {
-        // These choose for each question.
-        case .live, .liveBoards, .rewards, .tournament: return self
-        // The most frequent reads show the player anyway, and keep their fast path.
-        case .top: if query[.since] == nil, query[.user] == nil { return self }
-        case .rank, .around: if query[.since] == nil, try match.userName() == player { return self }
-        default: break
+        switch match.route.playerView {
+        case .chosenByHandler: return self
+        case .exceptPlainPage: if query[.since] == nil, query[.user] == nil { return self }
+        case .exceptOwnEntry: if query[.since] == nil, try match.userName() == player { return self }
+        case .always: break
         }
         return GatewayResponder(self, player: player)
     }

@@ -1,3 +1,4 @@
+import ControlPlane
 import HTTPConventions
 import HTTPTypes
 import JSON
@@ -6,7 +7,22 @@ import NodeCalls
 import Sharding
 
 extension GatewayResponder {
-    /// `GET /v1/leaderboards/{id}/groups`
+    static let groupRoutes = [
+        Route(.get, "/v1/leaderboards/{id}/groups", scope: .read, query: [.by, .window, .season, .limit, .fromRank]) {
+            try await $0.groups($1, $2, $3)
+        },
+        Route(
+            .get, "/v1/leaderboards/{id}/groups/{group}", scope: .read,
+            query: [.by, .window, .season, .limit, .fromRank]
+        ) { try await $0.group($1, $2, $3) },
+        Route(.put, "/v1/leaderboards/{id}/memberships/{user}", scope: .write, query: [.by, .group]) {
+            try await $0.setGroup($3.attribute(.group), $1, $2, $3)
+        },
+        Route(.delete, "/v1/leaderboards/{id}/memberships/{user}", scope: .write, query: [.by]) {
+            try await $0.setGroup([], $1, $2, $3)
+        },
+    ]
+
     func groups(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
         let found = try await service.answer(question(about: nil, inquiry.key(match), query))
         return answer(at: found.position) {
@@ -16,9 +32,8 @@ extension GatewayResponder {
         }
     }
 
-    /// `GET /v1/leaderboards/{id}/groups/{group}`
     func group(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
-        let question = try question(about: percentDecoded(match.user), inquiry.key(match), query)
+        let question = try question(about: percentDecoded(match[.group]), inquiry.key(match), query)
         let found = try await service.answer(question)
         guard let group = found.value.groups.first else { throw Problem(Refusal.objection(.unknownGroup)) }
         return answer(at: found.position) {
@@ -34,9 +49,7 @@ extension GatewayResponder {
         }
     }
 
-    /// `PUT` and `DELETE /v1/leaderboards/{id}/memberships/{user}`
-    func setGroup(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
-        let group = match.route == .joinGroup ? try query.attribute(.group) : []
+    func setGroup(_ group: [UInt8], _ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
         let membership = GroupMembership(user: try player(inquiry, match), dimension: query[.by], group: group)
         _ = try await service.apply(MembershipRequest(inquiry.key(match), membership))
         return Response(status: .noContent)

@@ -1,3 +1,5 @@
+import ControlPlane
+import HTTPTypes
 import EventDocuments
 import HTTPConventions
 import JSON
@@ -7,7 +9,16 @@ import Sharding
 import Tenancy
 
 extension GatewayResponder {
-    /// `GET /v1/leaderboards/{id}/rewards`
+    static let rewardRoutes = [
+        Route(
+            .get, "/v1/leaderboards/{id}/rewards", scope: .read, query: [.window, .season, .user, .limit, .cursor],
+            playerView: .chosenByHandler
+        ) { try await $0.rewards($1, $2, $3) },
+        Route(.post, "/v1/leaderboards/{id}/rewards/{user}/claim", scope: .write, query: [.window, .season]) {
+            try await $0.claim($1, $2, $3)
+        },
+    ]
+
     func rewards(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
         let key = try inquiry.key(match)
         var board = BoardSelector(
@@ -40,7 +51,6 @@ extension GatewayResponder {
         }
     }
 
-    /// `POST /v1/leaderboards/{id}/rewards/{user}/claim`
     func claim(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
         let board = try BoardSelector(window: query.required(.window), season: query.required(.season))
         if [BoardSelector.currentSeason, BoardSelector.previousSeason].contains(board.season) {

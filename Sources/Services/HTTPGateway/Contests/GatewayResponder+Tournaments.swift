@@ -1,3 +1,5 @@
+import ControlPlane
+import HTTPTypes
 import HTTPConventions
 import JSON
 import Leaderboards
@@ -6,14 +8,24 @@ import Sharding
 import Tenancy
 
 extension GatewayResponder {
-    /// `GET /v1/leaderboards/{id}/tournament`
+    static let tournamentRoutes = [
+        Route(.get, "/v1/leaderboards/{id}/tournament", scope: .read, query: [.user], playerView: .chosenByHandler) {
+            try await $0.tournament($1, $2, $3)
+        },
+        Route(.put, "/v1/leaderboards/{id}/tournament/players/{user}", scope: .write, query: [.match]) {
+            try await $0.join($1, $2, $3)
+        },
+        Route(.put, "/v1/leaderboards/{id}/tournament/players/{user}/attempts", scope: .admin, query: [.extra]) {
+            try await $0.grantAttempts($1, $2, $3)
+        },
+    ]
+
     func tournament(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
         let (key, user) = (try inquiry.key(match), try query.user() ?? inquiry.access.caller.userName)
         let isHidden = try await isHidden(user, from: inquiry, in: key)
         return try await standing(after: TournamentRequest(key, user: isHidden ? [] : user ?? []), hasUser: user != nil)
     }
 
-    /// `PUT /v1/leaderboards/{id}/tournament/players/{user}`
     func join(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
         var request = try TournamentRequest(inquiry.key(match), user: player(inquiry, match))
         request.joins = true
@@ -21,7 +33,6 @@ extension GatewayResponder {
         return try await standing(after: request)
     }
 
-    /// `PUT /v1/leaderboards/{id}/tournament/players/{user}/attempts`
     func grantAttempts(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
         var request = try TournamentRequest(inquiry.key(match), user: match.userName())
         _ = try query.required(.extra)

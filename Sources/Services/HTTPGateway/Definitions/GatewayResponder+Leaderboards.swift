@@ -1,4 +1,4 @@
-import Admission
+import UseCases
 import ControlPlane
 import HTTPConventions
 import HTTPTypes
@@ -12,9 +12,16 @@ import Tenancy
 
 /// Leaderboards themselves: create, list, describe, change, delete.
 extension GatewayResponder {
+    static let leaderboardRoutes = [
+        Route(.post, "/v1/leaderboards", scope: .admin, query: [.dryRun]) { try await $0.create($1, $3) },
+        Route(.get, "/v1/leaderboards", scope: .read, query: [.limit, .cursor]) { try await $0.list($1, $3) },
+        Route(.get, "/v1/leaderboards/{id}", scope: .read) { try await $0.describe($1, $2, $3) },
+        Route(.patch, "/v1/leaderboards/{id}", scope: .admin) { try await $0.change($1, $2, $3) },
+        Route(.delete, "/v1/leaderboards/{id}", scope: .admin) { try await $0.delete($1, $2, $3) },
+    ]
+
     static let listLimitMax = 100
 
-    /// `POST /v1/leaderboards`
     func create(_ inquiry: Inquiry, _ query: Query) async throws -> Response {
         let document = try await document(of: inquiry, type: "application/json")
         var reader = DefinitionReader()
@@ -25,15 +32,17 @@ extension GatewayResponder {
                 DefinitionProblem(
                     field: "id", code: ProblemCode.missingField.rawValue, message: "The field is required."), at: 0)
         }
-        if let id, !inquiry.access.caller.mayUse(leaderboard: id.utf8) { throw Problem(Denial.foreignLeaderboard) }
-        if let id { try Screen(gatekeeper, inquiry.access.caller)?.check(id, as: .leaderboard, at: "id") }
+        // A refused id is reported first, also when nothing will be created.
+        if let id, !problems.isEmpty || query[.dryRun] ?? "false" != "false" {
+            try actions.checkNewID(id, by: inquiry.principal)
+        }
         guard let id, problems.isEmpty else { throw Problem(Refusal.invalidDefinition(problems)) }
         let key = LeaderboardKey(project: inquiry.project, id: id)
         if try query.flag(.dryRun) { return answer(wouldBe: key, definition) }
-        do throws(ServiceError) {
-            let created = try await service.create(key, definition)
+        do {
+            let created = try await actions.create(id, definition, by: inquiry.principal)
             return answer(changed: created, status: .created, headers: [.location: "/v1/leaderboards/\(id)"])
-        } catch {
+        } catch let error as ServiceError {
             // A plain sorted set was never created by such a call, so "it exists" alone would be confusing.
             guard error == .refused(.leaderboardExists), let there = try? await service.describe(key).value,
                 there.isPlainSet
@@ -56,17 +65,10 @@ extension GatewayResponder {
         return answer(writer)
     }
 
-    /// `GET /v1/leaderboards`
     func list(_ inquiry: Inquiry, _ query: Query) async throws -> Response {
         let limit = try query.integer(.limit, in: 1...Self.listLimitMax) ?? Self.listLimitMax
         let name = "\(inquiry.project)\nleaderboards"
-        var id: String?
-        if let text = query[.cursor] {
-            guard case .after(let last) = try Cursor(text, for: name).place else {
-                throw Problem(.invalidCursor, at: "cursor", "The cursor doesn't belong to this list.")
-            }
-            id = last
-        }
+        let id = try query.name(behind: name)
         // One more than requested shows whether there is a next page.
         let found = try await service.list(for: inquiry.access.caller, after: id, limit: limit + 1)
         let page = found.prefix(limit)
@@ -80,8 +82,7 @@ extension GatewayResponder {
         return answer(writer)
     }
 
-    /// `GET /v1/leaderboards/{id}`
-    func describe(_ inquiry: Inquiry, _ match: Route.Match) async throws -> Response {
+    func describe(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
         let key = try inquiry.key(match)
         let known = try TagCondition(inquiry.request.headers, .ifNoneMatch)
         let description = try await service.describe(key)
@@ -90,8 +91,8 @@ extension GatewayResponder {
         return answer(description, tag: tag)
     }
 
-    /// `PATCH /v1/leaderboards/{id}`: a merge patch, applied to the definition as `GET` shows it.
-    func change(_ inquiry: Inquiry, _ match: Route.Match) async throws -> Response {
+    /// A merge patch, applied to the definition as `GET` shows it.
+    func change(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
         let key = try inquiry.key(match)
         let expected = try TagCondition(inquiry.request.headers, .ifMatch)
         let patch = try await document(
@@ -107,18 +108,15 @@ extension GatewayResponder {
         var (_, definition) = reader.read(current.json.merged(with: patch))
         guard reader.problems.isEmpty else { throw Problem(Refusal.invalidDefinition(reader.problems)) }
         definition.keepSpelling(of: current)
-        do throws(ServiceError) {
-            return answer(changed: try await service.update(key, definition, replacing: current.version))
-        } catch {
-            if expected != nil, case .refused(.versionConflict(let version)) = error {
-                throw Problem.precondition(version)
-            }
-            throw error
+        do {
+            return answer(
+                changed: try await actions.change(key.id, from: current, to: definition, by: inquiry.principal))
+        } catch ServiceError.refused(.versionConflict(let version)) where expected != nil {
+            throw Problem.precondition(version)
         }
     }
 
-    /// `DELETE /v1/leaderboards/{id}`
-    func delete(_ inquiry: Inquiry, _ match: Route.Match) async throws -> Response {
+    func delete(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
         let key = try inquiry.key(match)
         var version: UInt32?
         if let expected = try TagCondition(inquiry.request.headers, .ifMatch) {
@@ -126,11 +124,10 @@ extension GatewayResponder {
             try expected.require(current)
             if case .tags = expected { version = current }
         }
-        do throws(ServiceError) {
-            _ = try await service.delete(key, ifVersion: version)
-        } catch {
-            if case .refused(.versionConflict(let current)) = error { throw Problem.precondition(current) }
-            throw error
+        do {
+            try await actions.delete(key.id, ifVersion: version, by: inquiry.principal)
+        } catch ServiceError.refused(.versionConflict(let current)) {
+            throw Problem.precondition(current)
         }
         return Response(status: .noContent)
     }

@@ -1,3 +1,4 @@
+import ControlPlane
 import Admission
 import HTTPConventions
 import HTTPTypes
@@ -11,6 +12,18 @@ import Watching
 
 /// Boards that move: pages of rankings as server-sent events.
 extension GatewayResponder {
+    static let liveRoutes = [
+        Route(
+            .get, "/v1/leaderboards/{id}/live", scope: .read,
+            query: Parameter.board + [.limit, .fromRank, .user, .ticket, .lastEvent], playerView: .chosenByHandler
+        ) { try await $0.live($1, $2, $3) },
+        Route(
+            .get, "/v1/live", scope: .read, query: Parameter.board + [.boardID, .limit, .fromRank, .user, .ticket],
+            playerView: .chosenByHandler
+        ) { try await $0.liveBoards($1, $3) },
+        Route(.post, "/v1/live/tickets", scope: .read) { $0.makeTicket($1, $3) },
+    ]
+
     static let liveRowCountMax = 100
     static let liveBoardCountMax = 20
     /// Any node that follows a leaderboard may answer, so that watchers spread over a cluster.
@@ -18,13 +31,11 @@ extension GatewayResponder {
     /// Hidden users see themselves, which takes a question each.
     private static let hiddenCountMax = 32
 
-    /// `GET /v1/leaderboards/{id}/live`
     func live(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
         let key = try inquiry.key(match)
         return try await live(inquiry, query, [key])
     }
 
-    /// `GET /v1/live?board=race&board=cup`
     func liveBoards(_ inquiry: Inquiry, _ query: Query) async throws -> Response {
         let ids = query.values.filter { $0.parameter == .boardID }.map(\.value)
         guard 1...Self.liveBoardCountMax ~= ids.count, Set(ids).count == ids.count else {
@@ -150,8 +161,7 @@ extension GatewayResponder {
 
     // MARK: Tickets
 
-    /// `POST /v1/live/tickets`
-    func makeTicket(_ inquiry: Inquiry) -> Response {
+    func makeTicket(_ inquiry: Inquiry, _: Query) -> Response {
         let (access, now) = (inquiry.access.request, clock.now())
         var writer = JSONWriter()
         writer.object {

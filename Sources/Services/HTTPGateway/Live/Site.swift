@@ -43,6 +43,10 @@ package struct Site: Sendable {
 }
 
 extension GatewayResponder {
+    static let siteRoutes = [
+        Route.unauthenticated(.get, "/b/{slug}/live", query: [.limit, .user]) { try await $0.publicLive($1, $2, $3) }
+    ]
+
     /// Nil if there is no page at that path.
     func page(at path: Substring, _ query: Substring, for request: Request) async throws -> Response? {
         guard let page = try await configuration.site?.page(path, query) else { return nil }
@@ -54,9 +58,9 @@ extension GatewayResponder {
             status: .init(code: page.status), headers: headers, body: .complete(isPacked ? page.packed : page.body))
     }
 
-    /// `GET /b/{slug}/live`: what a public page follows. The slug is the right to read it.
-    func publicLive(_ match: Route.Match, _ query: Query, _ context: GatewayContext) async throws -> Response {
-        let slug = String(match.id)
+    /// What a public page follows. The slug is the right to read it.
+    func publicLive(_ context: GatewayContext, _ match: Route.Match, _ query: Query) async throws -> Response {
+        let slug = String(match[.slug])
         guard let site = configuration.site, let ranking = try await site.ranking(slug) else {
             throw Problem(.notFound, "There is no public leaderboard of this name.")
         }

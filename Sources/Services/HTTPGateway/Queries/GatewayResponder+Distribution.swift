@@ -1,3 +1,5 @@
+import ControlPlane
+import HTTPTypes
 import HTTPConventions
 import Hummingbird
 import JSON
@@ -6,7 +8,13 @@ import NodeCalls
 import Sharding
 
 extension GatewayResponder {
-    /// `GET /v1/leaderboards/{id}/distribution`: the scores that it takes to be among the best.
+    static let distributionRoutes = [
+        Route(.get, "/v1/leaderboards/{id}/distribution", scope: .read, query: Parameter.statistics) {
+            try await $0.distribution($1, $2, $3)
+        }
+    ]
+
+    /// The scores that it takes to be among the best.
     func distribution(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
         let key = try inquiry.key(match)
         let options = try query.readOptions()

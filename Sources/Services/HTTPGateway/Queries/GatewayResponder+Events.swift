@@ -1,3 +1,4 @@
+import UseCases
 import ControlPlane
 import EventDocuments
 import Feeds
@@ -12,12 +13,21 @@ import Sharding
 import Tenancy
 
 extension GatewayResponder {
+    static let eventRoutes = [
+        Route(.get, "/v1/events", scope: .read, query: [.limit, .cursor, .since, .type, .leaderboard, .user]) {
+            try await $0.events($1, $3)
+        },
+        Route(.get, "/v1/events/export", scope: .read, query: [.format, .since, .type, .leaderboard, .user]) {
+            try $0.exportEvents($1, $3)
+        },
+    ]
+
     static let eventLimitMax = 1000
     static let eventLimitDefault = 100
     /// How many events of an export are in memory.
     private static let exportedAtOnce = 5000
 
-    /// `GET /v1/events`: what happened in the project, the oldest first.
+    /// What happened in the project, the oldest first.
     ///
     /// There is always a next cursor: a program keeps it, and asks again with it later.
     func events(_ inquiry: Inquiry, _ query: Query) async throws -> Response {
@@ -42,7 +52,7 @@ extension GatewayResponder {
         return answer(writer)
     }
 
-    /// `GET /v1/events/export`: all events up to now, as lines of JSON or as a table.
+    /// All events up to now, as lines of JSON or as a table.
     ///
     /// If the history fails or the caller loses access in the middle, the connection is closed, so that nobody takes a part for the whole.
     func exportEvents(_ inquiry: Inquiry, _ query: Query) throws -> Response {
@@ -91,9 +101,7 @@ extension GatewayResponder {
     }
 
     func history() throws(Problem) -> any HTTPConfiguration.History {
-        guard let history = configuration.history else {
-            throw Problem(.noHistory, "This server keeps no history: its operator sets `history`.")
-        }
+        guard let history = configuration.history else { throw Problem(ActionError.noHistory) }
         return history
     }
 

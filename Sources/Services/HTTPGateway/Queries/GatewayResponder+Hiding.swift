@@ -1,24 +1,38 @@
+import ControlPlane
+import HTTPTypes
+import UseCases
 import HTTPConventions
 import Hummingbird
 import JSON
 import Leaderboards
 import NodeCalls
 import Sharding
-import Tenancy
 
 /// Users whom others don't see.
 extension GatewayResponder {
+    static let moderationRoutes = [
+        Route(.get, "/v1/leaderboards/{id}/hidden", scope: .admin, query: [.limit, .cursor]) {
+            try await $0.hidden($1, $2, $3)
+        },
+        Route(.put, "/v1/leaderboards/{id}/hidden/{user}", scope: .admin) { try await $0.setHidden(true, $1, $2, $3) },
+        Route(.delete, "/v1/leaderboards/{id}/hidden/{user}", scope: .admin) {
+            try await $0.setHidden(false, $1, $2, $3)
+        },
+        Route(.get, "/v1/hidden", scope: .admin, query: [.limit, .cursor]) { try await $0.banned($1, $3) },
+        Route(.put, "/v1/hidden/{user}", scope: .admin) { try await $0.setBanned(true, $1, $2, $3) },
+        Route(.delete, "/v1/hidden/{user}", scope: .admin) { try await $0.setBanned(false, $1, $2, $3) },
+        Route(.delete, "/v1/users/{user}", scope: .admin, query: [.cursor]) { try await $0.erase($1, $2, $3) },
+    ]
+
     static let hiddenLimitMax = 1000
     static let hiddenLimitDefault = 100
 
-    /// `PUT` and `DELETE /v1/leaderboards/{id}/hidden/{user}`
-    func setHidden(_ isHidden: Bool, _ inquiry: Inquiry, _ match: Route.Match) async throws -> Response {
-        let key = try inquiry.key(match)
-        _ = try await service.setHidden(isHidden, key, user: match.userName())
+    func setHidden(_ isHidden: Bool, _ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
+        let id = try match.leaderboardID()
+        try await actions.setHidden(isHidden, user: match.userName(), on: id, by: inquiry.principal)
         return Response(status: .noContent)
     }
 
-    /// `GET /v1/leaderboards/{id}/hidden`
     func hidden(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
         let key = try inquiry.key(match)
         return try await page("\(key.project)\n\(key.id)\nhidden", query) { last, limit in
@@ -26,16 +40,14 @@ extension GatewayResponder {
         }
     }
 
-    /// `PUT` and `DELETE /v1/hidden/{user}`
-    func setBanned(_ isBanned: Bool, _ inquiry: Inquiry, _ match: Route.Match) async throws -> Response {
-        try inquiry.requireAllLeaderboards()
-        try await service.setBanned(isBanned, project: inquiry.project, user: match.userName())
+    func setBanned(_ isBanned: Bool, _ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
+        try inquiry.principal.authorizeAllLeaderboards()
+        try await actions.setBanned(isBanned, user: match.userName(), by: inquiry.principal)
         return Response(status: .noContent)
     }
 
-    /// `GET /v1/hidden`
     func banned(_ inquiry: Inquiry, _ query: Query) async throws -> Response {
-        try inquiry.requireAllLeaderboards()
+        try inquiry.principal.authorizeAllLeaderboards()
         return try await page("\(inquiry.project)\nhidden", query) { last, limit in
             try await service.banned(project: inquiry.project, after: last, limit: limit)
         }
@@ -64,13 +76,10 @@ extension GatewayResponder {
         return answer(writer)
     }
 
-    /// `DELETE /v1/users/{user}`
     func erase(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
-        try inquiry.requireAllLeaderboards()
-        let (project, user) = (inquiry.project, try match.userName())
-        let list = "\(project)\nerasure"
-        let erasure = try await service.erase(project: project, user: user, after: try query.name(behind: list))
-        if erasure.last == nil { try await service.forget(project: project, user: user) }
+        try inquiry.principal.authorizeAllLeaderboards()
+        let list = "\(inquiry.project)\nerasure"
+        let erasure = try await actions.erase(match.userName(), after: query.name(behind: list), by: inquiry.principal)
         var writer = JSONWriter()
         writer.object {
             $0.member("leaderboards", erasure.leaderboardCount)
@@ -80,16 +89,9 @@ extension GatewayResponder {
     }
 }
 
-extension Inquiry {
-    /// Throws if the key is for some leaderboards only.
-    fileprivate func requireAllLeaderboards() throws(Problem) {
-        if !access.caller.seesAllLeaderboards { throw Problem(Denial.foreignLeaderboard) }
-    }
-}
-
 extension Query {
     /// The last name of the page before. Nil for the first page.
-    fileprivate func name(behind list: String) throws -> String? {
+    func name(behind list: String) throws -> String? {
         guard let text = self[.cursor] else { return nil }
         guard case .after(let name) = try Cursor(text, for: list).place else {
             throw Problem(.invalidCursor, at: "cursor", "The cursor doesn't belong to this list.")

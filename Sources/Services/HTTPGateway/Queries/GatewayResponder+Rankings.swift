@@ -1,3 +1,5 @@
+import ControlPlane
+import UseCases
 import HTTPConventions
 import HTTPTypes
 import Hummingbird
@@ -9,13 +11,32 @@ import Tenancy
 
 /// Pages of a ranking, and the ranks of single users.
 extension GatewayResponder {
+    static let rankingRoutes = [
+        Route.direct(
+            .get, "/v1/leaderboards/{id}/top", scope: .read,
+            query: Parameter.board + [.limit, .cursor, .fromRank, .user, .at, .since, .atLeast],
+            playerView: .exceptPlainPage
+        ) { try $0.top($1, $2, $3, $4) },
+        Route.direct(
+            .get, "/v1/leaderboards/{id}/rank/{user}", scope: .read, query: Parameter.board + [.at, .since, .atLeast],
+            playerView: .exceptOwnEntry
+        ) { try $0.rank($1, $2, $3, $4) },
+        Route.direct(
+            .get, "/v1/leaderboards/{id}/around/{user}", scope: .read,
+            query: Parameter.board + [.radius, .at, .atLeast], playerView: .exceptOwnEntry
+        ) { try $0.around($1, $2, $3, $4) },
+        Route(.post, "/v1/leaderboards/{id}/ranks", scope: .read, query: Parameter.board + [.at, .atLeast, .sorted]) {
+            try await $0.ranks($1, $2, $3)
+        },
+        Route(.delete, "/v1/leaderboards/{id}/entries/{user}", scope: .admin) { try await $0.removeEntry($1, $2, $3) },
+    ]
+
     static let limitMax = 1000
     static let limitDefault = 10
     static let radiusMax = 100
     static let radiusDefault = 5
     static let userCountMax = 500
 
-    /// `GET /v1/leaderboards/{id}/top`
     func top(
         _ inquiry: Inquiry, _ match: Route.Match, _ query: Query, _ receiver: @escaping Progress.Receiver
     ) throws {
@@ -151,7 +172,6 @@ extension GatewayResponder {
         answer.isOverByTestClock ?? answer.nextReset.map { $0 <= clock.now() } ?? false
     }
 
-    /// `GET /v1/leaderboards/{id}/rank/{user}`
     func rank(
         _ inquiry: Inquiry, _ match: Route.Match, _ query: Query, _ receiver: @escaping Progress.Receiver
     ) throws {
@@ -185,7 +205,6 @@ extension GatewayResponder {
         return self.answer(writer, headers: options.headers(of: page))
     }
 
-    /// `GET /v1/leaderboards/{id}/around/{user}`
     func around(
         _ inquiry: Inquiry, _ match: Route.Match, _ query: Query, _ receiver: @escaping Progress.Receiver
     ) throws {
@@ -208,7 +227,6 @@ extension GatewayResponder {
         return PageQuestion(key, try query.board(), .around(user: user, radius: radius), options)
     }
 
-    /// `POST /v1/leaderboards/{id}/ranks`
     func ranks(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
         let key = try inquiry.key(match)
         let board = try query.board()
@@ -279,10 +297,9 @@ extension GatewayResponder {
         return users
     }
 
-    /// `DELETE /v1/leaderboards/{id}/entries/{user}`
-    func removeEntry(_ inquiry: Inquiry, _ match: Route.Match) async throws -> Response {
+    func removeEntry(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
         let key = try inquiry.key(match)
-        _ = try await service.removeEntry(key, user: match.userName())
+        try await actions.removeEntry(of: match.userName(), from: key.id, by: inquiry.principal)
         return Response(status: .noContent)
     }
 }

@@ -1,3 +1,5 @@
+import ControlPlane
+import HTTPTypes
 import HTTPConventions
 import JSON
 import Leaderboards
@@ -7,11 +9,28 @@ import Tenancy
 
 /// Reads by score.
 extension GatewayResponder {
+    static let searchRoutes = [
+        Route(.get, "/v1/leaderboards/{id}/place", scope: .read, query: Parameter.board + [.score, .radius, .atLeast]) {
+            try await $0.place($1, $2, $3)
+        },
+        Route(
+            .get, "/v1/leaderboards/{id}/range", scope: .read,
+            query: Parameter.board + [.scoreMin, .scoreMax, .limit, .cursor, .atLeast]
+        ) { try await $0.range($1, $2, $3) },
+        Route(
+            .get, "/v1/leaderboards/{id}/histogram", scope: .read,
+            query: Parameter.statistics + [.scoreMin, .scoreMax, .buckets]
+        ) { try await $0.histogram($1, $2, $3) },
+        Route(
+            .get, "/v1/leaderboards/{id}/tiers", scope: .read,
+            query: Parameter.statistics + [.ranks, .percents, .scores, .user]
+        ) { try await $0.tiers($1, $2, $3) },
+    ]
+
     static let bucketCountMax = 100
     static let bucketCountDefault = 20
     static let tierCountMax = 20
 
-    /// `GET /v1/leaderboards/{id}/place`
     func place(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
         let score = Score(try query.numbers(.score, countMax: Score.columnCountMax))
         guard score.count > 0 else { throw Problem(.invalidParameter, at: "score", "Say which score: add score=…") }
@@ -30,7 +49,6 @@ extension GatewayResponder {
         }
     }
 
-    /// `GET /v1/leaderboards/{id}/range`
     func range(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
         let key = try inquiry.key(match)
         let list = try listName(key, query.board(), query) + "\n\(query[.scoreMin] ?? "")\n\(query[.scoreMax] ?? "")"
@@ -52,7 +70,6 @@ extension GatewayResponder {
         }
     }
 
-    /// `GET /v1/leaderboards/{id}/histogram`
     func histogram(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
         let search = try HistogramSearch(
             from: query.bound(.scoreMin), through: query.bound(.scoreMax),
@@ -68,7 +85,6 @@ extension GatewayResponder {
         }
     }
 
-    /// `GET /v1/leaderboards/{id}/tiers`
     func tiers(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
         let (measure, bounds) = try query.tierBounds()
         let user = try query.user()

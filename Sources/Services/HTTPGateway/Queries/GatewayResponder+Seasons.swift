@@ -1,3 +1,6 @@
+import ControlPlane
+import HTTPTypes
+import UseCases
 import HTTPConventions
 import Hummingbird
 import JSON
@@ -6,10 +9,22 @@ import NodeCalls
 import Sharding
 
 extension GatewayResponder {
+    static let seasonRoutes = [
+        Route(.get, "/v1/leaderboards/{id}/seasons", scope: .read, query: [.window, .limit, .cursor]) {
+            try await $0.seasons($1, $2, $3)
+        },
+        Route(.post, "/v1/leaderboards/{id}/seasons/end", scope: .admin, query: [.window, .season]) {
+            try await $0.endSeason($1, $2, $3)
+        },
+        Route(.get, "/v1/leaderboards/{id}/resets", scope: .read, query: [.window, .limit]) {
+            try await $0.resets($1, $2, $3)
+        },
+    ]
+
     static let seasonLimitMax = 1000
     static let seasonLimitDefault = 100
 
-    /// `GET /v1/leaderboards/{id}/seasons`: the seasons that have begun, window by window, the latest first.
+    /// The seasons that have begun, window by window, the latest first.
     func seasons(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
         let key = try inquiry.key(match)
         let limit = try query.integer(.limit, in: 1...Self.seasonLimitMax) ?? Self.seasonLimitDefault
@@ -33,7 +48,7 @@ extension GatewayResponder {
         return self.answer(writer)
     }
 
-    /// `GET /v1/leaderboards/{id}/resets`: the seasons to come, window by window, the next first.
+    /// The seasons to come, window by window, the next first.
     func resets(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
         let key = try inquiry.key(match)
         let limit = try query.integer(.limit, in: 1...SeasonCalendar.upcomingMax) ?? Self.limitDefault
@@ -54,15 +69,15 @@ extension GatewayResponder {
         return answer(writer)
     }
 
-    /// `POST /v1/leaderboards/{id}/seasons/end`: the running season of a window ends now. Returns it.
+    /// The running season of a window ends now. Returns it.
     func endSeason(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
         let key = try inquiry.key(match)
         guard let window = query[.window] else {
             throw Problem(.invalidParameter, at: "window", "Say which window's season is to end: add window=…")
         }
-        let ended = try await service.apply(SeasonEndRequest(key, window: window, season: query[.season]))
+        let ended = try await actions.endSeason(query[.season], window: window, of: key.id, by: inquiry.principal)
         var writer = JSONWriter()
-        writer.season(ended.value)
+        writer.season(ended)
         return answer(writer)
     }
 

@@ -1,3 +1,5 @@
+import ControlPlane
+import UseCases
 import EventDocuments
 import Feeds
 import HTTPConventions
@@ -10,11 +12,23 @@ import Sharding
 
 /// The same scores under other rules.
 extension GatewayResponder {
-    /// `GET /v1/leaderboards/{id}/replays`
-    func replays(_ inquiry: Inquiry, _ match: Route.Match) async throws -> Response {
+    static let replayRoutes = [
+        Route(.get, "/v1/leaderboards/{id}/replays", scope: .admin) { try await $0.replays($1, $2, $3) },
+        Route(.post, "/v1/leaderboards/{id}/replays", scope: .admin) { try await $0.startReplay($1, $2, $3) },
+        Route(.get, "/v1/leaderboards/{id}/replays/{replay}", scope: .admin) { try await $0.replay($1, $2, $3) },
+        Route(.delete, "/v1/leaderboards/{id}/replays/{replay}", scope: .admin) { try await $0.dropReplay($1, $2, $3) },
+        Route(.post, "/v1/leaderboards/{id}/replays/{replay}/adopt", scope: .admin) {
+            try await $0.setAdopted(true, $1, $2, $3)
+        },
+        Route(.post, "/v1/leaderboards/{id}/replays/{replay}/undo", scope: .admin) {
+            try await $0.setAdopted(false, $1, $2, $3)
+        },
+    ]
+
+    func replays(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
         let key = try inquiry.key(match)
         _ = try await service.describe(key)
-        let found = try await reading { try await $0.replay(of: key) }
+        let found = try await history().replay(of: key)
         var writer = JSONWriter()
         writer.object {
             $0.name("replays")
@@ -23,8 +37,8 @@ extension GatewayResponder {
         return answer(writer)
     }
 
-    /// `POST /v1/leaderboards/{id}/replays`: a merge patch of the definition, and whose scores don't count.
-    func startReplay(_ inquiry: Inquiry, _ match: Route.Match) async throws -> Response {
+    /// A merge patch of the definition, and whose scores don't count.
+    func startReplay(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
         let key = try inquiry.key(match)
         let document = try await document(of: inquiry, type: "application/json", "application/merge-patch+json")
         let current = try await service.describe(key).value.definition
@@ -34,44 +48,28 @@ extension GatewayResponder {
         if let id = patch["id"], id != .null, id != .string(key.id) { throw Problem(Refusal.immutable(field: "id")) }
         var (_, definition) = reader.read(current.json.merged(with: patch))
         definition.keepSpelling(of: current)
-        let problems = reader.problems.isEmpty ? current.draftProblems(of: definition) : reader.problems
-        guard problems.isEmpty else { throw Problem(Refusal.invalidDefinition(problems)) }
+        guard reader.problems.isEmpty else { throw Problem(Refusal.invalidDefinition(reader.problems)) }
         let replay = Replay(key, id: "rpl_" + requestIDs.next(), by: definition, progress)
-        try await reading { try await $0.start(replay) }
+        try await actions.startReplay(replay, from: current, by: inquiry.principal)
         return answer(
             replay, status: .created, headers: [.location: "/v1/leaderboards/\(key.id)/replays/\(replay.id)"])
     }
 
-    /// `GET /v1/leaderboards/{id}/replays/{replay}`: with what it would change.
-    func replay(_ inquiry: Inquiry, _ match: Route.Match) async throws -> Response {
-        let replay = try await wantedReplay(inquiry, match)
+    /// The replay, with what it would change.
+    func replay(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
+        let replay = try await actions.replay(String(match[.replay]), of: match.leaderboardID(), by: inquiry.principal)
         let isReady = replay.progress.stage == .ready && !replay.progress.isExchanging
         return answer(replay, isReady ? try await service.compareDraft(of: replay.key) : nil)
     }
 
-    /// `DELETE /v1/leaderboards/{id}/replays/{replay}`
-    func dropReplay(_ inquiry: Inquiry, _ match: Route.Match) async throws -> Response {
-        let replay = try await wantedReplay(inquiry, match)
-        try await reading { try await service.dropReplay(replay, in: $0) }
+    func dropReplay(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
+        try await actions.dropReplay(String(match[.replay]), of: match.leaderboardID(), by: inquiry.principal)
         return Response(status: .noContent)
     }
 
-    /// `POST /v1/leaderboards/{id}/replays/{replay}/adopt`, and `undo`. Both can be repeated.
-    func exchange(_ inquiry: Inquiry, _ match: Route.Match, isAdopted: Bool) async throws -> Response {
-        let replay = try await wantedReplay(inquiry, match)
-        if replay.progress.stage == .failed { throw Problem(.replayFailed, replay.progress.problem ?? "") }
-        let now = clock.now()
-        let changed = try await reading { try await $0.exchange(replay, isAdopted: isAdopted, at: now) }
-        guard let changed else { throw Problem.unknown(replay.id) }
-        return answer(changed)
-    }
-
-    private func wantedReplay(_ inquiry: Inquiry, _ match: Route.Match) async throws -> Replay {
-        let key = try inquiry.key(match)
-        _ = try await service.describe(key)
-        let found = try await reading { try await $0.replay(of: key) }
-        guard let found, found.id == match.user else { throw Problem.unknown(String(match.user)) }
-        return found
+    func setAdopted(_ isAdopted: Bool, _ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
+        let (id, replay) = (try match.leaderboardID(), String(match[.replay]))
+        return answer(try await actions.setAdopted(isAdopted, replay: replay, of: id, by: inquiry.principal))
     }
 
     private func answer(
@@ -87,12 +85,6 @@ extension GatewayResponder {
             }
         }
         return answer(writer, status: status, headers: headers)
-    }
-}
-
-extension Problem {
-    fileprivate static func unknown(_ id: String) -> Problem {
-        Problem(.unknownReplay, "The leaderboard has no replay with the id \(id).")
     }
 }
 

@@ -1,3 +1,5 @@
+import HTTPTypes
+import UseCases
 import ControlPlane
 import EventDocuments
 import Feeds
@@ -11,29 +13,40 @@ import Tenancy
 
 /// Suspicious scores: the rules that find them, and what a person decides.
 extension GatewayResponder {
+    static let reviewRoutes = [
+        Route(.get, "/v1/leaderboards/{id}/rules", scope: .admin) { try await $0.rules($1, $2, $3) },
+        Route(.put, "/v1/leaderboards/{id}/rules", scope: .admin) { try await $0.setRules($1, $2, $3) },
+        Route(.post, "/v1/leaderboards/{id}/rules/try", scope: .admin, query: [.since]) {
+            try await $0.tryRules($1, $2, $3)
+        },
+        Route(.get, "/v1/reviews", scope: .admin, query: [.limit, .cursor, .state, .leaderboard, .user]) {
+            try await $0.reviews($1, $3)
+        },
+        Route(.post, "/v1/reviews/{id}", scope: .admin) { try await $0.decide($1, $2, $3) },
+    ]
+
     /// How many events a trial examines, and how many scores it reports.
     private static let triedEventsMax = 100_000
     private static let triedFindingsMax = 100
 
-    /// `GET /v1/leaderboards/{id}/rules`
-    func rules(_ inquiry: Inquiry, _ match: Route.Match) async throws -> Response {
+    func rules(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
         let key = try inquiry.key(match)
         _ = try await service.describe(key)
-        return answer(try await reading { try await $0.reviewRules(of: key.project)[key] ?? [] })
+        return answer(try await history().reviewRules(of: key.project)[key] ?? [])
     }
 
-    /// `PUT /v1/leaderboards/{id}/rules`
-    func setRules(_ inquiry: Inquiry, _ match: Route.Match) async throws -> Response {
+    func setRules(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
         let key = try inquiry.key(match)
-        let rules = try await wantedRules(inquiry, for: key)
-        try await reading { try await $0.setReviewRules(rules, of: key) }
+        let rules = try await wantedRules(inquiry)
+        try await actions.setReviewRules(rules, of: key.id, by: inquiry.principal)
         return answer(rules)
     }
 
-    /// `POST /v1/leaderboards/{id}/rules/try`: whom rules would have found.
+    /// Whom rules would have found.
     func tryRules(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
         let key = try inquiry.key(match)
-        let rules = try await wantedRules(inquiry, for: key)
+        let rules = try await wantedRules(inquiry)
+        try await actions.check(rules, of: key.id, by: inquiry.principal)
         guard var judge = try await ScoreJudge(rules, of: key, service) else {
             throw Problem(Refusal.unknownLeaderboard)
         }
@@ -43,7 +56,7 @@ extension GatewayResponder {
         wanted.since = try query.time(.since)
         var (findings, checkedCount, isWhole) = ([ScoreJudge.Finding](), 0, false)
         while !isWhole, checkedCount < Self.triedEventsMax, findings.count < Self.triedFindingsMax {
-            let page = try await reading { [wanted] in try await $0.events(wanted) }
+            let page = try await history().events(wanted)
             for event in page.events {
                 for finding in judge.findings(in: event) {
                     findings.append(finding)
@@ -64,7 +77,6 @@ extension GatewayResponder {
         return answer(writer)
     }
 
-    /// `GET /v1/reviews`
     func reviews(_ inquiry: Inquiry, _ query: Query) async throws -> Response {
         let caller = inquiry.access.caller
         let list = "\(inquiry.project)\nreviews"
@@ -87,7 +99,7 @@ extension GatewayResponder {
             else { throw Problem(.invalidCursor, at: "cursor", "The cursor doesn't belong to this list.") }
             wanted.after = (Timestamp(milliseconds: at), String(place[place.index(after: space)...]))
         }
-        let found = try await reading { [wanted] in try await $0.reviews(wanted) }
+        let found = try await history().reviews(wanted)
         let page = found.prefix(limit)
         let next = found.count > limit ? page.last.map { "\($0.finding.at.milliseconds) \($0.id)" } : nil
         var writer = JSONWriter(capacity: 320 * page.count + 64)
@@ -99,41 +111,24 @@ extension GatewayResponder {
         return answer(writer)
     }
 
-    /// `POST /v1/reviews/{id}`: keeps a score, hides the player, or takes the decision back.
-    func decide(_ inquiry: Inquiry, _ match: Route.Match) async throws -> Response {
+    /// Keeps a score, hides the player, or takes the decision back.
+    func decide(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
         let document = try await document(of: inquiry, type: "application/json")
         var reader = DefinitionReader()
         let (state, note) = reader.decision(document)
         guard let state, reader.problems.isEmpty else { throw Problem(Refusal.invalidDefinition(reader.problems)) }
-        var query = ReviewQuery(project: inquiry.project)
-        query.id = try match.leaderboardID()
-        if query.id?.utf8.contains(0) == true { throw Problem(.unknownReview, "No id has a zero byte.") }
-        let caller = inquiry.access.caller
-        let known = try await reading { [query] in try await $0.reviews(query).first }
-        guard let review = known, caller.mayUse(leaderboard: review.key.id.utf8) else {
-            if !caller.seesAllLeaderboards { throw Problem(Denial.foreignLeaderboard) }
-            throw Problem(.unknownReview, "Nothing has this id: \(query.id!).")
-        }
-        let decision = Review.Decision(
-            at: clock.now(), by: caller.key?.text ?? caller.user ?? "", note: note ?? "")
-        guard let decided = try await reading({ try await service.decide(review, state, decision, in: $0) }) else {
-            throw Problem(.unavailable, "Somebody else has decided just now.", retryAfter: 1)
-        }
+        let id = try match.leaderboardID()
+        if id.utf8.contains(0) { throw Problem(.unknownReview, "No id has a zero byte.") }
+        let decided = try await actions.decide(review: id, state, note: note ?? "", by: inquiry.principal)
         var writer = JSONWriter()
         writer.review(decided)
         return answer(writer)
     }
 
-    private func wantedRules(_ inquiry: Inquiry, for key: LeaderboardKey) async throws -> [ReviewRule] {
+    private func wantedRules(_ inquiry: Inquiry) async throws -> [ReviewRule] {
         let document = try await document(of: inquiry, type: "application/json")
         var reader = DefinitionReader()
         let rules = reader.rules(document)
-        // The history can't be asked about a key with a zero byte, even without rules.
-        if reader.problems.isEmpty, try await service.describe(key).value.definition.isPlainSet,
-            !rules.isEmpty || key.id.utf8.contains(0)
-        {
-            reader.problem("rules", .invalidValue, ReviewRule.notForPlainSets)
-        }
         guard reader.problems.isEmpty else { throw Problem(Refusal.invalidDefinition(reader.problems)) }
         return rules
     }
@@ -145,15 +140,6 @@ extension GatewayResponder {
             $0.array(rules) { $0.value($1.json) }
         }
         return answer(writer)
-    }
-
-    func reading<Value>(
-        _ body: (any HTTPConfiguration.History) async throws -> Value
-    ) async throws -> Value {
-        let history = try history()
-        do { return try await body(history) } catch is FeedError {
-            throw Problem(.unavailable, "The history can't be read now.", retryAfter: 5)
-        }
     }
 }
 

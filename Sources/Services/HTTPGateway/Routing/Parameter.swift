@@ -26,6 +26,8 @@ enum Parameter: String, CaseIterable {
     static let board: [Parameter] = [
         .window, .season, .dimension, .order, .metadata, .relaxed, .ageMax, .ageMaxOnError,
     ]
+    /// The same for reads that return no entries.
+    static let statistics = board.filter { $0 != .metadata } + [.atLeast]
 }
 
 /// A decoded query: each parameter at most once, and only those that the route has.

@@ -55,7 +55,7 @@ extension Route.Match {
     private static let keyByteCountMax = 512
 
     func userName() throws(Problem) -> [UInt8] {
-        guard let name = UserName.decoded(Array(try percentDecoded(user).utf8)) else {
+        guard let name = UserName.decoded(Array(try percentDecoded(self[.user]).utf8)) else {
             throw Problem(.invalidPath, at: "user", UserName.unreadable)
         }
         return name

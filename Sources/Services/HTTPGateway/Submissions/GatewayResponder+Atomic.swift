@@ -1,3 +1,5 @@
+import ControlPlane
+import HTTPTypes
 import HTTPConventions
 import Hummingbird
 import JSON
@@ -7,8 +9,12 @@ import Sharding
 import Tenancy
 
 extension GatewayResponder {
-    /// `POST /v1/scores/atomic`: `{"updates":[…]}`, of which all count or none.
-    func atomic(_ inquiry: Inquiry) async throws -> Response {
+    static let atomicRoutes = [
+        Route(.post, "/v1/scores/atomic", scope: .write) { try await $0.atomic($1, $3) }
+    ]
+
+    /// `{"updates":[…]}`, of which all count or none.
+    func atomic(_ inquiry: Inquiry, _: Query) async throws -> Response {
         let key = try idempotencyKey(inquiry.request.headers)
         try inspect(idempotencyKey: key, of: inquiry)
         var updates = try updates(in: try await body(of: inquiry, types: ["application/json"]), key, inquiry)

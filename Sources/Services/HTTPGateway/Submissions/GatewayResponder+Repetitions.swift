@@ -1,3 +1,4 @@
+import ControlPlane
 import HTTPConventions
 import HTTPTypes
 import JSON
@@ -7,11 +8,14 @@ import Sharding
 
 /// Scores that are sent again, so much later that their keys may be forgotten (docs/decisions/0008).
 extension GatewayResponder {
-    /// `GET /v1/leaderboards/{id}/receipts/{key}`
-    func receipt(_ inquiry: Inquiry, _ match: Route.Match) async throws -> Response {
+    static let receiptRoutes = [
+        Route(.get, "/v1/leaderboards/{id}/receipts/{key}", scope: .write) { try await $0.receipt($1, $2, $3) }
+    ]
+
+    func receipt(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
         let key = try inquiry.key(match)
         let found = try await service.answer(
-            ReceiptQuestion(key, requestKey: Array(try percentDecoded(match.user).utf8)))
+            ReceiptQuestion(key, requestKey: Array(try percentDecoded(match[.key]).utf8)))
         return answer(at: found.position) {
             $0.member("leaderboard", key.id)
             $0.members(of: found.value)

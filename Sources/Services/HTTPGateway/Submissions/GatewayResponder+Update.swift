@@ -11,6 +11,8 @@ import Tenancy
 
 /// `POST /v1/scores/update`: one score, or `{"updates":[…]}`.
 extension GatewayResponder {
+    static let updateRoute = Route.direct(.post, "/v1/scores/update", scope: .write) { try $0.update($1, $4) }
+
     func update(_ inquiry: Inquiry, _ receiver: @escaping Progress.Receiver) throws {
         let key = try idempotencyKey(inquiry.request.headers)
         try inspect(idempotencyKey: key, of: inquiry)
@@ -37,7 +39,7 @@ extension GatewayResponder {
         updates.areKnownBySignature = signature != nil
         updates.batch.offlineSecondsMax = inquiry.access.caller.offlineSecondsMax
         try updates.refuseForeign(to: inquiry.access.caller)
-        if let screen = Screen(gatekeeper, inquiry.access.caller) { try updates.refuseBlocked(by: screen) }
+        if let filter = CallerFilter(gatekeeper, inquiry.access.caller) { try updates.refuseBlocked(by: filter) }
         return updates
     }
 
@@ -234,10 +236,10 @@ struct Updates {
     }
 
     /// The same for submissions that the project's filter blocks.
-    mutating func refuseBlocked(by screen: Screen) throws(Problem) {
+    mutating func refuseBlocked(by filter: CallerFilter) throws(Problem) {
         let isList = isList
         try remove { submission, batch, index in
-            screen.problem(with: submission, in: batch, item: index, at: isList ? "updates" : nil)
+            filter.problem(with: submission, in: batch, item: index, at: isList ? "updates" : nil)
         }
     }
 

@@ -57,13 +57,13 @@ final class RequestWatch: @unchecked Sendable {
 
     func end(_ response: inout Response, _ logger: Logger?) {
         let (seconds, status) = (stopwatch.seconds, response.status.code)
-        let series = ((route?.rawValue ?? -1) * 16 + method) * 1000 + status
+        let series = ((route?.number ?? -1) * 16 + method) * 1000 + status
         Instrument.httpDuration.add(seconds, to: series, attributes(status))
         guard let tracer = Tracer.shared else { return }
         // These take their time, or say with 503 what they were asked.
         let isNotable =
-            (status >= 500 && route != .readyz)
-            || (seconds > tracer.sampling.slowSeconds && route != .bulk && status != 429)
+            (status >= 500 && route?.template != "/readyz")
+            || (seconds > tracer.sampling.slowSeconds && route?.template != "/v1/scores/bulk" && status != 429)
         let noticed = isNotable ? tracer.notice(parent: parent) : nil
         context = context ?? noticed?.context
         guard let context else { return }

@@ -14,6 +14,12 @@ import Tenancy
 /// While one part is made durable, the next one is read. Only one part is submitted at a time, so that scores are
 /// entered in the order of their lines: sums, latest scores and resuming depend on it.
 extension GatewayResponder {
+    static let uploadRoutes = [
+        Route(.post, "/v1/scores/bulk", scope: .write, query: [.fromLine, .leaderboard, .decimal]) {
+            try await $0.bulk($1, $3)
+        }
+    ]
+
     func bulk(_ inquiry: Inquiry, _ query: Query) async throws -> Response {
         let name = try idempotencyKey(inquiry.request.headers)
         try inspect(idempotencyKey: name, of: inquiry)
@@ -97,7 +103,7 @@ private struct Upload: Sendable {
     @concurrent
     func run(_ body: RequestBody, progress: @concurrent (UploadTally) async throws -> Void) async throws -> UploadTally
     {
-        let screen = Screen(responder.gatekeeper, access.caller)
+        let filter = CallerFilter(responder.gatekeeper, access.caller)
         var reader = reader
         var tally = UploadTally()
         var iterator = body.makeAsyncIterator()
@@ -110,7 +116,7 @@ private struct Upload: Sendable {
             if case .success(let present) = responder.gatekeeper.presentCaller(of: access.request) { caller = present }
             part.refuseForeign(to: caller)
             part.batch.offlineSecondsMax = caller.offlineSecondsMax
-            if let screen { part.refuseBlocked(by: screen) }
+            if let filter { part.refuseBlocked(by: filter) }
             let current = part
             let isAdmitted = isFirst
             isFirst = false

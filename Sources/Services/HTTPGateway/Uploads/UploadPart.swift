@@ -38,10 +38,10 @@ struct UploadPart: Sendable {
     }
 
     /// Removes the submissions that the project's filter blocks.
-    mutating func refuseBlocked(by screen: Screen) {
+    mutating func refuseBlocked(by filter: CallerFilter) {
         var blocked: Set<UInt64> = []
         for submission in batch.submissions {
-            guard let problem = screen.problem(with: submission, in: batch) else { continue }
+            guard let problem = filter.problem(with: submission, in: batch) else { continue }
             refuse(submission.line, problem)
             blocked.insert(submission.line)
         }

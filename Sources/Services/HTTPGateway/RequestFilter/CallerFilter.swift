@@ -8,7 +8,7 @@ import Tenancy
 ///
 /// It checks names and metadata that are stored, and the values of queries. It doesn't check users in paths, so that an
 /// entry whose name is refused by now can still be read and removed.
-struct Screen: Sendable {
+struct CallerFilter: Sendable {
     private let gatekeeper: Gatekeeper
     private let filter: ProjectFilter
 
@@ -36,10 +36,7 @@ struct Screen: Sendable {
 
     /// Throws if a text is refused.
     func check(_ text: String, as field: FilterField, at path: String) throws(Problem) {
-        var verdict = FilterVerdict()
-        filter.filter.inspect(text, as: field, into: &verdict)
-        guard verdict.score > 0, gatekeeper.refuses(verdict, by: filter) else { return }
-        throw Problem(verdict) { _ in path }
+        if let verdict = gatekeeper.refusal(of: text, as: field, by: filter) { throw Problem(verdict) { _ in path } }
     }
 
     /// Throws if a value is refused. Cursors are made by the server, and have a checksum.
@@ -79,18 +76,18 @@ struct Screen: Sendable {
 extension GatewayResponder {
     /// The key belongs to the whole request, so a refused key refuses all of it.
     func inspect(idempotencyKey key: String?, of inquiry: Inquiry) throws(Problem) {
-        guard let key, let screen = Screen(gatekeeper, inquiry.access.caller) else { return }
-        try screen.check(key, as: .idempotencyKey, at: "Idempotency-Key")
+        guard let key, let filter = CallerFilter(gatekeeper, inquiry.access.caller) else { return }
+        try filter.check(key, as: .idempotencyKey, at: "Idempotency-Key")
     }
 
     func inspect(_ query: Query, of inquiry: Inquiry) throws(Problem) {
-        try Screen(gatekeeper, inquiry.access.caller)?.check(query)
+        try CallerFilter(gatekeeper, inquiry.access.caller)?.check(query)
     }
 }
 
 extension Problem {
     /// Names the fields and the rules, each pair once, but never the text itself.
-    fileprivate init(_ verdict: FilterVerdict, _ path: (FilterMatch) -> String) {
+    init(_ verdict: FilterVerdict, _ path: (FilterMatch) -> String) {
         var fields: [DefinitionProblem] = []
         for match in verdict.matches {
             let field = DefinitionProblem(field: path(match), code: match.rule.id, message: "\(match.rule.title).")

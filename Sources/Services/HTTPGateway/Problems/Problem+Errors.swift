@@ -1,0 +1,33 @@
+import Feeds
+import HTTPConventions
+import JSON
+import NodeCalls
+import Tenancy
+import UseCases
+
+extension Problem {
+    /// Nil for an error that gets no response.
+    init?(answering error: any Error) {
+        switch error {
+        case let problem as Problem: self = problem
+        case let error as JSONError: self.init(error)
+        case let error as ServiceError: self.init(error)
+        case let error as ActionError: self.init(error)
+        case let denial as Denial: self.init(denial)
+        case is FeedError: self.init(.unavailable, "The history can't be read now.", retryAfter: 5)
+        default: return nil
+        }
+    }
+
+    init(_ error: ActionError) {
+        switch error {
+        case .blocked(let verdict): self.init(verdict) { _ in "id" }
+        case .liveProject: self.init(.liveProject, "Use a key of a project whose environment is test.")
+        case .noHistory: self.init(.noHistory, "This server keeps no history: its operator sets `history`.")
+        case .unknownReview(let id): self.init(.unknownReview, "Nothing has this id: \(id).")
+        case .decidedConcurrently: self.init(.unavailable, "Somebody else has decided just now.", retryAfter: 1)
+        case .unknownReplay(let id): self.init(.unknownReplay, "The leaderboard has no replay with the id \(id).")
+        case .replayFailed(let reason): self.init(.replayFailed, reason)
+        }
+    }
+}

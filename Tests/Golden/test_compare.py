@@ -17,6 +17,19 @@ class Comparing(unittest.TestCase):
     def paths(self, old: Any, new: Any, spans: Times | None = None, **more: Any) -> list[str]:
         return [found.path for found in differences(step(old, **more), step(new, **more), spans)]
 
+    def test_allows_only_audit_entries_of_api_keys_and_their_revisions(self) -> None:
+        entry, added = {"actor": "operator", "action": "key.create", "revision": 7}, {"actor": "key key_1", "revision": 7}
+        cases: list[tuple[list[Any], Times | None, list[str]]] = [
+            ([{**entry, "revision": 8}, added], {}, []),
+            ([{**entry, "revision": 6}], {}, ["answer.json.items.0.revision"]),
+            ([{**entry, "revision": 8}], None, ["answer.json.items.0.revision"]),
+            ([{**entry, "action": "key.revoke"}, added], {}, ["answer.json.items.0.action"]),
+            ([added], {}, ["answer.json.items"]),
+        ]
+        for items, spans, paths in cases:
+            self.assertEqual(self.paths({"items": [entry]}, {"items": items}, spans, admin="GET /audit"), paths)
+        self.assertEqual(self.paths({"version": 1}, {"version": 2}, {}), ["answer.json.version"])
+
     def test_finds_what_changed(self) -> None:
         for old, new, path in (
             ({"rank": 1}, {"rank": 2}, ".rank"),

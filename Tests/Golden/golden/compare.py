@@ -85,7 +85,23 @@ def differences(recorded: Step, found: Step, spans: Times | None = None) -> list
     title, old, new = recorded["title"], recorded["answer"], found["answer"]
     if recorded.get("loose") or (recorded.get("varies") and spans is not None):
         old, new = shape(old), shape(new)
+    elif spans is not None and "admin" in recorded and "/prices" not in recorded["admin"]:
+        found_anew = unlike(plain(without_api_entries(old), spans), plain(without_api_entries(new), spans), "answer")
+        return [Difference(title, *difference) for difference in found_anew if not is_later_revision(*difference)]
     return [Difference(title, *difference) for difference in unlike(plain(old, spans), plain(new, spans), "answer")]
+
+
+def without_api_entries(answer: dict[str, Any]) -> dict[str, Any]:
+    """Correction: releases up to a418e0b5 didn't audit changes made with API keys. All other entries must still match."""
+    body = answer.get("json")
+    if not isinstance(body, dict) or "items" not in body:
+        return answer
+    return {**answer, "json": {**body, "items": [item for item in body["items"] if not item.get("actor", "").startswith("key ")]}}
+
+
+def is_later_revision(path: str, old: Any, new: Any) -> bool:
+    """Each of those entries takes a revision, and a record's version is the revision of its last change."""
+    return path.endswith((".version", ".revision")) and type(old) is type(new) is int and new > old
 
 
 def shape(answer: Any) -> Any:

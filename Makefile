@@ -232,7 +232,7 @@ $(valkey): loadtest/peers/requirements.txt
 	chmod +x $@
 	touch $@
 
-gossip-curves: ## Simulate clusters of gossiping nodes, write docs/gossip/*.csv and *.svg (ARGS="--scale 0.2 --nodes 10,100")
+gossip-curves: ## Simulate clusters of gossiping nodes, write docs/internals/gossip/*.csv and *.svg (ARGS="--scale 0.2 --nodes 10,100")
 	.ci/install $(packages)
 	$(build) $(release) --product laurel-gossip
 	.build-release/release/laurel-gossip $(ARGS)

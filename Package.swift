@@ -88,7 +88,6 @@ let package = Package(
 
         // The documentation, inside the program.
         .target(name: "CPages", path: "Sources/System/CPages"),
-        .target(name: "CDocuments", path: "Sources/System/CDocuments", exclude: ["examples.js", "manual.css"]),
 
         .systemLibrary(name: "CZlib", path: "Sources/System/CZlib", providers: [.apt(["zlib1g-dev"])]),
         .systemLibrary(name: "CLibcrypto", path: "Sources/System/CLibcrypto", providers: [.apt(["libssl-dev"])]),
@@ -160,7 +159,8 @@ let package = Package(
             path: "Sources/Core/Invoices", swiftSettings: shared),
 
         .target(name: "Signals", dependencies: [], path: "Sources/Core/Signals", swiftSettings: shared),
-        .target(name: "Markdown", dependencies: [], path: "Sources/Core/Markdown", swiftSettings: shared),
+        .target(name: "ManualFiles", path: "Sources/Core/ManualFiles", swiftSettings: shared, plugins: ["EmbedManual"]),
+        .plugin(name: "EmbedManual", capability: .buildTool(), path: "docs", sources: ["site/EmbedManual.swift"]),
         // Text with a type, and what pages are made of.
         .target(
             name: "PageParts", dependencies: ["PageFiles", "Leaderboards", "Sharding"], path: "Sources/Core/PageParts",
@@ -169,7 +169,7 @@ let package = Package(
             name: "PageFiles", dependencies: ["CPages", "Cryptography"], path: "Sources/Core/PageFiles",
             exclude: ["Files"], swiftSettings: shared),
         .target(
-            name: "Documentation", dependencies: ["Markdown", "CDocuments", "Cryptography"],
+            name: "Documentation", dependencies: ["Cryptography", "ManualFiles", "PageParts"],
             path: "Sources/Core/Documentation",
             swiftSettings: shared),
 
@@ -664,9 +664,8 @@ let package = Package(
             swiftSettings: shared),
         .testTarget(
             name: "TelemetryTests", dependencies: ["OTLPExport", "Signals", "Telemetry"], swiftSettings: shared),
-        .testTarget(name: "MarkdownTests", dependencies: ["Markdown"], swiftSettings: shared),
         .testTarget(
-            name: "DocumentationTests", dependencies: ["Documentation", "Markdown"], swiftSettings: shared),
+            name: "DocumentationTests", dependencies: ["Documentation"], swiftSettings: shared),
         .testTarget(name: "GzipTests", dependencies: ["Gzip", "TestSupport", nioCore], swiftSettings: shared),
         .testTarget(
             name: "ControlPlaneTests", dependencies: ["ControlPlane", "PortConformance", "Leaderboards"],

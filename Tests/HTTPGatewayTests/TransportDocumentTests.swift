@@ -22,7 +22,9 @@ import Testing
             let refusal = try await get(client, "/v1/leaderboards")
             #expect(refusal.text("doc_url") == "/docs/errors#missing_api_key")
             #expect(refusal.text("type") == refusal.text("doc_url"))
-            let page = try await get(client, "/docs/errors", Self.browser)
+            let moved = try await get(client, "/docs/errors", Self.browser)
+            #expect(moved.status == 308 && moved.headers[.location] == "reference/errors")
+            let page = try await get(client, "/docs/reference/errors", Self.browser)
             #expect(page.status == 200)
             #expect(page.headers[.contentType] == "text/html; charset=utf-8")
             for code in ProblemCode.allCases { #expect(page.body.contains("<h3 id=\"\(code.rawValue)\">"), "\(code)") }
@@ -56,7 +58,7 @@ import Testing
             #expect(moved.status == 308 && moved.headers[.location] == "docs/")
             for (path, type) in [
                 ("/docs/", "text/plain; charset=utf-8"), ("/docs/openapi.yaml", "application/yaml"),
-                ("/docs/gossip/traffic.svg", "image/svg+xml"), ("/docs/gossip/loss.csv", "text/csv; charset=utf-8"),
+                ("/docs/dashboard.svg", "image/svg+xml"), ("/docs/data/nba-war.csv", "text/csv; charset=utf-8"),
             ] {
                 let answer = try await get(client, path)
                 #expect(answer.status == 200 && answer.headers[.contentType] == type, "\(path)")
@@ -70,6 +72,17 @@ import Testing
             }
             let post = try await client.post("/docs/errors", "")
             #expect(post.status == 405 && post.headers[.allow] == "GET, HEAD")
+        }
+    }
+
+    @Test("Search needs no key, and the policy of pages allows its form")
+    func search() async throws {
+        try await Gateway().run { client in
+            let page = try await get(client, "/docs/search?q=missing%5Fapi_key", Self.browser)
+            #expect(page.status == 200 && page.headers[.contentType] == "text/html; charset=utf-8")
+            #expect(page.body.contains(##"<a href="reference/errors#missing_api_key">"##))
+            #expect(page.headers[.contentSecurityPolicy]?.contains("form-action 'self'") == true)
+            #expect(try await client.post("/docs/search", "").status == 405)
         }
     }
 
@@ -100,22 +113,23 @@ import Testing
     @Test("Caches may keep a page, and check whether it has changed")
     func caching() async throws {
         try await Gateway().run { client in
-            let page = try await client.raw(.get, "/docs/errors", headers: Self.browser)
+            let page = try await client.raw(.get, "/docs/reference/errors", headers: Self.browser)
             #expect(page.headers[.cacheControl] == "public, max-age=300")
             #expect(page.headers[.vary] == "Accept, Accept-Encoding")
             let tag = try #require(page.headers[.eTag])
-            let same = try await get(client, "/docs/errors", [.accept: "text/html", .ifNoneMatch: "\"x\", \(tag)"])
+            let same = try await get(
+                client, "/docs/reference/errors", [.accept: "text/html", .ifNoneMatch: "\"x\", \(tag)"])
             #expect(same.status == 304 && same.body.isEmpty && same.headers[.eTag] == tag)
-            #expect(try await get(client, "/docs/errors", [.ifNoneMatch: tag]).status == 200)
+            #expect(try await get(client, "/docs/reference/errors", [.ifNoneMatch: tag]).status == 200)
             let packed = try await client.raw(
-                .get, "/docs/errors", headers: [.accept: "text/html", .acceptEncoding: "gzip"])
+                .get, "/docs/reference/errors", headers: [.accept: "text/html", .acceptEncoding: "gzip"])
             #expect(packed.headers[.contentEncoding] == "gzip")
             let inflater = GzipInflater()
             inflater.append(packed.body)
             var text = ByteBuffer()
             while var piece = try inflater.next() { text.writeBuffer(&piece) }
             #expect(text == page.body)
-            let head = try await client.raw(.head, "/docs/errors", headers: Self.browser)
+            let head = try await client.raw(.head, "/docs/reference/errors", headers: Self.browser)
             #expect(head.headers[.contentLength] == "\(page.body.readableBytes)" && head.body.readableBytes == 0)
         }
     }

@@ -3,7 +3,7 @@ import Glibc
 /// Simulates clusters of gossiping nodes in virtual time and writes the results as tables (CSV) and plots (SVG).
 ///
 /// ```
-/// laurel-gossip [--directory docs/gossip] [--curves detection,loss,pauses,traffic,large] [--nodes 10,30,100,300,1000] [--scale 1]
+/// laurel-gossip [--directory docs/internals/gossip] [--curves detection,loss,pauses,traffic,large] [--nodes 10,30,100,300,1000] [--scale 1]
 /// ```
 /// `--scale 0.2` simulates a fifth of the time. Seeds are fixed, so the same version writes the same files.
 @main
@@ -31,7 +31,7 @@ struct GossipCurves {
 struct Options {
     enum Curve: String, CaseIterable { case detection, loss, pauses, traffic, large }
 
-    var directory = "docs/gossip"
+    var directory = "docs/internals/gossip"
     var curves = Curve.allCases
     var nodes = [10, 30, 100, 300, 1000]
     var scale = 1.0

@@ -46,13 +46,13 @@ class Cluster:
         log = self.scores * SCORE_BYTES + self.appends * RECORD_BYTES
         queries = SHARDS * TAIL_QUERIES_AT_START
         return [
-            ("memory of a node, MB", lambda nodes: data * share(nodes) / 1e6, 128_000),
-            ("log: appends a second", lambda _: self.appends, LOG_APPENDS),
-            ("log: MB a second to all nodes", lambda nodes: nodes * log / 1e6, LOG_BYTES_SENT / 1e6),
-            ("log: polls a second", lambda nodes: nodes * GROUPS * POLLS_A_SECOND, LOG_QUERIES),
-            ("connections to a node", lambda nodes: nodes - 1, PEER_CONNECTIONS),
-            ("power cut: seconds of loading", lambda nodes: self.members * share(nodes) / MEMBERS_LOADED_A_SECOND, 120),
-            ("power cut: seconds of asking the log", lambda nodes: nodes * queries / LOG_QUERIES, 120),
+            ("memory per node, MB", lambda nodes: data * share(nodes) / 1e6, 128_000),
+            ("log: appends/s", lambda _: self.appends, LOG_APPENDS),
+            ("log: egress, MB/s", lambda nodes: nodes * log / 1e6, LOG_BYTES_SENT / 1e6),
+            ("log: polls/s", lambda nodes: nodes * GROUPS * POLLS_A_SECOND, LOG_QUERIES),
+            ("connections per node", lambda nodes: nodes - 1, PEER_CONNECTIONS),
+            ("cold start: loading, s", lambda nodes: self.members * share(nodes) / MEMBERS_LOADED_A_SECOND, 120),
+            ("cold start: log queries, s", lambda nodes: nodes * queries / LOG_QUERIES, 120),
         ]
 
 
@@ -70,7 +70,8 @@ def main() -> None:
     parser.add_argument("--members", type=float, default=1e9)
     parser.add_argument("--scores", type=float, default=1e6, help="a second")
     cluster = Cluster(**vars(parser.parse_args()))
-    simulated = list(csv.DictReader((Path(__file__).parents[2] / "docs/gossip/large.csv").read_text().splitlines()))
+    results = Path(__file__).parents[2] / "docs/internals/gossip/large.csv"
+    simulated = list(csv.DictReader(results.read_text().splitlines()))
     sizes = [int(each["nodes"]) for each in simulated]
 
     row("nodes", *(f"{size:,}" for size in sizes), "limit", "exceeded from")
@@ -79,11 +80,11 @@ def main() -> None:
         first = next((f"**{nodes} nodes**" for nodes in range(sizes[0], SHARDS) if demand(nodes) > limit), "")
         row(name, *(f"{math.ceil(demand(size)):,}" for size in sizes), f"{limit:,.0f}", first)
     for name, column in (
-        ("power cut: seconds until gossip agrees", "forming_seconds"),
-        ("placement: shards of the fullest node", "shards_of_fullest"),
-        ("placement: shards that a death moves", "moves_after_death"),
-        ("placement: ms to compute the owners then", "next_table_ms"),
-        ("placement: ms to compute the followers", "followers_ms"),
+        ("gossip convergence, s", "forming_seconds"),
+        ("most shards per node", "shards_of_fullest"),
+        ("shards moved per failure", "moves_after_death"),
+        ("recomputing owners, ms", "next_table_ms"),
+        ("computing followers, ms", "followers_ms"),
     ):
         row(name, *(f"{int(each[column]):,}" for each in simulated), "", "")
 

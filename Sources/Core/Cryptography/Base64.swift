@@ -17,7 +17,7 @@ package func bytes(ofBase64URL text: String) -> [UInt8]? {
     var bits: UInt32 = 0
     var bitCount: UInt32 = 0
     for letter in text.utf8 {
-        guard let value = alphabet.firstIndex(of: letter) else { return nil }
+        guard let value = values[Int(letter)] else { return nil }
         bits = bits << 6 | UInt32(value)
         bitCount += 6
         if bitCount >= 8 {
@@ -43,3 +43,4 @@ package func bytes(ofBase64 text: some StringProtocol) -> [UInt8]? {
 }
 
 private let alphabet = Array("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_".utf8)
+private let values = (0...UInt8.max).map { alphabet.firstIndex(of: $0) }

@@ -1,34 +1,31 @@
-import CDocuments
 import Cryptography
-import Markdown
 
-/// Pages in their frame: a bar, the list of pages, the text. One request for each page and picture, and none needs its script.
+/// Renders pages with their header, search box and navigation. Every page works without JavaScript.
 extension Manual {
     /// A page as browsers show it.
     package func html(of file: ManualFile) -> String {
         let page = MarkdownPage(file.text)
         let title = page.title ?? file.path
         let hasLanguages = page.blocks.contains { if case .code("csharp", _) = $0 { true } else { false } }
+        let text = page.html(address: { address(of: $0, in: file) }, repositoryPath: file.path(of:))
         return frame(
-            title: title == "Documentation" ? title : "\(title) – Laurel", at: file.address,
-            list: list(current: file, page.headings), contents: contents(of: page.headings),
-            text: page.html { address(of: $0, in: file) }
-                + (hasLanguages ? "<script type=\"module\">\(Self.script)</script>" : ""))
+            title: "\(title) – Laurel", at: file.address, headings: page.headings,
+            text: text + (hasLanguages ? "<script type=\"module\">\(Self.script)</script>" : ""))
     }
 
     /// The page at the node's root address.
     package func welcome() -> String {
         let text = """
             <h1>Laurel</h1>
-            <p>This is a node of Laurel, a leaderboard server: scores come in over HTTP or the Redis protocol, and ranks go out.</p>
+            <p>This is a Laurel node. Submit scores and read rankings over HTTP or the Redis protocol.</p>
             <ul>
-            <li><a href="docs/quickstart">Quickstart</a>: from the first score to a ranking</li>
-            <li><a href="docs/http-api">The HTTP API</a>, which begins at <code>/v1</code> and takes a key</li>
-            <li><a href="docs/sdks">SDKs</a>, and <a href="docs/api">every route</a> to try</li>
+            <li><a href="docs/start/quickstart">Quickstart</a>: from the first score to a ranking</li>
+            <li><a href="docs/reference/http-api">HTTP API</a>: every route below <code>/v1</code>, with examples to try</li>
+            <li><a href="docs/reference/sdks">SDKs</a></li>
             <li><a href="docs/">All pages</a></li>
             </ul>
             """
-        return frame(title: "Laurel", at: "", list: list(current: nil, []), contents: "", text: text)
+        return frame(title: "Laurel", at: "", text: text)
     }
 
     /// The content security policy of a page: its own style sheet and script, by their hashes, and pictures and
@@ -36,7 +33,7 @@ extension Manual {
     package static let policy =
         "default-src 'none'; style-src 'sha256-\(base64(SHA256.digest(of: style.utf8).bytes))'; img-src 'self'; "
         + "script-src 'sha256-\(base64(SHA256.digest(of: script.utf8).bytes))'; connect-src 'self'; "
-        + "base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
+        + "base-uri 'none'; form-action 'self'; frame-ancestors 'none'"
 
     /// The content security policy of a document of this type that is opened by itself.
     package static func policy(of type: String) -> String {
@@ -48,8 +45,8 @@ extension Manual {
         }
     }
 
-    private static let script = String(cString: embedded_script())
-    private static let style = String(cString: embedded_style())
+    private static let script = embedded.files["docs/site/examples.js"]!.text
+    private static let style = embedded.files["docs/site/manual.css"]!.text
 
     /// The dashboard's `laurel.svg`, inline to save a request. The style sheet has its colours.
     private static let logo = """
@@ -61,7 +58,9 @@ extension Manual {
         M82.74 3V26"/></svg>
         """
 
-    private func frame(title: String, at address: String, list: String, contents: String, text: String) -> String {
+    func frame(
+        title: String, at address: String, headings: [MarkdownPage.Heading] = [], query: String = "", text: String
+    ) -> String {
         let home = Self.relativeAddress(from: address, to: "docs/")
         return """
             <!DOCTYPE html>
@@ -75,13 +74,16 @@ extension Manual {
             </head>
             <body>
             <a class="skip" href="#text">Skip to the text</a>
-            <header><a class="brand" href="\(home)">\(Self.logo)</a> <a href="#pages">Pages</a></header>
+            <header><a class="brand" href="\(home)">\(Self.logo)</a>
+            <form role="search" action="\(home)search"><input type="search" name="q" value="\(query.escapedForHTML)" \
+            maxlength="\(SearchPage.queryLengthMax)" placeholder="Search" aria-label="Search the manual"></form>
+            <a href="#pages">Pages</a></header>
             <div class="wide">
             <main id="text">
-            \(contents)\(text)
+            \(contents(of: headings))\(text)
             </main>
             <nav id="pages" aria-label="Pages">
-            \(list)
+            \(navigation(from: address, headings))
             </nav>
             </div>
             </body>
@@ -91,14 +93,13 @@ extension Manual {
     }
 
     /// All pages, with the sections of the one that is open.
-    private func list(current: ManualFile?, _ headings: [MarkdownPage.Heading]) -> String {
-        let from = current?.address ?? ""
+    private func navigation(from: String, _ headings: [MarkdownPage.Heading]) -> String {
         var html = ""
-        for (group, pages) in contents {
-            html += "<h2>\(group.escapedForHTML)</h2>\n<ul>\n"
-            for (file, title) in pages {
+        for part in parts {
+            html += "<h2>\(part.title.escapedForHTML)</h2>\n<ul>\n"
+            for (file, title) in part.pages {
                 let address = Self.relativeAddress(from: from, to: file.address).escapedForHTML
-                let isCurrent = file.path == current?.path
+                let isCurrent = file.address == from
                 html +=
                     "<li><a href=\"\(address)\"\(isCurrent ? " aria-current=\"page\"" : "")>\(title.escapedForHTML)</a>"
                 if isCurrent { html += sections(headings) }

@@ -1,59 +1,49 @@
-import CDocuments
-import Markdown
+import Cryptography
+import ManualFiles
 
-/// A file of the documentation.
+/// A page of the manual, or a file that pages use.
 package struct ManualFile: Sendable {
-    /// The heading under which the list of pages has it; empty if only pages lead there.
-    package let group: String
-    /// Where it lies in the repository, such as `docs/reference/errors.md`.
+    /// The path in the repository, such as `docs/reference/errors.md`.
     package let path: String
-    private let read: @Sendable () -> [UInt8]
+    private let base64: String
 
-    package init(group: String = "", path: String, text: @escaping @Sendable () -> String) {
-        self.init(group: group, path: path) { Array(text().utf8) }
-    }
+    package static let embedded = encodedManualFiles().map { ManualFile(path: $0.key, base64: $0.value) }
 
-    private init(group: String, path: String, read: @escaping @Sendable () -> [UInt8]) {
-        self.group = group
-        self.path = path
-        self.read = read
-    }
-
-    /// All that is in the program, in the order of the list of pages.
-    package static var embedded: [ManualFile] {
-        (0..<embedded_document_count()).map { index in
-            let document = embedded_document_at(index).pointee
-            return ManualFile(group: String(cString: document.group), path: String(cString: document.path)) {
-                let document = embedded_document_at(index).pointee
-                if document.size == 0 { return Array(String(cString: document.content).utf8) }
-                return Array(UnsafeRawBufferPointer(start: document.content, count: document.size))
-            }
-        }
-    }
-
-    package var bytes: [UInt8] { read() }
+    package var bytes: [UInt8] { Cryptography.bytes(ofBase64URL: base64)! }
 
     package var text: String { String(decoding: bytes, as: UTF8.self) }
 
     package var isPage: Bool { path.hasSuffix(".md") }
 
-    /// Where the node serves it, without the slash in front. Pages have no ending there, and a folder's `README.md` has the folder's
-    /// address, so that links between them stay short and as they are in the files.
-    package var address: String {
-        var address = path.hasPrefix("docs/") ? path : "docs/source/\(path)"
-        guard isPage else { return address }
-        address.removeLast(3)
-        return address.hasSuffix("/README") ? String(address.dropLast(6)) : address
+    /// The URL path without its leading slash. Pages have no extension, and a `README.md` has its folder's address.
+    package var address: String { Self.address(of: path.hasPrefix("docs/") ? path : "docs/source/\(path)") }
+
+    static func address(of path: String) -> String {
+        String(path.dropLast(path.hasSuffix("/README.md") ? 9 : path.hasSuffix(".md") ? 3 : 0))
     }
 
-    /// The folder's path, with a slash at its end unless it is empty.
-    var folder: Substring {
-        path.prefix(upTo: path.lastIndex(of: "/").map { path.index(after: $0) } ?? path.startIndex)
+    /// Markdown is served as plain text, because browsers download `text/markdown` instead of showing it.
+    package var contentType: String {
+        switch path.split(separator: ".").last {
+        case "svg": "image/svg+xml"
+        case "mp4": "video/mp4"
+        case "yaml": "application/yaml"
+        case "json": "application/json"
+        case "csv": "text/csv; charset=utf-8"
+        default: "text/plain; charset=utf-8"
+        }
     }
 
-    /// The first heading of a page.
-    var title: String {
-        guard isPage else { return String(path[folder.endIndex...]) }
-        return MarkdownPage(String(text.prefix { $0 != "\n" })).title ?? path
+    /// The repository path that a relative link in this file points to. Nil if it leaves the repository.
+    package func path(of link: String) -> String? {
+        var steps = path.split(separator: "/").dropLast()
+        for step in link.prefix(while: { $0 != "#" }).split(separator: "/") where step != "." {
+            if step != ".." { steps.append(step) } else if steps.popLast() == nil { return nil }
+        }
+        return steps.joined(separator: "/")
     }
+}
+
+extension ManualFile {
+    package init(path: String, text: String) { self.init(path: path, base64: base64URL(Array(text.utf8))) }
 }

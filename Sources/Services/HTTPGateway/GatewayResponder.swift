@@ -20,7 +20,7 @@ final class GatewayResponder: Sendable {
     let requestIDs: RequestIDs
     /// The address of the page with a section for each error.
     let errorPage: String
-    private let documents: DocumentShelf
+    private let documents: StaticFiles
     let tickets: LiveTickets
     let clock: any NodeClock = SystemClock()
     private let refusalDelay: RefusalDelay
@@ -31,7 +31,7 @@ final class GatewayResponder: Sendable {
         self.gatekeeper = gatekeeper
         var generator = SystemRandomNumberGenerator()
         requestIDs = RequestIDs(using: &generator)
-        documents = DocumentShelf(publicURL: configuration.publicURL)
+        documents = StaticFiles(publicURL: configuration.publicURL)
         tickets = LiveTickets(secret: gatekeeper.secret(for: "live tickets"))
         errorPage = documents.address(of: "errors")
         refusalDelay = RefusalDelay(configuration.holdingBack, countMax: configuration.heldBackCountMax)
@@ -87,6 +87,10 @@ final class GatewayResponder: Sendable {
         at path: Substring, _ query: Substring, _ request: Request, _ requestID: String
     ) async throws -> Response {
         do {
+            if var results = await documents.search(at: path, query) {
+                results.requestID = requestID
+                return results
+            }
             let isReading = request.method == .get || request.method == .head
             guard isReading, var page = try await page(at: path, query, for: request) else {
                 throw Problem(

@@ -119,7 +119,7 @@ package struct Demonstration: Sendable {
 
     /// 46 seasons of the quickstart's basketball: what each player has added to their team's wins.
     private static let seasons: [[(user: String, score: Double)]] = {
-        guard case .file(let file)? = Manual.embedded.place(at: "docs/data/nba-war.csv") else { return [] }
+        guard let file = Manual.embedded.files["docs/data/nba-war.csv"] else { return [] }
         var seasons: [(name: Substring, rows: [(user: String, score: Double)])] = []
         let text = file.text
         for line in text.split(whereSeparator: \.isNewline).dropFirst() {

@@ -286,6 +286,7 @@ extension RealProcess {
                 let list = try visitor.ask("GET", "/docs/", headers: [("Accept", "text/html")])
                 #expect(list.status == 200 && list.text.contains("Quickstart"))
                 #expect(try visitor.ask("GET", "/docs").headers["location"] == "docs/")
+                #expect(try visitor.ask("GET", "/docs/search?q=season").text.contains("<mark>season</mark>"))
             }
         }
 

@@ -47,7 +47,7 @@ func makeAdminRouter(
     router.add(middleware: ProblemMiddleware(documentation: "\(publicURL)/docs/admin-api", logger: logger))
     // The wildcard doesn't match `/docs/` itself.
     for path in ["docs", "docs/**"] as [RouterPath] {
-        router.get(path) { request, _ in try document(at: request.uri.path, for: request) }
+        router.get(path) { request, _ in try await document(at: request.uri.path, for: request) }
     }
     let authenticator = Authenticator(
         token: token, administration: administration, configuration: configuration, logger: logger)

@@ -83,7 +83,7 @@ function trial(command, target) {
     const { signal } = (running = new AbortController())
     output.hidden = false
     send(node + path.value, { method, body: body?.value, signal, headers: { 'X-Api-Key': key.value.trim(), 'Content-Type': type } }, output)
-      .catch(error => signal.aborted || (output.textContent = `No answer: ${error.message}`))
+      .catch(error => signal.aborted || (output.textContent = `No response: ${error.message}`))
   }
   const details = make('details', {}, make('summary', {}, 'Try it'), form)
   details.ontoggle = () => details.open || running.abort()

@@ -1,8 +1,8 @@
-import Markdown
+import Documentation
 import Testing
 
 /// What each construct becomes: as GitHub shows it, since the documents are read there as well.
-@Suite struct HTMLTests {
+@Suite struct MarkdownTests {
     struct Case: CustomTestStringConvertible, Sendable {
         var testDescription: String
         var source: String

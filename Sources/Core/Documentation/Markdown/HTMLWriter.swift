@@ -1,10 +1,13 @@
 extension MarkdownPage {
     /// The page's content as HTML, without any frame.
     ///
-    /// - Parameter address: where a link or a picture leads, as the reader's browser has to ask for it; nil if nowhere, and then
-    ///   only its text is shown
-    package func html(address: @escaping (String) -> String?) -> String {
-        var writer = HTMLWriter(address: address)
+    /// - Parameters:
+    ///   - address: the URL for the target of a link or an image; if nil, only its text is shown
+    ///   - repositoryPath: where readers can find a link's target that has no URL
+    package func html(
+        address: @escaping (String) -> String?, repositoryPath: @escaping (String) -> String? = { _ in nil }
+    ) -> String {
+        var writer = HTMLWriter(address: address, repositoryPath: repositoryPath)
         writer.write(blocks)
         return writer.html
     }
@@ -12,11 +15,10 @@ extension MarkdownPage {
 
 /// Writes blocks one after the other. Everything in the source is text, and escaped.
 private struct HTMLWriter {
-    private(set) var html = ""
-    private var anchors = Anchors()
-    private let address: (String) -> String?
-
-    init(address: @escaping (String) -> String?) { self.address = address }
+    let address: (String) -> String?
+    let repositoryPath: (String) -> String?
+    var html = ""
+    var anchors = Anchors()
 
     mutating func write(_ blocks: [MarkdownBlock]) {
         for block in blocks { write(block) }
@@ -95,6 +97,9 @@ private struct HTMLWriter {
             case .link(let target, let content):
                 guard let address = address(target) else {
                     write(content)
+                    if let path = repositoryPath(target) {
+                        html += " (<code>\(path.escapedForHTML)</code> in the repository)"
+                    }
                     continue
                 }
                 html += "<a href=\"\(address.escapedForHTML)\">"

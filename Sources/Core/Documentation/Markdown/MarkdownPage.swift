@@ -52,6 +52,17 @@ package enum MarkdownBlock: Hashable, Sendable {
     case table(header: [[MarkdownInline]], alignments: [Alignment], rows: [[[MarkdownInline]]])
 
     package enum Alignment: Hashable, Sendable { case natural, left, center, right }
+
+    /// The text without markup.
+    var plainText: String {
+        switch self {
+        case .heading(_, let content), .paragraph(let content): content.map(\.plainText).joined()
+        case .code(_, let text): text
+        case .quote(let blocks): blocks.map(\.plainText).joined(separator: " ")
+        case .list(_, _, let items): items.joined().map(\.plainText).joined(separator: " ")
+        case .table(_, _, let rows): rows.joined().map { $0.map(\.plainText).joined() }.joined(separator: " · ")
+        }
+    }
 }
 
 package indirect enum MarkdownInline: Hashable, Sendable {

@@ -12,16 +12,16 @@ package enum Operation: UInt8, CaseIterable, Codable, Hashable, Sendable {
     /// What the operation does, with its command in RESP and its request in HTTP.
     package var meaning: (summary: String, resp: String, http: String) {
         switch self {
-        case .update: ("enter a score of a chosen member", "ZADD", "POST /v1/scores/update")
-        case .increment: ("add to a chosen member's score", "ZINCRBY", "POST /v1/scores/update, operator sum")
-        case .enter: ("enter a score of the next member, in order", "ZADD", "POST /v1/scores/update")
-        case .batch: ("enter `batch_size` scores of chosen members", "ZADD", "POST /v1/scores/update, updates")
-        case .bulk: ("enter `batch_size` scores of the next members, in order", "ZADD", "POST /v1/scores/bulk")
-        case .rank: ("ask a chosen member's rank", "ZREVRANK", "GET …/rank/{user}")
-        case .top: ("ask for the first `top_rows` rows", "ZREVRANGE", "GET …/top")
-        case .page: ("ask for 2 × `radius` + 1 rows anywhere", "ZREVRANGE", "GET …/top?from_rank=")
-        case .around: ("ask for a chosen member and its neighbours", "ZREVRANGE anywhere", "GET …/around/{user}")
-        case .ping: ("ask for nothing", "PING", "GET /healthz")
+        case .update: ("submit for a random member", "ZADD", "POST /v1/scores/update")
+        case .increment: ("add to a score", "ZINCRBY", "POST /v1/scores/update, operator sum")
+        case .enter: ("submit for the next member", "ZADD", "POST /v1/scores/update")
+        case .batch: ("submit for random members", "ZADD", "POST /v1/scores/update, updates")
+        case .bulk: ("submit for consecutive members", "ZADD", "POST /v1/scores/bulk")
+        case .rank: ("read a rank", "ZREVRANK", "GET …/rank/{user}")
+        case .top: ("read the top rows", "ZREVRANGE", "GET …/top")
+        case .page: ("read 2 × `radius` + 1 rows anywhere", "ZREVRANGE", "GET …/top?from_rank=")
+        case .around: ("read a member's neighbours", "ZREVRANGE anywhere", "GET …/around/{user}")
+        case .ping: ("do nothing", "PING", "GET /healthz")
         }
     }
 

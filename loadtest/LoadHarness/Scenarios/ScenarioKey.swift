@@ -8,45 +8,45 @@ package struct ScenarioKey: Sendable {
     let read: @Sendable (inout FieldReader, inout Scenario) -> Void
 
     package static let all: [ScenarioKey] = [
-        text("name", \.name, "What the report calls it."),
-        text("about", \.about, "A sentence for the list of scenarios."),
-        integer("seed", \.seed, 0...1_000_000_000, "", "One seed, one sequence of requests and arrival times."),
-        integer("tenants", \.tenants, 1...1000, "", "Each has boards of its own."),
-        number("tenant_skew", \.tenantSkew, 0...3, "", "Zipf's exponent: 0 is all tenants alike."),
-        integer("boards", \.boards, 1...10_000, "", "Of each tenant."),
-        number("board_skew", \.boardSkew, 0...3, "", "Zipf's exponent: 0 is all boards alike."),
-        integer("members", \.members, 1...100_000_000, "", "Of each board."),
-        number("member_skew", \.memberSkew, 0...3, "", "Zipf's exponent: 0 is uniform, 1 is like players are."),
-        integer("preload", \.preload, 0...100_000_000, "", "Members of each board entered before the clock starts."),
+        text("name", \.name, "Report title."),
+        text("about", \.about, "One-line description."),
+        integer("seed", \.seed, 0...1_000_000_000, "", "Determines requests and arrival times."),
+        integer("tenants", \.tenants, 1...1000, "", "Tenant count."),
+        number("tenant_skew", \.tenantSkew, 0...3, "", "Zipf exponent; 0 is uniform."),
+        integer("boards", \.boards, 1...10_000, "", "Boards per tenant."),
+        number("board_skew", \.boardSkew, 0...3, "", "Zipf exponent."),
+        integer("members", \.members, 1...100_000_000, "", "Members per board."),
+        number("member_skew", \.memberSkew, 0...3, "", "Zipf exponent; 1 resembles real players."),
+        integer("preload", \.preload, 0...100_000_000, "", "Members loaded per board beforehand."),
         ScenarioKey(
             name: "mix", type: "map: operation to weight", defaultText: "update: 1", range: "weights 1 to 1000",
-            meaning: "What is asked, in proportion."
+            meaning: "Operation proportions."
         ) { reader, scenario in
             if let mix = reader.mix("mix") { scenario.mix = mix }
         },
-        integer("top_rows", \.topRows, 1...1000, "", "Rows of `top`."),
-        integer("radius", \.radius, 0...100, "", "Rows on each side of `around`; `page` has as many."),
-        integer("batch_size", \.batchSize, 1...1000, "", "Scores in a `batch` or `bulk`."),
+        integer("top_rows", \.topRows, 1...1000, "", "Rows per `top`."),
+        integer("radius", \.radius, 0...100, "", "Rows on each side for `around`."),
+        integer("batch_size", \.batchSize, 1...1000, "", "Scores per `batch` or `bulk`."),
         ScenarioKey(
             name: "arrivals", type: "word", defaultText: "closed", range: "closed, poisson, constant",
-            meaning: "When the next request is sent: see below."
+            meaning: "Closed or open loop."
         ) { reader, scenario in
             let words = Scenario.Arrivals.allCases.map(\.rawValue)
             if let word = reader.word("arrivals", of: words) { scenario.arrivals = .init(rawValue: word)! }
         },
-        number("rate", \.rate, 0...5_000_000, "requests/s", "Of an open loop, which needs one above 0."),
-        number("ramp", \.rampSeconds, 0...3600, "seconds", "Of an open loop: from nothing to the rate, in a line."),
+        number("rate", \.rate, 0...5_000_000, "requests/s", "Required for open loops."),
+        number("ramp", \.rampSeconds, 0...3600, "seconds", "Linear ramp-up of an open loop."),
         ScenarioKey(
             name: "spikes", type: "list of `at`, `for`, `times`, `mix`", defaultText: "none", range: "up to 20",
-            meaning: "Of an open loop: stretches with a multiple of the rate, and a mix of their own."
+            meaning: "Rate changes in an open loop."
         ) { reader, scenario in
             scenario.spikes = reader.spikes("spikes")
         },
-        integer("connections", \.connections, 1...10_000, "", "Opened before the clock starts."),
-        integer("pipeline", \.pipeline, 1...1000, "", "Requests on their way on one connection."),
-        number("duration", \.durationSeconds, 0.1...86_400, "seconds", "After it nothing new is sent."),
-        integer("requests", \.requestsMax, 1...10_000_000_000, "", "After this many, nothing new is sent."),
-        number("drain", \.drainSeconds, 0...600, "seconds", "How long answers are awaited after the end."),
+        integer("connections", \.connections, 1...10_000, "", "Opened beforehand."),
+        integer("pipeline", \.pipeline, 1...1000, "", "In-flight requests per connection."),
+        number("duration", \.durationSeconds, 0.1...86_400, "seconds", "Time limit."),
+        integer("requests", \.requestsMax, 1...10_000_000_000, "", "Request limit."),
+        number("drain", \.drainSeconds, 0...600, "seconds", "Final wait for responses."),
     ]
 
     private static func text(

@@ -9,15 +9,16 @@ from sweep.node import Node
 
 RACE = "/v1/leaderboards/race"
 MODERATION = [
-    ("leaderboard.create", "race"), ("player.hide", "race/ann"), ("player.show", "race/ann"), ("player.hide", "ann"), ("player.show", "ann"),
-    ("leaderboard.delete", "race")]
+    ("leaderboard.create", "race"), ("player.hide", "race/ann"), ("player.show", "race/ann"), ("player.hide", "ann"),
+    ("player.show", "ann"), ("leaderboard.delete", "race")]
 
 
 class Audit(Stage):
     def setUp(self) -> None:
         super().setUp()
         self.listeners = Node(self)
-        self.cookie = self.listeners.admin.send(Form("POST", "/sign-in", {"token": self.listeners.operator}).request(), {}).headers["set-cookie"]
+        sign_in = Form("POST", "/sign-in", {"token": self.listeners.operator})
+        self.cookie = self.listeners.admin.send(sign_in.request(), {}).headers["set-cookie"]
 
     def post(self, path: str, **fields: str) -> int:
         return self.listeners.admin.send(Form("POST", f"/p/default/{path}", fields).request(), {"Cookie": self.cookie}).status
@@ -91,7 +92,8 @@ class Audit(Stage):
         self.assertEqual((self.ask("GET", "/v1/leaderboards")["leaderboards"], self.entries()), ([], []))
 
     def test_changes_succeed_while_the_control_database_is_locked(self) -> None:
-        with contextlib.closing(sqlite3.connect(f"file:{self.folder}/laurel-data/control.sqlite?mode=rw", timeout=60, uri=True)) as database:
+        uri = f"file:{self.folder}/laurel-data/control.sqlite?mode=rw"
+        with contextlib.closing(sqlite3.connect(uri, timeout=60, uri=True)) as database:
             database.execute("BEGIN IMMEDIATE")
             self.create("race")
             self.twice("PUT", "/v1/hidden/ann")

@@ -74,6 +74,23 @@ struct FeedTests {
         }
     }
 
+    @Test("a new history that fails as soon as the node is ready gets the events from before the first checkpoint")
+    func earlyOutage() async throws {
+        let history = InMemoryHistory()
+        let place = place(history, shardCount: 256)
+        try await place.run { node async throws in
+            history.fail(with: .unavailable("away"))
+            _ = try await node.create(.a, .points())
+            try await node.add("ann")
+        }
+        history.fail(with: nil)
+        try await place.run { node async throws in
+            try await node.add("bob")
+            while users(history).last != "bob", !Task.isCancelled { await place.pass(.milliseconds(250)) }
+        }
+        #expect(users(history) == ["ann", "bob"])
+    }
+
     @Test("a history that begins late begins behind the newest checkpoint, and knows the leaderboards in it")
     func lateBeginning() async throws {
         let history = InMemoryHistory()

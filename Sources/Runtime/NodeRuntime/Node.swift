@@ -90,6 +90,7 @@ package final class Node: Service, Sendable {
 
     private func serve() async throws {
         let shards = try await makeShards()
+        await feed?.storeStartingPoints()
         let table = environment.table
         let grow: ShardTable.Maker = { [self] id in
             let shard = makeVacant(id)

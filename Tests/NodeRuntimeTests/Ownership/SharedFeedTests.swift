@@ -168,6 +168,17 @@ struct SharedFeedTests {
         }
     }
 
+    @Test("A new cluster's history knows where every shard begins before any has an owner")
+    func startingPoints() async throws {
+        let history = InMemoryHistory()
+        let place = ClusterPlace(shardCount: 4)
+        let member = place.member(1, feed: NodeFeed(reader: history))
+        try await place.run(member) {
+            try await place.pass { member.node.keeper != nil }
+            #expect(try await history.places().shards.count == 4)
+        }
+    }
+
     @Test("The log is kept for a history that is away, until there is no room for it")
     func hold() async throws {
         let history = InMemoryHistory()

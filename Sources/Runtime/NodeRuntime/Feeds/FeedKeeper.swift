@@ -35,6 +35,21 @@ final class FeedKeeper: Sendable {
     /// The first and the longest wait after a failure.
     private static let patience: ClosedRange<Duration> = .seconds(1) ... .seconds(60)
 
+    /// Stores where a new reader begins, before the node takes commands. Any later, a checkpoint could come first, and
+    /// the reader would skip the events that it covers.
+    func storeStartingPoints() async {
+        do {
+            let places = try await feed.reader.places()
+            if let log = environment.ownership?.log(of: ShardID(0)) {
+                // Once a cluster runs, only a shard's owner is sure to have its checkpoint.
+                guard places.shards.isEmpty, try await log.tail(of: ShardID(0)) == nil else { return }
+            }
+            _ = try await shards(at: places)
+        } catch {
+            environment.logger.notice("can't store the history's starting point, will retry: \(error)")
+        }
+    }
+
     /// Runs until cancelled.
     func run() async {
         var backoff = Backoff(Self.patience)
@@ -64,6 +79,28 @@ final class FeedKeeper: Sendable {
     }
 
     // MARK: For readings
+
+    /// Lets the reader begin behind the newest checkpoint of each shard that it doesn't know, or at the shard's first
+    /// record if there is none.
+    func shards(at places: FeedPlaces) async throws(FeedError) -> [ShardID: FeedShard] {
+        var shards = places.shards.mapValues { FeedShard(place: $0) }
+        var parts: [FeedPart] = []
+        var boardCount = 0
+        for number in 0..<environment.configuration.shardCount {
+            let id = ShardID(UInt16(number))
+            guard shards[id] == nil else { continue }
+            var shard = FeedShard(beginningAt: try await .newest(of: id, environment))
+            boardCount += shard.changedBoardCount
+            parts.append(shard.takePart(of: id))
+            shards[id] = shard
+            if boardCount >= FeedBatch.boardCountMax {
+                try await store(parts, upTo: nil)
+                (parts, boardCount) = ([], 0)
+            }
+        }
+        if !parts.isEmpty { try await store(parts, upTo: nil) }
+        return shards
+    }
 
     /// Stores parts, all of them if the whole log up to `end` was read.
     @discardableResult

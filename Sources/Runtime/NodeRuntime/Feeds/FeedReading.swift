@@ -58,8 +58,7 @@ struct OwnFeedReading: FeedReading {
         workSince = lastStored
         lastLook = lastStored
         let places = try await keeper.feed.reader.places()
-        for (id, place) in places.shards { shards[id] = FeedShard(place: place) }
-        try await beginNewShards()
+        shards = try await keeper.shards(at: places)
         let known = places.end ?? places.shards.values.map(\.position).min() ?? .start
         // A log that ends earlier is another one, as after a restore. Its records show what is missing.
         if known.value <= (await environment.log.end).value + 1 { position = max(position, known) }
@@ -135,26 +134,6 @@ struct OwnFeedReading: FeedReading {
         }
         (lastEnd, lastLook) = (end, now)
         workSince = environment.clock.uptime()
-    }
-
-    /// Lets the reader begin behind the newest checkpoint of each shard that it doesn't know, or at the shard's first
-    /// record if there is none.
-    private mutating func beginNewShards() async throws(FeedError) {
-        var parts: [FeedPart] = []
-        var boardCount = 0
-        for number in 0..<environment.configuration.shardCount {
-            let id = ShardID(UInt16(number))
-            guard shards[id] == nil else { continue }
-            var shard = FeedShard(beginningAt: try await .newest(of: id, environment))
-            boardCount += shard.changedBoardCount
-            parts.append(shard.takePart(of: id))
-            shards[id] = shard
-            if boardCount >= FeedBatch.boardCountMax {
-                try await keeper.store(parts, upTo: nil)
-                (parts, boardCount) = ([], 0)
-            }
-        }
-        if !parts.isEmpty { try await keeper.store(parts, upTo: nil) }
     }
 
     /// Begins again with shards of which the reader has taken more than there is, as after a restore.

@@ -85,6 +85,28 @@ final class BookkeeperTests: NodeClock {
         #expect(store.firstOpenMonth() == month.next)
     }
 
+    @Test("Requests to a new node count although it crashed before its first reading")
+    func earlyCrash() async throws {
+        let project = Project(id: ProjectID("game")!, tenant: tenant.id, name: "Game", createdAt: tenant.createdAt)
+        var usage = ProjectUsage()
+        usage.counters.requestsReported = 7
+        func started() async throws -> Bookkeeper {
+            let meters = MeterReader(
+                source: "log", start: now(), customers: { [(self.tenant, project, Quota())] },
+                accounts: { [usage] in ["game": usage] }, webhooks: { [:] })
+            let keeper = Bookkeeper(
+                control, store, reading: meters, post: { _ in }, isResponsible: { true }, clock: self,
+                logger: Logger(label: "billing"))
+            try await keeper.storeBaseline()
+            return keeper
+        }
+        _ = try await started()
+        time.withLock { $0 = Timestamp(seconds: 5) }
+        var memory = Bookkeeper.Memory()
+        try await started().step(&memory)
+        #expect(store.meterDays(of: ["acme"], in: 0...0).map { $0.quantities[.requests] } == [7])
+    }
+
     @Test("A month closes 48 hours after its end")
     func closing() async throws {
         let months = ExampleCharges.november...ExampleCharges.november.next

@@ -69,7 +69,7 @@ extension OpenNode {
         }
     }
 
-    var bookkeeper: any Service {
+    var bookkeeper: Bookkeeper {
         let (directory, service, history, sender) = (control.directory, service, history?.store, sender)
         let cluster = context.settings.cluster
         let meters = MeterReader(

@@ -1,3 +1,4 @@
+import Jobs
 import Admission
 import Clustering
 import ControlPlane
@@ -88,6 +89,7 @@ struct OpenNode {
     func services(within deadline: StopDeadline, _ telemetry: NodeTelemetry) async throws -> [ServiceGroupConfiguration
         .ServiceConfiguration]
     {
+        try await bookkeeper.storeBaseline()
         // All nodes of a cluster have the same counters, so one of them writes.
         let usage = control.usageWriter(
             of: service, named: peers == nil ? context.directory.nodeName : "cluster", context.logger,

@@ -48,6 +48,11 @@ package struct Bookkeeper: Service {
         var budgets: [String: [MonthlyBudget]] = [:]
     }
 
+    /// Call before the node takes requests. After an early crash, their usage would pass for that of a restored log.
+    package func storeBaseline() async throws {
+        if let round = meters.baseline { _ = try await store.enter(round) }
+    }
+
     /// Works until the service shuts down, and then reads the meters once more.
     package func run() async {
         var job = PeriodicJob(

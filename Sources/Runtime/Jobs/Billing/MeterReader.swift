@@ -30,6 +30,11 @@ package struct MeterReader: Sendable {
         self.webhooks = webhooks
     }
 
+    /// A reading of zero, if no project can have been used before this process began.
+    var baseline: MeterRound? {
+        customers().allSatisfy { $0.project.createdAt >= start } ? MeterRound(source: source, at: start, []) : nil
+    }
+
     func read(by clock: any NodeClock) async throws -> MeterRound {
         let accounts = try await accounts()
         let webhooks = await webhooks()

@@ -133,15 +133,15 @@ walkthrough: ## Film a studio's first day in a browser, and take the pictures of
 	.ci/install-clients
 	$(build) $(release) --product laureld
 	.ci/strip .build-release/release/laureld $(bin)
-	PYTHONPATH=.build-clients/python /usr/bin/python3 -B walkthrough/film.py $(bin)/laureld docs/first-day.mp4
-	PYTHONPATH=.build-clients/python /usr/bin/python3 -B walkthrough/pictures.py $(bin)/laureld docs
+	PYTHONPATH=.build-clients/python /usr/bin/python3 -B Tests/Walkthrough/film.py $(bin)/laureld docs/first-day.mp4
+	PYTHONPATH=.build-clients/python /usr/bin/python3 -B Tests/Walkthrough/pictures.py $(bin)/laureld docs
 
 sheets: ## Picture each kind of page in light, dark and on a phone, into .build-release/sheets (ARGS="public review")
 	.ci/install $(packages) chromium fonts-noto-cjk fonts-noto-core python3 python3-pip
 	.ci/install-clients
 	$(build) $(release) --product laureld
 	.ci/strip .build-release/release/laureld $(bin)
-	PYTHONPATH=.build-clients/python /usr/bin/python3 -B walkthrough/sheets.py $(bin)/laureld .build-release/sheets $(ARGS)
+	PYTHONPATH=.build-clients/python /usr/bin/python3 -B Tests/Walkthrough/sheets.py $(bin)/laureld .build-release/sheets $(ARGS)
 
 lint: ## Formatting of the Swift files; ruff and mypy for the Python programs; tsc for JavaScript
 	.ci/install node-typescript python3 python3-pip

@@ -17,6 +17,18 @@ final class BannedUsers {
         return table.find(name).map { table.remove($0) } ?? false
     }
 
+    /// The first of `names` after a name, without sorting: every ban asks for it.
+    func first(after name: [UInt8]) -> [UInt8]? {
+        var first: [UInt8]?
+        for slot in 0..<UInt32(table.slotCapacity) where table.contains(slot) {
+            table.withName(of: slot) { other in
+                guard name.lexicographicallyPrecedes(other) else { return }
+                if first.map({ other.lexicographicallyPrecedes($0) }) ?? true { first = Array(other) }
+            }
+        }
+        return first
+    }
+
     /// In the order of their bytes.
     var names: [[UInt8]] {
         (0..<UInt32(table.slotCapacity)).filter { table.contains($0) }.map { slot in

@@ -23,6 +23,7 @@ extension Shard {
 
     /// The users whom a project hides everywhere after a name, in the order of their bytes.
     package func bannedUsers(of project: String, after name: [UInt8]?, limit: Int) -> [[UInt8]] {
+        if limit == 1 { return usage[project]?.banned?.first(after: name ?? []).map { [$0] } ?? [] }
         let names = usage[project]?.banned?.names ?? []
         return Array(
             names.lazy.filter { other in name.map { $0.lexicographicallyPrecedes(other) } ?? true }.prefix(limit))

@@ -1,6 +1,7 @@
 import EventDocuments
 import Feeds
 import HTTPTypes
+import InMemoryPorts
 import JSON
 import Leaderboards
 import LoggingSupport

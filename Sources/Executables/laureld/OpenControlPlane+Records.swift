@@ -7,7 +7,6 @@ import Logging
 import NodeCalls
 import Sharding
 import Tenancy
-import UseCases
 
 extension OpenControlPlane {
     /// Writes the usage of projects to the control database.
@@ -70,13 +69,5 @@ extension OpenControlPlane {
         } catch {
             throw StartError("the control database: \(error)")
         }
-    }
-}
-
-extension AnomalyReport {
-    init(_ found: FoundAnomaly) {
-        self.init(
-            time: found.time, tenant: found.tenant, project: found.project, key: found.key,
-            leaderboard: found.leaderboard, kind: found.anomaly.kind.rawValue, explanation: found.anomaly.explanation)
     }
 }

@@ -147,9 +147,7 @@ extension OpenNode {
         hooks.use = { project in try await service.usage(of: project.text).value.metrics }
         hooks.auditWriter = control.audit
         hooks.logger = context.logger
-        hooks.anomalies = { project, tenant, limit in
-            anomalies.recent(project: project, tenant: tenant, limit: limit).map(AnomalyReport.init)
-        }
+        hooks.anomalies = { anomalies.recent(project: $0, tenant: $1, limit: $2) }
         return hooks
     }
 }

@@ -7,6 +7,7 @@ import JSON
 import Logging
 import LoggingSupport
 import NIOCore
+import Tenancy
 import Testing
 
 @testable import AdminAPI
@@ -23,7 +24,7 @@ struct AdminSite {
     let regions: FakeRegions
 
     init(
-        anomalies: [AnomalyReport] = [], cluster: FakeCluster = FakeCluster(), regions: FakeRegions? = FakeRegions()
+        anomalies: [FoundAnomaly] = [], cluster: FakeCluster = FakeCluster(), regions: FakeRegions? = FakeRegions()
     ) async throws {
         self.cluster = cluster
         self.regions = regions ?? FakeRegions()

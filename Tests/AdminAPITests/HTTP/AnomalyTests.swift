@@ -1,3 +1,4 @@
+import Admission
 import ControlPlane
 import HTTPConventions
 import JSON
@@ -5,13 +6,15 @@ import PortConformance
 import Testing
 
 @testable import AdminAPI
+@testable import Tenancy
 @testable import UseCases
 
 @Suite struct AnomalyTests {
-    private static func report(_ project: String, of tenant: String, key: String? = nil) -> AnomalyReport {
-        AnomalyReport(
+    private static func report(_ project: String, of tenant: String, key: String? = nil) -> FoundAnomaly {
+        FoundAnomaly(
             time: Office.start, tenant: TenantID(tenant)!, project: ProjectID(project)!, key: key.flatMap { KeyID($0) },
-            kind: "request-surge", explanation: "Many came.")
+            anomaly: Anomaly(kind: .requestSurge, observed: 900, expected: 100, deviation: 8, explanation: "Many came.")
+        )
     }
 
     @Test("Anomalies can be listed by project, by tenant or for all, up to a limit")

@@ -13,6 +13,7 @@ import NodeCalls
 import PortConformance
 import Sharding
 import Synchronization
+import Tenancy
 import TestSupport
 
 @testable import AdminAPI
@@ -41,7 +42,7 @@ struct Office: Sendable {
 
     /// With the plans that every node has.
     init(
-        seed: UInt64 = 7, use: [String: Int64]? = [:], anomalies: [AnomalyReport] = [],
+        seed: UInt64 = 7, use: [String: Int64]? = [:], anomalies: [FoundAnomaly] = [],
         filtered: [FilterRule: FilterCounts] = [:], cluster: FakeCluster? = nil, regions: FakeRegions? = nil
     ) async throws {
         let state = State(seed: seed)

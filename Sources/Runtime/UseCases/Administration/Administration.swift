@@ -4,6 +4,7 @@ import HTTPConventions
 package import Leaderboards
 package import Logging
 package import NodeCalls
+package import Tenancy
 
 /// The operations on tenants, projects, members, keys and plans.
 ///
@@ -25,7 +26,7 @@ package struct Administration: Sendable {
         /// The current usage of a project by metric, such as `leaderboards`.
         package var use: @Sendable (ProjectID) async throws -> [String: Int64] = { _ in [:] }
         /// The anomalies found on this node, the newest first: of a project, of a tenant, or of all.
-        package var anomalies: @Sendable (ProjectID?, TenantID?, _ limit: Int) async -> [AnomalyReport] = { _, _, _ in
+        package var anomalies: @Sendable (ProjectID?, TenantID?, _ limit: Int) async -> [FoundAnomaly] = { _, _, _ in
             []
         }
 

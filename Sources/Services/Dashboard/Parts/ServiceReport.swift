@@ -1,7 +1,9 @@
+import Admission
 import CommitLogs
 import HTTPConventions
 import NodeCalls
 import PageParts
+import Tenancy
 import UseCases
 
 /// The health of this node and its cluster, worded for the operator.
@@ -30,7 +32,7 @@ struct ServiceReport {
             report.problems.append("The history can’t be asked. \(problem.detail)")
         }
         let anomalies = try await administration.anomalies(of: nil, limit: anomalyCountMax + 1, call)
-        report.problems += anomalies.prefix(anomalyCountMax).map { "\($0.project): \($0.explanation)" }
+        report.problems += anomalies.prefix(anomalyCountMax).map { "\($0.project): \($0.anomaly.explanation)" }
         if anomalies.count > anomalyCountMax {
             report.problems.append("There are earlier anomalies too. laurel anomalies list prints them.")
         }

@@ -1,6 +1,8 @@
+import Admission
 import ControlPlane
 import HTTPTypes
 import JSON
+import Tenancy
 import UseCases
 
 extension AdminRoute {
@@ -18,17 +20,17 @@ extension AdminRoute {
         },
     ]
 
-    private static func list(_ reports: [AnomalyReport]) -> AdminAnswer {
+    private static func list(_ reports: [FoundAnomaly]) -> AdminAnswer {
         .page(AdminPage(items: reports, next: nil), \.json)
     }
 }
 
-extension AnomalyReport {
+extension FoundAnomaly {
     fileprivate var json: JSONValue {
         [
             "at": .time(time), "tenant": .string(tenant.text), "project": .string(project.text),
-            "key": .optional(key?.text), "leaderboard": .optional(leaderboard), "kind": .string(kind),
-            "explanation": .string(explanation),
+            "key": .optional(key?.text), "leaderboard": .optional(leaderboard), "kind": .string(anomaly.kind.rawValue),
+            "explanation": .string(anomaly.explanation),
         ]
     }
 }

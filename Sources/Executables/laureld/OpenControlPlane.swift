@@ -7,6 +7,7 @@ import Leaderboards
 import NodeStorage
 import SQLDatabases
 import Tenancy
+import UseCases
 
 /// The open control database, and what a node reads from it. The first start creates it, with a tenant and a project `default`.
 struct OpenControlPlane {
@@ -15,6 +16,7 @@ struct OpenControlPlane {
     let openedAt = AccessClock.system.now()
     let directory: AccessDirectory
     let gatekeeper: Gatekeeper
+    let audit: AuditWriter
 
     /// - Parameter key: the admin key of project `default`, which is added if it is missing
     init(
@@ -25,6 +27,7 @@ struct OpenControlPlane {
         let store = try await context.directory.openControlStore(context.settings)
         closer.add { await store.close() }
         self.store = store
+        audit = AuditWriter(store: store, logger: context.logger)
         directory = AccessDirectory(
             store: store, logger: context.logger, monthlyRequests: Self.monthlyRequests(in: store))
         var access = Gatekeeper.Configuration()

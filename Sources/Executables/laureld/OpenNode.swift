@@ -102,7 +102,7 @@ struct OpenNode {
         if let orders { services.append(.init(service: orders)) }
         if let peers { services.append(.init(service: peers.links)) }
         services += [
-            .init(service: control.directory), .init(service: control.gatekeeper),
+            .init(service: control.directory), .init(service: control.gatekeeper), .init(service: control.audit),
             // If the node fails, the servers must end by themselves: NIO hits an assertion when a server is cancelled while
             // it accepts a connection, and the reason of the failure would be lost.
             .init(service: deadline.noting(node), failureTerminationBehavior: .gracefullyShutdownGroup),

@@ -127,6 +127,7 @@ import Testing
         try await gateway.run { client in
             let answer = try await client.get("/v1/events")
             #expect(answer.text("code") == "unavailable" && !answer.body.contains("disk"))
+            #expect(try await client.get("/v1/events/export").text("code") == "unavailable")
         }
         gateway.configuration.history = nil
         try await gateway.run { client in

@@ -18,7 +18,7 @@ extension GatewayResponder {
             try await $0.events($1, $3)
         },
         Route(.get, "/v1/events/export", scope: .read, query: [.format, .since, .type, .leaderboard, .user]) {
-            try $0.exportEvents($1, $3)
+            try await $0.exportEvents($1, $3)
         },
     ]
 
@@ -55,7 +55,7 @@ extension GatewayResponder {
     /// All events up to now, as lines of JSON or as a table.
     ///
     /// If the history fails or the caller loses access in the middle, the connection is closed, so that nobody takes a part for the whole.
-    func exportEvents(_ inquiry: Inquiry, _ query: Query) throws -> Response {
+    func exportEvents(_ inquiry: Inquiry, _ query: Query) async throws -> Response {
         let (history, access) = (try history(), inquiry.access)
         let choice: EventChoice = try (query.user(), query.eventTypes())
         var wanted = try wantedEvents(inquiry, query)
@@ -65,11 +65,12 @@ extension GatewayResponder {
             throw Problem(.invalidParameter, at: "format", "It must be ndjson or csv.")
         }
         let (start, isTable) = (wanted, format == "csv")
+        // Read before the status is sent, so that an outage is a 503.
+        let first = try await history.events(start)
         let lines = ResponseBody.stream { output in
-            var wanted = start
+            var (wanted, page) = (start, first)
             if isTable { try await output.write(ByteBuffer(string: EventTable.header)) }
             while true {
-                let page = try await history.events(wanted)
                 let events = access.caller.visible(page.events, choice)
                 guard self.gatekeeper.stillAdmits(access.request, to: events.map(\.leaderboard)) else {
                     throw Problem(Denial.invalidCredential)
@@ -77,6 +78,7 @@ extension GatewayResponder {
                 if !events.isEmpty { try await output.write(isTable ? Self.table(events) : Self.lines(events)) }
                 guard page.hasMore else { break }
                 wanted.after = page.end
+                page = try await history.events(wanted)
             }
             try await output.finish(nil)
         }

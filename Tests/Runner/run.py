@@ -18,7 +18,7 @@ from summary import summary
 # Decides only the order. A suite that isn't listed starts first.
 DURATIONS = HERE / "seconds.json"
 # Browsers, compilers and simulations never wait. They get half of the workers at most, or they would starve each other.
-PROCESSOR_BOUND = re.compile(r"^SDKTests|/DashboardTests|/LiveBoardTests|test_sweep|^ShardingTests|^ArchitectureTests")
+PROCESSOR_BOUND = re.compile(r"^SDKTests|/DashboardTests|/LiveBoardTests|test_sweep|^ShardEngineTests|^ArchitectureTests")
 
 
 def arguments() -> argparse.Namespace:

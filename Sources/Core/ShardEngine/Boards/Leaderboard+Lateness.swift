@@ -1,0 +1,45 @@
+package import Leaderboards
+import ShardModel
+
+// Scores that are dated in the past. `docs/decisions/0003` has the rules.
+extension Leaderboard {
+    /// Whether an open season got its first score when it was already final.
+    func isBackfill(_ slot: SeasonSlot) -> Bool { hasNotes && members.notes[slot.note.backfill] != nil }
+
+    /// Limits the time of a score from a player's device. Returns the seasons that it is late for, encoded.
+    func limitTime(of operation: inout SubmissionOperation, toSecondsAgo seconds: Int, now: Timestamp) -> [UInt8] {
+        let claimed = operation.at
+        operation.at = max(claimed, now.advanced(by: .seconds(-seconds)))
+        let late = lateSeasons(claimed: claimed, granted: operation.at) { isLive($0, of: $1, now: now) }
+        return claimed == operation.at ? late : late + Submission.deviceTime(claimed)
+    }
+
+    /// The seasons that a score from a player's device is late for, encoded.
+    ///
+    /// - Parameters:
+    ///   - claimed: the time that the device gave
+    ///   - granted: the time that the entry gets, which is later if `claimed` exceeds the maximum offline age
+    func lateSeasons(
+        claimed: Timestamp, granted: Timestamp, takesScores: (Season, WindowDefinition) -> Bool
+    ) -> [UInt8] {
+        var late: [UInt8] = []
+        for window in form.definition.windows where window.snapshotsKept == nil {
+            guard let season = season(of: window, at: claimed) ?? season(of: window, at: granted) else { continue }
+            let counts = season.contains(claimed) && season.contains(granted) && takesScores(season, window)
+            if !counts { late += Submission.lateSeason(season.id, of: window.name) }
+        }
+        return late
+    }
+
+    /// Whether a season is running or in its grace period.
+    private func isLive(_ season: Season, of window: WindowDefinition, now: Timestamp) -> Bool {
+        guard let index = index(ofSeasonAt: season.start, window: window.name) else {
+            return !window.isFinal(season, at: now)
+        }
+        return now < seasons[index].closesAt && !isBackfill(seasons[index])
+    }
+}
+
+extension WindowDefinition {
+    func isFinal(_ season: Season, at now: Timestamp) -> Bool { closing(of: season) ?? .never <= now }
+}

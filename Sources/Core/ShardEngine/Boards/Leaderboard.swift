@@ -1,0 +1,263 @@
+import Leaderboards
+import RankTrees
+import ShardModel
+
+/// A leaderboard in memory: its definition, its members and its boards.
+///
+/// Changes only through `apply` functions, which the shard calls for the operations of records.
+/// Invariant: a member has an entry in a season's board only if it has one in the all-time board, or was removed from
+/// it after the season was sealed.
+final class Leaderboard {
+    /// Changes only while the leaderboard is between two shards, and when a plain set is renamed.
+    var number: UInt32
+    private(set) var key: LeaderboardKey
+    let seed: UInt64
+    private(set) var createdAt: Timestamp
+    private(set) var updatedAt: Timestamp
+    private(set) var form: LeaderboardForm
+    /// Equal scores are ordered by time, and submissions use the second record format.
+    private(set) var isOrderedByTime = false
+    /// Created by its first entry, over the Redis protocol.
+    let isPlainSet: Bool
+    /// Has strings, hashes or sets instead of entries. It counts as a plain set, too.
+    let isShelf: Bool
+    /// Contains the runs with one dimension value of another leaderboard, which counts as the whole.
+    private(set) var isPart: Bool
+    /// Members and the all-time board. Both are nil while the leaderboard is folded into `folded`: see
+    /// `Leaderboard+Rest.swift`. Two properties instead of a tuple, because reading one element of a tuple counts
+    /// references to both.
+    private var awakeMembers: Members?
+    private var awakeAllTime: Board?
+    var folded: [UInt8] = []
+    /// The open and sealed seasons of all windows, in the order in which they were opened. They have no boards while
+    /// the leaderboard is folded.
+    var seasonSlots: [SeasonSlot] = []
+    /// When a plain set expires.
+    var deadline: Timestamp?
+    /// No entry expires before. Nil if none does.
+    var nextExpiry: Timestamp?
+    /// The account of the leaderboard's project, owned by the shard. Nil until the leaderboard is added to a shard.
+    /// Unsafe because reference counting would cost as much as the access itself.
+    unowned(unsafe) var account: UsageAccount?
+    /// The size that the account includes for this leaderboard.
+    var countedSize = LeaderboardSize()
+    /// Whether the shard's roster contains it, and the memory that the roster counts for it.
+    var isListed = false
+    var countedBytes = 0
+    /// It was deleted, or is only on disk.
+    var hasLeft = false
+    /// The number of the record that last changed the leaderboard. Readers wait until that record is durable.
+    var lastChange: UInt64 = 0
+    /// Number of changes since the leaderboard was loaded.
+    var changeCount: UInt64 = 0
+    /// Pages of the all-time board in the encoding of a front end.
+    var keptPages = KeptPages()
+    /// Time of the last command: the least recently used leaderboards are evicted first.
+    var lastUse: Timestamp
+    /// The submissions since a draft of it began to follow. Only the owner of the shard has it.
+    var tail: DraftTail?
+    /// The pieces stored by the last checkpoint. Nil before the first.
+    var stored: StoredPieces?
+    /// Nothing has changed since the last checkpoint.
+    var isClean = false
+
+    init(
+        number: UInt32, key: LeaderboardKey, seed: UInt64, definition: LeaderboardDefinition, createdAt: Timestamp,
+        updatedAt: Timestamp, limits: RankForest.Limits
+    ) {
+        self.number = number
+        self.key = key
+        self.seed = seed
+        form = LeaderboardForm(definition, limits: limits)
+        self.createdAt = createdAt
+        self.updatedAt = updatedAt
+        lastUse = createdAt
+        isPlainSet = definition.isPlainSet
+        isShelf = definition.isShelf
+        isPart = key.isPart
+        let members = Members(seed: seed, dimensionCount: definition.dimensions.count)
+        members.size.storedBytes = StoredBytes.ofLeaderboard(key)
+        awake = (
+            members, Board(window: nil, season: .allTime, closesAt: .never, rules: form.rules, members: members)
+        )
+    }
+
+    /// A copy of a folded leaderboard, which is in no shard.
+    init(copying original: Leaderboard) {
+        precondition(original.isResting)
+        number = original.number
+        key = original.key
+        seed = original.seed
+        form = original.form
+        createdAt = original.createdAt
+        updatedAt = original.updatedAt
+        isOrderedByTime = original.isOrderedByTime
+        isPlainSet = original.isPlainSet
+        isShelf = original.isShelf
+        isPart = original.isPart
+        folded = original.folded
+        seasonSlots = original.seasonSlots
+        deadline = original.deadline
+        countedSize = original.countedSize
+        lastUse = original.lastUse
+        stored = original.stored
+    }
+
+    /// A copy, which counts references to all of its parts. Code that runs for each submission uses `form.definition`.
+    var definition: LeaderboardDefinition { form.definition }
+    var rules: BoardRules { form.rules }
+    var members: Members { awakeMembers ?? wake().members }
+    var allTime: Board { awakeAllTime ?? wake().allTime }
+    /// Members and the all-time board. Nil while the leaderboard is folded.
+    var awake: (members: Members, allTime: Board)? {
+        get { awakeMembers.flatMap { members in awakeAllTime.map { (members, $0) } } }
+        set { (awakeMembers, awakeAllTime) = (newValue?.members, newValue?.allTime) }
+    }
+    var isResting: Bool { awakeMembers == nil }
+    var hasNotes: Bool { awakeMembers?.notes.isEmpty == false }
+    private(set) var seasons: [SeasonSlot] {
+        get {
+            if isResting { _ = wake() }
+            return seasonSlots
+        }
+        _modify {
+            if isResting { _ = wake() }
+            awakeMembers?.openSeasons = nil
+            yield &seasonSlots
+        }
+    }
+
+    /// Replaces the form by an equal one that other leaderboards use, too.
+    func share(_ form: LeaderboardForm) { self.form = form }
+
+    /// A season's board, which leaves memory once it is sealed and stored.
+    struct SeasonSlot {
+        let window: String
+        var season: Season
+        var closesAt: Timestamp
+        var isClosed = false
+        var entryCount = 0
+        var content = ContentHash.zero
+        /// Nil if it must be loaded first.
+        var board: Board?
+        /// The serial numbers of its chunks in order, once stored.
+        var chunks: [UInt64]?
+        /// The contents of the chunks, if members were removed between sealing and storing.
+        var stored: BoardSum?
+
+        /// The contents when the season was sealed.
+        var closing: BoardSum { BoardSum(entryCount: entryCount, content: content) }
+    }
+
+    /// A checksum that identifies the contents of a board.
+    struct BoardSum: Hashable {
+        var entryCount: Int
+        var content: ContentHash
+    }
+
+    var description: LeaderboardDescription {
+        LeaderboardDescription(
+            key: key, definition: definition, createdAt: createdAt, updatedAt: updatedAt,
+            entryCount: allTime.visibleCount)
+    }
+
+    func isExpired(at now: Timestamp) -> Bool { deadline.map { $0 <= now } ?? false }
+
+    func restore(_ seasons: [SeasonSlot], isOrderedByTime: Bool) {
+        self.seasons = seasons
+        self.isOrderedByTime = isOrderedByTime
+    }
+
+    /// From now on times decide among equal scores, in every open board.
+    func orderByTime() {
+        isOrderedByTime = true
+        allTime.orderByTime()
+        for slot in seasons where !slot.isClosed { slot.board?.orderByTime() }
+    }
+
+    /// Takes the place of another leaderboard, with its name.
+    func rename(to key: LeaderboardKey, createdAt: Timestamp) {
+        members.size.storedBytes += StoredBytes.ofLeaderboard(key) - StoredBytes.ofLeaderboard(self.key)
+        self.key = key
+        self.createdAt = createdAt
+        isPart = key.isPart
+    }
+
+    func redefine(_ definition: LeaderboardDefinition, at time: Timestamp) {
+        let form = LeaderboardForm(definition, limits: rules.limits)
+        share(account?.shared(form) ?? form)
+        updatedAt = time
+        awakeMembers?.openSeasons = nil
+        findNextExpiry()
+    }
+
+    // MARK: Seasons
+
+    func index(ofSeason id: String, window: String) -> Int? {
+        seasons.firstIndex { $0.season.id == id && $0.window == window }
+    }
+
+    /// The season of a window that contains `instant`, if it was opened.
+    func index(ofSeasonAt instant: Timestamp, window: String) -> Int? {
+        // From the latest, because most scores belong there.
+        let seasons = seasons
+        return seasons.indices.last { seasons[$0].window == window && seasons[$0].season.contains(instant) }
+    }
+
+    func openSeason(_ operation: OpenSeasonOperation) {
+        let season = Season(id: operation.season, start: operation.start, end: operation.end.orNil)
+        let board = Board(
+            window: operation.window, season: season, closesAt: operation.closesAt, rules: rules, members: members)
+        seasons.append(
+            SeasonSlot(window: operation.window, season: season, closesAt: operation.closesAt, board: board))
+    }
+
+    /// Precondition: the season is open.
+    func endSeason(at index: Int, _ end: Timestamp, closesAt: Timestamp) {
+        let season = Season(id: seasons[index].season.id, start: seasons[index].season.start, end: end)
+        (seasons[index].season, seasons[index].closesAt) = (season, closesAt)
+        seasons[index].board?.end(season, closesAt: closesAt)
+    }
+
+    func setClosing(_ closesAt: Timestamp, at index: Int) {
+        seasons[index].closesAt = closesAt
+        seasons[index].board?.end(seasons[index].season, closesAt: closesAt)
+    }
+
+    func closeSeason(at index: Int) {
+        seasons[index].isClosed = true
+        seasons[index].entryCount = seasons[index].board?.count ?? 0
+        seasons[index].content = seasons[index].board?.content ?? .zero
+    }
+
+    func setBoard(_ board: Board?, at index: Int) { seasons[index].board = board }
+    func removeSeason(at index: Int) { seasons.remove(at: index) }
+    func setChunks(_ chunks: [UInt64], holding stored: BoardSum?, at index: Int) {
+        seasons[index].chunks = chunks
+        seasons[index].stored = stored
+    }
+
+    /// When the next season may be sealed.
+    var nextClosing: Timestamp? {
+        seasonSlots.lazy.filter { !$0.isClosed }.map(\.closesAt).min().flatMap { $0 == .never ? nil : $0 }
+    }
+
+    /// The real time at which a season may be sealed, an entry expires, or a promise is overdue.
+    var nextDue: Timestamp? {
+        let own = min(nextClosing ?? .never, nextExpiry ?? .never).orNil
+        let real = own.map { form.definition.realTime(of: $0) }
+        return min(real ?? .never, awakeMembers?.nextSettling ?? .never).orNil
+    }
+
+    /// The time of its clock at a real time.
+    func time(at now: Timestamp) -> Timestamp { form.definition.time(at: now) }
+
+    func openSeasonCount(of window: String) -> Int {
+        seasons.count { $0.window == window && !$0.isClosed }
+    }
+}
+
+extension Timestamp {
+    static let never = Timestamp(milliseconds: .max)
+    var orNil: Timestamp? { self == .never ? nil : self }
+}

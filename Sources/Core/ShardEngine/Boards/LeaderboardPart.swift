@@ -1,0 +1,36 @@
+import Leaderboards
+import ShardModel
+
+/// The ranking of the runs with one value of a dimension, such as those with the blue car.
+///
+/// A player's best run with one car is independent of the other cars, so each value has its own entries. They are in a
+/// leaderboard of their own in the same shard, with the same columns and windows. The first run with the value creates
+/// it. Clients can't access it by name: its id contains a character that isn't allowed in ids.
+struct LeaderboardPart: Hashable {
+    private static let separator: Character = "\u{1}"
+    /// Maximum number of values of a dimension of runs.
+    static let countMax = 1000
+
+    let whole: LeaderboardKey
+    let dimension: String
+    let value: String
+
+    var key: LeaderboardKey {
+        LeaderboardKey(
+            project: whole.project, id: "\(whole.id)\(Self.separator)\(dimension)\(Self.separator)\(value)")
+    }
+}
+
+extension LeaderboardDefinition {
+    /// The definition of a part: the same rankings without dimensions.
+    func definitionOfPart(version: UInt32) -> LeaderboardDefinition {
+        var part = LeaderboardDefinition(columns: columns, tie: tie, windows: windows, expiry: expiry, version: version)
+        part.clockOffsetMilliseconds = clockOffsetMilliseconds
+        return part
+    }
+}
+
+extension Leaderboard {
+    /// Whether it ranks the scores of another leaderboard by other rules.
+    var isDraft: Bool { isPart && key.id.hasSuffix(LeaderboardKey.draftEnding) }
+}

@@ -1,0 +1,289 @@
+package import Leaderboards
+package import LogRecords
+import RankTrees
+package import ShardModel
+
+// A checkpoint is taken in steps, so that no command waits for more than one of them:
+//
+//   beginCheckpoint     fixes the contents. The cost depends on the number of chunks, not of entries. The last record
+//                       included may not be in the log yet: then call `setCheckpointPosition` before `finishCheckpoint`
+//   takePieces          returns a few changed chunks, and whole small leaderboards; call it until it returns none
+//   finishCheckpoint    returns the other manifests, to be stored last and together, and the pieces to be removed
+//   completeCheckpoint  once those are durable; or abandonCheckpoint at any time
+//
+// Commands continue in between: before one changes a chunk that hasn't been taken, the chunk is written.
+
+/// A checkpoint in progress.
+struct ShardSnapshot {
+    var manifest: ShardManifest
+    let parts: [Part]
+    var folded: [FoldedPart]
+    /// Pieces that only the previous checkpoint needed. Removed with this one.
+    let removals: [StoredPiece]
+    /// Number of pending retirements that this checkpoint includes.
+    let pendingRetirementCount: Int
+    var nextPart = 0
+    var nextFolded = 0
+
+    struct Part {
+        let leaderboard: Leaderboard
+        let manifest: LeaderboardManifest
+        let pieces: StoredPieces
+        /// The boards in the manifest's order: all-time, then the seasons in memory.
+        let boards: [Board]
+    }
+}
+
+extension Shard {
+    package var isCheckpointing: Bool { snapshot != nil }
+
+    /// Fixes the contents of a checkpoint: everything applied so far. The parameters identify the last record.
+    package func beginCheckpoint(
+        generation: UInt64, position: LogPosition, number: UInt64, hash: ChainHash, epoch: UInt64
+    ) {
+        precondition(snapshot == nil, "a checkpoint is already in progress")
+        var parts: [ShardSnapshot.Part] = []
+        var folded: [FoldedPart] = []
+        var entries: [StoredLeaderboard] = []
+        var retired = pendingRetirements
+        let pendingCount = retired.count
+        for number in sortedNumbers {
+            switch leaderboards[number]! {
+            case .stored(let stored): entries.append(stored)
+            case .resident(let leaderboard):
+                if let pieces = leaderboard.stored, leaderboard.isClean {
+                    entries.append(leaderboard.entry(manifest: pieces.manifest))
+                    continue
+                }
+                let manifest = nextSerial
+                nextSerial += 1
+                entries.append(leaderboard.entry(manifest: manifest))
+                if leaderboard.isResting {
+                    folded.append(FoldedPart(leaderboard, manifest: manifest))
+                } else {
+                    let old = leaderboard.stored
+                    let part = leaderboard.beginSnapshot(manifest: manifest, nextSerial: &nextSerial)
+                    retired += old?.retired(by: part.pieces) ?? []
+                    parts.append(part)
+                }
+            }
+        }
+        var tables = ByteWriter(capacity: 1024)
+        requests.write(to: &tables)
+        uploads.write(to: &tables)
+        usage.write(to: &tables)
+        let version: UInt8 = !moves.isEmpty ? 5 : usage.hasBans ? 4 : 3
+        if version >= 4 { usage.writeBans(to: &tables) }
+        if version >= 5 { moves.write(to: &tables) }
+        let manifest = ShardManifest(
+            generation: generation, position: position, number: number, hash: hash, epoch: epoch, time: time,
+            nextNumber: nextNumber, nextSerial: nextSerial, leaderboards: entries, retired: retired,
+            tables: tables.bytes, version: version)
+        snapshot = ShardSnapshot(
+            manifest: manifest, parts: parts, folded: folded, removals: retiredByLast,
+            pendingRetirementCount: pendingCount)
+        isDirty = false
+    }
+
+    /// Sets the position of the last record in the checkpoint.
+    package func setCheckpointPosition(_ position: LogPosition) { snapshot?.manifest.position = position }
+
+    /// Returns more chunks to be stored, about `byteCount` bytes and those that commands have set aside; none when all
+    /// were taken.
+    package func takePieces(byteCount: Int) -> [(piece: StoredPiece, bytes: [UInt8])] {
+        var pieces: [(piece: StoredPiece, bytes: [UInt8])] = []
+        var bytes = 0
+        while bytes < byteCount, let part = snapshot?.parts[safe: snapshot!.nextPart] {
+            let before = pieces.count
+            part.leaderboard.collect(into: &pieces, part.boards)
+            if pieces.count == before, !part.takeChunk() { snapshot!.nextPart += 1 }
+            for index in before..<pieces.count { bytes += pieces[index].bytes.count }
+        }
+        while bytes < byteCount, let index = snapshot?.nextFolded, index < snapshot!.folded.count {
+            snapshot!.manifest.retired += snapshot!.folded[index].store(into: &pieces, nextSerial: &nextSerial)
+            snapshot!.nextFolded += 1
+            bytes += FoldedPart.unfoldingBytes
+        }
+        return pieces
+    }
+
+    /// Returns the manifests, to be stored together after all chunks, and the pieces to be removed with them.
+    package func finishCheckpoint() -> (
+        shard: ShardManifest, leaderboards: [(piece: StoredPiece, bytes: [UInt8])], removals: [StoredPiece]
+    ) {
+        guard var snapshot else { preconditionFailure("no checkpoint is in progress") }
+        precondition(snapshot.nextFolded == snapshot.folded.count, "leaderboards are left")
+        snapshot.manifest.nextSerial = nextSerial
+        let manifests = snapshot.parts.map { part in
+            (StoredPiece(kind: .leaderboardManifest, serial: part.pieces.manifest), part.manifest.encoded())
+        }
+        return (snapshot.manifest, manifests, snapshot.removals)
+    }
+
+    /// Call this when the checkpoint is durable.
+    package func completeCheckpoint() {
+        guard let snapshot else { return }
+        for part in snapshot.parts {
+            part.endSnapshot()
+            part.leaderboard.stored = part.pieces
+            part.leaderboard.noteStored(part.manifest.sealedSeasons)
+            retireIfDeleted(part.leaderboard, part.pieces)
+        }
+        for part in snapshot.folded { retireIfDeleted(part.leaderboard, part.complete()) }
+        retiredByLast = snapshot.manifest.retired
+        pendingRetirements.removeFirst(snapshot.pendingRetirementCount)
+        self.snapshot = nil
+    }
+
+    /// If a leaderboard was deleted in the meantime, only the finished checkpoint will ever refer to its pieces.
+    private func retireIfDeleted(_ leaderboard: Leaderboard, _ pieces: StoredPieces) {
+        // A newer copy out of a parcel has the same number.
+        if numbers[leaderboard.key] != leaderboard.number || isReplaced(leaderboard) {
+            pendingRetirements += pieces.all
+        }
+    }
+
+    private func isReplaced(_ leaderboard: Leaderboard) -> Bool {
+        guard case .resident(let current)? = leaderboards[leaderboard.number] else { return false }
+        return current !== leaderboard
+    }
+
+    /// Call this when the checkpoint failed. Everything that changed since the previous one counts as changed again.
+    package func abandonCheckpoint() {
+        guard let snapshot else { return }
+        for part in snapshot.parts {
+            part.abandonSnapshot()
+            part.leaderboard.isClean = false
+            pendingRetirements += part.leaderboard.unused(part.pieces)
+        }
+        for part in snapshot.folded {
+            part.leaderboard.isClean = false
+            if let pieces = part.pieces { pendingRetirements += part.leaderboard.unused(pieces) }
+        }
+        self.snapshot = nil
+        isDirty = true
+    }
+}
+
+extension Leaderboard {
+    func entry(manifest: UInt64) -> StoredLeaderboard {
+        StoredLeaderboard(
+            number: number, key: key, manifest: manifest, nextDue: nextDue, deadline: deadline,
+            size: countedSize)
+    }
+
+    /// Pieces of an abandoned checkpoint. Some may already be stored, but nothing will refer to them.
+    fileprivate func unused(_ pieces: StoredPieces) -> [StoredPiece] {
+        pieces.retired(by: stored ?? StoredPieces(manifest: 0, memberChunks: [], entryChunks: []))
+    }
+
+    func beginSnapshot(manifest manifestSerial: UInt64, nextSerial: inout UInt64) -> ShardSnapshot.Part {
+        members.beginSnapshot(stored: stored?.memberChunks ?? [], nextSerial: &nextSerial)
+        allTime.beginSnapshot(nextSerial: &nextSerial)
+        var boards = [allTime]
+        var storedSeasons: [LeaderboardManifest.StoredSeason] = []
+        for slot in seasons {
+            let sum = slot.stored ?? slot.closing
+            var storedBoard = LeaderboardManifest.StoredBoard(
+                entryCount: sum.entryCount, content: sum.content, chunks: slot.chunks ?? [])
+            if let board = slot.board, !(slot.isClosed && slot.chunks != nil) {
+                board.beginSnapshot(nextSerial: &nextSerial)
+                boards.append(board)
+                storedBoard = board.stored
+            }
+            storedSeasons.append(
+                LeaderboardManifest.StoredSeason(
+                    window: slot.window, season: slot.season, closesAt: slot.closesAt, isClosed: slot.isClosed,
+                    board: storedBoard, closing: slot.isClosed && slot.closing != storedBoard.sum ? slot.closing : nil))
+        }
+        var manifest = LeaderboardManifest(
+            number: number, key: key, seed: seed, createdAt: createdAt, updatedAt: updatedAt, definition: definition,
+            values: (0..<definition.dimensions.count).map { members.valueNames(dimension: $0) },
+            memberSlots: members.table.slotCapacity, memberChunks: members.snapshot!.contents, allTime: allTime.stored,
+            seasons: storedSeasons, deadline: deadline)
+        manifest.isOrderedByTime = isOrderedByTime
+        manifest.withdrawn = members.withdrawn
+        manifest.marks = members.marks
+        members.snapshot!.notes = members.notes.takeChanged(since: stored?.entryChunks ?? [], nextSerial: &nextSerial)
+        (manifest.noteChunks, manifest.noteContent) = (members.notes.serials, members.notes.content)
+        manifest.hiddenEntryCount = allTime.count - allTime.visibleCount
+        isClean = true
+        return ShardSnapshot.Part(
+            leaderboard: self, manifest: manifest,
+            pieces: StoredPieces(
+                manifest: manifestSerial, memberChunks: manifest.memberChunks, entryChunks: manifest.entryChunks),
+            boards: boards)
+    }
+
+    /// Takes the chunks written so far.
+    func collect(into pieces: inout [(piece: StoredPiece, bytes: [UInt8])], _ boards: [Board]) {
+        if let page = members.snapshot?.notes.popLast() {
+            pieces.append((StoredPiece(kind: .entryChunk, serial: page.serial), page.bytes))
+        }
+        if let snapshot = members.snapshot, !snapshot.written.isEmpty {
+            for chunk in snapshot.written {
+                pieces.append((StoredPiece(kind: .memberChunk, serial: chunk.serial), chunk.bytes))
+            }
+            members.snapshot!.written.removeAll(keepingCapacity: true)
+        }
+        for board in boards {
+            guard let snapshot = board.snapshot, !snapshot.written.isEmpty else { continue }
+            for chunk in snapshot.written {
+                pieces.append((StoredPiece(kind: .entryChunk, serial: chunk.serial), chunk.bytes))
+            }
+            board.snapshot!.written.removeAll(keepingCapacity: true)
+        }
+    }
+
+    /// Sealed seasons on disk won't be stored again.
+    func noteStored(_ sealedSeasons: [LeaderboardManifest.StoredSeason]) {
+        for season in sealedSeasons {
+            guard let index = index(ofSeason: season.season.id, window: season.window) else { continue }
+            setChunks(
+                season.board.chunks, holding: season.closing == nil ? nil : season.board.sum, at: index)
+        }
+    }
+}
+
+extension ShardSnapshot.Part {
+    func takeChunk() -> Bool {
+        if leaderboard.members.takeChunk() { return true }
+        return boards.contains { $0.takeChunk() }
+    }
+
+    func endSnapshot() {
+        leaderboard.members.table.endSnapshot()
+        leaderboard.members.snapshot = nil
+        for board in boards {
+            board.ranking.forest.endSnapshot()
+            board.snapshot = nil
+        }
+    }
+
+    fileprivate func abandonSnapshot() {
+        leaderboard.members.table.abandonSnapshot()
+        leaderboard.members.snapshot = nil
+        for board in boards {
+            board.ranking.forest.abandonSnapshot()
+            board.snapshot = nil
+        }
+    }
+}
+
+extension LeaderboardManifest {
+    var sealedSeasons: [StoredSeason] { seasons.filter(\.isClosed) }
+}
+
+extension LeaderboardManifest.StoredBoard {
+    fileprivate var sum: Leaderboard.BoardSum { Leaderboard.BoardSum(entryCount: entryCount, content: content) }
+}
+
+extension Board {
+    fileprivate var stored: LeaderboardManifest.StoredBoard {
+        LeaderboardManifest.StoredBoard(entryCount: count, content: content, chunks: snapshot?.contents ?? [])
+    }
+}
+
+extension Array {
+    fileprivate subscript(safe index: Int) -> Element? { indices.contains(index) ? self[index] : nil }
+}

@@ -1,0 +1,129 @@
+package import Leaderboards
+package import RankTrees
+import ShardModel
+
+extension Shard {
+    /// Restores a shard from a checkpoint, with all leaderboards still on disk.
+    package convenience init(
+        id: ShardID, _ manifest: ShardManifest, settings: ShardSettings = ShardSettings(),
+        limits: RankForest.Limits = .full
+    ) throws(ReplayError) {
+        self.init(id: id, settings: settings, limits: limits)
+        time = manifest.time
+        nextNumber = manifest.nextNumber
+        nextSerial = manifest.nextSerial
+        retiredByLast = manifest.retired
+        for stored in manifest.leaderboards {
+            leaderboards[stored.number] = .stored(stored)
+            numbers[stored.key] = stored.number
+            deadlines[stored.number] = stored.deadline
+            let account = usage.account(of: stored.key.project)
+            if !stored.key.isPart { account.holdings.leaderboards += 1 }
+            account.count(stored.size, insteadOf: LeaderboardSize())
+        }
+        storedCount = manifest.leaderboards.count
+        let problem = manifest.tables.withUnsafeBytes { bytes -> ByteReader.Problem? in
+            var reader = ByteReader(bytes)
+            do throws(ByteReader.Problem) {
+                try requests.read(from: &reader)
+                try uploads.read(from: &reader)
+                if manifest.hasUsage { try usage.read(from: &reader) } else { usage.countedSince = manifest.number }
+                if manifest.hasBans { try usage.readBans(from: &reader) }
+                if manifest.hasMoves { try moves.read(from: &reader) }
+                return nil
+            } catch {
+                return error
+            }
+        }
+        if let problem { throw .malformed(problem) }
+    }
+
+    /// Pieces with this serial or a higher one may be left over from an unfinished checkpoint.
+    package var firstUnusedSerial: UInt64 { nextSerial }
+
+    /// Adds a loaded leaderboard to the shard, unless it's already there.
+    package func install(_ loaded: LoadedLeaderboard) {
+        let number = loaded.leaderboard.number
+        guard case .stored(let stored)? = leaderboards[number], stored.manifest == loaded.manifest else { return }
+        loaded.leaderboard.lastUse = time
+        loaded.leaderboard.countedSize = stored.size
+        loaded.leaderboard.join(usage.account(of: stored.key.project))
+        loaded.leaderboard.followBans()
+        loaded.leaderboard.settle()
+        leaderboards[number] = .resident(loaded.leaderboard)
+        storedCount -= 1
+        if loaded.leaderboard.hasNotes { mayHaveNotes = true }
+    }
+
+    /// Whether a piece is still only on disk. It may have been loaded or deleted in the meantime.
+    package func isMissing(_ piece: MissingPiece) -> Bool {
+        switch piece {
+        case .leaderboard(let stored):
+            guard case .stored(stored)? = leaderboards[stored.number] else { return false }
+            return true
+        case .season(let number, let window, let id): return season(id, of: window, leaderboard: number) != nil
+        case .hold(let number, let user):
+            guard case .resident(let leaderboard)? = leaderboards[number] else { return false }
+            return leaderboard.isHeld(user)
+        }
+    }
+
+    /// A sealed season to be loaded; nil if it's in memory.
+    package func season(_ season: String, of window: String, leaderboard number: UInt32) -> SealedSeason? {
+        guard case .resident(let leaderboard)? = leaderboards[number],
+            let index = leaderboard.index(ofSeason: season, window: window), leaderboard.seasons[index].board == nil
+        else { return nil }
+        return SealedSeason(leaderboard: leaderboard, slot: leaderboard.seasons[index])
+    }
+
+    /// Adds the checked board of a sealed season, unless its leaderboard has been deleted or evicted.
+    package func install(_ season: SealedSeason) {
+        guard case .resident(let leaderboard)? = leaderboards[season.leaderboard.number],
+            leaderboard === season.leaderboard,
+            let index = leaderboard.index(ofSeason: season.slot.season.id, window: season.slot.window)
+        else { return }
+        leaderboard.setSealedBoard(season.restoration.board, at: index)
+        leaderboard.enlist()
+    }
+}
+
+extension Leaderboard {
+    /// Takes a board from disk, without those who were removed or hidden since.
+    func setSealedBoard(_ board: Board, at index: Int) {
+        for member in members.withdrawn.keys.sorted() { board.leaveOut(member) }
+        hideMarked(in: board)
+        setBoard(board, at: index)
+    }
+}
+
+/// The board of a sealed season while it's being loaded: created by the shard, read by a loader on any thread, then
+/// checked in slices by the shard, because that needs the members.
+///
+/// Sendable because reading accesses only the new board.
+package struct SealedSeason: @unchecked Sendable {
+    let leaderboard: Leaderboard
+    /// Keeps the leaderboard from being folded, because the board refers to its members.
+    private let members: Members
+    let slot: Leaderboard.SeasonSlot
+    let restoration: BoardRestoration
+
+    init(leaderboard: Leaderboard, slot: Leaderboard.SeasonSlot) {
+        self.leaderboard = leaderboard
+        members = leaderboard.members
+        self.slot = slot
+        let board = Board(
+            window: slot.window, season: slot.season, closesAt: slot.closesAt, rules: leaderboard.rules,
+            members: leaderboard.members)
+        restoration = BoardRestoration(
+            board,
+            LeaderboardManifest.StoredBoard(
+                entryCount: (slot.stored ?? slot.closing).entryCount, content: (slot.stored ?? slot.closing).content,
+                chunks: slot.chunks ?? []),
+            members: leaderboard.members.table.slotCapacity)
+    }
+
+    /// Checks about `slotsMax` more entries. True when all are done.
+    package func check(slotsMax: Int = .max) throws(LoadError) -> Bool {
+        try restoration.check(slotsMax: slotsMax, leaderboard.members)
+    }
+}

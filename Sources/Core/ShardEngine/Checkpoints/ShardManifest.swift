@@ -1,0 +1,167 @@
+package import Leaderboards
+package import LogRecords
+package import ShardModel
+
+// A shard at a position of its log:
+//
+//   u8      layout version: 5 if leaderboards have moved, 4 if there are banned users, else 3
+//   u64     generation
+//   u64     position, u64 record number, u64 × 2 chain hash, u64 epoch of the last record included
+//   i64     the shard's time
+//   u32     next leaderboard number
+//   u64     next serial: pieces from here on are left over from an unfinished checkpoint
+//   varint  leaderboards, then for each: varint number, run project, run id, varint manifest serial, i64 next closing
+//           or Int64.max, deadline as in operation 10 (not in version 1), size: u8 1 if it is exact,
+//           varint entries, varint stored bytes (from version 3 on)
+//   varint  pieces that only the previous checkpoint needs, then for each: u8 kind, varint serial
+//   run     remembered requests (RequestTable), uploads (UploadTable), usage (UsageTable; from version 3 on),
+//           banned users (BannedUsers; from version 4 on), moves (MoveState; from version 5 on)
+//   u64 × 2 hash of all bytes before
+package struct ShardManifest: Sendable {
+    static let layoutVersion: UInt8 = 5
+
+    package var generation: UInt64
+    /// The last record in the checkpoint.
+    package var position: LogPosition
+    package var number: UInt64
+    package var hash: ChainHash
+    package var epoch: UInt64
+    package var time: Timestamp
+    package var nextNumber: UInt32
+    package var nextSerial: UInt64
+    package var leaderboards: [StoredLeaderboard]
+    package var retired: [StoredPiece]
+    /// The encoded tables.
+    var tables: [UInt8]
+    /// The oldest layout that has room for the tables, so that older versions read as much as they can.
+    let version: UInt8
+    var hasUsage: Bool { version >= 3 }
+    var hasBans: Bool { version >= 4 }
+    var hasMoves: Bool { version >= 5 }
+
+    package func encoded() -> [UInt8] {
+        var writer = ByteWriter(capacity: 256 + leaderboards.count * 64 + tables.count)
+        writer.write(max(version, 3))
+        writer.write(generation)
+        writer.write(position.value)
+        writer.write(number)
+        writer.write(hash.low)
+        writer.write(hash.high)
+        writer.write(epoch)
+        writer.write(time.milliseconds)
+        writer.write(nextNumber)
+        writer.write(nextSerial)
+        writer.writeVarint(UInt64(leaderboards.count))
+        for leaderboard in leaderboards { leaderboard.write(to: &writer) }
+        writer.writeVarint(UInt64(retired.count))
+        for piece in retired {
+            writer.write(piece.kind.rawValue)
+            writer.writeVarint(piece.serial)
+        }
+        writer.writeRun(tables)
+        let seal = writer.withBytes { ChainHash.zero.extended(by: $0) }
+        writer.write(seal.low)
+        writer.write(seal.high)
+        return writer.bytes
+    }
+
+    package init(_ bytes: UnsafeRawBufferPointer) throws(ByteReader.Problem) {
+        guard bytes.count > ChainHash.byteCount else { throw .ended }
+        let body = UnsafeRawBufferPointer(rebasing: bytes[..<(bytes.count - ChainHash.byteCount)])
+        var seal = ByteReader(UnsafeRawBufferPointer(rebasing: bytes[body.count...]))
+        let sealed = ChainHash(low: try seal.read(), high: try seal.read())
+        guard ChainHash.zero.extended(by: body) == sealed else { throw .invalid("hash of the shard's manifest") }
+        var reader = ByteReader(body)
+        let version: UInt8 = try reader.read()
+        guard 1...Self.layoutVersion ~= version else { throw .invalid("manifest layout") }
+        generation = try reader.read()
+        position = LogPosition(try reader.read())
+        number = try reader.read()
+        hash = ChainHash(low: try reader.read(), high: try reader.read())
+        epoch = try reader.read()
+        time = Timestamp(milliseconds: try reader.read())
+        nextNumber = try reader.read()
+        nextSerial = try reader.read()
+        leaderboards = []
+        for _ in 0..<(try reader.readCount(atMost: 1 << 30)) {
+            leaderboards.append(try StoredLeaderboard(from: &reader, version: version))
+        }
+        retired = []
+        for _ in 0..<(try reader.readCount(atMost: 1 << 30)) {
+            guard let kind = StoredPiece.Kind(rawValue: try reader.read()) else { throw .invalid("piece kind") }
+            retired.append(StoredPiece(kind: kind, serial: try reader.readVarint()))
+        }
+        tables = Array(try reader.readRun())
+        self.version = version
+    }
+
+    init(
+        generation: UInt64, position: LogPosition, number: UInt64, hash: ChainHash, epoch: UInt64, time: Timestamp,
+        nextNumber: UInt32, nextSerial: UInt64, leaderboards: [StoredLeaderboard], retired: [StoredPiece],
+        tables: [UInt8], version: UInt8
+    ) {
+        self.generation = generation
+        self.position = position
+        self.number = number
+        self.hash = hash
+        self.epoch = epoch
+        self.time = time
+        self.nextNumber = nextNumber
+        self.nextSerial = nextSerial
+        self.leaderboards = leaderboards
+        self.retired = retired
+        self.tables = tables
+        self.version = version
+    }
+}
+
+extension StoredLeaderboard {
+    func write(to writer: inout ByteWriter) {
+        writer.writeVarint(UInt64(number))
+        writer.writeKey(key)
+        writer.writeVarint(manifest)
+        writer.write((nextDue ?? .never).milliseconds)
+        writer.writeDeadline(deadline)
+        writer.write(UInt8(size.isExact ? 1 : 0))
+        writer.writeVarint(UInt64(size.entries))
+        writer.writeVarint(UInt64(size.storedBytes))
+    }
+
+    /// - Parameter version: of the manifest's layout
+    init(from reader: inout ByteReader, version: UInt8 = 3) throws(ByteReader.Problem) {
+        self.init(
+            number: UInt32(truncatingIfNeeded: try reader.readVarint()), key: try reader.readKey(),
+            manifest: try reader.readVarint(),
+            nextDue: Timestamp(milliseconds: try reader.read()).orNil,
+            deadline: version < 2 ? nil : try reader.readDeadline(),
+            size: version < 3 ? LeaderboardSize(isExact: false) : try LeaderboardSize(from: &reader))
+    }
+}
+
+extension LeaderboardSize {
+    fileprivate init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        let isExact = try reader.read(UInt8.self) == 1
+        self.init(
+            entries: try reader.readCount(atMost: 1 << 40), storedBytes: try reader.readCount(atMost: 1 << 50),
+            isExact: isExact)
+    }
+}
+
+/// The pieces of a leaderboard's last checkpoint.
+package struct StoredPieces: Hashable, Sendable {
+    var manifest: UInt64
+    var memberChunks: [UInt64]
+    var entryChunks: [UInt64]
+
+    package var all: [StoredPiece] {
+        [StoredPiece(kind: .leaderboardManifest, serial: manifest)]
+            + memberChunks.map { StoredPiece(kind: .memberChunk, serial: $0) }
+            + entryChunks.map { StoredPiece(kind: .entryChunk, serial: $0) }
+    }
+
+    /// The pieces that aren't among the newer ones.
+    func retired(by newer: StoredPieces) -> [StoredPiece] {
+        let kept = Set(newer.all)
+        return all.filter { !kept.contains($0) }
+    }
+}

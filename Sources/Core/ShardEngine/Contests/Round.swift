@@ -1,0 +1,163 @@
+import Leaderboards
+import RankTrees
+import ShardModel
+
+/// Decides who plays in the present season of a tournament, and with whom. It changes nothing.
+///
+/// A player's league is found when they next appear, from their last seat and that season's ranking. So the end of a season
+/// costs nothing for each player.
+struct Round {
+    let leaderboard: Leaderboard
+    let rules: Tournament
+    private let window: WindowDefinition
+    let season: Season
+    private let now: Timestamp
+
+    /// A seat, and for a new one the cohort that it fills.
+    struct Seating {
+        var seat: Seat
+        var isNew = false
+        var cohort: (key: NoteKey<Cohort>, value: Cohort)?
+    }
+
+    /// The season is the running one. An event also has its season before it begins, and after its end.
+    ///
+    /// - Parameter now: by the leaderboard's clock
+    init(of leaderboard: Leaderboard, at now: Timestamp) throws(Refusal) {
+        guard let rules = leaderboard.form.definition.contest.tournament,
+            let window = leaderboard.form.definition.windows.first(where: { $0.name == rules.window }),
+            let season = leaderboard.latestSeason(of: window, at: now)
+                ?? window.upcoming(1, after: now).first.map({ leaderboard.asJoined($0, of: window) })
+        else { throw .objection(.noTournament) }
+        self.leaderboard = leaderboard
+        self.rules = rules
+        self.window = window
+        self.season = season
+        self.now = now
+    }
+
+    var note: SeasonNote { SeasonNote(window: rules.window, season: season.id) }
+    var field: Field { leaderboard[note.field] ?? Field() }
+
+    /// Nil if the user hasn't joined this season.
+    func seat(of user: [UInt8]) -> Seat? {
+        leaderboard[Note.seat(of: user)].flatMap { $0.season == season.id ? $0 : nil }
+    }
+
+    /// The seat after one more attempt.
+    func seat(for operation: SubmissionOperation) throws(Refusal) -> Seating {
+        let user = Array(operation.user)
+        let old = seat(of: user)
+        guard season.start <= now, now < rules.endOfPlay(in: season, joinedAt: old?.joinedAt),
+            season.contains(operation.at), operation.lateSeason(of: rules.window) == nil
+        else { throw .objection(.tournamentClosed) }
+        if old == nil, rules.needsJoining { throw .objection(.notJoined) }
+        var match: [UInt8]?
+        _ = forEachAttribute(in: operation.attributes) { name, value in
+            if name.elementsEqual((rules.match ?? "").utf8) { match = Array(value) }
+        }
+        var seating = if let old { Seating(seat: old) } else { try newSeat(for: user, match: match) }
+        if attemptsLeft(seating.seat) == 0 { throw .objection(.noAttemptsLeft) }
+        seating.seat.usedAttempts += 1
+        return seating
+    }
+
+    /// - Parameter match: their value of the matching dimension; nil for the one that they had before
+    func newSeat(for user: [UInt8], match: [UInt8]?) throws(Refusal) -> Seating {
+        guard now < rules.endOfJoining(season) else { throw .objection(.joiningClosed) }
+        try requireRoom(for: 1)
+        var seat = Seat(season: season.id, seasonStart: season.start, joinedAt: now, league: nextLeague(of: user))
+        guard let size = rules.cohortSize else { return Seating(seat: seat, isNew: true) }
+        let key = note.openCohort(
+            league: seat.league, match: rules.match.map { match ?? leaderboard.value(of: user, dimension: $0) } ?? [])
+        var cohort =
+            leaderboard[key].flatMap { $0.playerCount < size ? $0 : nil }
+            ?? Cohort(number: field.cohortCount + 1, league: rules.leagues?.name(of: seat.league))
+        cohort.playerCount += 1
+        seat.cohort = cohort.number
+        return Seating(seat: seat, isNew: true, cohort: (key, cohort))
+    }
+
+    func requireRoom(for count: Int) throws(Refusal) {
+        if let capacity = rules.capacity, count > 0, field.playerCount + count > capacity {
+            throw .objection(.tournamentFull)
+        }
+    }
+
+    func standing(of user: [UInt8]) -> TournamentStanding {
+        let (seat, field) = (seat(of: user), field)
+        return TournamentStanding(
+            window: rules.window, season: season.id, start: season.start, endOfJoining: rules.endOfJoining(season),
+            endOfPlay: rules.endOfPlay(in: season, joinedAt: seat?.joinedAt), playerCount: field.playerCount,
+            cohortCount: field.cohortCount,
+            joinedAt: seat?.joinedAt, league: rules.leagues?.name(of: seat?.league ?? nextLeague(of: user)),
+            cohort: seat?.cohort,
+            usedAttempts: seat?.usedAttempts ?? 0, attemptsLeft: seat.map(attemptsLeft) ?? rules.attempts)
+    }
+
+    private func attemptsLeft(_ seat: Seat) -> Int? {
+        rules.attempts.map { max(0, $0 + seat.extraAttempts - seat.usedAttempts) }
+    }
+
+    // MARK: Leagues
+
+    /// Precondition: `missingLastSeason` returns nil.
+    private func nextLeague(of user: [UInt8]) -> Int {
+        guard let leagues = rules.leagues, let last = leaderboard[Note.seat(of: user)] else { return 0 }
+        let league = league(of: user, after: last, leagues)
+        guard let idleSeasons = leagues.idleSeasons else { return league }
+        return league - missedSeasons(after: last, countMax: league * idleSeasons) / idleSeasons
+    }
+
+    /// Nobody moves after a season that had no scores or isn't kept. A hidden player counts as one without a score.
+    private func league(of user: [UInt8], after seat: Seat, _ leagues: Leagues) -> Int {
+        guard let index = leaderboard.index(ofSeason: seat.season, window: rules.window),
+            let board = leaderboard.seasons[index].board
+        else { return min(seat.league, leagues.names.count - 1) }
+        let result = leaderboard.result(of: user, in: board)
+        return leagues.league(after: seat.league, ahead: result?.ahead, of: result?.total ?? 0)
+    }
+
+    private func missedSeasons(after seat: Seat, countMax: Int) -> Int {
+        var (count, instant) = (0, seat.seasonStart)
+        while count < countMax, let end = leaderboard.season(of: window, at: instant)?.end, end < season.start {
+            (count, instant) = (count + 1, end)
+        }
+        return count
+    }
+}
+
+extension Leaderboard {
+    /// How a player did among their rivals: their cohort if there is one, or everybody.
+    struct SeasonResult {
+        let rank: Rank
+        let ahead: Int
+        let total: Int
+        let cohort: [UInt8]?
+    }
+
+    /// Nil without a visible entry.
+    func result(of user: [UInt8], in board: Board) -> SeasonResult? {
+        guard let member = user.withUnsafeBytes({ members.table.find($0) }), let slot = board.slot(of: member),
+            !board.ranking.isHidden(slot)
+        else { return nil }
+        let dimension =
+            board.window == form.definition.cohortWindow
+            ? form.definition.dimensions.firstIndex(of: Tournament.cohortDimension) : nil
+        let ranking = dimension.map { board.slices[$0] } ?? board.ranking
+        guard let tree = ranking.forest.tree(of: slot) else { return nil }
+        return SeasonResult(
+            rank: ranking.rank(of: slot, in: board), ahead: ranking.count(aheadOf: slot, in: board),
+            total: ranking.count(in: tree),
+            cohort: dimension.map { members.valueName(tree, dimension: $0) })
+    }
+
+    /// The season that decides a user's next league, if it is only on disk.
+    func missingLastSeason(of user: some Sequence<UInt8>) -> MissingPiece? {
+        guard form.isTournament, let rules = form.definition.contest.tournament, rules.leagues != nil,
+            let seat = self[Note.seat(of: Array(user))],
+            let index = index(ofSeason: seat.season, window: rules.window), seasons[index].board == nil
+        else { return nil }
+        return .season(leaderboard: number, window: rules.window, season: seat.season)
+    }
+}

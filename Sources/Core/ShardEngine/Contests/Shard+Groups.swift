@@ -1,0 +1,89 @@
+package import Leaderboards
+import RankTrees
+package import ShardModel
+
+extension Shard {
+    /// The groups at some places or, if the selector has a value, that group and its members at these places.
+    package func groups(_ key: LeaderboardKey, _ selector: BoardSelector, at places: Range<Int>, now: Timestamp)
+        throws(Refusal) -> GroupPage
+    {
+        let leaderboard = try resident(key, at: now)
+        leaderboard.lastUse = max(now, time)
+        guard
+            let rule = leaderboard.definition.contest.groups.first(where: {
+                $0.dimension == selector.dimension ?? $0.dimension
+            })
+        else { throw .objection(.unknownGroup) }
+        var selector = selector
+        selector.dimension = rule.dimension
+        let view = try view(of: leaderboard, selector, now: now)
+        var page = GroupPage()
+        (page.dimension, page.season) = (rule.dimension, view.season?.id)
+        if selector.value != nil, view.total == 0 { throw .objection(.unknownGroup) }
+        guard let board = view.board, let dimension = view.dimension else { return page }
+
+        let groups = board.groups(by: rule, dimension: dimension)
+        page.total = groups.order.count(in: 0)
+        var numbers = [view.tree]
+        if selector.value == nil {
+            numbers = places.clamped(to: 0..<page.total).compactMap { groups.order.entry(at: $0, in: 0)?.slot }
+        } else {
+            page.members = view.entries(places.clamped(to: 0..<view.total), metadata: false)
+        }
+        page.groups = numbers.compactMap { board.row(of: $0, in: groups, dimension: dimension) }
+        return page
+    }
+
+    /// Changes a user's value of a dimension without a score. They needn't have an entry yet.
+    package func setGroup(_ membership: GroupMembership, _ key: LeaderboardKey, into record: inout RecordBuilder)
+        throws(Refusal)
+    {
+        let leaderboard = try defined(key, at: record.time)
+        let definition = leaderboard.definition
+        guard let dimension = membership.dimension ?? definition.contest.groups.first?.dimension,
+            definition.describesPlayer(dimension),
+            !definition.isCohort(dimension)
+        else { throw .unknownDimension }
+        if leaderboard.value(of: membership.user, dimension: dimension) == membership.group { return }
+        if !leaderboard.isPart, membership.user.withUnsafeBytes({ leaderboard.members.table.find($0) }) == nil {
+            try leaderboard.account?.require(
+                Holdings(storedBytes: StoredBytes.ofMember(nameByteCount: membership.user.count)))
+        }
+        leaderboard.tail = nil
+        takeDueSnapshots(of: leaderboard, into: &record)
+        carryOut(
+            MembershipOperation(
+                leaderboard: leaderboard.number, user: membership.user, dimension: dimension, group: membership.group,
+                at: membership.at ?? leaderboard.time(at: record.time)),
+            into: &record)
+    }
+}
+
+extension Leaderboard {
+    /// Empty for none.
+    func value(of user: [UInt8], dimension: String) -> [UInt8] {
+        guard let member = user.withUnsafeBytes({ members.table.find($0) }),
+            let index = form.definition.dimensions.firstIndex(of: dimension)
+        else { return [] }
+        return members.valueName(of: member, dimension: index)
+    }
+}
+
+extension Board {
+    fileprivate func groups(by rule: GroupRule, dimension: Int) -> GroupRanking {
+        let slice = slices[dimension]
+        let groups = slice.groups.flatMap { $0.rule == rule ? $0 : nil } ?? GroupRanking(rule, of: slice, rules)
+        slice.groups = groups
+        groups.settle(in: slice) { members.valueName($0, dimension: dimension) }
+        return groups
+    }
+
+    fileprivate func row(of group: UInt32, in groups: GroupRanking, dimension: Int) -> GroupPage.Group? {
+        guard let key = groups.order.key(of: group) else { return nil }
+        return GroupPage.Group(
+            rank: groups.order.count(below: key, in: 0) + 1, name: members.valueName(group, dimension: dimension),
+            score: Score([groups.column.value(ofBits: groups.column.bits(ofKey: key))]),
+            memberCount: slices[dimension].count(in: group),
+            countedCount: groups.countedCount(of: group, in: slices[dimension]))
+    }
+}

@@ -1,0 +1,88 @@
+package import Leaderboards
+package import ShardModel
+
+// Carries out what a `Round` decides. Precondition: the pieces returned by `missing(for:player:)` are loaded.
+extension Shard {
+    package func missing(for key: LeaderboardKey, player user: [UInt8]) -> [MissingPiece] {
+        let whole = missing(for: key, withParts: false)
+        guard whole.isEmpty, let season = (try? resident(key, at: time))?.missingLastSeason(of: user) else {
+            return whole
+        }
+        return [season]
+    }
+
+    /// - Parameter user: empty for nobody in particular
+    package func standing(of user: [UInt8], in key: LeaderboardKey, now: Timestamp) throws(Refusal)
+        -> TournamentStanding
+    {
+        try round(of: key, at: now).standing(of: user)
+    }
+
+    /// Does nothing if the user has joined already.
+    package func join(_ key: LeaderboardKey, user: [UInt8], match: [UInt8]?, into record: inout RecordBuilder)
+        throws(Refusal)
+    {
+        let round = try round(of: key, at: record.time)
+        guard round.seat(of: user) == nil else { return }
+        let seating = try round.newSeat(for: user, match: match)
+        try round.leaderboard.account?.require(Holdings(storedBytes: user.count + seating.seat.encoded.count))
+        store(seating, of: user, in: round, &record)
+    }
+
+    /// Sets how many attempts a player has in this season beyond those of everybody.
+    package func setExtraAttempts(
+        _ count: Int, of user: [UInt8], in key: LeaderboardKey, into record: inout RecordBuilder
+    ) throws(Refusal) {
+        let round = try round(of: key, at: record.time)
+        guard var seat = round.seat(of: user) else { throw .objection(.notJoined) }
+        seat.extraAttempts = count
+        store(Round.Seating(seat: seat), of: user, in: round, &record)
+    }
+
+    /// Enters a score as an attempt, in the player's cohort.
+    func play(_ operation: SubmissionOperation, in leaderboard: Leaderboard, into record: inout RecordBuilder)
+        throws(Refusal) -> SubmissionOutcome
+    {
+        let round = try Round(of: leaderboard, at: leaderboard.time(at: record.time))
+        let seating = try round.seat(for: operation)
+        let outcome = try attributes(operation.attributes, inCohort: seating.seat.cohort).withUnsafeBytes {
+            attributes in
+            var operation = operation
+            operation.attributes = attributes
+            return Result { () throws(Refusal) in try admit(&operation, to: leaderboard, into: &record) }
+        }.get()
+        store(seating, of: Array(operation.user), in: round, &record)
+        return outcome
+    }
+
+    private func round(of key: LeaderboardKey, at now: Timestamp) throws(Refusal) -> Round {
+        let leaderboard = try resident(key, at: now)
+        return try Round(of: leaderboard, at: leaderboard.time(at: now))
+    }
+
+    /// A cohort that the client names is ignored.
+    private func attributes(_ given: UnsafeRawBufferPointer, inCohort cohort: Int?) -> [UInt8] {
+        guard let cohort else { return Array(given) }
+        var texts = [Array(Tournament.cohortDimension.utf8), Cohort.name(cohort)]
+        _ = forEachAttribute(in: given) { name, value in
+            if !name.elementsEqual(texts[0]) { texts += [Array(name), Array(value)] }
+        }
+        return texts.flatMap { [UInt8($0.count)] + $0 }
+    }
+
+    private func store(_ seating: Round.Seating, of user: [UInt8], in round: Round, _ record: inout RecordBuilder) {
+        let leaderboard = round.leaderboard
+        note(Note.seat(of: user), seating.seat, in: leaderboard, &record)
+        guard seating.isNew else { return }
+        var field = round.field
+        field.playerCount += 1
+        if let (key, cohort) = seating.cohort {
+            note(key, cohort, in: leaderboard, &record)
+            if cohort.number > field.cohortCount {
+                field.cohortCount = cohort.number
+                note(round.note.cohort(named: Cohort.name(cohort.number)), cohort, in: leaderboard, &record)
+            }
+        }
+        note(round.note.field, field, in: leaderboard, &record)
+    }
+}

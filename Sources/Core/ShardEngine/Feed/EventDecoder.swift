@@ -1,0 +1,302 @@
+package import Leaderboards
+package import LogRecords
+package import ShardModel
+
+/// Makes the events of a record.
+///
+/// Pure: the same record gives the same events. Records name leaderboards by their numbers, and the layout of some
+/// operations depends on the definition, so `decode` stops at a leaderboard that isn't in `boards` yet.
+package struct EventDecoder: Sendable {
+    private let record: LogRecord
+    private let chain: UInt32
+    /// Which scores of a project become events.
+    private let choice: @Sendable (_ project: String) -> HistoryChoice
+    private var at: Timestamp?
+    private var offset = 0
+    private var operation = 0
+    package private(set) var events: [FeedEvent] = []
+    package private(set) var plays: [Play] = []
+    /// People whose earlier events must be removed.
+    package private(set) var erased: [ErasedUser] = []
+    /// The step of a division that the record has.
+    package private(set) var division: Division?
+
+    /// - Parameter hash: the chain hash after the record
+    package init(
+        _ record: LogRecord, hash: ChainHash,
+        choosing choice: @escaping @Sendable (_ project: String) -> HistoryChoice = { _ in .all }
+    ) {
+        self.record = record
+        self.choice = choice
+        // The first digits of the hash as it is printed.
+        chain = UInt32(truncatingIfNeeded: hash.high.byteSwapped >> 32)
+    }
+
+    /// Continues to the end of the record and returns nil, or returns the number of a leaderboard that `boards` must
+    /// learn before the next call.
+    package mutating func decode(_ boards: inout FeedBoards) throws(ReplayError) -> UInt32? {
+        guard record.kind == .data else { return nil }
+        var problem: ReplayError?
+        record.payload.withUnsafeBytes { payload in
+            do throws(ReplayError) { try decode(payload, &boards) } catch { problem = error }
+        }
+        if case .unknownLeaderboard(let number)? = problem, !boards.isKnown(number) { return number }
+        if let problem { throw problem }
+        return nil
+    }
+
+    private mutating func decode(_ payload: UnsafeRawBufferPointer, _ boards: inout FeedBoards) throws(ReplayError) {
+        if at == nil { try readHeader(payload) }
+        var reader = ByteReader(UnsafeRawBufferPointer(rebasing: payload[offset...]))
+        let start = offset
+        while !reader.isAtEnd {
+            let countBefore = events.count
+            do {
+                let tag: UInt8 = try reader.read()
+                guard let tag = OperationTag(rawValue: tag) else { throw ReplayError.unknownOperation(tag) }
+                try decode(tag, from: &reader, &boards)
+            } catch let error as ReplayError {
+                events.removeSubrange(countBefore...)
+                throw error
+            } catch let problem as ByteReader.Problem {
+                throw .malformed(problem)
+            } catch {
+                throw .malformed(.invalid("\(error)"))
+            }
+            offset = start + reader.offset
+            operation += 1
+        }
+    }
+
+    private mutating func readHeader(_ payload: UnsafeRawBufferPointer) throws(ReplayError) {
+        if let version = payload.first, version > PayloadHeader.version { throw .unknownPayload(version) }
+        var reader = ByteReader(payload)
+        do throws(ByteReader.Problem) { at = try PayloadHeader(from: &reader).time } catch { throw .malformed(error) }
+        offset = reader.offset
+    }
+
+    private mutating func decode(
+        _ tag: OperationTag, from reader: inout ByteReader, _ boards: inout FeedBoards
+    ) throws {
+        switch tag {
+        case .define:
+            let define = try DefineOperation(from: &reader)
+            guard !define.definition.isPlainSet else { return boards.learn(define.leaderboard, nil) }
+            let board = FeedBoard(key: define.key, definition: define.definition)
+            boards.change(define.leaderboard, to: board)
+            add(.leaderboardCreated, of: board, .definition(version: define.definition.version))
+        case .redefine:
+            let redefine = try RedefineOperation(from: &reader)
+            guard let old = try boards.board(redefine.leaderboard) else { return }
+            let board = FeedBoard(key: old.key, definition: redefine.definition)
+            boards.change(redefine.leaderboard, to: board)
+            add(.leaderboardChanged, of: board, .definition(version: redefine.definition.version))
+        case .deleteLeaderboard:
+            let number = UInt32(truncatingIfNeeded: try reader.readVarint())
+            guard let board = try boards.board(number) else { return }
+            boards.change(number, to: nil)
+            add(.leaderboardDeleted, of: board, .deletion)
+        case .openSeason, .openBackfill: try openSeason(try OpenSeasonOperation(from: &reader, tag), boards)
+        case .closeSeason, .sealSeason, .sealBackfill: try closeSeason(tag, from: &reader, boards)
+        case .submit: try readSubmission(from: &reader, boards, goesByTime: false)
+        case .submitByTime, .submitLate: try readSubmission(from: &reader, boards, goesByTime: true)
+        case .removeEntry:
+            let removal = try RemovalOperation(from: &reader)
+            guard let board = try boards.board(removal.leaderboard) else { return }
+            add(.entryRemoved, of: board, .removal(FeedEvent.Removal(user: Array(removal.user))))
+        case .withdraw:
+            let withdrawal = try WithdrawalOperation(from: &reader) { number throws(ReplayError) in
+                try required(number, boards).types
+            }
+            // No event may name an erased person, so only the end of the erasure makes one.
+            guard withdrawal.reach != .person, let board = try boards.board(withdrawal.leaderboard) else { return }
+            let removal = FeedEvent.Removal(
+                user: Array(withdrawal.user), score: withdrawal.loss?.score, rank: withdrawal.loss?.rank)
+            add(withdrawal.reach == .expired ? .entryExpired : .entryRemoved, of: board, .removal(removal))
+        case .mark:
+            let mark = try MarkOperation(from: &reader)
+            guard let board = try boards.board(mark.leaderboard) else { return }
+            add(mark.mark == 0 ? .entryShown : .entryHidden, of: board, .mark(user: Array(mark.user)))
+        case .dropSnapshot, .dropSeason:
+            let drop = try DropSeasonOperation(from: &reader, tag)
+            guard let board = try boards.board(drop.leaderboard) else { return }
+            add(
+                .seasonRemoved, board: place(of: drop.window, in: board), of: board,
+                .seasonRemoved(window: drop.window, season: drop.season))
+        case .exchange:
+            let exchange = try ExchangeOperation(from: &reader)
+            guard let old = try boards.board(exchange.leaderboard), let draft = try boards.board(exchange.draft) else {
+                return
+            }
+            var definition = draft.definition
+            definition.version = exchange.version
+            let board = FeedBoard(key: old.key, definition: definition)
+            boards.change(exchange.leaderboard, to: FeedBoard(key: draft.key, definition: old.definition))
+            boards.change(exchange.draft, to: board)
+            add(.leaderboardReplaced, of: board, .definition(version: exchange.version))
+        case .move:
+            if case .divide(let division) = try MoveOperation(from: &reader) { self.division = division }
+            try ArrivedBoards.read(try reader.readRun(), into: &boards)
+        case .claim:
+            let claimed = try ClaimOperation(from: &reader)
+            guard let board = try boards.board(claimed.leaderboard) else { return }
+            add(.rewardClaimed, of: board, .claim(user: claimed.user, season: claimed.season, claimed.claim))
+        case .membership:
+            let change = try MembershipOperation(from: &reader)
+            guard let board = try boards.board(change.leaderboard) else { return }
+            add(
+                .groupChanged, of: board,
+                .membership(
+                    GroupMembership(user: change.user, dimension: change.dimension, group: change.group, at: change.at))
+            )
+        case .user: read(try UserOperation(from: &reader))
+        // Its event comes when it is sealed.
+        case .endSeason: _ = try EndSeasonOperation(from: &reader)
+        // Nothing that a person would call an event.
+        case .setEntry:
+            _ = try SetEntryOperation(from: &reader)
+            _ = try reader.readVarint()
+        case .changeValue: _ = try ValueOperation(from: &reader)
+        case .rename: boards.learn(try RenameOperation(from: &reader).newNumber, nil)
+        case .derive: _ = try DeriveOperation(from: &reader)
+        case .trim: _ = try TrimOperation(from: &reader)
+        case .note: _ = try NoteOperation(from: &reader)
+        case .setDeadline: _ = try DeadlineOperation(from: &reader)
+        case .advanceUpload: _ = try UploadOperation(from: &reader)
+        case .reportUsage: _ = try ReportOperation(from: &reader)
+        case .orderByTime: _ = try reader.readVarint()
+        }
+    }
+
+    private func required(_ number: UInt32, _ boards: FeedBoards) throws(ReplayError) -> FeedBoard {
+        guard let board = try boards.board(number) else { throw .unknownLeaderboard(number) }
+        return board
+    }
+
+    private mutating func add(
+        _ type: EventType, board place: Int = 0, of board: FeedBoard, _ content: FeedEvent.Content
+    ) {
+        if board.hasEvents { add(type, board: place, of: board.key, content) }
+    }
+
+    private mutating func add(
+        _ type: EventType, board place: Int = 0, of key: LeaderboardKey, _ content: FeedEvent.Content
+    ) {
+        guard let at, choice(key.project) != .nothing else { return }
+        let id = EventID(
+            shard: record.shard, record: record.number, operation: operation, type: type, board: place, chain: chain)
+        events.append(FeedEvent(id: id, at: at, key: key, content: content))
+    }
+
+    /// All shards have such an operation. One of them makes the event.
+    private mutating func read(_ operation: UserOperation) {
+        let user = Array(operation.user)
+        if operation.kind == .erase {
+            erased.append(ErasedUser(project: operation.project, name: user))
+            events.forget(erased.last!)
+        }
+        guard operation.isTold else { return }
+        let key = LeaderboardKey(project: operation.project, id: "")
+        switch operation.kind {
+        case .ban: add(.userHidden, of: key, .mark(user: user))
+        case .pardon: add(.userShown, of: key, .mark(user: user))
+        case .erase: add(.userErased, of: key, .erasure(user: user))
+        }
+    }
+}
+
+// Seasons.
+extension EventDecoder {
+    private mutating func openSeason(_ opening: OpenSeasonOperation, _ boards: FeedBoards) throws {
+        guard let board = try boards.board(opening.leaderboard) else { return }
+        let season = Season(id: opening.season, start: opening.start, end: opening.end.orNil)
+        add(
+            .seasonOpened, board: place(of: opening.window, in: board), of: board,
+            .seasonOpened(window: opening.window, season, isBackfill: opening.isBackfill))
+    }
+
+    private mutating func closeSeason(
+        _ tag: OperationTag, from reader: inout ByteReader, _ boards: FeedBoards
+    ) throws {
+        var closing = try CloseSeasonOperation(from: &reader)
+        guard let board = try boards.board(closing.leaderboard) else { return }
+        if tag != .closeSeason { try closing.readFirst(from: &reader, board.types) }
+        add(
+            .seasonClosed, board: place(of: closing.window, in: board), of: board,
+            .seasonClosed(
+                FeedEvent.End(
+                    window: closing.window, season: closing.season, entryCount: closing.entryCount,
+                    content: closing.content, first: closing.first, isBackfill: tag == .sealBackfill)))
+    }
+
+    /// A window that was removed from the definition still has seasons to be closed.
+    private func place(of window: String, in board: FeedBoard) -> Int {
+        (board.definition.windows.firstIndex { $0.name == window } ?? 254) + 1
+    }
+}
+
+// Scores.
+extension EventDecoder {
+    private static let plainSetTypes = LeaderboardDefinition.plainSet.columns.map(\.type)
+
+    private mutating func readSubmission(
+        from reader: inout ByteReader, _ boards: FeedBoards, goesByTime: Bool
+    ) throws {
+        let submission = try SubmissionOperation(from: &reader) { number throws(ReplayError) in
+            try boards.board(number)?.types ?? Self.plainSetTypes
+        }
+        guard let board = try boards.board(submission.leaderboard) else {
+            // A score that was sent to a plain sorted set over HTTP. Such a set is never ordered by time.
+            if goesByTime { throw ReplayError.unknownLeaderboard(submission.leaderboard) }
+            _ = try SubmissionOutcome(from: &reader, types: Self.plainSetTypes, windows: [])
+            return
+        }
+        let outcome = try SubmissionOutcome(from: &reader, types: board.types, windows: board.definition.windows)
+        var values: [UnsafeRawBufferPointer] = []
+        if goesByTime { for _ in board.definition.dimensions { values.append(try reader.readRun()) } }
+        guard board.hasEvents else { return }
+        let isChange = outcome.status == .accepted || outcome.windows.contains(where: \.accepted)
+        let choice = choice(board.key.project)
+        guard let at, choice != .nothing else { return }
+        let user = Array(submission.user)
+        plays.append(
+            Play(
+                board.key, user: user, arrivedAt: at, reachedAt: submission.at, isChange: isChange,
+                isFirst: outcome.status == .accepted && outcome.previousScore == nil))
+        guard isChange || choice == .all else { return }
+        let dimensions = zip(board.definition.dimensions, values).compactMap { name, value in
+            value.isEmpty ? nil : FeedEvent.Dimension(name: name, value: String(decoding: value, as: UTF8.self))
+        }
+        var run = FeedEvent.Run(
+            user: user, submitted: submission.score, reachedAt: submission.at, outcome: outcome,
+            metadata: Array(submission.metadata), dimensions: dimensions)
+        let terms = SubmissionTerms(checked: submission.terms)
+        (run.build, run.override) = (terms.build, terms.override)
+        run.deviceAt = submission.deviceTime
+        add(isChange ? .scoreChanged : .scoreKept, of: board, .score(run))
+        // Nobody else sees the place of a hidden member.
+        if isChange, !outcome.isHidden { addLeads(of: run, on: board) }
+    }
+
+    private mutating func addLeads(of run: FeedEvent.Run, on board: FeedBoard) {
+        let outcome = run.outcome
+        if leads(outcome.rank, outcome.previousRank) {
+            add(.leaderChanged, of: board, .leader(FeedEvent.Lead(user: run.user, score: outcome.score)))
+        }
+        for window in outcome.windows where leads(window.rank, window.previousRank) {
+            let lead = FeedEvent.Lead(
+                user: run.user, score: window.score, window: window.window, season: window.season)
+            add(.leaderChanged, board: place(of: window.window, in: board), of: board, .leader(lead))
+        }
+    }
+
+    private func leads(_ rank: Rank?, _ previous: Rank?) -> Bool { rank?.number == 1 && previous?.number != 1 }
+}
+
+extension FeedBoards {
+    /// Throws `unknownLeaderboard` if it has to be looked up first.
+    package func board(_ number: UInt32) throws(ReplayError) -> FeedBoard? {
+        guard let board = known[number] else { throw .unknownLeaderboard(number) }
+        return board
+    }
+}

@@ -1,0 +1,131 @@
+import Leaderboards
+import RankTrees
+import ShardModel
+
+/// The leaderboards and plain sets of a shard by key, and those of every project in the order of their ids and of their
+/// hashes.
+///
+/// Each order is a single tree for all projects, because a tree for every project with a few leaderboards would take
+/// too much memory.
+/// Invariant: a slot with an entry is in `table` and, unless it's a part, in both trees.
+struct LeaderboardIndex: ~Copyable {
+    private struct Entry {
+        let key: LeaderboardKey
+        var number: UInt32
+        let project: UInt32
+    }
+
+    /// Nil for a free slot.
+    private var entries: [Entry?] = []
+    private var freeSlots: [UInt32] = []
+    private var table = SlotTable()
+    /// Numbers of all projects that have ever had a key here.
+    private var projects: [String: UInt32] = [:]
+    private var byID = RankForest()
+    private var byHash = RankForest()
+
+    private var count: Int { entries.count - freeSlots.count }
+
+    var memoryBytes: Int {
+        entries.capacity * MemoryLayout<Entry?>.stride + freeSlots.capacity * 4 + table.memoryBytes
+            + byID.memoryBytes + byHash.memoryBytes + projects.capacity * 32
+    }
+
+    /// The number of a key. O(1) to read, O(log n) to add or remove.
+    subscript(key: LeaderboardKey) -> UInt32? {
+        get { slot(of: key).flatMap { entries[Int($0)]?.number } }
+        set {
+            switch (slot(of: key), newValue) {
+            case (let slot?, let number?): entries[Int(slot)]?.number = number
+            case (nil, let number?): insert(key, number)
+            case (let slot?, nil): remove(slot)
+            case (nil, nil): break
+            }
+        }
+    }
+
+    private func slot(of key: LeaderboardKey) -> UInt32? {
+        let entries = entries
+        return table.find(hash: key.tableHash) { entries[Int($0)]?.key == key }
+    }
+
+    private mutating func insert(_ key: LeaderboardKey, _ number: UInt32) {
+        let project = self.number(ofProject: key.project)
+        let slot = freeSlots.popLast() ?? UInt32(entries.count)
+        if Int(slot) == entries.count { entries.append(nil) }
+        entries[Int(slot)] = Entry(key: key, number: number, project: project)
+        // For the closures below. Released before the next change, which would copy the array otherwise.
+        let entries = entries
+        while !table.insert(slot, hash: key.tableHash) {
+            let slots = table.slots(inSegmentOf: key.tableHash)
+            table.grow(at: key.tableHash, slots: slots, hashes: slots.map { entries[Int($0)]!.key.tableHash })
+        }
+        // Parts are neither listed nor counted.
+        if key.isPart { return }
+        byID.insert(slot, key: UInt64(project), in: 0) { entries[Int($0)]!.key.id < key.id }
+        let position = (key.scanPlace, key.id)
+        byHash.insert(slot, key: Self.hashKey(project, key.scanPlace), in: 0) { existing in
+            let other = entries[Int(existing)]!.key
+            return (other.scanPlace, other.id) < position
+        }
+    }
+
+    private mutating func remove(_ slot: UInt32) {
+        table.remove(slot, hash: entries[Int(slot)]!.key.tableHash)
+        byID.remove(slot)
+        byHash.remove(slot)
+        entries[Int(slot)] = nil
+        freeSlots.append(slot)
+        // Releases all memory with the last key.
+        if count == 0 { self = LeaderboardIndex() }
+    }
+
+    private mutating func number(ofProject project: String) -> UInt32 {
+        if let number = projects[project] { return number }
+        let number = UInt32(projects.count)
+        projects[project] = number
+        return number
+    }
+
+    /// The project, followed by the upper bits of the hash.
+    private static func hashKey(_ project: UInt32, _ hash: UInt64) -> UInt64 { UInt64(project) << 32 | hash >> 21 }
+
+    // MARK: In order
+
+    /// Number of keys in a project. O(log n).
+    func count(of project: String) -> Int {
+        guard let number = projects[project] else { return 0 }
+        return byID.count(upTo: UInt64(number), in: 0) - byID.count(below: UInt64(number), in: 0)
+    }
+
+    /// Calls `body` for the keys of a project with their numbers, starting at a position, until it returns false. O(log
+    /// n) to start, O(1) per key.
+    func forEach(of project: String, from place: KeyPlace, _ body: (LeaderboardKey, UInt32) -> Bool) {
+        guard let number = projects[project] else { return }
+        let entries = entries
+        let visit = { (found: RankForest.Entry) -> Bool in
+            let entry = entries[Int(found.slot)]!
+            return entry.project == number && body(entry.key, entry.number)
+        }
+        switch place {
+        case .behind(id: nil): byID.forEach(in: 0, at: byID.count(below: UInt64(number), in: 0)..<Int.max, visit)
+        case .behind(let id?):
+            let first = byID.count(before: UInt64(number), in: 0) { entries[Int($0)]!.key.id <= id }
+            byID.forEach(in: 0, at: first..<Int.max, visit)
+        case .hash(let hash):
+            let first = byHash.count(before: Self.hashKey(number, hash), in: 0) {
+                entries[Int($0)]!.key.scanPlace < hash
+            }
+            byHash.forEach(in: 0, at: first..<Int.max, visit)
+        }
+    }
+}
+
+extension LeaderboardKey {
+    /// Different in each process, so that clients can't create collisions. Never stored or shown.
+    fileprivate var tableHash: UInt64 {
+        var hasher = Hasher()
+        hasher.combine(self)
+        return UInt64(bitPattern: Int64(hasher.finalize()))
+    }
+}

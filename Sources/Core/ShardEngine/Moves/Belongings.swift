@@ -1,0 +1,110 @@
+package import Leaderboards
+package import ShardModel
+
+/// The content of a checkpoint, sorted by destination.
+package struct Belongings: Sendable {
+    /// Leaderboards, requests and moves for each destination.
+    fileprivate var shares: [Int: Parcel] = [:]
+    fileprivate let bans: [(project: String, users: [[UInt8]])]
+    fileprivate let uploads: [UInt8]
+    let counters: [(project: String, counters: UsageCounters)]
+
+    /// - Parameters:
+    ///   - heirs: all shards that may get strings, hashes and sets
+    ///   - destination: of a leaderboard with all its parts; nil if it stays
+    package init(
+        _ manifest: ShardManifest, settings: ShardSettings, heirs: [Int] = [], destination: (LeaderboardKey) -> Int?
+    )
+        throws(LoadError)
+    {
+        let shard: Shard
+        do { shard = try Shard(id: ShardID(0), manifest, settings: settings) } catch {
+            throw .contentDiffers("\(error)")
+        }
+        var shares: [Int: Parcel] = [:]
+        var going: [UInt32: (key: LeaderboardKey, destination: Int)] = [:]
+        // Parts are adjacent, so that `ArrivedBoards` has their definition once.
+        for stored in manifest.leaderboards.sorted(by: { $0.key < $1.key }) {
+            if stored.key.isSpreadShelf {
+                for heir in heirs { shares[heir, default: Parcel()].leaderboards.append(stored) }
+                continue
+            }
+            guard let destination = destination(shard.whole(of: stored.key)) else { continue }
+            shares[destination, default: Parcel()].leaderboards.append(stored)
+            going[stored.number] = (stored.key, destination)
+        }
+        shard.requests.forEachAnswer { name, answer in
+            guard let (key, destination) = going[answer.leaderboard] else { return }
+            shares[destination, default: Parcel()].requests.append(Parcel.Request(name: name, key: key, answer: answer))
+        }
+        for move in shard.moves.sortedHomes {
+            if let destination = destination(move.key) { shares[destination, default: Parcel()].homes.append(move) }
+        }
+        self.shares = shares
+        bans = shard.usage.banning.map { ($0.project, $0.banned?.names ?? []) }
+        counters = shard.usage.sorted.map { ($0.project, $0.counters) }
+        var writer = ByteWriter()
+        shard.uploads.write(to: &writer)
+        uploads = writer.bytes
+    }
+
+    /// Everything of a leaderboard that goes to another region, in one parcel: it arrives in one step.
+    package static func parcel(for move: HomeMove, in manifest: ShardManifest, settings: ShardSettings)
+        throws(LoadError) -> Parcel
+    {
+        let belongings = try Belongings(manifest, settings: settings) { $0 == move.key ? 0 : nil }
+        var parcel = belongings.shares[0] ?? Parcel()
+        parcel.homes = [move.at(.arrived)]
+        parcel.bans = belongings.bans.filter { $0.project == move.key.project }
+        return parcel
+    }
+}
+
+/// The content that one destination has received from a shard's checkpoints, so that it gets only changes from the
+/// next.
+package struct Consignment: Sendable {
+    package let destination: Int
+    private var leaderboards: [LeaderboardKey: StoredLeaderboard] = [:]
+    private var requests: Set<Parcel.Request> = []
+
+    /// A parcel is closed at this many leaderboards, or stored bytes. A single leaderboard may be larger.
+    private static let countMax = 128
+    private static let byteCountMax = 4 << 20
+
+    package init(to destination: Int) { self.destination = destination }
+
+    /// The content of the last parcel beside leaderboards and requests.
+    package struct Extras: OptionSet, Sendable {
+        package let rawValue: UInt8
+        package init(rawValue: UInt8) { self.rawValue = rawValue }
+
+        package static let homes = Extras(rawValue: 1)
+        package static let bans = Extras(rawValue: 2)
+        package static let uploads = Extras(rawValue: 4)
+        package static let all: Extras = [.homes, .bans, .uploads]
+    }
+
+    /// The parcels that bring the destination up to date, in their order. Extras are added there and never removed, so they
+    /// are sent once.
+    package mutating func parcels(from belongings: Belongings, with extras: Extras = []) -> [Parcel] {
+        let share = belongings.shares[destination] ?? Parcel()
+        let current = Dictionary(uniqueKeysWithValues: share.leaderboards.map { ($0.key, $0) })
+        var (parcels, open, byteCount) = ([Parcel](), Parcel(), 0)
+        open.removals = leaderboards.values.filter { current[$0.key]?.number != $0.number }.map(\.key).sorted()
+        // Each change gives a leaderboard another manifest.
+        for stored in share.leaderboards where leaderboards[stored.key]?.manifest != stored.manifest {
+            if open.leaderboards.count == Self.countMax || byteCount >= Self.byteCountMax {
+                parcels.append(open)
+                (open, byteCount) = (Parcel(), 0)
+            }
+            open.leaderboards.append(stored)
+            byteCount += stored.byteCount
+        }
+        open.requests = share.requests.filter { requests.insert($0).inserted }
+        if extras.contains(.homes) { open.homes = share.homes }
+        if extras.contains(.bans) { open.bans = belongings.bans }
+        if extras.contains(.uploads) { open.uploads = belongings.uploads }
+        leaderboards = current
+        return parcels + [open]
+    }
+}

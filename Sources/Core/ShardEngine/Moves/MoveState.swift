@@ -1,0 +1,58 @@
+package import Leaderboards
+package import ShardModel
+
+/// A shard's state for leaderboards that arrive and leave. In its manifest, from version 5 on:
+///
+///   u8      1 and a division, or 0
+///   varint  moves between regions, sorted by key, then each
+///   u8      1 if a parcel is incomplete, then its label, i64 the time of its last part, run its bytes; or 0
+package struct MoveState: Sendable {
+    package internal(set) var division: Division?
+    package internal(set) var homes: [LeaderboardKey: HomeMove] = [:]
+    var parcel: IncompleteParcel?
+
+    struct IncompleteParcel {
+        let label: ParcelLabel
+        var time: Timestamp
+        var bytes: [UInt8] = []
+
+        /// From then on another parcel may take its place…
+        var yieldsAt: Timestamp { time.advanced(by: .seconds(10)) }
+        /// …and then it is dropped: its sender is gone.
+        var expiresAt: Timestamp { time.advanced(by: .seconds(300)) }
+    }
+
+    var isEmpty: Bool { division == nil && homes.isEmpty && parcel == nil }
+    package var isReceiving: Bool { parcel != nil }
+
+    /// Whether a leaderboard is in another region, or on its way there.
+    package func isAway(_ key: LeaderboardKey) -> Bool { homes[key].map { $0.stage != .arrived } ?? false }
+
+    package var leaving: [HomeMove] { sortedHomes.filter { $0.stage == .leaving } }
+
+    var sortedHomes: [HomeMove] { homes.values.sorted { $0.key < $1.key } }
+
+    func write(to writer: inout ByteWriter) {
+        writer.write(UInt8(division == nil ? 0 : 1))
+        division?.write(to: &writer)
+        writer.writeVarint(UInt64(homes.count))
+        for move in sortedHomes { move.write(to: &writer) }
+        writer.write(UInt8(parcel == nil ? 0 : 1))
+        guard let parcel else { return }
+        parcel.label.write(to: &writer)
+        writer.write(parcel.time.milliseconds)
+        writer.writeRun(parcel.bytes)
+    }
+
+    mutating func read(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        if try reader.read(UInt8.self) == 1 { division = try Division(from: &reader) }
+        for _ in try reader.readIndices() {
+            let move = try HomeMove(from: &reader)
+            homes[move.key] = move
+        }
+        guard try reader.read(UInt8.self) == 1 else { return }
+        parcel = IncompleteParcel(
+            label: try ParcelLabel(from: &reader), time: Timestamp(milliseconds: try reader.read()),
+            bytes: Array(try reader.readRun()))
+    }
+}

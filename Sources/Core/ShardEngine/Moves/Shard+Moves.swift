@@ -1,0 +1,259 @@
+package import Leaderboards
+internal import RankTrees
+package import ShardModel
+
+// Leaderboards move between shards through the log of the shard that gets them. So followers, mirrors, backups and
+// readers of events learn of a move as of everything else. `docs/decisions/0043` has the protocol.
+
+/// The slow part of a move, which the shard's owner does on another thread before.
+package struct MovePreparation: Sendable {
+    fileprivate var unpacked: UnpackedParcel?
+    /// The pieces of leaderboards on disk that are to be dropped, by their manifests.
+    fileprivate var pieces: [UInt64: StoredPieces] = [:]
+
+    package init() {}
+
+    package typealias Listing = (StoredLeaderboard) throws(LoadError) -> StoredPieces
+    /// Blocks, and returns more of the preparation.
+    package typealias Step = @Sendable (Listing) throws(LoadError) -> MovePreparation
+}
+
+/// An operation that doesn't follow those before it: its sender was replaced, or is one of two. Nothing changed.
+package struct MoveOutOfTurn: Error, Hashable, Sendable {}
+
+extension Shard {
+    /// The next step of preparing an operation. Nil if none is left.
+    package func preparation(for operation: MoveOperation, beyond done: MovePreparation) -> MovePreparation.Step? {
+        if case .unpack(let label) = operation, done.unpacked == nil, let parcel = moves.parcel, parcel.label == label {
+            return { [settings, limits] _ throws(LoadError) in
+                var done = done
+                done.unpacked = try UnpackedParcel(parcel.bytes, settings: settings, limits: limits)
+                return done
+            }
+        }
+        let unlisted = dropped(by: operation, done).compactMap { number -> StoredLeaderboard? in
+            guard case .stored(let stored)? = leaderboards[number], done.pieces[stored.manifest] == nil else {
+                return nil
+            }
+            return stored
+        }
+        if unlisted.isEmpty { return nil }
+        return { list throws(LoadError) in
+            var done = done
+            for stored in unlisted { done.pieces[stored.manifest] = try list(stored) }
+            return done
+        }
+    }
+
+    /// Carries an operation out, unless that has happened before. Precondition: nothing is left to prepare or missing.
+    package func move(
+        _ operation: MoveOperation, _ preparation: MovePreparation = MovePreparation(), into record: inout RecordBuilder
+    ) throws(MoveOutOfTurn) {
+        guard try isNews(operation, at: record.time) else { return }
+        begin(.move, in: &record)
+        operation.write(to: &record.writer)
+        record.writer.writeRun(apply(operation, preparation))
+    }
+
+    func replayMove(_ operation: MoveOperation, from reader: inout ByteReader, _ list: MovePreparation.Listing) throws {
+        guard (try? isNews(operation, at: time)) == true else { throw ReplayError.outOfOrder("step of a move") }
+        var done = MovePreparation()
+        while let step = preparation(for: operation, beyond: done) {
+            do throws(LoadError) { done = try step(list) } catch { throw ReplayError.unreadableCheckpoint(error) }
+        }
+        guard apply(operation, done).elementsEqual(try reader.readRun()) else {
+            throw ReplayError.outcomeDiffers("leaderboards of a parcel")
+        }
+    }
+
+    /// Stops serving a leaderboard, so that it can go to another region.
+    package func beginMove(of key: LeaderboardKey, from: String, to: String, into record: inout RecordBuilder)
+        throws(Refusal) -> HomeMove
+    {
+        guard contains(key), !moves.isAway(key) else { throw .unknownLeaderboard }
+        let move = HomeMove(key, turn: (moves.homes[key]?.turn ?? 0) + 1, from: from, to: to)
+        do { try self.move(.moveHome(move), into: &record) } catch {
+            preconditionFailure("a new turn follows any other")
+        }
+        return move
+    }
+
+    /// Takes a parcel without a record, for a shard whose log begins after its first checkpoint.
+    package func found(on parcel: [UInt8], among shardCount: Int, at now: Timestamp) throws(LoadError) {
+        advanceTime(to: now)
+        _ = admit(try UnpackedParcel(parcel, settings: settings, limits: limits), as: [:], among: shardCount)
+        restAll()
+    }
+
+    /// The same for what projects have done in another shard.
+    package func inheritCounters(of belongings: Belongings) {
+        for (project, counters) in belongings.counters { usage.account(of: project).counters += counters }
+    }
+
+    /// Whether it has exactly the leaderboards that belong to it among `count` shards, and none is on its way.
+    package func isAtRest(among count: Int) -> Bool {
+        if let division = moves.division, division.to != count || ![.opened, .done].contains(division.stage) {
+            return false
+        }
+        return numbersOfWholes { ShardMap.place(of: $0, among: count) != id.number }.isEmpty
+    }
+
+    /// The leaderboard that a part or a draft belongs to, and goes with. Otherwise the key itself.
+    func whole(of key: LeaderboardKey) -> LeaderboardKey {
+        guard key.isPart, !key.isHidden else { return key }
+        let whole = LeaderboardKey(
+            project: key.project, id: String(decoding: key.id.utf8.prefix { $0 != 1 }, as: UTF8.self))
+        return contains(whole) ? whole : key
+    }
+
+    // MARK: Deciding
+
+    private func isNews(_ operation: MoveOperation, at now: Timestamp) throws(MoveOutOfTurn) -> Bool {
+        let parcel = moves.parcel.flatMap { now < $0.expiresAt ? $0 : nil }
+        let attempt = moves.division?.stage == .filling ? moves.division?.mark : 0
+        switch operation {
+        case .divide(let division):
+            if division.follows(moves.division) { return true }
+            // Of two orders at the same time, one must fail.
+            if division.stage == .planned, moves.division?.to != division.to { break }
+            if division.stage != .filling, moves.division?.hasReached(division) == true { return false }
+        case .moveHome(let move): return move.isNewer(than: moves.homes[move.key])
+        case .receive(let label, 0, _):
+            if label.attempt == attempt, parcel.map({ $0.yieldsAt <= now }) ?? true { return true }
+        case .receive(let label, let offset, _):
+            if label == parcel?.label, offset == parcel?.bytes.count { return true }
+        case .unpack(let label): if label == parcel?.label { return true }
+        }
+        throw MoveOutOfTurn()
+    }
+
+    /// A leaderboard from another region may be sent twice, and the first copy has been served since.
+    private func isRepeated(_ parcel: Parcel) -> Bool {
+        parcel.homes.contains { !$0.isNewer(than: moves.homes[$0.key]) }
+    }
+
+    private func dropped(by operation: MoveOperation, _ preparation: MovePreparation) -> [UInt32] {
+        switch operation {
+        case .divide(let division) where division.stage == .filling: return sortedNumbers
+        case .divide(let division) where division.stage == .divided:
+            return numbersOfWholes { !keeps($0, after: division) }
+        case .moveHome(let move) where move.stage == .left: return numbersOfWholes { $0 == move.key }
+        case .unpack(let label):
+            guard let parcel = preparation.unpacked?.parcel, !isRepeated(parcel) else { return [] }
+            if label.attempt == 0 { return numbersOfWholes { key in parcel.homes.contains { $0.key == key } } }
+            return Set(parcel.removals + parcel.leaderboards.map(\.key)).compactMap { numbers[$0] }.sorted()
+        case .divide, .moveHome, .receive: return []
+        }
+    }
+
+    private func numbersOfWholes(where isMeant: (LeaderboardKey) -> Bool) -> [UInt32] {
+        leaderboards.filter { !$0.value.key.isSpreadShelf && isMeant(whole(of: $0.value.key)) }.keys.sorted()
+    }
+
+    private func keeps(_ key: LeaderboardKey, after division: Division) -> Bool {
+        ShardMap.place(of: key, among: division.to) == id.number
+    }
+
+    // MARK: Doing
+
+    /// Returns the outcome.
+    private func apply(_ operation: MoveOperation, _ preparation: MovePreparation) -> [UInt8] {
+        var replaced = drop(dropped(by: operation, preparation), preparation)
+        isDirty = true
+        untoldMove = recordInTheMaking
+        switch operation {
+        case .divide(let division):
+            enter(division)
+            for shelf in shelvesSorted(by: operation).map(residentLeaderboard) {
+                sortOut(shelf, among: division.to)
+                changed(shelf)
+            }
+        case .moveHome(let move): moves.homes[move.key] = move
+        case .receive(let label, let offset, let bytes):
+            if offset == 0 { moves.parcel = MoveState.IncompleteParcel(label: label, time: time) }
+            moves.parcel?.bytes += bytes
+            moves.parcel?.time = time
+        case .unpack(let label):
+            moves.parcel = nil
+            guard let unpacked = preparation.unpacked else { preconditionFailure("the parcel must be unpacked first") }
+            if isRepeated(unpacked.parcel) { break }
+            // A newer copy keeps the number, to which remembered requests refer.
+            for key in unpacked.parcel.removals { replaced[key] = nil }
+            return admit(unpacked, as: label.attempt == 0 ? [:] : replaced, among: moves.division?.to)
+        }
+        return []
+    }
+
+    private func enter(_ division: Division) {
+        if division.stage == .filling {
+            moves = MoveState()
+            requests = RequestTable(horizon: settings.requestHorizon, countMax: settings.requestCountMax)
+            for account in usage.all { account.banned = nil }
+        }
+        if division.stage == .divided { moves.homes = moves.homes.filter { keeps($0.key, after: division) } }
+        moves.division = division
+    }
+
+    /// Returns the number that each key had.
+    private func drop(_ dropped: [UInt32], _ preparation: MovePreparation) -> [LeaderboardKey: UInt32] {
+        var former: [LeaderboardKey: UInt32] = [:]
+        for number in dropped {
+            guard let residency = leaderboards[number] else { continue }
+            if case .stored(let stored) = residency { pendingRetirements += preparation.pieces[stored.manifest]!.all }
+            former[residency.key] = number
+            applyDeletion(of: number, isCounted: false)
+        }
+        return former
+    }
+
+    private func admit(_ unpacked: UnpackedParcel, as former: [LeaderboardKey: UInt32], among shardCount: Int?)
+        -> [UInt8]
+    {
+        for (project, users) in unpacked.parcel.bans { ban(users, in: project) }
+        for leaderboard in unpacked.leaderboards {
+            if leaderboard.key.isSpreadShelf, let shardCount {
+                sortOut(leaderboard, among: shardCount)
+                if let number = numbers[leaderboard.key] {
+                    take(valuesOf: leaderboard, onto: residentLeaderboard(number))
+                    continue
+                }
+            }
+            admit(leaderboard, as: former[leaderboard.key] ?? nextNumber)
+        }
+        for var request in unpacked.parcel.requests {
+            guard let number = numbers[request.key] else { continue }
+            request.answer.leaderboard = number
+            requests.remember(request.answer, for: request.name, at: request.answer.time)
+        }
+        for move in unpacked.parcel.homes { moves.homes[move.key] = move }
+        if let table = unpacked.uploads { uploads = table }
+        return ArrivedBoards.encode(unpacked.leaderboards)
+    }
+
+    private func admit(_ leaderboard: Leaderboard, as number: UInt32) {
+        nextNumber = max(nextNumber, number + 1)
+        leaderboard.number = number
+        let account = usage.account(of: leaderboard.key.project)
+        if !leaderboard.isPart { account.holdings.leaderboards += 1 }
+        leaderboard.join(account)
+        leaderboard.followBans()
+        leaderboards[number] = .resident(leaderboard)
+        numbers[leaderboard.key] = number
+        deadlines[number] = leaderboard.deadline
+        if leaderboard.hasNotes { mayHaveNotes = true }
+        changed(leaderboard)
+    }
+
+    private func ban(_ users: [[UInt8]], in project: String) {
+        let account = usage.account(of: project)
+        let banned = account.banned ?? BannedUsers()
+        account.banned = banned
+        let countBefore = banned.count
+        for user in users where banned.count < Self.bannedCountMax { _ = user.withUnsafeBytes { banned.set(true, $0) } }
+        guard banned.count > countBefore else { return }
+        for case .resident(let leaderboard) in leaderboards.values where leaderboard.key.project == project {
+            leaderboard.followBans()
+            changed(leaderboard)
+        }
+    }
+}

@@ -1,0 +1,50 @@
+import Leaderboards
+import ShardModel
+
+/// The key of a note: a letter and runs. Stored, so never reuse a letter. `Note.validate` lists them too.
+struct NoteKey<Value: ByteCoded> {
+    let bytes: [UInt8]
+
+    fileprivate init(in prefix: [UInt8] = [], _ letter: Unicode.Scalar, _ parts: [UInt8]...) {
+        var writer = ByteWriter()
+        writer.write(UInt8(ascii: letter))
+        for part in parts { writer.writeRun(part) }
+        bytes = prefix + writer.bytes
+    }
+}
+
+/// The keys of notes about a whole leaderboard.
+enum Note {
+    /// The last season that a user has joined.
+    static func seat(of user: [UInt8]) -> NoteKey<Seat> { NoteKey("p", user) }
+
+    static func promise(_ transaction: Transaction) -> NoteKey<Promise> { NoteKey("t", transaction.encoded) }
+    static let promises = NoteKey<Promise>("t")
+    /// The transaction that a user's entries wait for.
+    static func hold(on user: [UInt8]) -> NoteKey<Transaction> { NoteKey("h", user) }
+    /// The latest transaction that was given up. Neither it nor an earlier one can be decided any more.
+    static let fence = NoteKey<Transaction>("f")
+}
+
+/// The keys of notes that go when their season does.
+struct SeasonNote {
+    let prefix: [UInt8]
+
+    init(window: String, season: String) { prefix = NoteKey<Field>("s", Array(window.utf8), Array(season.utf8)).bytes }
+
+    var field: NoteKey<Field> { NoteKey(in: prefix, "n") }
+    /// The cohort that is being filled.
+    func openCohort(league: Int, match: [UInt8]) -> NoteKey<Cohort> { NoteKey(in: prefix, "o", [UInt8(league)], match) }
+    /// A cohort as it was opened.
+    func cohort(named name: [UInt8]) -> NoteKey<Cohort> { NoteKey(in: prefix, "k", name) }
+
+    /// An empty note that marks a backfill until it is sealed.
+    var backfill: [UInt8] { NoteKey<Field>(in: prefix, "b").bytes }
+    /// The rewards as they were when the season was sealed.
+    var rewards: NoteKey<[Reward]> { NoteKey(in: prefix, "r") }
+    func claim(of user: [UInt8]) -> NoteKey<Claim> { NoteKey(in: prefix, "c", user) }
+}
+
+extension Leaderboard.SeasonSlot {
+    var note: SeasonNote { SeasonNote(window: window, season: season.id) }
+}

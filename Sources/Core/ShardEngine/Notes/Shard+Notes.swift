@@ -1,0 +1,61 @@
+import Leaderboards
+import ShardModel
+
+extension Shard {
+    /// Logs and applies an operation.
+    func carryOut<Operation: SimpleOperation>(_ operation: Operation, into record: inout RecordBuilder) {
+        begin(Operation.tag, in: &record)
+        operation.write(to: &record.writer)
+        apply(operation)
+    }
+
+    func apply(_ operation: some SimpleOperation) {
+        let leaderboard = residentLeaderboard(operation.leaderboard)
+        operation.apply(to: leaderboard)
+        mayHaveNotes = true
+        changed(leaderboard)
+        leaderboard.enlist()
+    }
+
+    /// Writes a note, or removes it.
+    func note<Value>(_ key: NoteKey<Value>, _ value: Value?, in leaderboard: Leaderboard, _ record: inout RecordBuilder)
+    {
+        if value == nil, leaderboard.members.notes[key.bytes] == nil { return }
+        carryOut(NoteOperation(leaderboard: leaderboard.number, key: key.bytes, value: value?.encoded), into: &record)
+    }
+
+    /// Removes the notes about a person. False if there were none.
+    func eraseNotes(of user: [UInt8], in leaderboard: Leaderboard, _ record: inout RecordBuilder) -> Bool {
+        guard leaderboard.hasNotes else { return false }
+        let count = record.operationCount
+        note(Note.seat(of: user), nil, in: leaderboard, &record)
+        for slot in leaderboard.seasons { note(slot.note.claim(of: user), nil, in: leaderboard, &record) }
+        return record.operationCount > count
+    }
+
+    /// A leaderboard that can have notes and take terms.
+    func defined(_ key: LeaderboardKey, at now: Timestamp) throws(Refusal) -> Leaderboard {
+        let leaderboard = try resident(key, at: now)
+        if leaderboard.isPlainSet { throw .objection(.plainSet) }
+        if !mayUseNewOperations { throw .objection(.olderNodes) }
+        return leaderboard
+    }
+}
+
+extension Leaderboard {
+    subscript<Value>(key: NoteKey<Value>) -> Value? { members.notes[key.bytes].map { Note.value(validated: $0) } }
+
+    /// Notes count as stored bytes.
+    func changeNotes(_ change: (inout Notes) -> Void) {
+        let members = members
+        members.size.storedBytes -= members.notes.byteCount
+        change(&members.notes)
+        members.size.storedBytes += members.notes.byteCount
+    }
+
+    /// Notes belong to the name: a reward stays claimed when a draft is adopted.
+    func takeNotes(of other: Leaderboard) {
+        changeNotes { own in other.changeNotes { swap(&own, &$0) } }
+        for leaderboard in [self, other] { leaderboard.findNextSettling() }
+    }
+}

@@ -1,0 +1,124 @@
+package import ShardModel
+
+/// Operation 27: a step by which leaderboards go from one shard to another. A byte for its kind, then
+///
+///   1   a division
+///   2   a move between regions
+///   3   a parcel's label, varint offset, run bytes
+///   4   a parcel's label
+///
+/// The outcome of each is a run of `ArrivedBoards`.
+package enum MoveOperation: Hashable, Sendable {
+    case divide(Division)
+    case moveHome(HomeMove)
+    /// The next bytes of a parcel.
+    case receive(ParcelLabel, offset: Int, bytes: [UInt8])
+    /// The parcel is complete.
+    case unpack(ParcelLabel)
+
+    /// The operations that bring a parcel to a shard, each small enough for a record.
+    package static func delivering(_ parcel: [UInt8], _ label: ParcelLabel, room: RecordRoom) -> some Collection<
+        MoveOperation
+    > & Sendable {
+        Delivery(parcel: parcel, label: label, partSize: min(room.commandByteCountMax, 240 << 10))
+    }
+
+    private struct Delivery: RandomAccessCollection {
+        let parcel: [UInt8]
+        let label: ParcelLabel
+        let partSize: Int
+
+        var startIndex: Int { 0 }
+        var endIndex: Int { (parcel.count + partSize - 1) / partSize + 1 }
+
+        subscript(index: Int) -> MoveOperation {
+            let offset = index * partSize
+            return offset < parcel.count
+                ? .receive(label, offset: offset, bytes: Array(parcel[offset...].prefix(partSize))) : .unpack(label)
+        }
+    }
+
+    package func write(to writer: inout ByteWriter) {
+        switch self {
+        case .divide(let division):
+            writer.write(UInt8(1))
+            division.write(to: &writer)
+        case .moveHome(let move):
+            writer.write(UInt8(2))
+            move.write(to: &writer)
+        case .receive(let label, let offset, let bytes):
+            writer.write(UInt8(3))
+            label.write(to: &writer)
+            writer.writeVarint(UInt64(offset))
+            writer.writeRun(bytes)
+        case .unpack(let label):
+            writer.write(UInt8(4))
+            label.write(to: &writer)
+        }
+    }
+
+    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        switch try reader.read(UInt8.self) {
+        case 1: self = .divide(try Division(from: &reader))
+        case 2: self = .moveHome(try HomeMove(from: &reader))
+        case 3:
+            self = .receive(
+                try ParcelLabel(from: &reader), offset: try reader.readCount(atMost: 1 << 40),
+                bytes: Array(try reader.readRun()))
+        case 4: self = .unpack(try ParcelLabel(from: &reader))
+        default: throw .invalid("kind of move")
+        }
+    }
+}
+
+/// Names a parcel: varint attempt, u64 number.
+package struct ParcelLabel: Hashable, Sendable {
+    /// The mark of the child that it fills; 0 for a shard that serves.
+    package let attempt: UInt64
+    /// Another one for each parcel.
+    package let number: UInt64
+
+    package init(attempt: UInt64 = 0, number: UInt64) {
+        self.attempt = attempt
+        self.number = number
+    }
+
+    func write(to writer: inout ByteWriter) {
+        writer.writeVarint(attempt)
+        writer.write(number)
+    }
+
+    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        self.init(attempt: try reader.readVarint(), number: try reader.read())
+    }
+}
+
+/// The numbers that leaderboards got in their new shard, so that readers of the log needn't unpack parcels. Plain sets are
+/// left out. For each:
+///
+///   varint  number, run project, run id, run definition: empty if it is the same as the one before
+enum ArrivedBoards {
+    static func encode(_ leaderboards: [Leaderboard]) -> [UInt8] {
+        var writer = ByteWriter()
+        var last: [UInt8] = []
+        for leaderboard in leaderboards where !leaderboard.isPlainSet {
+            let definition = FeedBoard(key: leaderboard.key, definition: leaderboard.definition).encodedDefinition
+            writer.writeVarint(UInt64(leaderboard.number))
+            writer.writeKey(leaderboard.key)
+            writer.writeRun(definition == last ? [] : definition)
+            last = definition
+        }
+        return writer.bytes
+    }
+
+    static func read(_ bytes: UnsafeRawBufferPointer, into boards: inout FeedBoards) throws(ByteReader.Problem) {
+        var reader = ByteReader(bytes)
+        var last: [UInt8] = []
+        while !reader.isAtEnd {
+            let number = UInt32(truncatingIfNeeded: try reader.readVarint())
+            let (key, definition) = (try reader.readKey(), try reader.readRun())
+            if !definition.isEmpty { last = Array(definition) }
+            boards.change(number, to: try FeedBoard(key: key, encodedDefinition: last))
+        }
+    }
+}

@@ -1,0 +1,109 @@
+package import Leaderboards
+import LogRecords
+import ShardModel
+
+// The payload of a data record, little-endian:
+//
+//   u8      payload version (1)
+//   i64     the shard's time: milliseconds since 1970, never earlier than in the previous record
+//   then    operations up to the end, each a tag byte and the layout of its own file
+//
+/// Types of operations, which change a shard. Stored, so never reuse a number; the missing ones are taken.
+enum OperationTag: UInt8 {
+    case define = 1
+    case redefine = 2
+    case deleteLeaderboard = 3
+    case openSeason = 4
+    case submit = 5
+    case removeEntry = 6
+    case closeSeason = 7
+    case advanceUpload = 8
+    case setEntry = 9
+    case setDeadline = 10
+    case reportUsage = 11
+    case submitByTime = 12
+    case withdraw = 14
+    case mark = 16
+    case exchange = 19
+    case orderByTime = 21
+    case user = 22
+    case dropSnapshot = 23
+    case sealSeason = 24
+    case dropSeason = 25
+    case endSeason = 26
+    case move = 27
+    case note = 28
+    case claim = 29
+    case membership = 30
+    case changeValue = 31
+    case rename = 32
+    case derive = 33
+    case trim = 34
+    case submitLate = 35
+    case openBackfill = 36
+    case sealBackfill = 37
+}
+
+/// The start of a data record's payload.
+struct PayloadHeader {
+    static let version: UInt8 = 1
+
+    var time: Timestamp
+
+    func write(to writer: inout ByteWriter) {
+        writer.write(Self.version)
+        writer.write(time.milliseconds)
+    }
+
+    init(time: Timestamp) { self.time = time }
+
+    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        let version: UInt8 = try reader.read()
+        guard version == Self.version else { throw .invalid("payload version \(version)") }
+        time = Timestamp(milliseconds: try reader.read())
+        guard Timestamp.accepted.contains(time) else { throw .invalid("time") }
+    }
+}
+
+extension LogRecord {
+    /// The shard's time at which its commands ran. It never goes back. Nil unless this is a data record, and for
+    /// payloads of newer versions.
+    package var time: Timestamp? {
+        guard kind == .data else { return nil }
+        return payload.withUnsafeBytes { bytes in
+            var reader = ByteReader(bytes)
+            return (try? PayloadHeader(from: &reader))?.time
+        }
+    }
+}
+
+/// Collects the operations of the current record.
+package struct RecordBuilder: ~Copyable {
+    var writer: ByteWriter
+    private let headerByteCount: Int
+    /// Seasons are closed only while the record is shorter than this. The next record closes the others.
+    static let closingByteCountMax = 256 << 10
+    package let time: Timestamp
+    private let room: RecordRoom
+    package internal(set) var operationCount = 0
+
+    package init(time: Timestamp, room: RecordRoom = RecordRoom()) {
+        self.time = time
+        self.room = room
+        writer = ByteWriter(capacity: 512)
+        PayloadHeader(time: time).write(to: &writer)
+        headerByteCount = writer.count
+    }
+
+    /// Whether there is nothing to log.
+    package var isEmpty: Bool { writer.count == headerByteCount }
+    package var byteCount: Int { writer.count }
+    /// Whether another command might not fit.
+    package var isFull: Bool { writer.count > room.fullByteCount }
+    package var payload: [UInt8] { writer.bytes }
+
+    mutating func begin(_ tag: OperationTag) {
+        operationCount += 1
+        writer.write(tag.rawValue)
+    }
+}

@@ -1,0 +1,141 @@
+package import ShardModel
+
+// Operations on whole sets. They are short, however many members there are.
+
+// Operation 32, gives a plain sorted set another key and the next number:
+//
+//   varint  its number, varint the new one, run the new id
+struct RenameOperation: Hashable {
+    let leaderboard: UInt32
+    let newNumber: UInt32
+    let id: String
+}
+
+extension RenameOperation: ByteCoded {
+    func write(to writer: inout ByteWriter) {
+        writer.writeVarint(UInt64(leaderboard))
+        writer.writeVarint(UInt64(newNumber))
+        writer.writeRun(id)
+    }
+
+    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        leaderboard = UInt32(truncatingIfNeeded: try reader.readVarint())
+        newNumber = UInt32(truncatingIfNeeded: try reader.readVarint())
+        id = try reader.readString()
+    }
+}
+
+/// How contents are made of other keys of the same project and shard:
+///
+///   u8      1 range: run id, varint first place, varint places; 2 value: run id;
+///           3 combination: u8 operation, u8 aggregate, varint sources, and for each a run id and u64 the bits of its weight
+package enum Recipe: Hashable, Sendable {
+    /// Of a sorted set.
+    case range(of: String, Range<Int>)
+    /// A whole string, hash or set.
+    case value(of: String)
+    case combination(SetAlgebra, of: [String])
+
+    var sources: [String] {
+        switch self {
+        case .range(let id, _), .value(let id): [id]
+        case .combination(_, let ids): ids
+        }
+    }
+}
+
+extension Recipe: ByteCoded {
+    package func write(to writer: inout ByteWriter) {
+        switch self {
+        case .range(let id, let places):
+            writer.write(UInt8(1))
+            writer.writeRun(id)
+            writer.writeCount(places.lowerBound)
+            writer.writeCount(places.count)
+        case .value(let id):
+            writer.write(UInt8(2))
+            writer.writeRun(id)
+        case .combination(let algebra, let ids):
+            writer.write(bytes: [3, algebra.operation.rawValue, algebra.aggregate.rawValue])
+            writer.writeCount(ids.count)
+            for (index, id) in ids.enumerated() {
+                writer.writeRun(id)
+                writer.write((algebra.weights?[index] ?? 1).bitPattern)
+            }
+        }
+    }
+
+    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        switch try reader.read(UInt8.self) {
+        case 1:
+            let (id, first) = (try reader.readString(), try reader.readCount())
+            self = .range(of: id, first..<first + (try reader.readCount()))
+        case 2: self = .value(of: try reader.readString())
+        case 3:
+            guard let operation = SetAlgebra.Operation(rawValue: try reader.read()),
+                let aggregate = SetAlgebra.Aggregate(rawValue: try reader.read())
+            else { throw .invalid("combination") }
+            var (ids, weights) = ([String](), [Double]())
+            for _ in try reader.readIndices() {
+                ids.append(try reader.readString())
+                weights.append(Double(bitPattern: try reader.read()))
+            }
+            if ids.isEmpty { throw .invalid("combination of nothing") }
+            self = .combination(SetAlgebra(operation, aggregate: aggregate, weights: weights), of: ids)
+        default: throw .invalid("recipe")
+        }
+    }
+}
+
+// Operation 33, fills an empty plain sorted set, or makes a value on a shelf:
+//
+//   varint  the number of the set or shelf, run the id of its key, the recipe
+//   u64 × 2 the content hash of the set or shelf afterwards
+struct DeriveOperation: Hashable {
+    let leaderboard: UInt32
+    let id: String
+    let recipe: Recipe
+    let content: ContentHash
+}
+
+extension DeriveOperation: ByteCoded {
+    func write(to writer: inout ByteWriter) {
+        writer.writeVarint(UInt64(leaderboard))
+        writer.writeRun(id)
+        recipe.write(to: &writer)
+        writer.write(content.low)
+        writer.write(content.high)
+    }
+
+    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        leaderboard = UInt32(truncatingIfNeeded: try reader.readVarint())
+        id = try reader.readString()
+        recipe = try Recipe(from: &reader)
+        content = ContentHash(low: try reader.read(), high: try reader.read())
+    }
+}
+
+// Operation 34, removes neighbouring entries of a plain sorted set:
+//
+//   varint  its number, varint the first place in ascending order, varint places, varint entries afterwards
+struct TrimOperation: Hashable {
+    let leaderboard: UInt32
+    let places: Range<Int>
+    let countLeft: Int
+}
+
+extension TrimOperation: ByteCoded {
+    func write(to writer: inout ByteWriter) {
+        writer.writeVarint(UInt64(leaderboard))
+        writer.writeCount(places.lowerBound)
+        writer.writeCount(places.count)
+        writer.writeCount(countLeft)
+    }
+
+    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        leaderboard = UInt32(truncatingIfNeeded: try reader.readVarint())
+        let first = try reader.readCount()
+        places = first..<first + (try reader.readCount())
+        countLeft = try reader.readCount()
+    }
+}

@@ -1,0 +1,70 @@
+package import Leaderboards
+import ShardModel
+
+// A shard's state for *crossings*: Redis transactions and commands with keys in several shards (docs/decisions/0050).
+//
+// Both are hidden values, so log, checkpoints and divisions need nothing new. The *intent* is a string: u8 1 if it was
+// reported as overdue, then the commands. Its deadline is when it is reported next. A *footprint* is a hash with a field for each
+// step that was done to a key, and the beginning of that step's reply.
+//
+// Preconditions: everything that `missing(for:)` returns is loaded, and `mayUseNewOperations` for what changes something.
+extension Shard {
+    /// After this long, somebody else finishes a crossing.
+    private static let intentPatience = Duration.seconds(3)
+    /// How long the footprints of such a crossing stay. Its intent's shard may be away for that long.
+    private static let footprintLifetime = Duration.seconds(7 * 24 * 60 * 60)
+
+    package func noteIntent(
+        _ commands: [UInt8], of crossing: UInt64, beside key: LeaderboardKey, seed: UInt64,
+        into record: inout RecordBuilder
+    ) {
+        let intent = key.hidden(.intent, crossing)
+        change(intent, .setString([0] + commands), seed: seed, into: &record)
+        change(intent, .setDeadline(record.time.advanced(by: Self.intentPatience)), seed: seed, into: &record)
+    }
+
+    package func hasIntent(of crossing: UInt64, beside key: LeaderboardKey) -> Bool {
+        head(key.hidden(.intent, crossing)) != nil
+    }
+
+    /// Returns whether nobody else was ever asked to finish the crossing. Only then may its footprints go.
+    package func dropIntent(of crossing: UInt64, beside key: LeaderboardKey, into record: inout RecordBuilder) -> Bool {
+        guard let head = head(key.hidden(.intent, crossing)) else { return false }
+        change(key.hidden(.intent, crossing), .remove, seed: 0, into: &record)
+        return head.packed.first == 0
+    }
+
+    /// Puts an intent into `overdueCrossings`, and again later unless it is dropped.
+    func report(_ intent: LeaderboardKey, into record: inout RecordBuilder) {
+        guard let head = head(intent) else { return }
+        change(intent, .patch(offset: 0, [1]), seed: 0, into: &record)
+        change(intent, .setDeadline(record.time.advanced(by: Self.intentPatience)), seed: 0, into: &record)
+        overdueCrossings.append(Array(head.packed.dropFirst()))
+    }
+
+    /// The replies of the steps that were done, by their numbers.
+    package func footprint(of crossing: UInt64, at key: LeaderboardKey) -> [UInt32: [UInt8]] {
+        let footprint = key.hidden(.footprint, crossing)
+        guard let shelf = shelf(of: footprint), let head = head(footprint) else { return [:] }
+        var steps: [UInt32: [UInt8]] = [:]
+        StoredValue(shelf: shelf, head: head).forEach { name, reply in
+            steps[UInt32(truncatingIfNeeded: ValueNote.number(in: name))] = Array(reply)
+        }
+        return steps
+    }
+
+    package func noteSteps(
+        _ steps: [(number: UInt32, reply: [UInt8])], of crossing: UInt64, at key: LeaderboardKey, seed: UInt64,
+        into record: inout RecordBuilder
+    ) {
+        let footprint = key.hidden(.footprint, crossing)
+        let isFirst = head(footprint) == nil
+        let fields = steps.map { ValueField(withUnsafeBytes(of: $0.number.bigEndian) { Array($0) }, $0.reply) }
+        change(footprint, .putFields(.hash, fields), seed: seed, into: &record)
+        if isFirst {
+            change(footprint, .setDeadline(record.time.advanced(by: Self.footprintLifetime)), seed: 0, into: &record)
+        }
+    }
+
+    private func head(_ key: LeaderboardKey) -> ValueHead? { shelf(of: key)?.members.notes.head(of: key.id) }
+}

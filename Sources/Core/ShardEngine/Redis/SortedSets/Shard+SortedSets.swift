@@ -1,0 +1,180 @@
+package import Leaderboards
+import RankTrees
+package import ShardModel
+
+/// The parts of a leaderboard (see `LeaderboardPart`), which also have entries of its members.
+package struct SetParts {
+    let leaderboards: [Leaderboard]
+
+    /// Number of parts that have a member.
+    package func count(with member: UnsafeRawBufferPointer) -> Int {
+        leaderboards.count { $0.members.table.find(member) != nil }
+    }
+}
+
+// Sorted sets for the commands of the Redis protocol. Precondition: everything that `missing(for:)` returns is loaded.
+extension Shard {
+    /// The effect on an entry.
+    package enum SetChange: Sendable {
+        case added, changed, unchanged
+    }
+
+    /// The set of a key; nil if it has expired by `now`, the time of the record or query.
+    package func sortedSet(_ key: LeaderboardKey, at now: Timestamp) -> SortedSet? {
+        guard let number = numbers[key] else { return nil }
+        let leaderboard = residentLeaderboard(number)
+        // Clients have access to a part only through its leaderboard.
+        if leaderboard.isExpired(at: now) || leaderboard.isShelf || (leaderboard.isPart && !leaderboard.isPlainSet) {
+            return nil
+        }
+        leaderboard.lastUse = now
+        return SortedSet(leaderboard: leaderboard)
+    }
+
+    /// Sets the score of a member. For a leaderboard with a definition, its rules decide.
+    ///
+    /// - Parameters:
+    ///   - set: the set of `key`; if nil, a plain one is created
+    ///   - known: the member's slot, if it was looked up
+    ///   - seed: a random number, which may be used for several sets
+    ///   - isExempt: whether the plan's limits were already checked
+    package func set(
+        _ member: UnsafeRawBufferPointer, known: UInt32? = nil, to score: Double, in set: inout SortedSet?,
+        of key: LeaderboardKey,
+        seed: UInt64, isExempt: Bool = false, into record: inout RecordBuilder
+    ) throws(Refusal) -> SetChange {
+        guard admits(memberOf: member.count) else { throw .unknownUser }
+        let target: SortedSet
+        if let set {
+            target = set
+            if !isExempt, target.isPlain { try requireBudget(forEntryOf: member, known: known, in: target.leaderboard) }
+        } else {
+            if !isExempt { try requireBudget(forLeaderboard: key, member: member) }
+            target = try makeSortedSet(key, seed: seed, into: &record)
+        }
+        set = target
+        guard target.isPlain else {
+            let integer = target.hasIntegers ? Int64(exactly: score) : nil
+            return try submit(member, integer.map { .integer($0) } ?? .decimal(score), to: target, into: &record)
+        }
+        let leaderboard = target.leaderboard
+        let bits = target.bits(of: score)
+        let outcome = enter(member, known: known, bits: bits, into: leaderboard)
+        guard let outcome else { return .unchanged }
+        begin(.setEntry, in: &record)
+        SetEntryOperation(leaderboard: leaderboard.number, member: member, bits: bits).write(to: &record.writer)
+        record.writer.writeVarint(UInt64(outcome.newRank))
+        return outcome.oldRank == nil ? .added : .changed
+    }
+
+    /// Sets the score of a member in a plain set, live or in a replay. Nil if the score is the same.
+    func enter(
+        _ member: UnsafeRawBufferPointer, known: UInt32? = nil, bits: UInt64, into leaderboard: Leaderboard
+    ) -> RankForest.Outcome? {
+        let slot = known ?? leaderboard.members.member(named: member)
+        let board = leaderboard.allTime
+        let outcome: RankForest.Outcome?
+        if board.takesScoresOnly {
+            outcome = board.place(
+                slot, nameHash: leaderboard.members.table.hash(of: member),
+                key: leaderboard.rules.first.key(ofBits: bits))
+        } else {
+            outcome = enterWithDetours(slot, bits: bits, into: board)
+        }
+        if outcome != nil {
+            leaderboard.account?.counters.setEntriesChanged &+= 1
+            changed(leaderboard)
+        }
+        return outcome
+    }
+
+    /// For sets with metadata or the like, which can only come from HTTP.
+    private func enterWithDetours(_ slot: UInt32, bits: UInt64, into board: Board) -> RankForest.Outcome? {
+        var score = Score()
+        score.append(bits: bits, type: .decimal)
+        if let existing = board.slot(of: slot), board.score(of: existing) == score { return nil }
+        let content = Board.Content(score: score, at: time, metadata: UnsafeRawBufferPointer(start: nil, count: 0))
+        let placed = board.enter(slot, content, values: [])
+        return RankForest.Outcome(
+            oldRank: placed.previousRank.map { $0.number - 1 }, newRank: placed.rank.number - 1)
+    }
+
+    /// Removes a member's entry, and deletes a plain set with its last one. False if there is no entry.
+    package func remove(
+        _ member: UnsafeRawBufferPointer, from set: SortedSet, parts: SetParts? = nil, into record: inout RecordBuilder
+    ) -> Bool {
+        guard set.score(of: member) != nil else { return false }
+        _ = removeFromOpenBoards(member, of: set.leaderboard, into: &record)
+        for part in (parts ?? self.parts(of: set)).leaderboards {
+            _ = removeFromOpenBoards(member, of: part, into: &record)
+        }
+        if set.isPlain, set.count == 0 { delete(set, into: &record) }
+        return true
+    }
+
+    /// The parts of a set's leaderboard, to be looked up once for all members that a command removes.
+    package func parts(of set: SortedSet) -> SetParts {
+        SetParts(leaderboards: partNumbers(of: set.leaderboard).map(residentLeaderboard))
+    }
+
+    /// Deletes a set, or a leaderboard with all its boards.
+    package func delete(_ set: SortedSet, into record: inout RecordBuilder) {
+        deleteParts(of: set.leaderboard.number, into: &record)
+        begin(.deleteLeaderboard, in: &record)
+        record.writer.writeVarint(UInt64(set.leaderboard.number))
+        applyDeletion(of: set.leaderboard.number)
+    }
+
+    private func makeSortedSet(
+        _ key: LeaderboardKey, seed: UInt64, into record: inout RecordBuilder
+    ) throws(Refusal) -> SortedSet {
+        deleteIfExpired(key, into: &record)
+        // The key belongs to a part, which `sortedSet` hides.
+        if numbers[key] != nil { throw .leaderboardExists }
+        try requireRoomForLeaderboard()
+        return SortedSet(leaderboard: definePlain(key, .plainSet, seed: seed, into: &record))
+    }
+
+    /// Creates a plain set or a shelf.
+    func definePlain(
+        _ key: LeaderboardKey, _ definition: LeaderboardDefinition, seed: UInt64, into record: inout RecordBuilder
+    ) -> Leaderboard {
+        let seed = seed &+ UInt64(nextNumber) &* 0x9E37_79B9_7F4A_7C15
+        let operation = DefineOperation(leaderboard: nextNumber, key: key, seed: seed, definition: definition)
+        begin(.define, in: &record)
+        operation.write(to: &record.writer)
+        apply(operation)
+        return residentLeaderboard(operation.leaderboard)
+    }
+
+    /// Whether a plain set can have a member of this length. Older nodes know only the lengths of users' names.
+    package func admits(memberOf byteCount: Int) -> Bool {
+        1...LeaderboardDefinition.userByteCountMax ~= byteCount
+            || (mayUseNewOperations && byteCount <= MemberTable.nameBytesMax)
+    }
+
+    /// Submits a score to a leaderboard, whose rules decide about the result.
+    package func submit(
+        _ member: UnsafeRawBufferPointer, _ score: Column.Value, to set: SortedSet, into record: inout RecordBuilder
+    ) throws(Refusal) -> SetChange {
+        guard 1...LeaderboardDefinition.userByteCountMax ~= member.count else { throw .unknownUser }
+        // A tournament may need sealed seasons, which nobody has loaded for this command.
+        if set.leaderboard.form.isTournament { throw .leaderboardExists }
+        let key = set.leaderboard.key
+        var batch = SubmissionBatch()
+        var submission = Submission()
+        submission.leaderboard = batch.append(key.id.utf8)
+        submission.user = batch.append(member)
+        submission.score.append(score)
+        batch.submissions.append(submission)
+        let outcome = enter(batch, at: 0..<1, project: key.project, upload: nil, into: &record)[0]
+        switch outcome.status {
+        case .refused(let refusal): throw refusal
+        case .unchanged: return .unchanged
+        case .accepted:
+            guard let previous = outcome.previousScore else { return .added }
+            // A later run with the same score changes only the time.
+            return previous == outcome.score ? .unchanged : .changed
+        }
+    }
+}

@@ -1,0 +1,142 @@
+package import Leaderboards
+package import ShardModel
+
+// Strings, hashes and sets of the Redis protocol (docs/decisions/0047). They are the notes of a *shelf*: a leaderboard without
+// entries, which is checkpointed, evicted and counted like any other. A project has one in each shard that has values of it.
+//
+// Precondition: everything that `missing(for:)` returns is loaded.
+extension Shard {
+    /// The value of a key; nil if it has expired by `now`.
+    package func value(_ key: LeaderboardKey, at now: Timestamp) -> StoredValue? {
+        guard let shelf = shelf(of: key), let head = shelf.members.notes.head(of: key.id), head.deadline ?? .never > now
+        else { return nil }
+        shelf.lastUse = now
+        return StoredValue(shelf: shelf, head: head)
+    }
+
+    /// Throws if the plan has no room for `byteCount` more bytes in a key's value, or the shard can't have values yet.
+    package func requireRoom(forValue key: LeaderboardKey, growingBy byteCount: Int) throws(Refusal) {
+        guard mayUseNewOperations else { throw .objection(.olderNodes) }
+        var growth = Holdings(storedBytes: max(byteCount, 0))
+        if numbers[key.shelf] == nil {
+            try requireRoomForLeaderboard()
+            growth.storedBytes += StoredBytes.ofLeaderboard(key.shelf)
+        }
+        if growth.storedBytes > 0 { try account(of: key.project).require(growth) }
+    }
+
+    /// Precondition: `requireRoom` has passed, and the key has no sorted set, and no value that doesn't suit the change.
+    ///
+    /// - Parameter seed: a random number
+    package func change(
+        _ key: LeaderboardKey, _ change: ValueChange, seed: UInt64, into record: inout RecordBuilder
+    ) {
+        deleteIfExpired(key, into: &record)
+        if case .rename(let id) = change {
+            deleteIfExpired(LeaderboardKey(project: key.project, id: id), into: &record)
+        }
+        if let own = ownShelf(of: key) {
+            if change == .remove { return delete(SortedSet(leaderboard: own), into: &record) }
+            moveToCommonShelf(key, seed: seed, into: &record)
+        }
+        let shelf = makeShelf(of: key.project, seed: seed, into: &record)
+        carryOut(ValueOperation(shelf: shelf.number, id: key.id, change: change), into: &record)
+    }
+
+    /// Nil while it is only on disk.
+    func shelf(of key: LeaderboardKey) -> Leaderboard? { ownShelf(of: key) ?? residentShelf(key.shelf) }
+
+    /// The project's shelf. Creates it if necessary.
+    func makeShelf(of project: String, seed: UInt64, into record: inout RecordBuilder) -> Leaderboard {
+        let key = LeaderboardKey(project: project, id: LeaderboardKey.shelfID)
+        return residentShelf(key) ?? definePlain(key, .shelf, seed: seed, into: &record)
+    }
+
+    func residentShelf(_ key: LeaderboardKey) -> Leaderboard? {
+        guard let number = numbers[key], case .resident(let shelf)? = leaderboards[number], shelf.isShelf else {
+            return nil
+        }
+        return shelf
+    }
+
+    /// Older data has shelves of one value, under the value's key. They are listed and expire as plain sets do.
+    private func ownShelf(of key: LeaderboardKey) -> Leaderboard? {
+        key.liesTogether || key.isHidden ? nil : residentShelf(key)
+    }
+
+    private func moveToCommonShelf(_ key: LeaderboardKey, seed: UInt64, into record: inout RecordBuilder) {
+        guard let value = value(key, at: record.time) else { return }
+        store(value.making, madeBy: .value(of: key.id), in: key, seed: seed, into: &record)
+        if let deadline = value.deadline { change(key, .setDeadline(deadline), seed: seed, into: &record) }
+    }
+
+    private func carryOut(_ operation: ValueOperation, into record: inout RecordBuilder) {
+        begin(.changeValue, in: &record)
+        operation.write(to: &record.writer)
+        apply(operation)
+    }
+
+    func apply(_ operation: ValueOperation) {
+        let shelf = residentLeaderboard(operation.shelf)
+        let key = LeaderboardKey(project: shelf.key.project, id: operation.id)
+        // Nobody can tell that a value which had expired is gone now.
+        if watches.isWatching, operation.change != .remove || value(key, at: time) != nil {
+            watches.noteChange(of: key)
+        }
+        if case .rename(let id) = operation.change {
+            watches.noteChange(of: LeaderboardKey(project: key.project, id: id))
+        }
+        shelf.changeNotes { $0.apply(operation.change, to: operation.id, listsDeadlines: shelf.isPart) }
+        if shelf.isPart, case .setDeadline(let deadline?) = operation.change {
+            shelf.nextExpiry = min(shelf.nextExpiry ?? deadline, deadline)
+        }
+        if key.purpose != .intent, key.purpose != .footprint {
+            shelf.account?.counters.setEntriesChanged &+= UInt64(operation.change.entryCount)
+        }
+        changed(shelf)
+        shelf.enlist()
+    }
+
+    // MARK: Expiry
+
+    func removeValueIfExpired(_ key: LeaderboardKey, into record: inout RecordBuilder) {
+        guard let shelf = residentShelf(key.shelf), shelf.nextExpiry ?? .never <= record.time, key.purpose != .intent,
+            shelf.members.notes.head(of: key.id)?.deadline ?? .never <= record.time
+        else { return }
+        carryOut(ValueOperation(shelf: shelf.number, id: key.id, change: .remove), into: &record)
+    }
+
+    /// Removes a few. Returns how many.
+    func removeExpiredValues(from shelf: Leaderboard, into record: inout RecordBuilder) -> Int {
+        var ids: [String] = []
+        shelf.members.notes.forEachDeadline { deadline, id in
+            if deadline <= record.time { ids.append(id) }
+            return deadline <= record.time && ids.count < 256
+        }
+        for key in ids.map({ LeaderboardKey(project: shelf.key.project, id: $0) }) {
+            if key.purpose == .intent {
+                report(key, into: &record)
+            } else {
+                carryOut(ValueOperation(shelf: shelf.number, id: key.id, change: .remove), into: &record)
+            }
+        }
+        shelf.findNextExpiry()
+        return ids.count
+    }
+}
+
+extension ValueChange {
+    package static func makingSet(of members: [ScoredMember]) -> ValueChange {
+        .putFields(.set, members.map { ValueField($0.member) })
+    }
+
+    /// As usage counts it.
+    fileprivate var entryCount: Int {
+        switch self {
+        case .putFields(_, let fields): fields.count
+        case .removeFields(let names): names.count
+        case .setString, .patch: 1
+        case .remove, .setDeadline, .rename: 0
+        }
+    }
+}

@@ -1,0 +1,72 @@
+package import Leaderboards
+import ShardModel
+
+extension LeaderboardDefinition {
+    /// That of shelves. They are plain sets in all that concerns whole keys.
+    static let shelf = LeaderboardDefinition(
+        columns: [Column(name: "shelf", type: .decimal, order: .ascending, operator: .latest)], tie: .member, version: 0
+    )
+
+    package var isShelf: Bool { isPlainSet && columns.first?.name == "shelf" }
+}
+
+// The keys on a shelf. Precondition: `missingShelf` returns nothing.
+extension Shard {
+    package func missingShelf(of project: String) -> [MissingPiece] {
+        hasStored ? missingWhole(LeaderboardKey(project: project, id: "").shelf).map { [$0] } ?? [] : []
+    }
+
+    private func shelf(ofProject project: String) -> Leaderboard? {
+        residentShelf(LeaderboardKey(project: project, id: "").shelf)
+    }
+
+    /// As `keys(of:from:countMax:at:)`, in the order of a scan.
+    func shelvedKeys(of project: String, from place: UInt64, countMax: Int, at now: Timestamp) -> [LeaderboardKey] {
+        var keys: [LeaderboardKey] = []
+        shelf(ofProject: project)?.members.notes.forEach(from: ValueNote.heads(from: place)) { note, head in
+            guard note.starts(with: ValueNote.heads) else { return false }
+            let key = LeaderboardKey(project: project, id: ValueNote.id(ofHead: note))
+            if keys.count >= countMax, keys.last?.scanPlace != key.scanPlace { return false }
+            if ValueHead(UnsafeRawBufferPointer(rebasing: head.prefix(32)))?.deadline ?? .never > now {
+                keys.append(key)
+            }
+            return true
+        }
+        return keys
+    }
+
+    func shelvedCount(of project: String, at now: Timestamp) -> Int {
+        guard let shelf = shelf(ofProject: project) else { return 0 }
+        var count = shelf.members.notes.valueCount
+        shelf.members.notes.forEachDeadline { deadline, id in
+            if deadline <= now, !LeaderboardKey.isHidden(id) { count -= 1 }
+            return deadline <= now
+        }
+        return count
+    }
+}
+
+/// Tells WATCH whether a key's value has changed, even back to what it was.
+///
+/// Only keys that were asked about are followed. When they get too many, the older half is forgotten, and counts as changed.
+struct ValueWatches {
+    private var stamps: [LeaderboardKey: UInt64] = [:]
+    private var olderStamps: [LeaderboardKey: UInt64] = [:]
+    /// Begins where no earlier owner of the shard has been.
+    private var last: UInt64 = 0
+    private static let halfCountMax = 8192
+
+    var isWatching: Bool { !stamps.isEmpty || !olderStamps.isEmpty }
+
+    /// - Parameter record: the number of the shard's next record
+    mutating func stamp(of key: LeaderboardKey, record: UInt64) -> UInt64 {
+        if let stamp = stamps[key] { return stamp }
+        last = max(last &+ 1, record &<< 24)
+        let stamp = olderStamps.removeValue(forKey: key) ?? last
+        if stamps.count >= Self.halfCountMax { (olderStamps, stamps) = (stamps, [:]) }
+        stamps[key] = stamp
+        return stamp
+    }
+
+    mutating func noteChange(of key: LeaderboardKey) { (stamps[key], olderStamps[key]) = (nil, nil) }
+}

@@ -1,0 +1,130 @@
+import Leaderboards
+import ShardModel
+
+/// The types of Redis beside sorted sets. Stored, so never reuse a number.
+package enum ValueKind: UInt8, Sendable {
+    case string = 1
+    case hash = 2
+    case set = 3
+}
+
+/// A field of a hash with its value, or a member of a set with an empty one.
+package struct ValueField: Hashable, Sendable {
+    package var name: [UInt8]
+    package var value: [UInt8]
+
+    package init(_ name: [UInt8], _ value: [UInt8] = []) {
+        self.name = name
+        self.value = value
+    }
+}
+
+/// The keys of the notes in which a shelf has its values. Numbers are big-endian, so that they sort.
+///
+///   k  7 bytes the key's place in a scan, the key's id      its `ValueHead`
+///   h  the same for a hidden key
+///   e  varint a large value, u32 the field's place, its name   the field's value
+///   x  u64 a deadline, the key's id                            nothing; not on a shelf of one value
+///   n                                                          varint visible keys, varint the next large value; 0 if absent
+enum ValueNote {
+    static let heads = [UInt8(ascii: "k")]
+    static let hiddenHeads = [UInt8(ascii: "h")]
+    static let deadlines = [UInt8(ascii: "x")]
+    static let totals = [UInt8(ascii: "n")]
+
+    static func head(of id: String) -> [UInt8] {
+        var key = heads(from: LeaderboardKey(project: "", id: id).scanPlace, id: id)
+        if LeaderboardKey.isHidden(id) { key[0] = hiddenHeads[0] }
+        return key
+    }
+
+    static func heads(from place: UInt64, id: String = "") -> [UInt8] {
+        var key: [UInt8] = []
+        key.reserveCapacity(8 + id.utf8.count)
+        let lead = UInt64(heads[0]) << 56 | min(place, 1 << 56 - 1)
+        withUnsafeBytes(of: lead.bigEndian) { key += $0 }
+        key += id.utf8
+        return key
+    }
+
+    static func id(ofHead key: some Collection<UInt8>) -> String { String(decoding: key.dropFirst(8), as: UTF8.self) }
+
+    static func fields(of number: UInt64) -> [UInt8] {
+        var writer = ByteWriter(capacity: 16)
+        writer.write(UInt8(ascii: "e"))
+        writer.writeVarint(number)
+        return writer.bytes
+    }
+
+    static func fields(of number: UInt64, from place: UInt32) -> [UInt8] {
+        fields(of: number) + bytes(of: UInt64(place), count: 4)
+    }
+
+    /// Fields lie in the order of a hash, so that a number can be the cursor of a scan.
+    static func field(_ name: [UInt8], of number: UInt64) -> [UInt8] {
+        let place = UInt32(truncatingIfNeeded: ContentHasher(seed: checksum(of: name)).finalize().low)
+        return fields(of: number, from: place) + name
+    }
+
+    static func deadline(_ time: Timestamp, of id: String) -> [UInt8] {
+        deadlines + bytes(of: UInt64(clamping: time.milliseconds), count: 8) + id.utf8
+    }
+
+    static func deadline(in key: some Collection<UInt8>) -> (time: Timestamp, id: String) {
+        (
+            Timestamp(milliseconds: Int64(clamping: number(in: key.dropFirst().prefix(8)))),
+            String(decoding: key.dropFirst(9), as: UTF8.self)
+        )
+    }
+
+    static func number(in bytes: some Sequence<UInt8>) -> UInt64 { bytes.reduce(0) { $0 << 8 | UInt64($1) } }
+
+    private static func bytes(of number: UInt64, count: Int) -> [UInt8] {
+        (1...count).map { UInt8(truncatingIfNeeded: number >> UInt64(8 * (count - $0))) }
+    }
+}
+
+/// A shelf's note for a key:
+///
+///   u8      the kind; plus 64 if it is large, and 128 if it has a deadline
+///   i64     the deadline
+///   large:  varint its number, varint fields. Each field is a note of its own
+///   else    up to the end: the string; or a run for the name and one for the value of each field, in the order of their coming
+struct ValueHead {
+    var kind: ValueKind
+    var deadline: Timestamp?
+    var large: (number: UInt64, count: Int)?
+    var packed: [UInt8] = []
+
+    /// Beyond these a hash or a set becomes large, and stays so. They decide what is stored, so they never change.
+    static let packedCountMax = 128
+    static let packedByteCountMax = 8192
+
+    init(_ kind: ValueKind) { self.kind = kind }
+
+    init?(_ bytes: UnsafeRawBufferPointer) {
+        var reader = ByteReader(bytes)
+        do throws(ByteReader.Problem) {
+            let flags: UInt8 = try reader.read()
+            guard let kind = ValueKind(rawValue: flags & 63) else { return nil }
+            self.kind = kind
+            if flags & 128 != 0 { deadline = try reader.readTime() }
+            if flags & 64 != 0 { large = (try reader.readVarint(), try reader.readCount()) }
+            packed = Array(bytes[reader.offset...])
+        } catch {
+            return nil
+        }
+    }
+
+    var encoded: [UInt8] {
+        var writer = ByteWriter(capacity: packed.count + 32)
+        writer.write(kind.rawValue | (large == nil ? 0 : 64) | (deadline == nil ? 0 : 128))
+        if let deadline { writer.write(deadline.milliseconds) }
+        if let large {
+            writer.writeVarint(large.number)
+            writer.writeCount(large.count)
+        }
+        writer.write(bytes: packed)
+        return writer.bytes
+    }
+}

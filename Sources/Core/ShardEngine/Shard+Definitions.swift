@@ -1,0 +1,202 @@
+package import Leaderboards
+import RankTrees
+package import ShardModel
+
+extension Shard {
+    /// Creates a leaderboard. `seed` is a random number, which becomes part of the record.
+    package func create(
+        _ key: LeaderboardKey, _ definition: LeaderboardDefinition, seed: UInt64, into record: inout RecordBuilder
+    ) throws(Refusal) -> LeaderboardDescription {
+        deleteIfExpired(key, into: &record)
+        if numbers[key] != nil || value(key, at: record.time) != nil { throw .leaderboardExists }
+        let problems = definition.problems()
+        if !problems.isEmpty { throw .invalidDefinition(problems) }
+        try requireRoomForLeaderboard()
+        if !definition.runDimensions.isEmpty, !mayUseNewOperations {
+            let message = "Dimensions of runs are available after all nodes have been upgraded."
+            throw .invalidDefinition([DefinitionProblem(field: "dimensions", code: "upgrade", message: message)])
+        }
+        try checkUpgrade(definition)
+        try requireBudget(forLeaderboard: key)
+        try requireNoExcess(in: key.project)
+        var definition = definition
+        definition.version = 1
+        definition.expiry.idleSince = 0
+        definition.clockOffsetMilliseconds = 0
+        let operation = DefineOperation(leaderboard: nextNumber, key: key, seed: seed, definition: definition)
+        begin(.define, in: &record)
+        operation.write(to: &record.writer)
+        apply(operation)
+        return try resident(key, at: record.time).description
+    }
+
+    /// Replaces a definition if its version is still the one that the caller has seen. Anything that affects the order
+    /// of entries can't change, because that would require all runs ever submitted, not just the current scores.
+    package func update(
+        _ key: LeaderboardKey, _ definition: LeaderboardDefinition, replacing version: UInt32,
+        into record: inout RecordBuilder
+    ) throws(Refusal) -> LeaderboardDescription {
+        let leaderboard = try resident(key, at: record.time)
+        let current = leaderboard.definition
+        if current.version != version { throw .versionConflict(current: current.version) }
+        leaderboard.tail = nil
+        // A plain set doesn't store enough about its entries.
+        if current.isPlainSet { throw .immutable(field: "definition of a plain sorted set") }
+        let problems = definition.problems()
+        if !problems.isEmpty { throw .invalidDefinition(problems) }
+        try checkUnchanged(current, definition)
+        try checkReturning(definition, leaderboard)
+        try checkUpgrade(definition)
+        var definition = definition
+        definition.version = current.version + 1
+        definition.clockOffsetMilliseconds = current.clockOffsetMilliseconds
+        // Idle time counts from now: it isn't known for existing members.
+        definition.expiry.idleSince =
+            current.expiry.idleDays == nil && definition.expiry.idleDays != nil
+            ? current.time(at: record.time).day : current.expiry.idleSince
+        let operation = RedefineOperation(leaderboard: leaderboard.number, definition: definition)
+        begin(.redefine, in: &record)
+        operation.write(to: &record.writer)
+        apply(operation)
+        return leaderboard.description
+    }
+
+    /// Numbers are never used twice. The last ones are left for what has begun already.
+    package func requireUnusedNumber() throws(Refusal) {
+        let limit = UInt32.max - (1 << 20)
+        if nextNumber >= limit { throw .limitReached(what: "keys that a shard ever had", limit: Int(limit)) }
+    }
+
+    package func requireRoomForLeaderboard() throws(Refusal) {
+        try requireUnusedNumber()
+        if leaderboards.count < settings.leaderboardCountMax { return }
+        throw .limitReached(what: "leaderboards of a shard", limit: settings.leaderboardCountMax)
+    }
+
+    /// Deletes a leaderboard with all its boards. If `version` is given, only if the definition still has it.
+    package func delete(
+        _ key: LeaderboardKey, ifVersion version: UInt32? = nil, into record: inout RecordBuilder
+    ) throws(Refusal) {
+        guard let number = numbers[key], !isExpired(key, at: record.time) else { throw .unknownLeaderboard }
+        if case .resident(let shelf)? = leaderboards[number], shelf.isShelf { throw .unknownLeaderboard }
+        if let version {
+            let current = residentLeaderboard(number).definition.version
+            if current != version { throw .versionConflict(current: current) }
+        }
+        // Other leaderboards may have yet to learn what this one has decided.
+        if case .resident(let leaderboard)? = leaderboards[number], leaderboard.promises.contains(where: \.isDecided) {
+            throw .objection(.busy)
+        }
+        deleteParts(of: number, into: &record)
+        begin(.deleteLeaderboard, in: &record)
+        record.writer.writeVarint(UInt64(number))
+        applyDeletion(of: number)
+    }
+
+    func apply(_ operation: DefineOperation) {
+        nextNumber = max(nextNumber, operation.leaderboard + 1)
+        let account = usage.account(of: operation.key.project)
+        // All keys share one copy of the project's name.
+        let key = LeaderboardKey(project: account.project, id: operation.key.id)
+        let leaderboard = Leaderboard(
+            number: operation.leaderboard, key: key, seed: operation.seed, definition: operation.definition,
+            createdAt: time, updatedAt: time, limits: limits)
+        if !operation.key.isPart {
+            account.counters.leaderboardsCreated &+= 1
+            account.holdings.leaderboards += 1
+        }
+        leaderboard.join(account)
+        leaderboards[operation.leaderboard] = .resident(leaderboard)
+        numbers[key] = operation.leaderboard
+        (lastTarget, lastAsked) = (nil, nil)
+        changed(leaderboard)
+    }
+
+    func apply(_ operation: RedefineOperation) {
+        let leaderboard = residentLeaderboard(operation.leaderboard)
+        // Outcomes belong to the whole leaderboard. Searching them for each of up to 1000 parts would take long.
+        if !leaderboard.key.isPart {
+            requests.rewrite(
+                of: leaderboard.number, types: leaderboard.definition.columns.map(\.type),
+                windows: leaderboard.definition.windows, to: operation.definition.windows)
+        }
+        leaderboard.redefine(operation.definition, at: time)
+        changed(leaderboard)
+        // Something may be due earlier now.
+        leaderboard.enlist()
+    }
+
+    /// - Parameter isCounted: false if the leaderboard goes on in another shard
+    func applyDeletion(of number: UInt32, isCounted: Bool = true) {
+        guard let residency = leaderboards.removeValue(forKey: number) else { return }
+        numbers[residency.key] = nil
+        deletions.add(residency.key, number: number)
+        deadlines[number] = nil
+        let size: LeaderboardSize
+        switch residency {
+        case .resident(let leaderboard):
+            pendingRetirements += leaderboard.stored?.all ?? []
+            size = leaderboard.countedSize
+            usage.roster.leave(leaderboard)
+        case .stored(let stored):
+            storedCount -= 1
+            size = stored.size
+        }
+        let account = usage.account(of: residency.key.project)
+        if !residency.key.isPart {
+            if isCounted { account.counters.leaderboardsDeleted &+= 1 }
+            account.holdings.leaderboards -= 1
+        }
+        account.count(LeaderboardSize(), insteadOf: size)
+        (lastTarget, lastAsked) = (nil, nil)
+        isDirty = true
+    }
+
+    /// Older nodes would take such a definition for damage.
+    private func checkUpgrade(_ definition: LeaderboardDefinition) throws(Refusal) {
+        if mayUseNewOperations { return }
+        func refusal(_ field: String, _ what: String) -> Refusal {
+            let message = "\(what) after all nodes have been upgraded."
+            return .invalidDefinition([DefinitionProblem(field: field, code: "upgrade", message: message)])
+        }
+        if !definition.contest.isEmpty { throw refusal("", "Tournaments, rewards, groups and builds are available") }
+        if !definition.expiry.isEmpty { throw refusal("expire", "Entries and seasons can expire") }
+        guard definition.windows.allSatisfy({ $0.snapshotsKept == nil }) else {
+            throw refusal("windows", "Snapshots are available")
+        }
+    }
+
+    /// A window that was removed and comes back must have the same seasons as before, because they are still stored
+    /// under its name.
+    private func checkReturning(
+        _ new: LeaderboardDefinition, _ leaderboard: Leaderboard
+    ) throws(Refusal) {
+        for window in new.windows where !leaderboard.definition.windows.contains(where: { $0.name == window.name }) {
+            for slot in leaderboard.seasons where slot.window == window.name {
+                if !window.has(slot.season) { throw .immutable(field: "windows.\(window.name)") }
+            }
+        }
+    }
+
+    func checkUnchanged(
+        _ current: LeaderboardDefinition, _ new: LeaderboardDefinition
+    ) throws(Refusal) {
+        func shape(_ column: Column) -> Column {
+            Column(name: column.name, type: column.type, order: column.order, operator: column.operator)
+        }
+        if current.columns.map(shape) != new.columns.map(shape) { throw .immutable(field: "columns") }
+        if current.cohortWindow != new.cohortWindow { throw .immutable(field: "tournament.cohort_size") }
+        if current.tie != new.tie { throw .immutable(field: "tie") }
+        if current.dimensions != new.dimensions || current.runDimensions != new.runDimensions {
+            throw .immutable(field: "dimensions")
+        }
+        for window in new.windows {
+            if let old = current.windows.first(where: { $0.name == window.name }),
+                old.schedule != window.schedule || old.timeZone != window.timeZone
+                    || (old.snapshotsKept == nil) != (window.snapshotsKept == nil)
+            {
+                throw .immutable(field: "windows.\(window.name)")
+            }
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package import Leaderboards
+package import ShardModel
+
+// Listing of keys. The cost depends only on the number of listed keys.
+extension Shard {
+    /// All keys of a project, sorted by id. Precondition, here and below: `missingShelf` returns nothing.
+    package func keys(of project: String, at now: Timestamp) -> [LeaderboardKey] {
+        let shelved = shelvedKeys(of: project, from: 0, countMax: .max, at: max(now, time))
+        let others = keys(of: project, from: .behind(id: nil), countMax: .max, at: now)
+        return shelved.isEmpty ? others : (others + shelved).sorted()
+    }
+
+    /// The next page of a project's keys: up to `countMax`, and any others at the position of the last one. Fewer only
+    /// at the end. O(log n) to start, O(1) per key. Only a scan finds the values on a shelf: HTTP has no use for them.
+    package func keys(
+        of project: String, from place: KeyPlace, countMax: Int, at now: Timestamp
+    ) -> [LeaderboardKey] {
+        let now = max(now, time)
+        var keys: [LeaderboardKey] = []
+        numbers.forEach(of: project, from: place) { key, number in
+            if keys.count >= countMax {
+                guard let last = keys.last, place.areOnePlace(last, key) else { return false }
+            }
+            if !deadlines.isOver(number, at: now) { keys.append(key) }
+            return true
+        }
+        guard case .hash(let first) = place else { return keys }
+        let shelved = shelvedKeys(of: project, from: first, countMax: countMax, at: now)
+        return shelved.isEmpty ? keys : place.page(of: keys + shelved, countMax: countMax)
+    }
+
+    /// Number of keys in a project. O(log n), plus O(1) for each set that has expired but isn't
+    /// deleted yet.
+    package func keyCount(of project: String, at now: Timestamp) -> Int {
+        let expired = deadlines.due(at: max(now, time)).count { leaderboards[$0]?.key.project == project }
+        return numbers.count(of: project) - expired + shelvedCount(of: project, at: max(now, time))
+    }
+}
+
+extension LeaderboardLoader {
+    /// The description of a stored leaderboard. Reads only its manifest.
+    package func description(of stored: StoredLeaderboard) throws(LoadError) -> LeaderboardDescription {
+        let manifest = try manifest(of: stored)
+        return LeaderboardDescription(
+            key: manifest.key, definition: manifest.definition, createdAt: manifest.createdAt,
+            updatedAt: manifest.updatedAt, entryCount: manifest.allTime.entryCount - manifest.hiddenEntryCount)
+    }
+}

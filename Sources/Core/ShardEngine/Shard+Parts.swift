@@ -1,0 +1,206 @@
+internal import Leaderboards
+internal import RankTrees
+import ShardModel
+
+// Dimensions that describe the run. Each value has a leaderboard of its own, a *part* of the whole (`LeaderboardPart`).
+
+extension Shard {
+    /// Enters a run into its parts, after the whole leaderboard has accepted it.
+    ///
+    /// Precondition: `requireParts` didn't throw.
+    func submitToParts(
+        _ operation: SubmissionOperation, of whole: Leaderboard, into record: inout RecordBuilder
+    ) throws(Refusal) {
+        for part in whole.parts(of: operation.attributes) {
+            let leaderboard = try resident(part, of: whole, into: &record)
+            takeDueSnapshots(of: leaderboard, into: &record)
+            matchSeasons(of: leaderboard, to: whole, at: operation.at, into: &record)
+            var copy = operation
+            copy.leaderboard = leaderboard.number
+            copy.version = leaderboard.definition.version
+            copy.attributes = UnsafeRawBufferPointer(start: nil, count: 0)
+            copy.requestKey = UnsafeRawBufferPointer(start: nil, count: 0)
+            _ = try enter(copy, into: leaderboard, &record)
+            if let member = whole.members.table.find(operation.user), whole.members.isHiddenHere(member) {
+                hide(true, operation.user, on: leaderboard, into: &record)
+            }
+        }
+    }
+
+    /// Refuses a run that would make too many parts, or that a part can't take.
+    func requireParts(for operation: SubmissionOperation, of whole: Leaderboard) throws(Refusal) {
+        for part in whole.parts(of: operation.attributes) {
+            if let number = number(of: part, in: whole) {
+                do { try residentLeaderboard(number).check(operation) } catch { throw .score(error) }
+                continue
+            }
+            // A Redis client has created a plain set with the part's key.
+            if numbers[part.key] != nil { throw .leaderboardExists }
+            let dimension = whole.definition.dimensions.firstIndex(of: part.dimension)!
+            if whole.members.valueCount(dimension: dimension) >= LeaderboardPart.countMax {
+                throw .limitReached(what: "values of dimension \(part.dimension)", limit: LeaderboardPart.countMax)
+            }
+            if leaderboards.count >= settings.leaderboardCountMax {
+                throw .limitReached(what: "leaderboards of a shard", limit: settings.leaderboardCountMax)
+            }
+        }
+    }
+
+    /// Seals the seasons at `instant` that are due, before a run is entered.
+    ///
+    /// Otherwise the whole might still count the run, and a part not: if the whole was on disk when the season ended,
+    /// the part may have been sealed first.
+    func closeDueSeasons(of whole: Leaderboard, at instant: Timestamp, into record: inout RecordBuilder) {
+        guard let next = whole.nextClosing, next <= whole.time(at: record.time) else { return }
+        for window in whole.definition.windows {
+            guard let index = whole.index(ofSeasonAt: instant, window: window.name) else { continue }
+            let slot = whole.seasons[index]
+            if !slot.isClosed, slot.closesAt <= whole.time(at: record.time) { close(slot, of: whole, into: &record) }
+        }
+    }
+
+    /// The leaderboard of a part. Creates it if necessary, and updates its windows to those of the whole.
+    private func resident(
+        _ part: LeaderboardPart, of whole: Leaderboard, into record: inout RecordBuilder
+    ) throws(Refusal) -> Leaderboard {
+        guard let number = numbers[part.key] else {
+            let operation = DefineOperation(
+                leaderboard: nextNumber, key: part.key, seed: whole.seed &+ UInt64(nextNumber) &* 0x9E37_79B9_7F4A_7C15,
+                definition: whole.definition.definitionOfPart(version: 1))
+            begin(.define, in: &record)
+            operation.write(to: &record.writer)
+            apply(operation)
+            return residentLeaderboard(operation.leaderboard)
+        }
+        let leaderboard = residentLeaderboard(number)
+        let current = leaderboard.definition
+        let wanted = whole.definition.definitionOfPart(version: current.version)
+        if current == wanted { return leaderboard }
+        // An operation can't change a window. If one was replaced by another with the same name, the old one is removed
+        // first.
+        if (try? checkUnchanged(current, wanted)) == nil {
+            var withoutWindows = wanted
+            withoutWindows.windows = []
+            redefine(leaderboard, withoutWindows, into: &record)
+        }
+        redefine(leaderboard, wanted, into: &record)
+        return leaderboard
+    }
+
+    func redefine(
+        _ leaderboard: Leaderboard, _ definition: LeaderboardDefinition, into record: inout RecordBuilder
+    ) {
+        var definition = definition
+        definition.version = leaderboard.definition.version + 1
+        let operation = RedefineOperation(leaderboard: leaderboard.number, definition: definition)
+        begin(.redefine, in: &record)
+        operation.write(to: &record.writer)
+        apply(operation)
+    }
+
+    /// Opens or closes the part's seasons at `instant`, so that they match those of the whole.
+    private func matchSeasons(
+        of part: Leaderboard, to whole: Leaderboard, at instant: Timestamp, into record: inout RecordBuilder
+    ) {
+        if !part.isOrderedByTime { orderByTime(part, into: &record) }
+        for window in whole.definition.windows {
+            guard let index = whole.index(ofSeasonAt: instant, window: window.name) else { continue }
+            let slot = whole.seasons[index]
+            let own = part.index(ofSeasonAt: instant, window: window.name).map { part.seasons[$0] }
+            if slot.isClosed {
+                // The part was on disk when the whole was sealed.
+                if let own, !own.isClosed { close(own, of: part, into: &record) }
+            } else if own == nil {
+                let operation = OpenSeasonOperation(
+                    leaderboard: part.number, window: window.name, season: slot.season.id, start: slot.season.start,
+                    end: slot.season.end ?? .never, closesAt: slot.closesAt)
+                begin(.openSeason, in: &record)
+                operation.write(to: &record.writer)
+                apply(operation)
+            }
+        }
+    }
+
+    // MARK: All parts of a leaderboard
+
+    /// Deletes the parts of a leaderboard that is about to be deleted.
+    func deleteParts(of number: UInt32, into record: inout RecordBuilder) {
+        guard case .resident(let whole)? = leaderboards[number] else { return }
+        for part in partNumbers(of: whole) {
+            begin(.deleteLeaderboard, in: &record)
+            record.writer.writeVarint(UInt64(part))
+            applyDeletion(of: part)
+        }
+    }
+
+    /// The leaderboards of all parts and of the draft, by number. Precondition: the whole is in memory.
+    func partNumbers(of whole: Leaderboard) -> [UInt32] {
+        if whole.isPlainSet || whole.isPart { return [] }
+        return (whole.allParts.map(\.key) + [whole.key.draft]).compactMap { numbers[$0] }
+    }
+
+    /// The parts of a leaderboard that are only on disk.
+    func missingParts(of whole: Leaderboard) -> [MissingPiece] {
+        partNumbers(of: whole).compactMap { number in
+            if case .stored(let stored)? = leaderboards[number] { return .leaderboard(stored) }
+            return nil
+        }
+    }
+
+    /// The parts that a run belongs to and that are only on disk.
+    func missingParts(of whole: Leaderboard, for attributes: UnsafeRawBufferPointer) -> [MissingPiece] {
+        whole.parts(of: attributes).compactMap { part in
+            if let number = number(of: part, in: whole), case .stored(let stored)? = leaderboards[number] {
+                return .leaderboard(stored)
+            }
+            return nil
+        }
+    }
+
+    /// The part that a query is about. Nil for the whole, and for a value that no run has had.
+    func partNumber(of selector: BoardSelector, in whole: Leaderboard) -> UInt32? {
+        guard let dimension = selector.dimension, whole.definition.runDimensions.contains(dimension) else { return nil }
+        let part = LeaderboardPart(whole: whole.key, dimension: dimension, value: selector.value ?? "")
+        return number(of: part, in: whole)
+    }
+
+    /// The number of a part. Nil if no run has had its value, even if a plain set has its key.
+    func number(of part: LeaderboardPart, in whole: Leaderboard) -> UInt32? {
+        guard let dimension = whole.definition.dimensions.firstIndex(of: part.dimension),
+            whole.members.number(of: Array(part.value.utf8), dimension: dimension) != nil
+        else { return nil }
+        return numbers[part.key]
+    }
+}
+
+extension Leaderboard {
+    /// The parts that a run belongs to, by its attributes.
+    func parts(of attributes: UnsafeRawBufferPointer) -> [LeaderboardPart] {
+        if definition.runDimensions.isEmpty || attributes.isEmpty { return [] }
+        var parts: [LeaderboardPart] = []
+        _ = forEachAttribute(in: attributes) { name, value in
+            let dimension = String(decoding: name, as: UTF8.self)
+            guard definition.runDimensions.contains(dimension), !value.isEmpty else { return }
+            parts.append(
+                LeaderboardPart(whole: key, dimension: dimension, value: String(decoding: value, as: UTF8.self)))
+        }
+        return parts
+    }
+
+    fileprivate var allParts: [LeaderboardPart] {
+        definition.dimensions.enumerated().flatMap { index, dimension in
+            guard definition.runDimensions.contains(dimension) else { return [LeaderboardPart]() }
+            return members.valueNames(dimension: index).map {
+                LeaderboardPart(whole: key, dimension: dimension, value: String(decoding: $0, as: UTF8.self))
+            }
+        }
+    }
+
+    /// Remembers which values runs have had, even those that changed nothing: all parts are found by them.
+    func noteRunValues(_ attributes: UnsafeRawBufferPointer) {
+        for part in parts(of: attributes) {
+            let dimension = definition.dimensions.firstIndex(of: part.dimension)!
+            _ = members.intern(Array(part.value.utf8), dimension: dimension)
+        }
+    }
+}

@@ -1,0 +1,44 @@
+package import Leaderboards
+import RankTrees
+package import ShardModel
+
+// A player reads a leaderboard as if they weren't hidden, and as if other hidden members didn't exist.
+extension Shard {
+    /// Runs a query from a player's point of view.
+    ///
+    /// A hidden player is shown until it returns, so every kind of query counts them. Hiding moves no entry
+    /// (docs/decisions/0033) and a query is one step, so nobody else can notice.
+    package func read<Answer>(
+        _ key: LeaderboardKey, _ selector: BoardSelector, as player: [UInt8], now: Timestamp,
+        _ query: () throws(Refusal) -> Answer
+    ) throws(Refusal) -> Answer {
+        let whole = try resident(key, at: max(now, time))
+        var shown: [(board: Board, member: UInt32)] = []
+        for leaderboard in [whole] + (partNumber(of: selector, in: whole).map { [residentLeaderboard($0)] } ?? []) {
+            guard let member = leaderboard.hiddenMember(named: player) else { continue }
+            for board in [leaderboard.allTime] + leaderboard.seasons.compactMap(\.board) {
+                shown.append((board, member))
+            }
+        }
+        for (board, member) in shown { board.setHidden(false, member) }
+        isReadByPlayer = true
+        defer {
+            isReadByPlayer = false
+            for (board, member) in shown { board.setHidden(true, member) }
+        }
+        return try query()
+    }
+
+    /// Those of the users whom the leaderboard or its project hides there.
+    package func hidden(among users: [[UInt8]], in key: LeaderboardKey, now: Timestamp) throws(Refusal) -> [[UInt8]] {
+        let leaderboard = try resident(key, at: max(now, time))
+        return users.filter { leaderboard.hiddenMember(named: $0) != nil }
+    }
+}
+
+extension Leaderboard {
+    fileprivate func hiddenMember(named user: [UInt8]) -> UInt32? {
+        guard members.hasMarks, let member = user.withUnsafeBytes({ members.table.find($0) }) else { return nil }
+        return members.isHidden(member) ? member : nil
+    }
+}

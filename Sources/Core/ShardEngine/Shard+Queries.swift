@@ -1,0 +1,229 @@
+package import Leaderboards
+import RankTrees
+package import ShardModel
+
+// Queries change nothing except the time of last use. Precondition: the pieces returned by `missing(for:_:now:)` are
+// loaded.
+extension Shard {
+    package func describe(_ key: LeaderboardKey, now: Timestamp) throws(Refusal) -> LeaderboardDescription {
+        try resident(key, at: max(now, time)).description
+    }
+
+    /// A section of a ranking, in order.
+    ///
+    /// - Parameter viewer: a user who sees themselves even if others don't
+    package func page(
+        _ key: LeaderboardKey, _ selector: BoardSelector, _ request: PageRequest, seenBy viewer: [UInt8]? = nil,
+        metadata: Bool, now: Timestamp
+    ) throws(Refusal) -> Page {
+        let leaderboard = try resident(key, at: max(now, time))
+        leaderboard.lastUse = max(now, time)
+        var view = try view(of: leaderboard, selector, now: now)
+        let range: Range<Int>
+        switch request {
+        case .from(let offset, let limit):
+            if let viewer, !isReadByPlayer { view.show(viewer) }
+            let start = min(max(offset, 0), view.total)
+            range = start..<min(start + limit, view.total)
+        case .around(let user, let radius):
+            guard let slot = view.slot(of: user), let index = view.index(of: slot),
+                !(isReadByPlayer && view.isHidden(slot))
+            else {
+                throw .unknownUser
+            }
+            view.show(user)
+            range = max(0, index - radius)..<min(view.total, index + radius + 1)
+        }
+        var page = Page(
+            entries: [], offset: range.lowerBound, total: view.total, season: view.season?.id,
+            nextReset: view.season?.end, columns: leaderboard.definition.columns.map(\.name))
+        page.isOverByTestClock = isOverByTestClock(view.season, of: key, now: now)
+        page.entries = view.entries(range, metadata: metadata)
+        return page
+    }
+
+    /// The entries of some users; nil for users without one, and for hidden ones.
+    package func entries(
+        _ key: LeaderboardKey, _ selector: BoardSelector, users: [[UInt8]], metadata: Bool, now: Timestamp
+    ) throws(Refusal) -> (entries: [Entry?], total: Int, season: Season?) {
+        let leaderboard = try resident(key, at: max(now, time))
+        leaderboard.lastUse = max(now, time)
+        let view = try view(of: leaderboard, selector, now: now)
+        let entries = users.map { user -> Entry? in
+            guard let slot = view.slot(of: user), let board = view.board, !view.isHidden(slot) else { return nil }
+            return BoardView.entry(
+                slot, rank: view.ranking(in: board).rank(of: slot, in: board), metadata, in: board)
+        }
+        return (entries, view.total, view.season)
+    }
+
+    func view(
+        of whole: Leaderboard, _ selector: BoardSelector, now: Timestamp
+    ) throws(Refusal) -> BoardView {
+        if selector == BoardSelector() {
+            return BoardView(board: whole.allTime, season: nil, sharesRanks: whole.form.definition.sharesRanks)
+        }
+        let now = whole.time(at: now)
+        var view = try view(of: whole, in: whole, selector, now: now)
+        guard let dimension = selector.dimension else { return view }
+        guard let index = whole.definition.dimensions.firstIndex(of: dimension) else { throw .unknownDimension }
+        if whole.definition.isCohort(dimension), selector.window != whole.definition.cohortWindow {
+            throw .unknownWindow
+        }
+        if whole.definition.runDimensions.contains(dimension) {
+            let part = partNumber(of: selector, in: whole).map(residentLeaderboard)
+            return try self.view(of: whole, in: part, whole.naming(selector, now: now), now: now)
+        }
+        view.dimension = index
+        view.tree = whole.members.number(of: Array((selector.value ?? "").utf8), dimension: index) ?? .max
+        return view
+    }
+
+    /// The selected board of `owner`, which is the whole or one of its parts. The whole decides about windows.
+    private func view(
+        of whole: Leaderboard, in owner: Leaderboard?, _ selector: BoardSelector, now: Timestamp
+    ) throws(Refusal) -> BoardView {
+        let sharesRanks = whole.form.definition.sharesRanks
+        guard let window = selector.window else {
+            if selector.season != nil { throw .unknownSeason }
+            return BoardView(board: owner?.allTime, season: nil, sharesRanks: sharesRanks)
+        }
+        guard whole.definition.windows.contains(where: { $0.name == window }) else { throw .unknownWindow }
+        if whole.showsAllTime(window), try whole.isRunning(selector, now: now) {
+            return BoardView(
+                board: owner?.allTime, season: try whole.season(of: selector, now: now), sharesRanks: sharesRanks)
+        }
+        // A part without the window has no entries in it.
+        guard let owner, let index = try? owner.index(of: selector, now: now) else {
+            return BoardView(board: nil, season: try whole.season(of: selector, now: now), sharesRanks: sharesRanks)
+        }
+        let slot = owner.seasons[index]
+        return BoardView(board: slot.board, season: slot.season, sharesRanks: sharesRanks)
+    }
+}
+
+/// The ranking for a query: a whole board, or one dimension value of it. Empty if there is no board yet.
+struct BoardView {
+    let board: Board?
+    let season: Season?
+    let sharesRanks: Bool
+    var dimension: Int?
+    /// The number of the dimension's value. A value that no member has leads to an empty tree.
+    var tree: UInt32 = 0
+
+    /// A hidden member who asks, and sees their own entry at this index.
+    var guest: Guest?
+
+    struct Guest {
+        let slot: UInt32
+        let index: Int
+    }
+
+    func ranking(in board: Board) -> Ranking { dimension.map { board.slices[$0] } ?? board.ranking }
+
+    var total: Int {
+        guard let board, tree != .max else { return 0 }
+        return ranking(in: board).count(in: tree) + (guest == nil ? 0 : 1)
+    }
+
+    /// Lets a hidden member see themselves among the others.
+    mutating func show(_ user: [UInt8]) {
+        guard let board, board.members.hasMarks, let slot = slot(of: user), isHidden(slot), let index = index(of: slot)
+        else { return }
+        guest = Guest(slot: slot, index: index)
+    }
+
+    func isHidden(_ slot: UInt32) -> Bool { board.map { ranking(in: $0).isHidden(slot) } ?? false }
+
+    func slot(of user: [UInt8]) -> UInt32? {
+        guard let board, let member = user.withUnsafeBytes({ board.members.table.find($0) }),
+            let slot = board.slot(of: member)
+        else { return nil }
+        guard dimension != nil else { return slot }
+        return ranking(in: board).forest.tree(of: slot) == tree ? slot : nil
+    }
+
+    /// Number of visible entries before a slot's.
+    func index(of slot: UInt32) -> Int? { board.flatMap { ranking(in: $0).index(of: slot) } }
+
+    static func entry(_ slot: UInt32, rank: Rank, _ metadata: Bool, in board: Board) -> Entry {
+        Entry(
+            rank: rank, user: board.members.name(of: board.member(of: slot)), score: board.score(of: slot),
+            updatedAt: board.updateTime(of: slot), metadata: metadata ? board.metadata(of: slot) : nil)
+    }
+
+    func entries(_ range: Range<Int>, metadata: Bool) -> [Entry] {
+        guard let board, !range.isEmpty else { return [] }
+        var rows = EntryRows(ranking: ranking(in: board), board: board, sharesRanks: sharesRanks, metadata: metadata)
+        rows.entries.reserveCapacity(range.count)
+        guard let guest else {
+            rows.add(range, in: tree)
+            return rows.entries
+        }
+        rows.add(range.clamped(to: 0..<guest.index), in: tree)
+        if range.contains(guest.index) { rows.add(guest.slot, rank: rows.ranking.rank(of: guest.slot, in: board)) }
+        rows.guest = guest.slot
+        let rest = max(range.lowerBound - 1, guest.index)..<max(range.upperBound - 1, guest.index)
+        rows.add(rest, in: tree)
+        return rows.entries
+    }
+}
+
+extension Leaderboard {
+    /// The first entries of a season that ends, as others see them, without times and metadata.
+    func firstEntries(of board: Board) -> [Entry] {
+        let view = BoardView(board: board, season: nil, sharesRanks: form.definition.sharesRanks)
+        return view.entries(0..<min(view.total, FeedEvent.End.firstCountMax), metadata: false).map {
+            Entry(rank: $0.rank, user: $0.user, score: $0.score, updatedAt: nil, metadata: nil)
+        }
+    }
+}
+
+/// Makes the rows of a page.
+private struct EntryRows {
+    let ranking: Ranking
+    let board: Board
+    let sharesRanks: Bool
+    let metadata: Bool
+    /// A hidden member whose entry is in front of the next ones, and counts for their ranks.
+    var guest: UInt32?
+    var entries: [Entry] = []
+    private var lastSlot: UInt32?
+
+    init(ranking: Ranking, board: Board, sharesRanks: Bool, metadata: Bool) {
+        self.ranking = ranking
+        self.board = board
+        self.sharesRanks = sharesRanks
+        self.metadata = metadata
+    }
+
+    mutating func add(_ slot: UInt32, rank: Rank) {
+        entries.append(BoardView.entry(slot, rank: rank, metadata, in: board))
+        lastSlot = slot
+    }
+
+    /// Adds the visible entries with these indices.
+    mutating func add(_ range: Range<Int>, in tree: UInt32) {
+        guard !range.isEmpty else { return }
+        var index = range.lowerBound + (guest == nil ? 0 : 1)
+        ranking.forEach(in: tree, at: range) { entry in
+            add(entry.slot, rank: sharesRanks ? sharedRank(of: entry.slot) : Rank(index: index))
+            index += 1
+            return true
+        }
+    }
+
+    private func sharedRank(of slot: UInt32) -> Rank {
+        // An entry equal to the previous one has the same rank.
+        if let lastSlot, let last = entries.last, haveSameScore(lastSlot, slot) { return last.rank }
+        let rank = ranking.rank(of: slot, in: board)
+        guard let guest, !haveSameScore(guest, slot) else { return rank }
+        // The guest takes a rank of its own, unless a visible entry has that already.
+        let isExtra = board.rules.tie == .sharedWithGap || !ranking.hasVisibleEqual(of: guest, in: board)
+        return isExtra ? Rank(rank.number + 1) : rank
+    }
+
+    private func haveSameScore(_ first: UInt32, _ second: UInt32) -> Bool {
+        ranking.forest.key(of: first) == ranking.forest.key(of: second) && board.compareFurther(first, second) == 0
+    }
+}

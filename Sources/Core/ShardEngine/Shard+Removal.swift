@@ -1,0 +1,120 @@
+package import Leaderboards
+import RankTrees
+package import ShardModel
+
+extension Shard {
+    /// Removes a member from every board, including sealed seasons and parts.
+    package func removeEntry(
+        _ key: LeaderboardKey, user: [UInt8], into record: inout RecordBuilder
+    ) throws(Refusal) {
+        let leaderboard = try resident(key, at: record.time)
+        leaderboard.tail = nil
+        var wasThere = user.withUnsafeBytes { bytes in
+            mayUseNewOperations && !leaderboard.isPlainSet
+                ? withdraw(bytes, from: leaderboard, into: &record)
+                : removeFromOpenBoards(bytes, of: leaderboard, into: &record)
+        }
+        for number in partNumbers(of: leaderboard) {
+            do throws(Refusal) {
+                try removeEntry(residentLeaderboard(number).key, user: user, into: &record)
+                wasThere = true
+            } catch {
+                continue
+            }
+        }
+        if !wasThere { throw .unknownUser }
+        // A plain set is deleted with its last entry, as over the Redis protocol.
+        if leaderboard.isPlainSet, leaderboard.allTime.count == 0 {
+            delete(SortedSet(leaderboard: leaderboard), into: &record)
+        }
+    }
+
+    private func withdraw(
+        _ user: UnsafeRawBufferPointer, from leaderboard: Leaderboard, into record: inout RecordBuilder
+    ) -> Bool {
+        guard let member = leaderboard.members.table.find(user) else { return false }
+        // Finding the sealed seasons of a member would mean reading all of them. So anyone with a name counts as a
+        // member of one.
+        if !leaderboard.seasons.contains(where: \.isClosed), !leaderboard.isInOpenBoard(member) { return false }
+        let operation = WithdrawalOperation(
+            leaderboard: leaderboard.number, user: user, loss: leaderboard.loss(of: member))
+        begin(.withdraw, in: &record)
+        operation.write(to: &record.writer)
+        return apply(operation)
+    }
+
+    /// Withdraws a member even if only the name is left. False if there is none.
+    func erase(_ user: UnsafeRawBufferPointer, from leaderboard: Leaderboard, into record: inout RecordBuilder) -> Bool
+    {
+        guard let member = leaderboard.members.table.find(user) else { return false }
+        let operation = WithdrawalOperation(
+            leaderboard: leaderboard.number, user: user, loss: leaderboard.loss(of: member), .person)
+        begin(.withdraw, in: &record)
+        operation.write(to: &record.writer)
+        return apply(operation)
+    }
+
+    /// Removes entries of members who have sent no score for long, until the record is large enough. Returns how many.
+    func removeExpired(from leaderboard: Leaderboard, into record: inout RecordBuilder) -> Int {
+        if leaderboard.isShelf { return removeExpiredValues(from: leaderboard, into: &record) }
+        let expired = leaderboard.expiredMembers(at: leaderboard.time(at: record.time))
+        for (count, member) in expired.enumerated() {
+            if record.byteCount >= RecordBuilder.closingByteCountMax { return count }
+            leaderboard.members.name(of: member).withUnsafeBytes { user in
+                let operation = WithdrawalOperation(
+                    leaderboard: leaderboard.number, user: user, loss: leaderboard.loss(of: member), .expired)
+                begin(.withdraw, in: &record)
+                operation.write(to: &record.writer)
+                _ = apply(operation)
+            }
+        }
+        leaderboard.findNextExpiry()
+        return expired.count
+    }
+
+    /// Removes a member from the open boards of one leaderboard. False if they have no entry there.
+    func removeFromOpenBoards(
+        _ user: UnsafeRawBufferPointer, of leaderboard: Leaderboard, into record: inout RecordBuilder
+    ) -> Bool {
+        guard let member = leaderboard.members.table.find(user), leaderboard.isInOpenBoard(member) else { return false }
+        let operation = RemovalOperation(leaderboard: leaderboard.number, user: user)
+        begin(.removeEntry, in: &record)
+        operation.write(to: &record.writer)
+        return apply(operation)
+    }
+
+    /// Removes a member from the open boards only, for the Redis protocol and for records of older versions.
+    func apply(_ operation: RemovalOperation) -> Bool {
+        let leaderboard = residentLeaderboard(operation.leaderboard)
+        let wasThere = leaderboard.remove(operation.user, at: time)
+        if wasThere, leaderboard.isPlainSet { leaderboard.account?.counters.setEntriesChanged &+= 1 }
+        changed(leaderboard)
+        return wasThere
+    }
+
+    /// False if the outcome differs from the recorded one.
+    func apply(_ operation: WithdrawalOperation) -> Bool {
+        let leaderboard = residentLeaderboard(operation.leaderboard)
+        guard let member = leaderboard.members.table.find(operation.user),
+            leaderboard.loss(of: member) == operation.loss
+        else { return false }
+        let wasThere =
+            operation.reach == .expired
+            ? leaderboard.remove(operation.user, at: time)
+            : leaderboard.withdraw(operation.user, at: time, forgetting: operation.reach == .person)
+        changed(leaderboard)
+        return wasThere
+    }
+}
+
+extension Leaderboard {
+    fileprivate func isInOpenBoard(_ member: UInt32) -> Bool {
+        allTime.slot(of: member) != nil || seasons.contains { !$0.isClosed && $0.board?.slot(of: member) != nil }
+    }
+
+    fileprivate func loss(of member: UInt32) -> WithdrawalOperation.Loss? {
+        allTime.slot(of: member).map {
+            WithdrawalOperation.Loss(score: allTime.score(of: $0), rank: allTime.rank(of: $0))
+        }
+    }
+}

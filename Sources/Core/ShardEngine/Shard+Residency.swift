@@ -1,0 +1,119 @@
+package import Leaderboards
+package import ShardModel
+
+/// Something that must be loaded from disk for a command or query.
+package enum MissingPiece: Hashable, Sendable {
+    /// A leaderboard: its definition, members, all-time board and open seasons.
+    case leaderboard(StoredLeaderboard)
+    /// The board of a sealed season of a leaderboard in memory.
+    case season(leaderboard: UInt32, window: String, season: String)
+    /// A transaction has yet to decide about a user's entries. There is nothing to load, only to wait for.
+    case hold(leaderboard: UInt32, user: [UInt8])
+}
+
+extension Shard {
+    /// The pieces to load for a batch of submissions.
+    package func missing(for batch: SubmissionBatch, at indices: some Collection<Int>, project: String)
+        -> [MissingPiece]
+    {
+        let stored = hasStored ? missingLeaderboards(for: batch, at: indices, project: project) : []
+        return stored.isEmpty && mayHaveNotes ? missingByNotes(for: batch, at: indices, project: project) : stored
+    }
+
+    private func missingByNotes(for batch: SubmissionBatch, at indices: some Sequence<Int>, project: String)
+        -> [MissingPiece]
+    {
+        batch.bytes.withUnsafeBytes { bytes in
+            for index in indices {
+                let submission = batch.submissions[index]
+                guard let leaderboard = try? target(bytes[submission.leaderboard], project: project, at: time),
+                    leaderboard.hasNotes
+                else { continue }
+                let user = bytes[submission.user]
+                if leaderboard.isHeld(user) { return [.hold(leaderboard: leaderboard.number, user: Array(user))] }
+                if let season = leaderboard.missingLastSeason(of: user) { return [season] }
+            }
+            return []
+        }
+    }
+
+    private func missingLeaderboards(for batch: SubmissionBatch, at indices: some Sequence<Int>, project: String)
+        -> [MissingPiece]
+    {
+        var missing: [MissingPiece] = []
+        var last = Submission.Slice.absent
+        for index in indices {
+            let slice = batch.submissions[index].leaderboard
+            let attributes = batch.submissions[index].attributes
+            if !attributes.isEmpty {
+                let key = LeaderboardKey(project: project, id: batch.string(slice))
+                let parts = missingParts(of: key, for: Array(batch.text(attributes)))
+                for piece in parts where !missing.contains(piece) { missing.append(piece) }
+            }
+            if slice == last { continue }
+            last = slice
+            let key = LeaderboardKey(project: project, id: batch.string(slice))
+            if let piece = missingWhole(key), !missing.contains(piece) { missing.append(piece) }
+        }
+        return missing
+    }
+
+    func missingWhole(_ key: LeaderboardKey) -> MissingPiece? {
+        guard let number = numbers[key], case .stored(let stored)? = leaderboards[number] else { return nil }
+        return .leaderboard(stored)
+    }
+
+    /// The pieces to load for a command.
+    ///
+    /// - Parameter withParts: whether the command may remove something, and so needs the leaderboard's parts: there may
+    ///   be thousands
+    package func missing(for key: LeaderboardKey, withParts: Bool = true) -> [MissingPiece] {
+        if let whole = missingWhole(key) { return [whole] }
+        if case let shelf = missingShelf(of: key.project), !shelf.isEmpty { return shelf }
+        guard withParts, let number = numbers[key], case .resident(let leaderboard)? = leaderboards[number] else {
+            return []
+        }
+        return missingParts(of: leaderboard)
+    }
+
+    private func missingParts(of key: LeaderboardKey, for attributes: [UInt8]) -> [MissingPiece] {
+        guard let number = numbers[key], case .resident(let leaderboard)? = leaderboards[number],
+            !leaderboard.definition.runDimensions.isEmpty
+        else { return [] }
+        return attributes.withUnsafeBytes { missingParts(of: leaderboard, for: $0) }
+    }
+
+    /// The pieces to load for a query.
+    package func missing(for key: LeaderboardKey, _ selector: BoardSelector, now: Timestamp) -> [MissingPiece] {
+        guard let number = numbers[key] else { return [] }
+        switch leaderboards[number] {
+        case .stored(let stored): return [.leaderboard(stored)]
+        case .resident(let whole):
+            var (leaderboard, selector) = (whole, selector)
+            if let part = partNumber(of: selector, in: whole) {
+                guard case .resident(let resident)? = leaderboards[part] else {
+                    if case .stored(let stored)? = leaderboards[part] { return [.leaderboard(stored)] }
+                    return []
+                }
+                (leaderboard, selector) = (resident, whole.naming(selector, now: whole.time(at: now)))
+            }
+            guard selector.window != nil, let index = try? leaderboard.index(of: selector, now: whole.time(at: now)),
+                leaderboard.seasons[index].board == nil
+            else { return [] }
+            let slot = leaderboard.seasons[index]
+            return [.season(leaderboard: leaderboard.number, window: slot.window, season: slot.season.id)]
+        case nil: return []
+        }
+    }
+
+    /// All leaderboards on disk, for a full check.
+    package var missingAltogether: [MissingPiece] {
+        sortedNumbers.compactMap { number in
+            if case .stored(let stored)? = leaderboards[number] { return .leaderboard(stored) }
+            return nil
+        }
+    }
+
+    /// Whether any leaderboard is only on disk.
+    package var hasStored: Bool { storedCount > 0 }
+}

@@ -1,0 +1,156 @@
+import Leaderboards
+import ShardModel
+
+// A season opens with its first score, and closes exactly once after its end. Both are operations in a record, so that
+// all replicas agree on the moment.
+extension Shard {
+    var marksLateness: Bool { mayUseNewOperations && mayMarkLateness }
+
+    /// Seals an open season.
+    func close(_ slot: Leaderboard.SeasonSlot, of leaderboard: Leaderboard, into record: inout RecordBuilder) {
+        let board = leaderboard.takeSnapshot(for: slot) ?? slot.board
+        var operation = CloseSeasonOperation(
+            leaderboard: leaderboard.number, window: slot.window, season: slot.season.id,
+            entryCount: board?.count ?? 0, content: board?.content ?? .zero)
+        // Nobody is told of parts.
+        if mayUseNewOperations, !leaderboard.isPart { operation.first = board.map(leaderboard.firstEntries) ?? [] }
+        let isBackfill = leaderboard.isBackfill(slot)
+        operation.isBackfill = isBackfill && marksLateness && operation.first != nil
+        begin(operation.tag, in: &record)
+        operation.write(to: &record.writer)
+        apply(operation)
+        if !isBackfill { fixRewards(of: slot, in: leaderboard, into: &record) }
+        dropSeasons(of: slot.window, leaderboard, into: &record)
+    }
+
+    /// Takes the snapshots that are due, before a change of the all-time ranking.
+    func takeDueSnapshots(of leaderboard: Leaderboard, into record: inout RecordBuilder) {
+        guard leaderboard.form.hasSnapshots, let next = leaderboard.nextClosing,
+            next <= leaderboard.time(at: record.time)
+        else { return }
+        for slot in leaderboard.seasons
+        where !slot.isClosed && slot.closesAt <= leaderboard.time(at: record.time)
+            && leaderboard.showsAllTime(slot.window)
+        {
+            close(slot, of: leaderboard, into: &record)
+        }
+    }
+
+    /// Removes the sealed seasons of a window that are too many, the oldest first.
+    private func dropSeasons(
+        of window: String, _ leaderboard: Leaderboard, into record: inout RecordBuilder
+    ) {
+        guard let kept = leaderboard.seasonsKept(of: window) else { return }
+        let slots = leaderboard.seasons.filter { $0.window == window && $0.isClosed }
+        for slot in slots.sorted(by: { $0.season.start < $1.season.start }).dropLast(kept) {
+            var operation = DropSeasonOperation(
+                leaderboard: leaderboard.number, window: slot.window, season: slot.season.id)
+            if !leaderboard.showsAllTime(window),
+                let index = leaderboard.index(ofSeason: slot.season.id, window: window)
+            {
+                operation.metadataBytes = leaderboard.storedMetadataBytes(ofSeasonAt: index)
+            }
+            begin(operation.tag, in: &record)
+            operation.write(to: &record.writer)
+            _ = apply(operation)
+        }
+    }
+
+    /// False if there is no such sealed season.
+    func apply(_ operation: DropSeasonOperation) -> Bool {
+        let leaderboard = residentLeaderboard(operation.leaderboard)
+        guard let index = leaderboard.index(ofSeason: operation.season, window: operation.window),
+            leaderboard.seasons[index].isClosed
+        else { return false }
+        leaderboard.dropSeason(at: index, metadataBytes: operation.metadataBytes ?? 0)
+        changed(leaderboard)
+        return true
+    }
+
+    /// The season of `window` at `at`, if it has to be opened. Late scores for a closed season still count elsewhere;
+    /// only older record formats refuse them.
+    func seasonToOpen(
+        of window: WindowDefinition, at: Timestamp, in leaderboard: Leaderboard, now: Timestamp
+    ) throws(Refusal) -> Season? {
+        if window.snapshotsKept != nil {
+            // Of the past, nothing is known any more, and a very large ranking would take too long to copy.
+            guard leaderboard.index(ofSeasonAt: now, window: window.name) == nil,
+                leaderboard.allTime.count <= LeaderboardDescription.snapshotEntryCountMax
+            else { return nil }
+            return leaderboard.season(of: window, at: now)
+        }
+        if let index = leaderboard.index(ofSeasonAt: at, window: window.name) {
+            let slot = leaderboard.seasons[index]
+            if slot.isClosed, !leaderboard.isOrderedByTime {
+                throw .seasonClosed(window: window.name, season: slot.season.id)
+            }
+            return nil
+        }
+        // Outside the dates of a fixed window, and in a season that isn't kept, the score counts only elsewhere.
+        guard let season = seasonForScore(of: window, at: at, in: leaderboard),
+            !leaderboard.isTooOld(season, of: window.name)
+        else {
+            return nil
+        }
+        // Only backfills are limited, so that they never keep the running season from opening.
+        if window.isFinal(season, at: now), leaderboard.openSeasonCount(of: window.name) >= settings.openSeasonCountMax
+        {
+            throw .limitReached(what: "open seasons of a window", limit: settings.openSeasonCountMax)
+        }
+        return season
+    }
+
+    func open(
+        _ season: Season, of window: WindowDefinition, in leaderboard: Leaderboard, into record: inout RecordBuilder
+    ) {
+        var closesAt = window.closing(of: season) ?? .never
+        let now = leaderboard.time(at: record.time)
+        let isFinal = window.isFinal(season, at: now)
+        if isFinal { closesAt = now.advanced(by: settings.backfillGrace) }
+        if leaderboard.isDraft, closesAt != .never { closesAt = closesAt.advanced(by: Self.draftGrace) }
+        let operation = OpenSeasonOperation(
+            leaderboard: leaderboard.number, window: window.name, season: season.id, start: season.start,
+            end: season.end ?? .never, closesAt: closesAt, isBackfill: isFinal && marksLateness && !leaderboard.isPart)
+        begin(operation.tag, in: &record)
+        operation.write(to: &record.writer)
+        apply(operation)
+    }
+
+    func apply(_ operation: OpenSeasonOperation) {
+        let leaderboard = residentLeaderboard(operation.leaderboard)
+        leaderboard.openSeason(operation)
+        if operation.isBackfill {
+            let key = SeasonNote(window: operation.window, season: operation.season).backfill
+            leaderboard.changeNotes { $0[key] = [] }
+        }
+        changed(leaderboard)
+    }
+
+    func apply(_ operation: CloseSeasonOperation) {
+        let leaderboard = residentLeaderboard(operation.leaderboard)
+        guard let index = leaderboard.index(ofSeason: operation.season, window: operation.window) else { return }
+        leaderboard.closeSeason(at: index)
+        if operation.isBackfill {
+            let key = leaderboard.seasons[index].note.backfill
+            leaderboard.changeNotes { $0.removeAll(withPrefix: key) }
+        }
+        changed(leaderboard)
+    }
+
+    /// Starts an operation. The shard's time is that of its last record, so it advances only when something is logged:
+    /// a command without effect must not leave a trace that a replay wouldn't reproduce.
+    func begin(_ tag: OperationTag, in record: inout RecordBuilder) {
+        advanceTime(to: record.time)
+        record.begin(tag)
+        // A division relies on it, whatever the operation does.
+        isDirty = true
+    }
+
+    func advanceTime(to now: Timestamp) {
+        guard now > time else { return }
+        time = now
+        requests.forget(before: now)
+        uploads.forget(before: now)
+        if let end = moves.parcel?.expiresAt, end <= now { moves.parcel = nil }
+    }
+}

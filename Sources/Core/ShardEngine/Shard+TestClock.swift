@@ -1,0 +1,38 @@
+package import Leaderboards
+package import ShardModel
+
+// A test clock runs with the real one, at a distance. Records keep the real time, because the shard has other leaderboards.
+extension Shard {
+    /// The years 1970 to 2099. Days of members have 16 bits.
+    package static let testTimes = Timestamp(seconds: 0)..<Timestamp(seconds: 4_102_444_800)
+
+    /// Sets a leaderboard's clock to `duration` after `start`, or after what it shows. Seals the seasons that are over then, and
+    /// returns the new time.
+    package func setClock(
+        of key: LeaderboardKey, to start: Timestamp?, advancedBy duration: Duration, into record: inout RecordBuilder
+    ) throws(Refusal) -> Timestamp {
+        let whole = try defined(key, at: record.time)
+        let old = whole.time(at: record.time)
+        let new = (start ?? old).advanced(by: duration)
+        guard Self.testTimes.contains(new) else { throw .limitReached(what: "years from 1970 on", limit: 130) }
+        if new < old, whole.allTime.count > 0 || !whole.seasons.isEmpty || whole.hasNotes {
+            throw .objection(.clockGoesBack)
+        }
+        whole.tail = nil
+        for leaderboard in [whole] + partNumbers(of: whole).map(residentLeaderboard) {
+            var definition = leaderboard.definition
+            definition.clockOffsetMilliseconds = new.milliseconds - record.time.milliseconds
+            redefine(leaderboard, definition, into: &record)
+            _ = doDueWork(in: leaderboard, into: &record)
+        }
+        return new
+    }
+
+    /// Nil if the leaderboard has the real time.
+    package func isOverByTestClock(_ season: Season?, of key: LeaderboardKey, now: Timestamp) -> Bool? {
+        guard let end = season?.end, let own = (try? resident(key, at: now))?.time(at: now), own != now else {
+            return nil
+        }
+        return end <= own
+    }
+}

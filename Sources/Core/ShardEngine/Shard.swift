@@ -1,0 +1,165 @@
+package import Leaderboards
+package import RankTrees
+import ShardModel
+
+/// The deterministic core of Laurel: the leaderboards of one hash bucket, which change only by records.
+///
+/// A command is *resolved* (time, definition version, seasons, types) into operations. Each operation is applied and
+/// written with its outcome, and the operations of a batch form one record. Replaying the record runs the same code and
+/// compares the outcomes. The shard has no clock, no randomness and no disk access: the record provides the time, and
+/// the `missing…` functions return what the caller has to load.
+///
+/// Invariant: two shards that have applied the same records have the same `stateHash`.
+package final class Shard {
+    package let id: ShardID
+    package let settings: ShardSettings
+    let limits: RankForest.Limits
+
+    /// By number. Use `sortedNumbers` for a stable order.
+    var leaderboards: [UInt32: Residency] = [:]
+    var numbers = LeaderboardIndex()
+    var nextNumber: UInt32 = 1
+    var requests: RequestTable
+    var uploads: UploadTable
+    /// The time of the last record.
+    package internal(set) var time = Timestamp(milliseconds: .min)
+    /// The number of the current record, with which new changes become durable. 0 during a replay, because those
+    /// changes already are.
+    package var recordInTheMaking: UInt64 = 0
+    /// The next number for stored pieces.
+    var nextSerial: UInt64 = 1
+    /// Changed since the last checkpoint.
+    package internal(set) var isDirty = false
+    var deletions = DeletionMemory()
+    var watches = ValueWatches()
+    var deadlines = Deadlines()
+    /// The leaderboards that `doDueWork` is working on, the next one last.
+    var dueNumbers: [UInt32] = []
+    /// False as long as no leaderboard in memory has had notes, so that submissions needn't look.
+    var mayHaveNotes = false
+    /// Transactions that `doDueWork` has found unfinished. The node takes them, and settles them.
+    package var overdue: [OverduePromise] = []
+    /// The same for the intents of crossings.
+    package var overdueCrossings: [[UInt8]] = []
+    package var holds = KeyHolds()
+    var usage = UsageTable()
+    package internal(set) var moves = MoveState()
+    /// The record that has changed `moves` last. The node sets it to nil when it has taken note.
+    package var untoldMove: UInt64? = 0
+    /// Returns the budget of a project that has no account here yet. Set by the owner of the shard.
+    package var budgets: (@Sendable (_ project: String) -> Budget?)?
+    /// Whether records may contain operations that version 1 doesn't support. False while nodes with that version
+    /// follow the shard. Set by the owner of the shard.
+    package var mayUseNewOperations = true
+    /// Whether all nodes read operations 35 to 37, for late scores and backfills. Set by the owner of the shard.
+    package var mayMarkLateness = true
+    /// True during a read for a player, who can't look up other hidden members by name.
+    var isReadByPlayer = false
+    /// Number of leaderboards that are only on disk.
+    var storedCount = 0
+    var snapshot: ShardSnapshot?
+    /// Pieces that only the previous checkpoint needs. The next one removes them.
+    var retiredByLast: [StoredPiece] = []
+    /// Pieces of leaderboards that were deleted since the last checkpoint.
+    var pendingRetirements: [StoredPiece] = []
+    /// The leaderboard of the last submission. The next one often goes to the same.
+    var lastTarget: (id: [UInt8], project: String, leaderboard: Leaderboard)?
+    /// The same for queries, and for commands with a key.
+    var lastAsked: Leaderboard?
+
+    package init(id: ShardID, settings: ShardSettings = ShardSettings(), limits: RankForest.Limits = .full) {
+        self.id = id
+        self.settings = settings
+        self.limits = limits
+        requests = RequestTable(horizon: settings.requestHorizon, countMax: settings.requestCountMax)
+        uploads = UploadTable(horizon: settings.requestHorizon)
+    }
+
+    /// Where a leaderboard is.
+    enum Residency {
+        case resident(Leaderboard)
+        /// On disk, unchanged since.
+        indirect case stored(StoredLeaderboard)
+
+        var key: LeaderboardKey {
+            switch self {
+            case .resident(let leaderboard): leaderboard.key
+            case .stored(let stored): stored.key
+            }
+        }
+
+        /// When a season may be sealed or an entry expires.
+        var nextDue: Timestamp? {
+            switch self {
+            case .resident(let leaderboard): leaderboard.nextDue
+            case .stored(let stored): stored.nextDue
+            }
+        }
+    }
+
+    var sortedNumbers: [UInt32] { leaderboards.keys.sorted() }
+
+    package var leaderboardCount: Int { leaderboards.count }
+
+    /// Starts a record. Its time is never earlier than that of the previous one, even if the clock goes back.
+    package func makeRecord(at now: Timestamp) -> RecordBuilder {
+        RecordBuilder(time: max(now, time), room: settings.records)
+    }
+
+    // MARK: Finding a leaderboard
+
+    /// Precondition: the leaderboard is loaded, if it exists.
+    func resident(_ key: LeaderboardKey, at now: Timestamp) throws(Refusal) -> Leaderboard {
+        let leaderboard: Leaderboard
+        if let lastAsked, lastAsked.key == key {
+            leaderboard = lastAsked
+        } else {
+            guard let number = numbers[key] else { throw .unknownLeaderboard }
+            leaderboard = residentLeaderboard(number)
+            if leaderboard.isShelf { throw .unknownLeaderboard }
+            lastAsked = leaderboard
+        }
+        if leaderboard.isExpired(at: now) { throw .unknownLeaderboard }
+        return leaderboard
+    }
+
+    /// Precondition: the leaderboard is loaded.
+    func residentLeaderboard(_ number: UInt32) -> Leaderboard {
+        guard case .resident(let leaderboard)? = leaderboards[number] else {
+            preconditionFailure("the pieces returned by `missing` must be loaded first")
+        }
+        return leaderboard
+    }
+
+    /// Call this after every change of a leaderboard.
+    func changed(_ leaderboard: Leaderboard) {
+        leaderboard.lastChange = recordInTheMaking
+        leaderboard.changeCount += 1
+        leaderboard.lastUse = time
+        leaderboard.isClean = false
+        isDirty = true
+        leaderboard.settle()
+    }
+
+    /// The record that must be durable before the current contents of `key` can be shown.
+    package func lastChange(of key: LeaderboardKey) -> UInt64 {
+        guard let number = numbers[key], case .resident(let leaderboard)? = leaderboards[number] else { return 0 }
+        return leaderboard.lastChange
+    }
+}
+
+/// A leaderboard that is only on disk.
+package struct StoredLeaderboard: Hashable, Sendable {
+    package let number: UInt32
+    package let key: LeaderboardKey
+    /// Serial of its manifest.
+    package let manifest: UInt64
+    /// When a season may be sealed or an entry expires.
+    package let nextDue: Timestamp?
+    package let deadline: Timestamp?
+    package internal(set) var size: LeaderboardSize
+}
+
+extension Shard {
+    package func contains(_ key: LeaderboardKey) -> Bool { numbers[key] != nil }
+}

@@ -1,0 +1,134 @@
+package import Leaderboards
+package import ShardModel
+
+// The steps of a transaction in one leaderboard. A batch has each user once, and what it needs is loaded.
+extension Shard {
+    /// Promises to enter scores if `decider` decides so, and holds their users' entries until then.
+    ///
+    /// Returns the outcomes of a trial. Nothing is promised if one is a refusal or was remembered.
+    package func prepare(
+        _ transaction: Transaction, _ batch: SubmissionBatch, in key: LeaderboardKey, decider: String,
+        into record: inout RecordBuilder
+    ) throws(Refusal) -> [SubmissionOutcome] {
+        let leaderboard = try defined(key, at: record.time)
+        if leaderboard.form.isTournament { throw .objection(.mustDecide) }
+        let dueAt = record.time.advanced(by: Transaction.patience)
+        // As a fence, a start in the future would stop the transactions of nodes with right clocks.
+        if transaction.startedAt > dueAt { throw .objection(.busy) }
+        let outcomes = pass(.trial, batch, in: leaderboard, &record)
+        guard outcomes.allSatisfy(\.isFresh) else { return outcomes }
+        let promise = Promise(transaction: transaction, partners: [decider], batch: batch, dueAt: dueAt)
+        // One that can't be read again would be half a transaction.
+        guard (try? Promise.decode(promise.encoded)) != nil else { throw .objection(.busy) }
+        note(Note.promise(transaction), promise, in: leaderboard, &record)
+        for user in batch.users { note(Note.hold(on: user), transaction, in: leaderboard, &record) }
+        return outcomes
+    }
+
+    /// Enters all scores, and so decides that the others do. If one is refused or was remembered, returns the trial instead.
+    package func decide(
+        _ transaction: Transaction, _ batch: SubmissionBatch, in key: LeaderboardKey, for others: [String],
+        into record: inout RecordBuilder
+    ) throws(Refusal) -> [SubmissionOutcome] {
+        let leaderboard = try defined(key, at: record.time)
+        if !others.isEmpty, leaderboard.hasGivenUp(transaction) { throw .objection(.busy) }
+        let outcomes = pass(.trial, batch, in: leaderboard, &record)
+        guard outcomes.allSatisfy(\.isFresh) else { return outcomes }
+        if let round = try? Round(of: leaderboard, at: leaderboard.time(at: record.time)) {
+            try round.requireRoom(for: batch.users.count { round.seat(of: $0) == nil })
+        }
+        if !others.isEmpty {
+            let promise = Promise(
+                transaction: transaction, partners: others, batch: SubmissionBatch(),
+                dueAt: record.time.advanced(by: Transaction.patience))
+            note(Note.promise(transaction), promise, in: leaderboard, &record)
+        }
+        return pass(.decided, batch, in: leaderboard, &record)
+    }
+
+    /// Only the trial, for a request that was carried out before.
+    package func recall(_ batch: SubmissionBatch, in key: LeaderboardKey, into record: inout RecordBuilder)
+        throws(Refusal) -> [SubmissionOutcome]
+    {
+        pass(.trial, batch, in: try defined(key, at: record.time), &record)
+    }
+
+    /// Drops a promise, and enters its scores if the transaction is committed. Does nothing the second time.
+    package func finish(
+        _ transaction: Transaction, isCommitted: Bool, in key: LeaderboardKey, into record: inout RecordBuilder
+    ) throws(Refusal) -> [SubmissionOutcome] {
+        let leaderboard = try resident(key, at: record.time)
+        guard let promise = leaderboard[Note.promise(transaction)] else { return [] }
+        note(Note.promise(transaction), nil, in: leaderboard, &record)
+        for user in promise.batch.users { note(Note.hold(on: user), nil, in: leaderboard, &record) }
+        return isCommitted ? pass(.promised, promise.batch, in: leaderboard, &record) : []
+    }
+
+    /// Whether this leaderboard has decided a transaction. If not, it never will.
+    package func inquire(_ transaction: Transaction, in key: LeaderboardKey, into record: inout RecordBuilder)
+        throws(Refusal) -> Bool
+    {
+        let leaderboard = try resident(key, at: record.time)
+        if leaderboard[Note.promise(transaction)] != nil { return true }
+        if !leaderboard.isPlainSet, !leaderboard.hasGivenUp(transaction) {
+            note(Note.fence, transaction, in: leaderboard, &record)
+        }
+        return false
+    }
+
+    /// Adds the overdue promises to `overdue`, and lets them be due again later. Returns how many there are.
+    func findOverdue(in leaderboard: Leaderboard, into record: inout RecordBuilder) -> Int {
+        var count = 0
+        for var promise in leaderboard.promises
+        where promise.dueAt <= record.time && record.byteCount < RecordBuilder.closingByteCountMax {
+            promise.dueAt = record.time.advanced(by: Transaction.patience)
+            note(Note.promise(promise.transaction), promise, in: leaderboard, &record)
+            overdue.append(OverduePromise(key: leaderboard.key, promise: promise))
+            count += 1
+        }
+        return count
+    }
+
+    private func pass(
+        _ passage: Passage, _ batch: SubmissionBatch, in leaderboard: Leaderboard, _ record: inout RecordBuilder
+    ) -> [SubmissionOutcome] {
+        batch.bytes.withUnsafeBytes { bytes in
+            batch.submissions.map { submission in
+                do throws(Refusal) {
+                    return try submit(
+                        submission, in: bytes, project: leaderboard.key.project,
+                        offlineSecondsMax: batch.offlineSecondsMax, passage, into: &record)
+                } catch {
+                    return SubmissionOutcome(status: .refused(error))
+                }
+            }
+        }
+    }
+}
+
+extension Leaderboard {
+    var promises: [Promise] {
+        hasNotes ? members.notes.values(withPrefix: Note.promises.bytes).map { Note.value(validated: $0) } : []
+    }
+
+    func findNextSettling() { members.nextSettling = promises.map(\.dueAt).min() }
+
+    func isHeld(_ user: some Sequence<UInt8>) -> Bool {
+        members.nextSettling != nil && self[Note.hold(on: Array(user))] != nil
+    }
+
+    fileprivate func hasGivenUp(_ transaction: Transaction) -> Bool {
+        self[Note.fence].map { transaction.startedAt <= $0.startedAt } ?? false
+    }
+}
+
+extension SubmissionOutcome {
+    package var refusal: Refusal? { if case .refused(let refusal) = status { refusal } else { nil } }
+
+    /// Neither refused nor remembered.
+    package var isFresh: Bool { refusal == nil && !isReplay }
+}
+
+extension SubmissionBatch {
+    fileprivate var users: [[UInt8]] { submissions.map { Array(text($0.user)) } }
+}

@@ -1,0 +1,65 @@
+package import Leaderboards
+package import ShardModel
+
+/// One attempt to enter scores into several leaderboards, all or none. `docs/decisions/0046` has the protocol.
+package struct Transaction: Hashable, Sendable {
+    package let startedAt: Timestamp
+    let number: UInt64
+
+    /// - Parameter number: a random one
+    package init(startedAt: Timestamp, number: UInt64) {
+        self.startedAt = startedAt
+        self.number = number
+    }
+
+    /// How long a leaderboard waits for the node that began a transaction, before its own node settles it.
+    package static let patience = Duration.seconds(3)
+}
+
+/// A leaderboard's open duty in a transaction: to enter scores if its partner decides so, or to tell its partners that
+/// it has decided.
+package struct Promise: Sendable {
+    package let transaction: Transaction
+    /// Ids of leaderboards.
+    package let partners: [String]
+    /// Empty once decided.
+    let batch: SubmissionBatch
+    var dueAt: Timestamp
+
+    package var isDecided: Bool { batch.count == 0 }
+}
+
+package struct OverduePromise: Sendable {
+    package let key: LeaderboardKey
+    package let promise: Promise
+}
+
+// Stored as their properties in order.
+
+extension Transaction: ByteCoded {
+    package func write(to writer: inout ByteWriter) {
+        writer.write(startedAt.milliseconds)
+        writer.write(number)
+    }
+
+    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        startedAt = try reader.readTime()
+        number = try reader.read()
+    }
+}
+
+extension Promise: ByteCoded {
+    package func write(to writer: inout ByteWriter) {
+        transaction.write(to: &writer)
+        writer.writeRuns(partners)
+        batch.write(to: &writer)
+        writer.write(dueAt.milliseconds)
+    }
+
+    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        transaction = try reader.readValue()
+        partners = try reader.readStrings()
+        batch = try reader.readValue()
+        dueAt = try reader.readTime()
+    }
+}

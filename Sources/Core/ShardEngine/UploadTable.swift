@@ -1,0 +1,62 @@
+internal import Leaderboards
+import ShardModel
+
+/// Progress of named uploads in this shard. Stored as long as request keys.
+struct UploadTable {
+    struct Progress: Hashable {
+        var line: UInt64
+        var time: Timestamp
+    }
+
+    static let countMax = 10_000
+
+    let horizon: Duration
+    private var uploads: [String: Progress] = [:]
+    /// Lower bound of all times.
+    private var earliest = Timestamp.distantFuture
+
+    init(horizon: Duration) { self.horizon = horizon }
+
+    func line(of upload: String, at now: Timestamp) -> UInt64 {
+        guard let progress = uploads[upload], now < progress.time.advanced(by: horizon) else { return 0 }
+        return progress.line
+    }
+
+    mutating func advance(_ upload: String, to line: UInt64, at time: Timestamp) {
+        if uploads[upload] == nil, uploads.count >= Self.countMax { forgetOldest() }
+        uploads[upload] = Progress(line: line, time: time)
+        earliest = min(earliest, time)
+    }
+
+    /// Called for every record, so it's O(1) until the earliest upload reaches the horizon.
+    mutating func forget(before now: Timestamp) {
+        guard !uploads.isEmpty, earliest.advanced(by: horizon) <= now else { return }
+        for (name, progress) in uploads where progress.time.advanced(by: horizon) <= now { uploads[name] = nil }
+        earliest = uploads.values.map(\.time).min() ?? .distantFuture
+    }
+
+    private mutating func forgetOldest() {
+        let oldest = uploads.min { ($0.value.time, $0.key) < ($1.value.time, $1.key) }
+        if let oldest { uploads[oldest.key] = nil }
+    }
+
+    /// Sorted by name, because the order of a dictionary must not affect anything stored or hashed.
+    private var sorted: [(String, Progress)] { uploads.sorted { $0.key < $1.key }.map { ($0.key, $0.value) } }
+
+    func write(to writer: inout ByteWriter) {
+        writer.writeVarint(UInt64(uploads.count))
+        for (name, progress) in sorted {
+            writer.writeRun(name)
+            writer.write(progress.line)
+            writer.write(progress.time.milliseconds)
+        }
+    }
+
+    mutating func read(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        for _ in 0..<(try reader.readCount(atMost: Self.countMax)) {
+            let name = try reader.readString()
+            let line: UInt64 = try reader.read()
+            advance(name, to: line, at: Timestamp(milliseconds: try reader.read()))
+        }
+    }
+}

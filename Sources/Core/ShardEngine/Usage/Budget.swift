@@ -1,0 +1,76 @@
+package import ShardModel
+
+/// The limits of a project, and its known usage in all shards together.
+package struct Budget: Hashable, Sendable {
+    package var limits: PlanLimits
+    package var used: Holdings
+
+    package init(_ limits: PlanLimits, used: Holdings = Holdings()) {
+        self.limits = limits
+        self.used = used
+    }
+}
+
+/// How much a project's holdings in one shard may grow. Not part of the shard's state: limits are checked before a
+/// command becomes an operation, so a replay has the same result under any limits.
+struct Allowance {
+    private(set) var limits = PlanLimits()
+    private(set) var ceiling = Holdings(leaderboards: .max, entries: .max, storedBytes: .max)
+    /// Why no leaderboard can be created, if a soft limit is reached.
+    private(set) var excess: Refusal?
+
+    init() {}
+
+    /// - Parameter own: the project's holdings in this shard
+    init(_ budget: Budget, own: Holdings) {
+        limits = budget.limits
+        ceiling.leaderboards = Self.ceiling(own.leaderboards, limits.leaderboardsMax, used: budget.used.leaderboards)
+        if limits.isSoft {
+            excess = Self.excess(budget)
+            return
+        }
+        ceiling.entries = Self.ceiling(own.entries, limits.entriesMax, used: budget.used.entries)
+        ceiling.storedBytes = Self.ceiling(own.storedBytes, limits.storedBytesMax, used: budget.used.storedBytes)
+    }
+
+    private static func excess(_ budget: Budget) -> Refusal? {
+        let (limits, used) = (budget.limits, budget.used)
+        let all = [
+            ("entries", limits.entriesMax, used.entries), ("stored bytes", limits.storedBytesMax, used.storedBytes),
+            ("requests a month", limits.usedUpRequests, .max),
+        ]
+        for case (let what, let limit?, let count) in all where count >= limit {
+            return .planLimit(what: "\(what) before new leaderboards are refused", limit: limit)
+        }
+        return nil
+    }
+
+    private static func ceiling(_ own: Int, _ limit: Int?, used: Int) -> Int {
+        guard let limit else { return .max }
+        let (sum, isBeyond) = own.addingReportingOverflow(limit - used)
+        return isBeyond ? .max : sum
+    }
+}
+
+extension UsageAccount {
+    /// Whether the plan has room for this much more.
+    @inline(__always)
+    func admits(entries: Int, storedBytes: Int) -> Bool {
+        holdings.entries <= allowance.ceiling.entries - entries
+            && holdings.storedBytes <= allowance.ceiling.storedBytes - storedBytes
+    }
+
+    /// Throws if the plan has no room for this growth. Anything that doesn't grow is allowed, even above the limit.
+    func require(_ growth: Holdings) throws(Refusal) {
+        let (ceiling, limits) = (allowance.ceiling, allowance.limits)
+        if growth.leaderboards > 0, holdings.leaderboards > ceiling.leaderboards - growth.leaderboards {
+            throw .planLimit(what: "leaderboards", limit: limits.leaderboardsMax ?? .max)
+        }
+        if growth.entries > 0, holdings.entries > ceiling.entries - growth.entries {
+            throw .planLimit(what: "entries", limit: limits.entriesMax ?? .max)
+        }
+        if growth.storedBytes > 0, holdings.storedBytes > ceiling.storedBytes - growth.storedBytes {
+            throw .planLimit(what: "stored bytes", limit: limits.storedBytesMax ?? .max)
+        }
+    }
+}

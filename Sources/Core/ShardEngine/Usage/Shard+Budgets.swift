@@ -1,0 +1,151 @@
+package import Leaderboards
+internal import RankTrees
+package import ShardModel
+
+extension Shard {
+    /// The holdings of each project in this shard, unsorted, because they are added up every second.
+    package var holdings: [(project: String, holdings: Holdings)] {
+        usage.all.filter { !$0.isBlank }.map { ($0.project, $0.holdings) }
+    }
+
+    /// Sets the budgets of all projects.
+    package func setBudgets(_ budget: (_ project: String) -> Budget?) {
+        for account in usage.all {
+            account.allowance = budget(account.project).map { Allowance($0, own: account.holdings) } ?? Allowance()
+        }
+    }
+
+    /// A project's account. Creates it if necessary.
+    func account(of project: String) -> UsageAccount {
+        if let account = usage[project] { return account }
+        let account = usage.account(of: project)
+        if let budget = budgets?(project) { account.allowance = Allowance(budget, own: account.holdings) }
+        return account
+    }
+
+    // MARK: Before a command becomes an operation
+
+    /// Throws if the plan has no room for another leaderboard or plain set, with a first entry if `member` is given.
+    func requireBudget(forLeaderboard key: LeaderboardKey, member: UnsafeRawBufferPointer? = nil) throws(Refusal) {
+        var growth = Holdings(leaderboards: 1, storedBytes: StoredBytes.ofLeaderboard(key))
+        if let member {
+            growth.entries = 1
+            growth.storedBytes += Self.plainEntryBytes(nameByteCount: member.count)
+        }
+        try account(of: key.project).require(growth)
+    }
+
+    /// Throws if a soft limit is reached. Plain sets aren't asked: they come with a game's scores.
+    func requireNoExcess(in project: String) throws(Refusal) {
+        if let excess = account(of: project).allowance.excess { throw excess }
+    }
+
+    /// Throws if the plan has no room for a new entry in a plain set. `known` is the member's slot, if it was looked
+    /// up.
+    @inline(__always)
+    func requireBudget(
+        forEntryOf member: UnsafeRawBufferPointer, known: UInt32?, in leaderboard: Leaderboard
+    ) throws(Refusal) {
+        guard let account = leaderboard.account else { return }
+        let bytes = StoredBytes.ofMember(nameByteCount: member.count) + leaderboard.rules.entryBytes
+        // The usual case.
+        if account.admits(entries: 1, storedBytes: bytes) { return }
+        if let slot = known ?? leaderboard.members.table.find(member), leaderboard.allTime.slot(of: slot) != nil {
+            return
+        }
+        try account.require(Holdings(entries: 1, storedBytes: bytes))
+    }
+
+    /// Throws if the plan has no room for the new entries of a submission.
+    func requireBudget(for operation: SubmissionOperation, in leaderboard: Leaderboard) throws(Refusal) {
+        guard let account = leaderboard.account else { return }
+        let perRow = leaderboard.form.rules.entryBytes + operation.metadata.count
+        let perMember = StoredBytes.ofMember(nameByteCount: operation.user.count)
+        let rowsMax = 1 + leaderboard.form.definition.windows.count
+        let partsMax = operation.attributes.isEmpty ? 0 : leaderboard.form.definition.runDimensions.count
+        let bytesMax = (1 + partsMax) * (rowsMax * perRow + perMember) + partsMax * LeaderboardPart.storedBytesMax
+        if account.admits(entries: (1 + partsMax) * rowsMax, storedBytes: bytesMax) { return }
+        var growth = leaderboard.growth(by: operation, leaderboard.members.table.find(operation.user))
+        for part in leaderboard.parts(of: operation.attributes) {
+            if let number = number(of: part, in: leaderboard) {
+                let existing = residentLeaderboard(number)
+                growth += existing.growth(by: operation, existing.members.table.find(operation.user))
+            } else {
+                let entryBytes = StoredBytes.ofEntry(columns: leaderboard.rules.columns.count, dimensions: 0)
+                growth += leaderboard.growth(by: operation, nil, entryBytes: entryBytes)
+                growth.storedBytes += StoredBytes.ofLeaderboard(part.key)
+            }
+        }
+        try account.require(growth)
+    }
+
+    /// Throws if the plan has no room for the new ones among these members of a plain set. Called before any of them is
+    /// added.
+    package func requireBudget(
+        toEnter members: some Sequence<ArraySlice<UInt8>>, count: Int, into set: SortedSet?, of key: LeaderboardKey
+    ) throws(Refusal) {
+        if let set, !set.isPlain { return }
+        let account = account(of: key.project)
+        let bytesMax = members.reduce(0) { $0 + Self.plainEntryBytes(nameByteCount: $1.count) }
+        if set != nil, account.admits(entries: count, storedBytes: bytesMax) { return }
+        var growth = Holdings()
+        if set == nil { growth = Holdings(leaderboards: 1, storedBytes: StoredBytes.ofLeaderboard(key)) }
+        for member in Set(members) where member.withUnsafeBytes({ set?.score(of: $0) }) == nil {
+            growth.entries += 1
+            growth.storedBytes += Self.plainEntryBytes(nameByteCount: member.count)
+        }
+        try account.require(growth)
+    }
+
+    /// Throws if the plan has no room for a plain set that replaces the current one.
+    package func requireBudget(
+        toReplace old: SortedSet?, withMembers count: Int, nameByteCount: Int, of key: LeaderboardKey
+    ) throws(Refusal) {
+        var growth = Holdings(
+            leaderboards: 1, entries: count,
+            storedBytes: StoredBytes.ofLeaderboard(key) + count * Self.plainEntryBytes(nameByteCount: 0) + nameByteCount
+        )
+        if let size = old?.leaderboard.countedSize {
+            growth.leaderboards = 0
+            growth.entries -= size.entries
+            growth.storedBytes -= size.storedBytes
+        }
+        try account(of: key.project).require(growth)
+    }
+
+    private static func plainEntryBytes(nameByteCount: Int) -> Int {
+        StoredBytes.ofMember(nameByteCount: nameByteCount) + StoredBytes.ofEntry(columns: 1, dimensions: 0)
+    }
+}
+
+extension Leaderboard {
+    /// The growth that a submission causes for a member; nil means a new member.
+    fileprivate func growth(
+        by operation: SubmissionOperation, _ member: UInt32?, entryBytes: Int? = nil
+    ) -> Holdings {
+        let rows = rowsMade(by: operation, member)
+        var bytes = rows * ((entryBytes ?? rules.entryBytes) + operation.metadata.count)
+        if member == nil { bytes += StoredBytes.ofMember(nameByteCount: operation.user.count) }
+        return Holdings(entries: rows, storedBytes: bytes)
+    }
+
+    private func rowsMade(by operation: SubmissionOperation, _ member: UInt32?) -> Int {
+        var rows = member.flatMap { allTime.slot(of: $0) } == nil ? 1 : 0
+        for window in definition.windows where window.snapshotsKept == nil {
+            if let index = index(ofSeasonAt: operation.at, window: window.name) {
+                let slot = seasons[index]
+                // A closed season gets no new entry.
+                if slot.isClosed { continue }
+                if member.flatMap({ slot.board?.slot(of: $0) }) == nil { rows += 1 }
+            } else if window.season(at: operation.at) != nil {
+                rows += 1
+            }
+        }
+        return rows
+    }
+}
+
+extension LeaderboardPart {
+    /// Upper bound for the stored bytes of an empty part.
+    fileprivate static var storedBytesMax: Int { 1024 }
+}

@@ -1,0 +1,92 @@
+internal import Leaderboards
+package import LogRecords
+package import ShardModel
+
+extension Shard {
+    /// The activity and holdings of a project in this shard.
+    package func usage(of project: String) -> ProjectUsage { usage[project]?.usage ?? ProjectUsage() }
+
+    /// All projects with any activity or holdings in this shard, sorted by name.
+    package var usageOfAll: [(project: String, usage: ProjectUsage)] { usage.sorted.map { ($0.project, $0.usage) } }
+
+    /// The number of the last record before counting started; 0 if all were counted.
+    package var usageCountedSince: UInt64 { usage.countedSince }
+
+    /// Adds the reports of gateways.
+    package func report(_ reports: some Sequence<ReportedUsage>, into record: inout RecordBuilder) {
+        for report in reports where report.reads > 0 || report.requests > 0 {
+            let operation = ReportOperation(
+                ReportedUsage(
+                    project: report.project, reads: min(report.reads, ReportedUsage.countMax),
+                    requests: min(report.requests, ReportedUsage.countMax)))
+            begin(.reportUsage, in: &record)
+            operation.write(to: &record.writer)
+            apply(operation)
+        }
+    }
+
+    func apply(_ operation: ReportOperation) {
+        let account = usage.account(of: operation.report.project)
+        account.counters.readsReported &+= operation.report.reads
+        account.counters.requestsReported &+= operation.report.requests
+        isDirty = true
+    }
+
+    /// A fingerprint of the accounts alone. They differ between shards that started counting at different records.
+    package func usageHash() -> ChainHash {
+        var writer = ByteWriter(capacity: 1024)
+        writeUsage(to: &writer)
+        return writer.withBytes { ChainHash.zero.extended(by: $0) }
+    }
+
+    func writeUsage(to writer: inout ByteWriter) {
+        usage.write(to: &writer)
+        for account in usage.sorted {
+            writer.writeRun(account.project)
+            writer.write(Int64(account.holdings.leaderboards))
+            writer.write(Int64(account.holdings.entries))
+            writer.write(Int64(account.holdings.storedBytes))
+        }
+    }
+}
+
+// Checkpoints of versions that didn't count usage.
+extension Shard {
+    /// Leaderboards on disk with unknown sizes.
+    package var unsized: [StoredLeaderboard] {
+        sortedNumbers.compactMap { number in
+            guard case .stored(let stored)? = leaderboards[number], !stored.size.isExact else { return nil }
+            return stored
+        }
+    }
+
+    /// Sets a size that was estimated from a leaderboard's manifest.
+    package func setSize(_ size: LeaderboardSize, of stored: StoredLeaderboard) {
+        guard case .stored(stored)? = leaderboards[stored.number] else { return }
+        usage.account(of: stored.key.project).count(size, insteadOf: stored.size)
+        var sized = stored
+        sized.size = size
+        leaderboards[stored.number] = .stored(sized)
+    }
+}
+
+extension UsageAccount {
+    @inline(__always)
+    func count(_ size: LeaderboardSize, insteadOf old: LeaderboardSize) {
+        holdings.entries += size.entries - old.entries
+        holdings.storedBytes += size.storedBytes - old.storedBytes
+    }
+}
+
+extension Leaderboard {
+    /// Updates the project's account after a change of the leaderboard's size.
+    @inline(__always)
+    func settle() {
+        let size = members.size
+        if size == countedSize { return }
+        // The memory may have changed, too. Small leaderboards are listed as long as they aren't folded.
+        enlist()
+        account?.count(size, insteadOf: countedSize)
+        countedSize = size
+    }
+}

@@ -1,0 +1,40 @@
+internal import Leaderboards
+import ShardModel
+
+extension Shard {
+    /// The boards of sealed seasons that are only on disk. Precondition: all leaderboards are in memory.
+    package var missingSeasons: [MissingPiece] {
+        sortedNumbers.flatMap { number in
+            residentLeaderboard(number).seasons.filter { $0.board == nil }.map {
+                .season(leaderboard: number, window: $0.window, season: $0.season.id)
+            }
+        }
+    }
+
+    /// Recounts everything in the accounts, and returns the differences.
+    ///
+    /// Precondition: all leaderboards are in memory, including the boards of their sealed seasons.
+    package func usageProblems() -> [String] {
+        var counted: [String: Holdings] = [:]
+        var problems: [String] = []
+        for number in sortedNumbers {
+            let leaderboard = residentLeaderboard(number)
+            var size = leaderboard.measureSize()
+            // The metadata of withdrawn members in sealed seasons is still counted.
+            if !leaderboard.members.withdrawn.isEmpty { size.storedBytes = leaderboard.members.size.storedBytes }
+            for (counter, kept) in [("size", leaderboard.members.size), ("account", leaderboard.countedSize)]
+            where kept != size {
+                problems.append("\(counter) of \(leaderboard.key): \(kept), not \(size)")
+            }
+            counted[leaderboard.key.project, default: Holdings()] += Holdings(
+                leaderboards: leaderboard.key.isPart ? 0 : 1, entries: size.entries, storedBytes: size.storedBytes)
+        }
+        for account in usage.sorted {
+            let expected = counted.removeValue(forKey: account.project) ?? Holdings()
+            if account.holdings != expected {
+                problems.append("\(account.project): \(account.holdings), not \(expected)")
+            }
+        }
+        return problems + counted.keys.sorted().map { "\($0) has no account" }
+    }
+}

@@ -1,0 +1,91 @@
+import ShardModel
+
+/// A shard's data about one project. Leaderboards refer to it directly, so that counting needs no look-up.
+final class UsageAccount {
+    let project: String
+    var counters = UsageCounters()
+    /// The sum over the project's leaderboards in this shard.
+    var holdings = Holdings()
+    /// How much the holdings may grow. Never affects anything stored or hashed.
+    var allowance = Allowance()
+    /// The shard's roster, where leaderboards report that they are in use.
+    let roster: Roster
+    /// Users whom the project hides everywhere. Nil if it never has.
+    var banned: BannedUsers?
+    /// Definitions shared by leaderboards of the project, most recent last.
+    private var forms: [LeaderboardForm] = []
+    private static let formCountMax = 16
+
+    init(project: String, roster: Roster) {
+        self.project = project
+        self.roster = roster
+    }
+
+    /// Returns an equal form if other leaderboards have one, so that thousands with the same definition share it.
+    func shared(_ form: LeaderboardForm) -> LeaderboardForm {
+        if let known = forms.first(where: { $0 === form || $0.definition == form.definition }) { return known }
+        if forms.count == Self.formCountMax { forms.removeFirst() }
+        forms.append(form)
+        return form
+    }
+
+    /// Whether nothing was ever counted, so that the account might as well not exist.
+    var isBlank: Bool { counters == UsageCounters() && holdings == Holdings() }
+
+    var usage: ProjectUsage { ProjectUsage(counters: counters, holdings: holdings) }
+}
+
+// Format in the shard's manifest:
+//
+//   varint  number of the last record before counting started; 0 if all were counted
+//   varint  projects, sorted by name, then for each:
+//             run project, then varints: scores accepted, scores unchanged, set entries changed, leaderboards created,
+//             leaderboards deleted, reads reported, requests reported
+//
+/// The accounts of all projects that were ever active in a shard. Their holdings aren't stored, because they follow
+/// from the sizes of the leaderboards.
+struct UsageTable {
+    private var accounts: [String: UsageAccount] = [:]
+    let roster = Roster()
+    /// Counting started after this record, with the checkpoint of a version that didn't count. 0 if everything was
+    /// counted.
+    var countedSince: UInt64 = 0
+
+    subscript(project: String) -> UsageAccount? { accounts[project] }
+
+    /// Accounts are never removed, because leaderboards refer to them.
+    mutating func account(of project: String) -> UsageAccount {
+        if let account = accounts[project] { return account }
+        let account = UsageAccount(project: project, roster: roster)
+        accounts[project] = account
+        return account
+    }
+
+    /// All accounts with counts, sorted by name, because the order of a dictionary must not affect anything stored or
+    /// hashed.
+    var sorted: [UsageAccount] { accounts.values.filter { !$0.isBlank }.sorted { $0.project < $1.project } }
+
+    /// Unsorted.
+    var all: some Sequence<UsageAccount> { accounts.values }
+
+    var memoryBytes: Int { accounts.capacity * 256 }
+
+    func write(to writer: inout ByteWriter) {
+        writer.writeVarint(countedSince)
+        let counted = sorted.filter { $0.counters != UsageCounters() }
+        writer.writeVarint(UInt64(counted.count))
+        for account in counted {
+            writer.writeRun(account.project)
+            for counter in UsageCounters.all { writer.writeVarint(account.counters[keyPath: counter]) }
+        }
+    }
+
+    mutating func read(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        countedSince = try reader.readVarint()
+        for _ in 0..<(try reader.readCount(atMost: 1 << 30)) {
+            let account = account(of: try reader.readString())
+            guard account.counters == UsageCounters() else { throw .invalid("a project twice") }
+            for counter in UsageCounters.all { account.counters[keyPath: counter] = try reader.readVarint() }
+        }
+    }
+}

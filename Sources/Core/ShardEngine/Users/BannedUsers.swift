@@ -1,0 +1,72 @@
+import RankTrees
+import ShardModel
+
+/// The users whom a project has hidden in all its leaderboards.
+///
+/// Each shard has the list, so that a leaderboard hides them whenever they first appear in it.
+final class BannedUsers {
+    private var table = MemberTable(seed: 0)
+
+    var count: Int { table.count }
+    var memoryBytes: Int { table.memoryBytes }
+
+    func contains(_ name: UnsafeRawBufferPointer) -> Bool { table.count > 0 && table.find(name) != nil }
+
+    /// False if nothing changes.
+    func set(_ isBanned: Bool, _ name: UnsafeRawBufferPointer) -> Bool {
+        if isBanned { return table.insert(name).isNew }
+        return table.find(name).map { table.remove($0) } ?? false
+    }
+
+    /// The first of `names` after a name, without sorting: every ban asks for it.
+    func first(after name: [UInt8]) -> [UInt8]? {
+        var first: [UInt8]?
+        for slot in 0..<UInt32(table.slotCapacity) where table.contains(slot) {
+            table.withName(of: slot) { other in
+                guard name.lexicographicallyPrecedes(other) else { return }
+                if first.map({ other.lexicographicallyPrecedes($0) }) ?? true { first = Array(other) }
+            }
+        }
+        return first
+    }
+
+    /// In the order of their bytes.
+    var names: [[UInt8]] {
+        (0..<UInt32(table.slotCapacity)).filter { table.contains($0) }.map { slot in
+            table.withName(of: slot) { Array($0) }
+        }
+        .sorted { $0.lexicographicallyPrecedes($1) }
+    }
+}
+
+// Format in the shard's manifest, from version 4 on:
+//
+//   varint  projects with banned users, sorted by name, then for each: run project, varint users, for each run name
+extension UsageTable {
+    var banning: [UsageAccount] {
+        all.filter { $0.banned?.count ?? 0 > 0 }.sorted { $0.project < $1.project }
+    }
+
+    var hasBans: Bool { all.contains { $0.banned?.count ?? 0 > 0 } }
+
+    func writeBans(to writer: inout ByteWriter) {
+        let accounts = banning
+        writer.writeVarint(UInt64(accounts.count))
+        for account in accounts {
+            writer.writeRun(account.project)
+            writer.writeVarint(UInt64(account.banned!.count))
+            for name in account.banned!.names { writer.writeRun(name) }
+        }
+    }
+
+    mutating func readBans(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        for _ in 0..<(try reader.readCount(atMost: 1 << 30)) {
+            let account = account(of: try reader.readString())
+            let banned = BannedUsers()
+            for _ in 0..<(try reader.readCount(atMost: Shard.bannedCountMax)) {
+                _ = banned.set(true, try reader.readRun())
+            }
+            account.banned = banned
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package import Leaderboards
+
+// A *hidden* key has a sorted set or a value like any other, but no client can name it, and it is neither listed nor counted.
+// It lies beside a visible key, in whichever shard that is. Its id:
+//
+//   the visible key's id, a letter for the purpose, 16 hexadecimal digits, the id of shelves
+extension LeaderboardKey {
+    /// Stored, so never reuse a letter.
+    package enum Purpose: Character, Sendable {
+        /// The content that replaces the visible key when it is complete.
+        case staged = "s"
+        /// The former content of the visible key, on its way to another shard.
+        case leaving = "l"
+        /// The commands of a crossing.
+        case intent = "i"
+        /// The footprint of a crossing's change to the visible key.
+        case footprint = "t"
+    }
+
+    private static let endingByteCount = 17 + shelfID.utf8.count
+
+    package func hidden(_ purpose: Purpose, _ number: UInt64) -> LeaderboardKey {
+        let digits = String(number, radix: 16)
+        let padding = String(repeating: "0", count: 16 - digits.utf8.count)
+        return LeaderboardKey(
+            project: project, id: "\(visible.id)\(purpose.rawValue)\(padding)\(digits)\(Self.shelfID)")
+    }
+
+    package var isHidden: Bool { Self.isHidden(id) }
+
+    package static func isHidden(_ id: String) -> Bool {
+        id.utf8.last == 0x80 && id.utf8.count >= endingByteCount
+            && id.utf8.reversed().starts(with: shelfID.utf8.reversed())
+    }
+
+    /// The key beside which it lies, or itself.
+    package var visible: LeaderboardKey {
+        guard isHidden else { return self }
+        return LeaderboardKey(
+            project: project, id: String(decoding: id.utf8.dropLast(Self.endingByteCount), as: UTF8.self))
+    }
+
+    /// Nil for a visible key.
+    package var purpose: Purpose? {
+        guard isHidden, let letter = id.utf8.suffix(Self.endingByteCount).first else { return nil }
+        return Purpose(rawValue: Character(Unicode.Scalar(letter)))
+    }
+}
+
+extension LeaderboardKey {
+    /// Where the same scores are ranked by other rules, in the same shard. It has the form of a part's key, so nobody
+    /// reaches it by accident, and nobody is told of it.
+    package var draft: LeaderboardKey { LeaderboardKey(project: project, id: id + Self.draftEnding) }
+    /// The leaderboard of which this is the draft.
+    package var drafted: LeaderboardKey { LeaderboardKey(project: project, id: String(id.dropLast(Self.draftEnding.count))) }
+    package static let draftEnding = "\u{1}\u{1}draft"
+
+    /// Whether the leaderboard belongs to another one. If so, it isn't listed and doesn't count as a leaderboard. Keys
+    /// of plain sets can contain any bytes, so one with the form of a part's key is treated as a part. So are shelves and hidden keys.
+    package var isPart: Bool {
+        if isHidden { return true }
+        guard let end = id.utf8.firstIndex(of: 1) else { return id.utf8.elementsEqual(Self.shelfID.utf8) }
+        return LeaderboardDefinition.isID(id.utf8[..<end]) && id.utf8[end...].dropFirst().contains(1)
+    }
+}
+
+extension LeaderboardKey {
+    /// The id of a project's shelf. No key of Redis has it: these two bytes would be a character (`KeyName.swift`).
+    package static let shelfID = "\u{10FEC2}\u{10FE80}"
+
+    /// The leaderboard that has this key's value.
+    package var shelf: LeaderboardKey { LeaderboardKey(project: project, id: Self.shelfID) }
+}

@@ -1,0 +1,160 @@
+package import Leaderboards
+
+/// Selects a ranking of a leaderboard, by default the overall all-time ranking.
+package struct BoardSelector: Sendable, Hashable {
+    /// A window's name; nil for all-time.
+    package var window: String?
+    /// A season's id, `current` or `previous`. Nil for the current one, or for the last one if the window is over.
+    package var season: String?
+    /// A dimension and one of its values.
+    package var dimension: String?
+    package var value: String?
+
+    /// The current season, if there is one. Not a valid id.
+    package static let currentSeason = "current"
+    /// The season before the current one, or the last one if all are over.
+    package static let previousSeason = "previous"
+
+    package init(window: String? = nil, season: String? = nil, dimension: String? = nil, value: String? = nil) {
+        self.window = window
+        self.season = season
+        self.dimension = dimension
+        self.value = value
+    }
+}
+
+extension LeaderboardDefinition {
+    /// The ranking that people look at first: the current season, if there are any.
+    package var usualBoard: BoardSelector { BoardSelector(window: windows.first { $0.snapshotsKept == nil }?.name) }
+}
+
+/// One row of a ranking.
+package struct Entry: Sendable, Hashable {
+    package var rank: Rank
+    /// The member's name in UTF-8, as submitted.
+    package var user: [UInt8]
+    package var score: Score
+    /// Nil in a plain sorted set, which stores no times.
+    package var updatedAt: Timestamp?
+    /// A JSON object, if one was submitted and requested.
+    package var metadata: [UInt8]?
+
+    package init(rank: Rank, user: [UInt8], score: Score, updatedAt: Timestamp?, metadata: [UInt8]?) {
+        self.rank = rank
+        self.user = user
+        self.score = score
+        self.updatedAt = updatedAt
+        self.metadata = metadata
+    }
+}
+
+/// The requested rows of a ranking.
+package enum PageRequest: Sendable, Hashable {
+    /// `limit` rows from the 0-based index `offset`.
+    case from(offset: Int, limit: Int)
+    /// The user's row with `radius` rows on each side, or fewer at the ends of the ranking.
+    case around(user: [UInt8], radius: Int)
+}
+
+/// An answer about one season.
+package protocol SeasonAnswer: Sendable {
+    /// The season's end.
+    var nextReset: Timestamp? { get set }
+    /// Whether that has passed. Nil if the real time decides.
+    var isOverByTestClock: Bool? { get set }
+}
+
+/// Rows of one ranking, with their context.
+package struct Page: SeasonAnswer {
+    package var entries: [Entry]
+    /// 0-based index of the first row.
+    package var offset: Int
+    /// Number of entries in the ranking.
+    package var total: Int
+    /// The season's id; nil for all-time.
+    package var season: String?
+    package var nextReset: Timestamp?
+    package var columns: [String]
+    package var isOverByTestClock: Bool?
+
+    package init(entries: [Entry], offset: Int, total: Int, season: String?, nextReset: Timestamp?, columns: [String]) {
+        self.entries = entries
+        self.offset = offset
+        self.total = total
+        self.season = season
+        self.nextReset = nextReset
+        self.columns = columns
+    }
+}
+
+/// A leaderboard from the tenant's view.
+package struct LeaderboardDescription: Sendable, Hashable {
+    package var key: LeaderboardKey
+    package var definition: LeaderboardDefinition
+    package var createdAt: Timestamp
+    package var updatedAt: Timestamp
+    /// Number of members with an all-time entry.
+    package var entryCount: Int
+
+    package init(
+        key: LeaderboardKey, definition: LeaderboardDefinition, createdAt: Timestamp, updatedAt: Timestamp,
+        entryCount: Int
+    ) {
+        self.key = key
+        self.definition = definition
+        self.createdAt = createdAt
+        self.updatedAt = updatedAt
+        self.entryCount = entryCount
+    }
+
+    /// A snapshot takes tens of milliseconds at this size, and other commands of the shard wait.
+    package static let snapshotEntryCountMax = 200_000
+
+    /// Whether it should keep snapshots, and is too large to get further ones.
+    package var hasOutgrownSnapshots: Bool {
+        entryCount > Self.snapshotEntryCountMax && definition.windows.contains { $0.snapshotsKept != nil }
+    }
+}
+
+// A row: varint rank, run user, the score, u8 1 and i64 milliseconds or 0, u8 1 and the metadata as a run or 0.
+extension Entry: ByteCoded {
+    package func write(to writer: inout ByteWriter) {
+        writer.writeCount(rank.number)
+        writer.writeRun(user)
+        score.write(to: &writer)
+        writer.writeOptional(updatedAt)
+        writer.writeOptional(metadata)
+    }
+
+    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        self.init(
+            rank: Rank(try reader.readCount()), user: try reader.readArray(), score: try Score(from: &reader),
+            updatedAt: try reader.readOptionalTime(), metadata: try reader.readOptionalArray())
+    }
+}
+
+/// A season from the tenant's view.
+package struct SeasonDescription: Sendable, Hashable {
+    package var window: String
+    package var season: Season
+    /// Number of entries in its ranking; for a sealed season, the final number.
+    package var entryCount: Int
+    /// The season accepts no more scores, and its ranking is final.
+    package var isClosed: Bool
+
+    package init(window: String, season: Season, entryCount: Int, isClosed: Bool) {
+        self.window = window
+        self.season = season
+        self.entryCount = entryCount
+        self.isClosed = isClosed
+    }
+}
+
+extension LeaderboardDefinition {
+    /// The definition of plain sorted sets. Tenants' definitions never have its version.
+    package static let plainSet = LeaderboardDefinition(
+        columns: [Column(name: "score", type: .decimal, order: .ascending, operator: .latest)], tie: .member,
+        version: 0)
+
+    package var isPlainSet: Bool { version == 0 }
+}

@@ -109,8 +109,12 @@ let package = Package(
             path: "Sources/Core/LogRecords",
             swiftSettings: busy),
         .target(
-            name: "Sharding", dependencies: ["Leaderboards", "LogRecords", "RankTrees", "CIntrinsics"],
-            path: "Sources/Core/Sharding", swiftSettings: busy),
+            name: "ShardModel", dependencies: ["Leaderboards", "LogRecords"], path: "Sources/Core/ShardModel",
+            swiftSettings: busy),
+        .target(
+            name: "ShardEngine",
+            dependencies: ["CIntrinsics", "Leaderboards", "LogRecords", "RankTrees", "ShardModel", deque],
+            path: "Sources/Core/ShardEngine", swiftSettings: busy),
 
         .target(
             name: "Placement", dependencies: ["Leaderboards", "Randomness"], path: "Sources/Core/Placement",
@@ -144,13 +148,13 @@ let package = Package(
         // Events in the form in which clients get them.
         .target(
             name: "EventDocuments",
-            dependencies: ["Sheets", "Cryptography", "HTTPConventions", "JSON", "Leaderboards", "Sharding"],
+            dependencies: ["Cryptography", "HTTPConventions", "JSON", "Leaderboards", "ShardModel", "Sheets"],
             path: "Sources/Core/EventDocuments", swiftSettings: shared),
 
         .target(
             name: "Sheets", dependencies: ["JSON", "Leaderboards"], path: "Sources/Core/Sheets", swiftSettings: shared),
         .target(
-            name: "Analytics", dependencies: ["Cryptography", "JSON", "Leaderboards", "Sharding", "Sheets"],
+            name: "Analytics", dependencies: ["Cryptography", "JSON", "Leaderboards", "ShardModel", "Sheets"],
             path: "Sources/Core/Analytics", swiftSettings: busy),
 
         .target(name: "Charges", dependencies: ["Leaderboards"], path: "Sources/Core/Charges", swiftSettings: busy),
@@ -163,11 +167,9 @@ let package = Package(
         .plugin(name: "EmbedManual", capability: .buildTool(), path: "docs", sources: ["site/EmbedManual.swift"]),
         // Text with a type, and what pages are made of.
         .target(
-            name: "PageParts", dependencies: ["PageFiles", "Leaderboards", "Sharding"], path: "Sources/Core/PageParts",
+            name: "PageParts", dependencies: ["CPages", "Cryptography", "Leaderboards", "ShardModel"],
+            path: "Sources/Core/PageParts", exclude: ["Files"],
             swiftSettings: shared),
-        .target(
-            name: "PageFiles", dependencies: ["CPages", "Cryptography"], path: "Sources/Core/PageFiles",
-            exclude: ["Files"], swiftSettings: shared),
         .target(
             name: "Documentation", dependencies: ["Cryptography", "ManualFiles", "PageParts"],
             path: "Sources/Core/Documentation",
@@ -178,7 +180,7 @@ let package = Package(
             name: "CommitLogs", dependencies: ["Leaderboards", "LogRecords"], path: "Sources/Ports/CommitLogs",
             swiftSettings: busy),
         .target(
-            name: "CheckpointStores", dependencies: ["Leaderboards", "Sharding"],
+            name: "CheckpointStores", dependencies: ["Leaderboards", "ShardModel"],
             path: "Sources/Ports/CheckpointStores",
             swiftSettings: busy),
 
@@ -189,7 +191,7 @@ let package = Package(
 
         .target(
             name: "Feeds",
-            dependencies: ["Analytics", "JSON", "EventDocuments", "Leaderboards", "LogRecords", "Sharding"],
+            dependencies: ["Analytics", "EventDocuments", "JSON", "Leaderboards", "LogRecords", "ShardModel"],
             path: "Sources/Ports/Feeds", swiftSettings: shared),
 
         .target(
@@ -220,10 +222,9 @@ let package = Package(
         .target(
             name: "SQLDatabases",
             dependencies: [
-                "Signals", "Telemetry", "Charges", "Analytics", "ControlPlane", "Cryptography", "EventDocuments",
-                "Feeds", "Leaderboards",
-                "LogRecords", "Randomness",
-                "JSON", "Sharding", "CPostgres", "CSQLite", deque,
+                "Analytics", "CPostgres", "CSQLite", "Charges", "ControlPlane", "Cryptography", "EventDocuments",
+                "Feeds", "JSON", "Leaderboards", "LogRecords", "Randomness", "ShardModel", "Signals", "Telemetry",
+                deque,
             ],
             path: "Sources/Adapters/SQLDatabases", swiftSettings: rawMemory),
 
@@ -231,8 +232,8 @@ let package = Package(
         .target(
             name: "BackupFiles",
             dependencies: [
-                "CommitLogs", "CheckpointStores", "Leaderboards", "LogRecords", "Sharding", "CIntrinsics",
-                "Cryptography",
+                "CIntrinsics", "CheckpointStores", "CommitLogs", "Cryptography", "Leaderboards", "LogRecords",
+                "ShardEngine", "ShardModel",
             ],
             path: "Sources/Adapters/BackupFiles", swiftSettings: shared),
         .target(
@@ -274,7 +275,7 @@ let package = Package(
         .target(
             name: "JetStreamEvents",
             dependencies: [
-                "EventDocuments", "Feeds", "HTTPConventions", "JSON", "Leaderboards", "NATSClient", "Sharding",
+                "EventDocuments", "Feeds", "HTTPConventions", "JSON", "Leaderboards", "NATSClient", "ShardModel",
                 logging, nioCore,
             ],
             path: "Sources/Adapters/JetStreamEvents", swiftSettings: shared),
@@ -284,38 +285,35 @@ let package = Package(
         .target(
             name: "NodeCalls",
             dependencies: [
-                "TaskGroups",
-                "Leaderboards", "Placement", "LogRecords", "Sharding", "Regions", "CommitLogs", "EventDocuments",
-                "Feeds", "HTTPConventions", "Randomness", nioCore,
+                "CommitLogs", "EventDocuments", "Feeds", "HTTPConventions", "Leaderboards", "LogRecords", "Placement",
+                "Randomness", "Regions", "ShardEngine", "ShardModel", "TaskGroups", nioCore, nioPosix,
+                .product(name: "NIOConcurrencyHelpers", package: "swift-nio"),
             ],
             path: "Sources/Runtime/NodeCalls", swiftSettings: busy),
 
         .target(
             name: "NodeRuntime",
             dependencies: [
-                "TaskGroups",
-                "Signals", "Telemetry", "Analytics", "NodeCalls", "Outboxes", "Leaderboards", "LogRecords", "Sharding",
-                "Placement",
-                "CommitLogs", "Feeds",
-                "CheckpointStores", "Randomness", logging, lifecycle,
-            ] + nio,
+                "Analytics", "CheckpointStores", "CommitLogs", "Feeds", "Leaderboards", "LogRecords", "NodeCalls",
+                "Placement", "Randomness", "ShardEngine", "ShardModel", "Signals", "TaskGroups", "Telemetry", lifecycle,
+                logging, nioCore, nioPosix,
+            ],
             path: "Sources/Runtime/NodeRuntime", swiftSettings: busy),
 
         // The nodes of a cluster as if they were one…
         .target(
             name: "Routing",
             dependencies: [
-                "TaskGroups",
-                "Signals", "Telemetry", "NodeCalls", "NodeRuntime", "Leaderboards", "Randomness", "Sharding",
+                "Leaderboards", "NodeCalls", "NodeRuntime", "Randomness", "ShardEngine", "ShardModel", "Signals",
+                "TaskGroups", "Telemetry",
             ],
             path: "Sources/Runtime/Routing", swiftSettings: busy),
         // …and regions.
         .target(
             name: "RegionalServices",
             dependencies: [
-                "TaskGroups",
-                logging, lifecycle, "NodeCalls", "NodeRuntime", "Routing", "Leaderboards", "Regions", "Sharding",
-                "CommitLogs",
+                "CommitLogs", "Leaderboards", "NodeCalls", "NodeRuntime", "Regions", "Routing", "ShardEngine",
+                "ShardModel", "TaskGroups", lifecycle, logging,
             ],
             path: "Sources/Runtime/RegionalServices", swiftSettings: shared),
 
@@ -326,23 +324,28 @@ let package = Package(
                 nioCore,
             ],
             path: "Sources/Runtime/Tenancy", swiftSettings: shared),
+        .target(
+            name: "UseCases",
+            dependencies: [
+                "Admission", "Analytics", "Charges", "CommitLogs", "ControlPlane", "Cryptography", "EventDocuments",
+                "Feeds", "HTTPConventions", "JSON", "Leaderboards", "LogRecords", "NodeCalls", "Placement", "Regions",
+                "ShardModel", "Tenancy", lifecycle, logging,
+            ], path: "Sources/Runtime/UseCases", swiftSettings: shared),
 
         // What background jobs share.
         .target(
-            name: "Jobs", dependencies: ["ControlPlane", "Feeds", "Leaderboards", "NodeCalls", "Sharding", logging],
+            name: "Jobs",
+            dependencies: [
+                "Analytics", "Charges", "ControlPlane", "EventDocuments", "Feeds", "JSON", "Leaderboards", "NodeCalls",
+                "ShardModel", lifecycle, logging,
+            ],
             path: "Sources/Runtime/Jobs", swiftSettings: shared),
 
         // Connections that follow boards.
         .target(
             name: "Watching",
-            dependencies: ["NodeCalls", "Leaderboards", "Sharding", nioCore, logging, lifecycle],
+            dependencies: ["Leaderboards", "NodeCalls", "ShardModel", lifecycle, logging, nioCore],
             path: "Sources/Runtime/Watching", swiftSettings: shared),
-
-        // What connections and shards share on an event loop.
-        .target(
-            name: "Outboxes",
-            dependencies: [nioCore, nioPosix, .product(name: "NIOConcurrencyHelpers", package: "swift-nio")],
-            path: "Sources/Runtime/Outboxes", swiftSettings: shared),
 
         // What all HTTP listeners share.
         .target(
@@ -359,73 +362,65 @@ let package = Package(
         .target(
             name: "HTTPGateway",
             dependencies: [
-                "Sheets", "Signals", "Telemetry", "NodeCalls", "Outboxes", "Watching", "Tenancy", "Admission",
-                "ControlPlane",
-                "Leaderboards", "Sharding",
-                "Gzip", "HTTPConnections",
-                "Documentation", "EventDocuments", "Feeds", "JSON", "HTTPConventions", hummingbird, logging, lifecycle,
-                "Cryptography", tls,
+                "Admission", "ControlPlane", "Cryptography", "Documentation", "EventDocuments", "Feeds", "Gzip",
+                "HTTPConnections", "HTTPConventions", "JSON", "Leaderboards", "NodeCalls", "ShardEngine", "ShardModel",
+                "Sheets", "Signals", "Telemetry", "Tenancy", "UseCases", "Watching", hummingbird, lifecycle, logging,
+                nioCore, nioPosix, tls, .product(name: "HTTPTypes", package: "swift-http-types"),
                 .product(name: "HummingbirdCore", package: "hummingbird"),
                 .product(name: "HummingbirdHTTP2", package: "hummingbird"),
-                .product(name: "HTTPTypes", package: "swift-http-types"),
-                .product(name: "NIOHTTPTypes", package: "swift-nio-extras"),
-                .product(name: "NIOHTTPTypesHTTP1", package: "swift-nio-extras"),
                 .product(name: "NIOHTTP1", package: "swift-nio"),
                 .product(name: "NIOHTTP2", package: "swift-nio-http2"),
+                .product(name: "NIOHTTPTypes", package: "swift-nio-extras"),
+                .product(name: "NIOHTTPTypesHTTP1", package: "swift-nio-extras"),
                 .product(name: "NIOTLS", package: "swift-nio"),
-            ] + nio,
+            ],
             path: "Sources/Services/HTTPGateway", swiftSettings: shared),
 
         .target(
             name: "RedisFrontend",
             dependencies: [
-                "TaskGroups",
-                "Telemetry", "NodeCalls", "Outboxes", "Tenancy", "Admission", "ControlPlane", "Leaderboards",
-                "Sharding", "RESP", "Randomness", logging, lifecycle, tls,
+                "Admission", "ControlPlane", "Leaderboards", "NodeCalls", "RESP", "Randomness", "ShardEngine",
+                "ShardModel", "TaskGroups", "Telemetry", "Tenancy", lifecycle, logging, nioCore, nioPosix, tls,
                 .product(name: "NIOExtras", package: "swift-nio-extras"),
-            ] + nio,
+            ],
             path: "Sources/Services/RedisFrontend", swiftSettings: shared),
 
         // Between the nodes of a cluster.
         .target(
             name: "NodeLink",
             dependencies: [
-                "Leaderboards", "NodeCalls", "Regions", "RESP", "Sharding", logging, lifecycle, tls,
-                .product(name: "NIOExtras", package: "swift-nio-extras"),
-                "Randomness",
-            ] + nio,
+                "Leaderboards", "NodeCalls", "RESP", "Randomness", "Regions", "ShardModel", lifecycle, logging, nioCore,
+                nioPosix, tls, .product(name: "NIOExtras", package: "swift-nio-extras"),
+            ],
             path: "Sources/Services/NodeLink", swiftSettings: shared),
 
         .target(
             name: "AdminAPI",
             dependencies: [
-                "Invoices", "Charges", "PageParts", "Sheets", "Analytics", "NodeCalls", "CommitLogs", "Placement",
-                "Regions", "Sharding", "Admission",
-                "ControlPlane", "Leaderboards", "LogRecords", "Documentation", "EventDocuments", "Feeds", hummingbird,
-                logging, "Cryptography", tls,
-                "JSON", "HTTPConnections", "HTTPConventions",
+                "Admission", "Analytics", "Charges", "CommitLogs", "ControlPlane", "Documentation", "EventDocuments",
+                "Feeds", "Gzip", "HTTPConnections", "HTTPConventions", "Invoices", "JSON", "Leaderboards", "LogRecords",
+                "NodeCalls", "PageParts", "Placement", "Regions", "ShardModel", "Sheets", "Signals", "Tenancy",
+                "UseCases", hummingbird, lifecycle, logging, nioCore, tls,
+                .product(name: "HTTPTypes", package: "swift-http-types"),
                 .product(name: "HummingbirdCore", package: "hummingbird"),
-                .product(name: "HTTPTypes", package: "swift-http-types"), nioCore,
             ],
             path: "Sources/Services/AdminAPI", swiftSettings: shared),
 
         .target(
             name: "PublicPages",
             dependencies: [
-                "PageFiles", "PageParts", "ControlPlane", "Cryptography", "Documentation", "EventDocuments", "Gzip",
-                "HTTPConventions", "Leaderboards", "NodeCalls", "Sharding", nioCore,
+                "ControlPlane", "Cryptography", "Documentation", "EventDocuments", "Gzip", "HTTPConventions",
+                "Leaderboards", "NodeCalls", "PageParts", "ShardModel", nioCore,
             ],
             path: "Sources/Services/PublicPages", swiftSettings: shared),
         .target(
             name: "Dashboard",
             dependencies: [
-                "TaskGroups",
-                "Invoices", "Charges", "Sheets", "Analytics", "PageFiles", "PageParts", "Tenancy", "ControlPlane",
-                "Cryptography", "EventDocuments", "Feeds", "JSON",
-                "HTTPConventions",
-                "Leaderboards", "NodeCalls", "Sharding", logging, nioCore,
-                .product(name: "HummingbirdCore", package: "hummingbird"),
+                "Admission", "Analytics", "Charges", "CommitLogs", "ControlPlane", "Cryptography", "EventDocuments",
+                "Feeds", "HTTPConventions", "Invoices", "JSON", "Leaderboards", "NodeCalls", "PageParts", "Placement",
+                "ShardModel", "Sheets", "TaskGroups", "Tenancy", "UseCases", logging, nioCore,
                 .product(name: "HTTPTypes", package: "swift-http-types"),
+                .product(name: "HummingbirdCore", package: "hummingbird"),
             ],
             path: "Sources/Services/Dashboard", swiftSettings: shared),
 
@@ -433,49 +428,20 @@ let package = Package(
         .target(
             name: "Webhooks",
             dependencies: [
-                "Signals", "Telemetry", "Admission", "ControlPlane", "EventDocuments", "Feeds", "HTTPConventions",
-                "JSON", "Leaderboards",
-                "Jobs", "NodeCalls", "Sharding", logging, lifecycle, tls, deque, heap,
-                .product(name: "AsyncHTTPClient", package: "async-http-client"),
+                "Admission", "ControlPlane", "EventDocuments", "Feeds", "HTTPConventions", "JSON", "Jobs",
+                "Leaderboards", "NodeCalls", "ShardModel", "Signals", "Telemetry", deque, heap, lifecycle, logging,
+                nioCore, nioPosix, tls, .product(name: "AsyncHTTPClient", package: "async-http-client"),
                 .product(name: "NIOHTTP1", package: "swift-nio"),
-            ] + nio,
+            ],
             path: "Sources/Services/Webhooks", swiftSettings: shared),
-        .target(
-            name: "Publishing", dependencies: ["Feeds", "Jobs", logging], path: "Sources/Services/Publishing",
-            swiftSettings: shared),
-        .target(
-            name: "Reviewing",
-            dependencies: [
-                "JSON", "Jobs", "NodeCalls", "Feeds", "EventDocuments", "Leaderboards", "Sharding", logging,
-            ],
-            path: "Sources/Services/Reviewing", swiftSettings: shared),
-        .target(
-            name: "Replaying",
-            dependencies: ["Jobs", "NodeCalls", "Feeds", "EventDocuments", "Leaderboards", "Sharding", logging],
-            path: "Sources/Services/Replaying", swiftSettings: shared),
-        .target(
-            name: "Sampling",
-            dependencies: ["Analytics", "Feeds", "Jobs", "Leaderboards", "NodeCalls", "Sharding", logging],
-            path: "Sources/Services/Sampling", swiftSettings: shared),
-        .target(
-            name: "Billing",
-            dependencies: [
-                "Charges", "ControlPlane", "Feeds", "JSON", "Jobs", "Leaderboards", "NodeCalls", "Sharding", logging,
-                lifecycle,
-            ],
-            path: "Sources/Services/Billing", swiftSettings: shared),
-        .target(
-            name: "Monitoring",
-            dependencies: [
-                "Gzip", "HTTPConnections", "Signals", hummingbird, logging, lifecycle, nioCore,
-                .product(name: "HummingbirdCore", package: "hummingbird"),
-                .product(name: "HTTPTypes", package: "swift-http-types"),
-            ],
-            path: "Sources/Services/Monitoring", swiftSettings: shared),
         // Fetches tenants' keys over HTTPS.
         .target(
             name: "KeyFetching",
-            dependencies: ["Tenancy", "Admission", tls, .product(name: "NIOHTTP1", package: "swift-nio")] + nio,
+            dependencies: [
+                "Admission", "Tenancy", nioCore, nioPosix, tls,
+                .product(name: "AsyncHTTPClient", package: "async-http-client"),
+                .product(name: "NIOHTTP1", package: "swift-nio"),
+            ],
             path: "Sources/Services/KeyFetching", swiftSettings: shared),
 
         // Executables: the only place that chooses adapters.
@@ -484,41 +450,57 @@ let package = Package(
         .target(
             name: "LaureldSettings",
             dependencies: [
-                "HostProcess", "NATSClient", "ControlPlane", "Admission", logging, "Yams",
+                "Admission", "ControlPlane", "HostProcess", "NATSClient", "Regions", "Yams", logging,
                 .product(name: "HTTPTypes", package: "swift-http-types"),
             ],
             path: "Sources/Executables/LaureldSettings", swiftSettings: shared),
+        .target(
+            name: "BackupTools",
+            dependencies: [
+                "Analytics", "BackupFiles", "CheckpointStores", "CommitLogs", "ControlPlane", "Cryptography",
+                "EventDocuments", "Feeds", "JSON", "JetStreamLog", "LaureldSettings", "Leaderboards", "LogRecords",
+                "NodeCalls", "NodeRuntime", "NodeStorage", "RocksDBCheckpoints", "SQLDatabases", "ShardEngine",
+                "ShardModel", "Tenancy", "UringLog", "UseCases", logging,
+            ], path: "Sources/Executables/BackupTools", swiftSettings: shared),
+        .target(
+            name: "Clustering",
+            dependencies: [
+                "ControlPlane", "Cryptography", "Gossip", "HostProcess", "Jobs", "LaureldSettings", "Leaderboards",
+                "LogRecords", "NodeCalls", "NodeRuntime", "Placement", "Regions", "ShardModel", "Tenancy", "UDPGossip",
+                "UseCases", lifecycle, logging, nioPosix,
+            ], path: "Sources/Executables/Clustering", swiftSettings: shared),
+        .target(
+            name: "NodeStorage",
+            dependencies: [
+                "CheckpointStores", "CommitLogs", "ControlPlane", "Feeds", "HostProcess", "JetStreamLog",
+                "LaureldSettings", "Leaderboards", "NATSClient", "NodeRuntime", "RocksDBCheckpoints", "SQLDatabases",
+                "Tenancy", "UringLog", "UseCases", logging,
+            ], path: "Sources/Executables/NodeStorage", swiftSettings: shared),
 
         .executableTarget(
             name: "laureld",
             dependencies: [
-                "Monitoring", "OTLPExport", "Signals", "Telemetry", "Billing", "Charges", "Analytics", "Sampling",
-                "HTTPGateway", "RedisFrontend", "AdminAPI", "Dashboard",
-                "PublicPages", "KeyFetching", "Publishing",
-                "Reviewing", "Replaying", "Webhooks", "Jobs",
-                "NodeCalls",
-                "NodeRuntime",
-                "Routing", "RegionalServices", "Tenancy", "Watching",
-                "SQLDatabases",
-                "JetStreamLog", "JetStreamEvents", "NATSClient", "UDPGossip", "Gossip", "Placement", "Regions",
-                "Sharding", "NodeLink",
-                "UringLog", "UringSockets", "RocksDBCheckpoints", "TLSCertificates", "CommitLogs", "CheckpointStores",
-                "ControlPlane", "Cryptography", "EventDocuments", "HTTPConventions", "JSON",
-                "BackupFiles", "Feeds", "HostProcess", "LaureldSettings", "StuckThreads",
-                "Leaderboards", "LogRecords", "Admission", hummingbird, lifecycle, logging, "Yams",
-                .product(name: "UnixSignals", package: "swift-service-lifecycle"),
+                "AdminAPI", "Admission", "BackupFiles", "BackupTools", "Charges", "CheckpointStores", "Clustering",
+                "CommitLogs", "ControlPlane", "Dashboard", "Feeds", "Gossip", "HTTPGateway", "HostProcess",
+                "JetStreamEvents", "JetStreamLog", "Jobs", "KeyFetching", "LaureldSettings", "Leaderboards",
+                "LogRecords", "NodeCalls", "NodeLink", "NodeRuntime", "NodeStorage", "OTLPExport", "Placement",
+                "PublicPages", "RedisFrontend", "RegionalServices", "Regions", "RocksDBCheckpoints", "Routing",
+                "SQLDatabases", "ShardEngine", "ShardModel", "Signals", "StuckThreads", "TLSCertificates", "Telemetry",
+                "Tenancy", "UDPGossip", "UringLog", "UringSockets", "UseCases", "Watching", "Webhooks", hummingbird,
+                lifecycle, logging, nioCore, nioPosix,
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
-            ] + nio,
+                .product(name: "UnixSignals", package: "swift-service-lifecycle"),
+            ],
             path: "Sources/Executables/laureld", swiftSettings: shared),
 
         .executableTarget(
             name: "laurel",
             dependencies: [
-                "ScoreFiles", "Sheets", "BackupFiles", "HostProcess", "NodeCalls", "NodeRuntime", "CommitLogs",
-                "Sharding", "Leaderboards",
-                "LogRecords", .product(name: "AsyncHTTPClient", package: "async-http-client"),
+                "BackupFiles", "CommitLogs", "HostProcess", "JSON", "Leaderboards", "LogRecords", "NodeCalls",
+                "NodeRuntime", "ScoreFiles", "ShardModel", "Sheets", nioCore, tls,
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
-                nioCore, .product(name: "NIOHTTP1", package: "swift-nio"), tls,
+                .product(name: "AsyncHTTPClient", package: "async-http-client"),
+                .product(name: "NIOHTTP1", package: "swift-nio"),
             ],
             path: "Sources/Executables/laurel", swiftSettings: shared),
 
@@ -526,8 +508,8 @@ let package = Package(
         .executableTarget(
             name: "laurel-bench",
             dependencies: [
-                "RankTrees", "Sharding", "Leaderboards", "LogRecords", "CommitLogs", "UringLog", "CheckpointStores",
-                "RocksDBCheckpoints", "Randomness",
+                "CheckpointStores", "CommitLogs", "Leaderboards", "LogRecords", "Randomness", "RankTrees",
+                "RocksDBCheckpoints", "ShardEngine", "ShardModel", "UringLog",
             ],
             path: "loadtest/laurel-bench", swiftSettings: shared),
 
@@ -563,6 +545,12 @@ let package = Package(
         // Tests.
         .target(
             name: "TestSupport", dependencies: ["Randomness"], path: "Tests/TestSupport", swiftSettings: shared),
+        .target(
+            name: "InMemoryPorts",
+            dependencies: [
+                "Analytics", "CheckpointStores", "CommitLogs", "EventDocuments", "Feeds", "Leaderboards", "LogRecords",
+                "ShardModel",
+            ], path: "Tests/InMemoryPorts", swiftSettings: busy),
         .target(name: "LoggingSupport", dependencies: [logging], path: "Tests/LoggingSupport", swiftSettings: shared),
         .testTarget(name: "TaskGroupsTests", dependencies: ["TaskGroups"], swiftSettings: shared),
         .testTarget(name: "RandomnessTests", dependencies: ["Randomness"], swiftSettings: shared),
@@ -577,10 +565,8 @@ let package = Package(
         .target(
             name: "PortConformance",
             dependencies: [
-                "Charges", "Analytics", "CommitLogs", "CheckpointStores", "ControlPlane", "EventDocuments", "Feeds",
-                "Leaderboards",
-                "LogRecords",
-                "Randomness", "Sharding",
+                "Analytics", "Charges", "CheckpointStores", "CommitLogs", "ControlPlane", "EventDocuments", "Feeds",
+                "InMemoryPorts", "Leaderboards", "LogRecords", "Randomness", "ShardModel",
             ],
             path: "Tests/PortConformance", swiftSettings: shared),
         // What clients saw and what the log holds, and whether that can be. Knows nothing of the engine.
@@ -620,13 +606,16 @@ let package = Package(
             swiftSettings: shared),
         .testTarget(name: "RankTreesTests", dependencies: ["RankTrees", "TestSupport"], swiftSettings: shared),
         .testTarget(
-            name: "ShardingTests",
-            dependencies: ["Sharding", "Leaderboards", "LogRecords", "Randomness", "RankTrees", "TestSupport"],
+            name: "ShardEngineTests",
+            dependencies: [
+                "Leaderboards", "LogRecords", "Randomness", "RankTrees", "ShardEngine", "ShardModel", "TestSupport",
+            ],
             exclude: ["Transcripts"], swiftSettings: shared),
         .testTarget(
             name: "CommitLogsTests",
             dependencies: [
-                "CommitLogs", "UringLog", "Sharding", "Leaderboards", "LogRecords", "TestSupport", "PortConformance",
+                "CommitLogs", "InMemoryPorts", "Leaderboards", "LogRecords", "PortConformance", "ShardModel",
+                "TestSupport", "UringLog",
             ],
             swiftSettings: shared),
         .testTarget(
@@ -635,14 +624,15 @@ let package = Package(
         .testTarget(
             name: "CheckpointStoresTests",
             dependencies: [
-                "CheckpointStores", "PortConformance", "RocksDBCheckpoints", "Leaderboards", "TestSupport",
+                "CheckpointStores", "InMemoryPorts", "Leaderboards", "PortConformance", "RocksDBCheckpoints",
+                "TestSupport",
             ],
             swiftSettings: shared),
         .testTarget(
             name: "BackupFilesTests",
             dependencies: [
-                "BackupFiles", "CommitLogs", "CheckpointStores", "Leaderboards", "LogRecords", "Sharding",
-                "TestSupport",
+                "BackupFiles", "CheckpointStores", "CommitLogs", "InMemoryPorts", "Leaderboards", "LogRecords",
+                "ShardModel", "TestSupport",
             ],
             swiftSettings: shared),
         .testTarget(name: "HostProcessTests", dependencies: ["HostProcess", "TestSupport"], swiftSettings: shared),
@@ -658,8 +648,8 @@ let package = Package(
         .testTarget(
             name: "BillingTests",
             dependencies: [
-                "Billing", "Charges", "ControlPlane", "Feeds", "Invoices", "JSON", "Leaderboards", "NodeCalls",
-                "PageParts", "PortConformance", "Randomness", "Sharding", logging,
+                "Charges", "ControlPlane", "Feeds", "Invoices", "JSON", "Jobs", "Leaderboards", "NodeCalls",
+                "PageParts", "PortConformance", "Randomness", "ShardModel", logging,
             ],
             swiftSettings: shared),
         .testTarget(
@@ -676,19 +666,15 @@ let package = Package(
         .testTarget(
             name: "FeedsTests",
             dependencies: [
-                "Analytics", "LogRecords", "Sheets", "Feeds", "EventDocuments", "JSON", "Leaderboards",
-                "PortConformance", "Sharding",
+                "Analytics", "EventDocuments", "Feeds", "InMemoryPorts", "JSON", "Leaderboards", "LogRecords",
+                "PortConformance", "ShardModel", "Sheets",
             ],
             swiftSettings: shared),
         .testTarget(
             name: "SQLDatabasesTests",
             dependencies: [
-                "Analytics", "Charges", "EventDocuments", "Feeds", "LogRecords", "Sharding", "SQLDatabases",
-                "PostgresSupport",
-                "ControlPlane",
-                "PortConformance",
-                "Leaderboards", "Randomness",
-                "TestSupport",
+                "Analytics", "Charges", "ControlPlane", "EventDocuments", "Feeds", "Leaderboards", "LogRecords",
+                "PortConformance", "PostgresSupport", "Randomness", "SQLDatabases", "ShardModel", "TestSupport",
             ],
             exclude: ["Golden"], swiftSettings: shared),
         // Real nats-servers, and a proxy that does to connections what networks do.
@@ -698,7 +684,7 @@ let package = Package(
         .target(
             name: "LogScanning",
             dependencies: [
-                "Histories", "JetStreamSupport", "NATSClient", "Sharding", "Leaderboards", "LogRecords", logging,
+                "Histories", "JetStreamSupport", "Leaderboards", "LogRecords", "NATSClient", "ShardModel", logging,
                 nioCore,
             ],
             path: "Tests/LogScanning", swiftSettings: shared),
@@ -712,53 +698,51 @@ let package = Package(
         .testTarget(
             name: "JetStreamLogTests",
             dependencies: [
-                "JetStreamLog", "NATSClient", "CommitLogs", "JetStreamSupport", "Sharding", "Leaderboards",
-                "LogRecords", "TestSupport", logging, "PortConformance", nioCore,
+                "CommitLogs", "JetStreamLog", "JetStreamSupport", "Leaderboards", "LogRecords", "NATSClient",
+                "PortConformance", "ShardModel", "TestSupport", logging, nioCore,
             ],
             swiftSettings: shared),
         .testTarget(
             name: "NodeRuntimeTests",
             dependencies: [
-                "NodeCalls", "NodeRuntime", "Routing", "RegionalServices", "NodeLink", "RedisFrontend", "RESP",
-                "AccessSupport", "ControlPlane", "LoggingSupport",
-                "TLSCertificates", "CommitLogs", "CheckpointStores", "EventDocuments", "Feeds", "Sharding",
-                "Leaderboards", "LogRecords", "Placement", "Regions", "TestSupport", "Histories", "BackupFiles",
-                logging, lifecycle,
-            ] + nio,
+                "AccessSupport", "BackupFiles", "CheckpointStores", "CommitLogs", "ControlPlane", "EventDocuments",
+                "Feeds", "Histories", "InMemoryPorts", "Leaderboards", "LogRecords", "LoggingSupport", "NodeCalls",
+                "NodeLink", "NodeRuntime", "Placement", "RESP", "RedisFrontend", "RegionalServices", "Regions",
+                "Routing", "ShardEngine", "ShardModel", "TLSCertificates", "TestSupport", lifecycle, logging, nioCore,
+                nioPosix,
+            ],
             swiftSettings: shared),
         .testTarget(
             name: "HTTPGatewayTests",
             dependencies: [
-                "Sheets", "HTTPGateway", "NodeCalls", "Outboxes", "Tenancy", "Admission", "AccessSupport",
-                "ControlPlane", "EventDocuments",
-                "Leaderboards",
-                "Feeds", "LogRecords", "Sharding", "TestSupport", "Gzip", "JSON", "HTTPConventions",
-                "LoggingSupport", "SigningSupport",
-                .product(name: "HummingbirdTesting", package: "hummingbird"), hummingbird, logging, "Cryptography",
+                "AccessSupport", "Admission", "ControlPlane", "Cryptography", "EventDocuments", "Feeds", "Gzip",
+                "HTTPConventions", "HTTPGateway", "InMemoryPorts", "JSON", "Leaderboards", "LogRecords",
+                "LoggingSupport", "NodeCalls", "ShardEngine", "ShardModel", "Sheets", "SigningSupport", "Tenancy",
+                "TestSupport", "UseCases", hummingbird, logging, nioCore, nioPosix,
                 .product(name: "HTTPTypes", package: "swift-http-types"),
-                .product(name: "NIOEmbedded", package: "swift-nio"),
-                .product(name: "NIOHTTP1", package: "swift-nio"),
-                .product(name: "NIOTLS", package: "swift-nio"),
+                .product(name: "HummingbirdTesting", package: "hummingbird"),
+                .product(name: "NIOEmbedded", package: "swift-nio"), .product(name: "NIOHTTP1", package: "swift-nio"),
                 .product(name: "NIOHTTPTypes", package: "swift-nio-extras"),
-            ] + nio,
+                .product(name: "NIOTLS", package: "swift-nio"),
+            ],
             swiftSettings: shared),
         .testTarget(
             name: "WatchingTests",
-            dependencies: ["Watching", "NodeCalls", "Leaderboards", "Sharding", nioCore, logging], swiftSettings: shared
+            dependencies: ["Leaderboards", "NodeCalls", "ShardModel", "Watching", logging, nioCore],
+            swiftSettings: shared
         ),
         .testTarget(
             name: "JobsTests",
             dependencies: [
-                "Analytics", "EventDocuments", "Feeds", "Jobs", "Leaderboards", "LogRecords", "LoggingSupport",
-                "NodeCalls", "Publishing", "Replaying", "Reviewing", "Sampling", "Sharding", logging,
+                "Analytics", "EventDocuments", "Feeds", "InMemoryPorts", "Jobs", "Leaderboards", "LogRecords",
+                "LoggingSupport", "NodeCalls", "ShardEngine", "ShardModel", logging,
             ],
             swiftSettings: shared),
         .testTarget(
             name: "WebhooksTests",
             dependencies: [
-                "TestSupport", "JSON", "Webhooks", "Admission", "ControlPlane", "EventDocuments", "Feeds",
-                "Leaderboards",
-                "LogRecords", "NodeCalls", "Sharding", logging,
+                "Admission", "ControlPlane", "EventDocuments", "Feeds", "InMemoryPorts", "JSON", "Leaderboards",
+                "LogRecords", "NodeCalls", "ShardModel", "TestSupport", "Webhooks", logging, nioCore,
             ],
             swiftSettings: shared),
         .testTarget(
@@ -766,16 +750,17 @@ let package = Package(
         .testTarget(
             name: "PagePartsTests", dependencies: ["PageParts", "Leaderboards"], swiftSettings: shared),
         .testTarget(
-            name: "DashboardTests", dependencies: ["Dashboard", "Leaderboards", "Randomness"], swiftSettings: shared),
+            name: "DashboardTests", dependencies: ["Dashboard", "Leaderboards", "PageParts", "Randomness"],
+            swiftSettings: shared),
         .testTarget(
             name: "AdminAPITests",
             dependencies: [
-                "Analytics", "Charges", "AdminAPI", "NodeCalls", "CommitLogs", "Placement", "Regions", "Sharding",
-                "Admission", "LoggingSupport",
-                "ControlPlane", "Leaderboards", "LogRecords", "TestSupport", hummingbird, logging, "SigningSupport",
-                "PortConformance", "EventDocuments", "Feeds", "JSON", "HTTPConventions",
+                "AdminAPI", "Admission", "Analytics", "Charges", "CommitLogs", "ControlPlane", "EventDocuments",
+                "Feeds", "HTTPConventions", "InMemoryPorts", "JSON", "Leaderboards", "LogRecords", "LoggingSupport",
+                "NodeCalls", "Placement", "PortConformance", "Regions", "ShardModel", "SigningSupport", "Tenancy",
+                "TestSupport", "UseCases", hummingbird, logging, nioCore,
+                .product(name: "HTTPTypes", package: "swift-http-types"),
                 .product(name: "HummingbirdTesting", package: "hummingbird"),
-                .product(name: "HTTPTypes", package: "swift-http-types"), nioCore,
             ],
             swiftSettings: shared),
         // What must hold of any bytes; Tests/Fuzzing/Driver looks for such of which it does not.
@@ -790,9 +775,9 @@ let package = Package(
         .testTarget(
             name: "RedisFrontendTests",
             dependencies: [
-                "RedisFrontend", "RESP", "NodeCalls", "NodeRuntime", "Tenancy", "AccessSupport", "ControlPlane",
-                "Leaderboards", "Sharding", "TestSupport", logging,
-                .product(name: "NIOEmbedded", package: "swift-nio"), nioCore,
+                "AccessSupport", "ControlPlane", "Leaderboards", "NodeCalls", "NodeRuntime", "RESP", "RedisFrontend",
+                "ShardEngine", "ShardModel", "Tenancy", "TestSupport", logging, nioCore,
+                .product(name: "NIOEmbedded", package: "swift-nio"),
             ],
             swiftSettings: shared),
         .testTarget(

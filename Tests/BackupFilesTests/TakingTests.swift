@@ -5,7 +5,7 @@ import Foundation
 import InMemoryPorts
 import Leaderboards
 import LogRecords
-import Sharding
+import ShardModel
 import TestSupport
 import Testing
 

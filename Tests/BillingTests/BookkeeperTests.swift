@@ -5,7 +5,7 @@ import Leaderboards
 import Logging
 import NodeCalls
 import PortConformance
-import Sharding
+import ShardModel
 import Synchronization
 import Testing
 

@@ -1,7 +1,7 @@
 import CommitLogs
 import Glibc
 import Leaderboards
-import Sharding
+import ShardModel
 import TestSupport
 import Testing
 import UringLog

@@ -2,7 +2,7 @@ import CommitLogs
 import Glibc
 import Leaderboards
 import LogRecords
-import Sharding
+import ShardModel
 import Synchronization
 import Testing
 import UringLog

@@ -1,7 +1,7 @@
 import CommitLogs
 import Leaderboards
 import LogRecords
-import Sharding
+import ShardModel
 import Testing
 import UringLog
 

@@ -6,7 +6,7 @@ import JSON
 import Leaderboards
 import LogRecords
 import PortConformance
-import Sharding
+import ShardModel
 import Sheets
 import Testing
 

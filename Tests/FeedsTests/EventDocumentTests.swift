@@ -1,7 +1,7 @@
 import EventDocuments
 import JSON
 import Leaderboards
-import Sharding
+import ShardModel
 import Testing
 
 struct EventDocumentTests {

@@ -1,6 +1,6 @@
 import EventDocuments
 import Leaderboards
-import Sharding
+import ShardModel
 import Testing
 
 struct ScoreJudgeTests {

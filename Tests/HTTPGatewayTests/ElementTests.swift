@@ -1,7 +1,7 @@
 import HTTPTypes
 import HummingbirdTesting
 import Leaderboards
-import Sharding
+import ShardModel
 import Testing
 
 @testable import HTTPGateway

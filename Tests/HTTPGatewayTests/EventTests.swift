@@ -6,7 +6,7 @@ import HummingbirdTesting
 import InMemoryPorts
 import Leaderboards
 import LogRecords
-import Sharding
+import ShardModel
 import Testing
 
 @testable import HTTPGateway

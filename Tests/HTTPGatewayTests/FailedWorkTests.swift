@@ -1,7 +1,7 @@
 import HTTPTypes
 import Leaderboards
 import NodeCalls
-import Sharding
+import ShardEngine
 import Synchronization
 import Testing
 

@@ -1,6 +1,6 @@
 import Leaderboards
 import NodeCalls
-import Sharding
+import ShardModel
 
 // Each call leads to the method of its own.
 extension FakeService {

@@ -1,6 +1,6 @@
 import Leaderboards
 import NodeCalls
-import Sharding
+import ShardModel
 import Synchronization
 
 /// A node made of sorted arrays: slow, obvious, and with a clock that stands still. Counts what it is asked, and fails

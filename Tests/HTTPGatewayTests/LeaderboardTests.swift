@@ -5,7 +5,7 @@ import HummingbirdTesting
 import JSON
 import Leaderboards
 import NodeCalls
-import Sharding
+import ShardModel
 import Testing
 
 @testable import HTTPGateway

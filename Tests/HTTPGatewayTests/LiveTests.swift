@@ -3,7 +3,7 @@ import HTTPTypes
 import HummingbirdTesting
 import NIOCore
 import NIOPosix
-import Sharding
+import ShardModel
 import Testing
 
 @testable import HTTPGateway

@@ -4,7 +4,7 @@ import HTTPConventions
 import HTTPTypes
 import HummingbirdTesting
 import NIOCore
-import Sharding
+import ShardModel
 import Testing
 
 @testable import HTTPGateway

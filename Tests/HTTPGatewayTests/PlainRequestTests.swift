@@ -5,7 +5,6 @@ import Logging
 import NIOCore
 import NIOEmbedded
 import NodeCalls
-import Outboxes
 import Synchronization
 import TestSupport
 import Testing

@@ -1,6 +1,6 @@
 import JSON
 import Leaderboards
-import Sharding
+import ShardModel
 import Testing
 
 @testable import HTTPGateway

@@ -3,7 +3,7 @@ import HTTPTypes
 import HummingbirdTesting
 import Leaderboards
 import NIOCore
-import Sharding
+import ShardModel
 import TestSupport
 import Testing
 

@@ -4,7 +4,7 @@ import HummingbirdTesting
 import Leaderboards
 import NIOCore
 import NodeCalls
-import Sharding
+import ShardModel
 import TestSupport
 import Testing
 

@@ -2,7 +2,7 @@ import CommitLogs
 import JetStreamSupport
 import Leaderboards
 import LogRecords
-import Sharding
+import ShardModel
 import TestSupport
 import Testing
 

@@ -5,7 +5,7 @@ import Leaderboards
 import LogRecords
 import NATSClient
 import NIOCore
-import Sharding
+import ShardModel
 import Synchronization
 import Testing
 

@@ -4,7 +4,7 @@ import JetStreamSupport
 import Leaderboards
 import LogRecords
 import NATSClient
-import Sharding
+import ShardModel
 import Testing
 
 @testable import JetStreamLog

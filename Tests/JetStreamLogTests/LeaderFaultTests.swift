@@ -3,7 +3,7 @@ import JetStreamSupport
 import Leaderboards
 import LogRecords
 import NATSClient
-import Sharding
+import ShardModel
 import Synchronization
 import Testing
 

@@ -4,7 +4,7 @@ import Leaderboards
 import LogRecords
 import NATSClient
 import NIOCore
-import Sharding
+import ShardModel
 import Testing
 
 @testable import JetStreamLog

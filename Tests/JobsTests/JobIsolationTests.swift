@@ -8,7 +8,7 @@ import LogRecords
 import Logging
 import LoggingSupport
 import NodeCalls
-import Sharding
+import ShardModel
 import Testing
 
 struct JobIsolationTests {

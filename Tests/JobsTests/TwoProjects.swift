@@ -5,7 +5,8 @@ import InMemoryPorts
 import Leaderboards
 import LogRecords
 import NodeCalls
-import Sharding
+import ShardEngine
+import ShardModel
 import Synchronization
 
 /// A shard, a history and an outlet for the projects `a` and `b`. Calls for `a` fail on demand.

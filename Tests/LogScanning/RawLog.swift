@@ -3,7 +3,7 @@ package import Histories
 package import JetStreamSupport
 internal import Leaderboards
 import LogRecords
-internal import Sharding
+internal import ShardModel
 
 /// Reads a cluster's log as its streams' leaders have it, record by record and past everything that Laurel reads it with.
 package struct RawLog: Sendable {

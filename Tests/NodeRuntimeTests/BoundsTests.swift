@@ -1,7 +1,7 @@
 import Leaderboards
 import NodeCalls
 import NodeRuntime
-import Sharding
+import ShardModel
 import Testing
 
 /// Queues have an end, and whoever finds them full is told to come back.

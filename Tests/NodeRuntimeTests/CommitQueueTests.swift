@@ -1,7 +1,7 @@
 import LogRecords
 import CommitLogs
 import Leaderboards
-import Sharding
+import ShardEngine
 import Testing
 
 @testable import NodeRuntime

@@ -2,7 +2,7 @@ import CommitLogs
 import Leaderboards
 import NodeCalls
 import NodeRuntime
-import Sharding
+import ShardModel
 import Testing
 
 /// Nothing is answered that could still be lost.

@@ -4,7 +4,7 @@ import InMemoryPorts
 import Leaderboards
 import NodeCalls
 import NodeRuntime
-import Sharding
+import ShardModel
 import Testing
 
 /// Sets with a deadline in a node: who sees them when, and that they go by themselves.

@@ -4,7 +4,7 @@ import Leaderboards
 import LogRecords
 import NodeCalls
 import NodeRuntime
-import Sharding
+import ShardModel
 import Testing
 
 /// The log failed, or belongs to someone else: the node ends, and everybody who waits is told so.

@@ -2,7 +2,7 @@ import Leaderboards
 import NIOCore
 import NodeCalls
 import ServiceLifecycle
-import Sharding
+import ShardEngine
 import Synchronization
 import TestSupport
 import Testing

@@ -5,7 +5,7 @@ import InMemoryPorts
 import Leaderboards
 import NodeCalls
 import NodeRuntime
-import Sharding
+import ShardModel
 import Testing
 
 /// How the events of a node's log reach its history.

@@ -4,7 +4,7 @@ import LogRecords
 import NodeCalls
 import NodeRuntime
 import ServiceLifecycle
-import Sharding
+import ShardModel
 import Testing
 
 /// The log has no space: nothing that was refused is kept, reads go on, and writes work again without a restart.

@@ -4,7 +4,7 @@ import InMemoryPorts
 import Leaderboards
 import NodeCalls
 import NodeRuntime
-import Sharding
+import ShardModel
 import Testing
 
 /// What a node does by itself as time goes by.

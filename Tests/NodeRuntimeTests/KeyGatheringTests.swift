@@ -1,6 +1,6 @@
 import Leaderboards
 @testable import NodeRuntime
-import Sharding
+import ShardModel
 import TestSupport
 import Testing
 

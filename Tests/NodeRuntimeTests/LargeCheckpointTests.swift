@@ -1,7 +1,7 @@
 import Leaderboards
 import NodeCalls
 import NodeRuntime
-import Sharding
+import ShardModel
 import Testing
 
 @Suite("Checkpoints that are larger than a batch of the store", .serialized, .timeLimit(.minutes(20)))

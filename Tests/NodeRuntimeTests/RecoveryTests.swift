@@ -5,7 +5,7 @@ import Leaderboards
 import LogRecords
 import NodeCalls
 import NodeRuntime
-import Sharding
+import ShardModel
 import Testing
 
 /// A node begins where the last one ended, or says why it can't.

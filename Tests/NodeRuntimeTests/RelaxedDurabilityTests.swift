@@ -2,7 +2,7 @@ import NodeCalls
 import LogRecords
 import CommitLogs
 import Leaderboards
-import Sharding
+import ShardModel
 import Testing
 
 @testable import NodeRuntime

@@ -4,7 +4,7 @@ import InMemoryPorts
 import Leaderboards
 import NodeCalls
 import ServiceLifecycle
-import Sharding
+import ShardModel
 import TestSupport
 import Testing
 

@@ -1,7 +1,7 @@
 import NodeCalls
 import Leaderboards
 import ServiceLifecycle
-import Sharding
+import ShardModel
 import Synchronization
 import Testing
 

@@ -1,7 +1,7 @@
 import Leaderboards
 import NodeCalls
 import NodeRuntime
-import Sharding
+import ShardModel
 import Testing
 
 @Suite("Atomic submissions", .timeLimit(.minutes(20)))

@@ -3,7 +3,7 @@ import InMemoryPorts
 import Leaderboards
 import NodeCalls
 import NodeRuntime
-import Sharding
+import ShardModel
 import Testing
 
 /// What projects did and have, over all shards, and through whatever happens to the node.

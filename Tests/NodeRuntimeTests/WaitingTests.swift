@@ -4,7 +4,7 @@ import NIOCore
 import NodeCalls
 import NodeRuntime
 import ServiceLifecycle
-import Sharding
+import ShardModel
 import Testing
 
 /// Work that waits for entries: who is served when, and that every wait has one end.

@@ -1,5 +1,5 @@
 import Leaderboards
-import Sharding
+import ShardModel
 import Testing
 
 @testable import RedisFrontend

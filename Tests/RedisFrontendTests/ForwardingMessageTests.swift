@@ -2,7 +2,7 @@ import Leaderboards
 import NIOCore
 import NodeCalls
 import RESP
-import Sharding
+import ShardModel
 import TestSupport
 import Testing
 

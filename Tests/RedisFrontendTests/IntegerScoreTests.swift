@@ -1,6 +1,6 @@
 import Leaderboards
 import NIOCore
-import Sharding
+import ShardModel
 import Testing
 
 @testable import RedisFrontend

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Sharding
+@testable import ShardEngine
 
 @Suite("A shard that has given out all its numbers")
 struct LastNumberTests {

@@ -1,7 +1,7 @@
 import Leaderboards
 import NIOCore
 import RESP
-import Sharding
+import ShardEngine
 
 @testable import RedisFrontend
 

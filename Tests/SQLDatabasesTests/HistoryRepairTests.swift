@@ -3,7 +3,7 @@ import EventDocuments
 import Feeds
 import Leaderboards
 import LogRecords
-import Sharding
+import ShardModel
 import TestSupport
 import Testing
 

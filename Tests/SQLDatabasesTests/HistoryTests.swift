@@ -4,7 +4,7 @@ import Leaderboards
 import LogRecords
 import PortConformance
 import PostgresSupport
-import Sharding
+import ShardModel
 import TestSupport
 import Testing
 

@@ -1,5 +1,5 @@
 import Leaderboards
-import Sharding
+import ShardEngine
 import TestSupport
 import Testing
 

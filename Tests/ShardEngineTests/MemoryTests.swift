@@ -1,7 +1,8 @@
 import Leaderboards
 import Testing
 
-@testable import Sharding
+@testable import ShardEngine
+@testable import ShardModel
 
 /// Memory used by leaderboards, and the order of eviction.
 @Suite("Memory of leaderboards")

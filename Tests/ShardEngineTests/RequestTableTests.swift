@@ -1,5 +1,6 @@
 import Leaderboards
-@testable import Sharding
+@testable import ShardEngine
+@testable import ShardModel
 import TestSupport
 import Testing
 

@@ -2,7 +2,7 @@ import Leaderboards
 import Logging
 import NIOCore
 import NodeCalls
-import Sharding
+import ShardModel
 import Synchronization
 import Testing
 

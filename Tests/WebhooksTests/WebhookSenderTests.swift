@@ -6,7 +6,7 @@ import Leaderboards
 import LogRecords
 import Logging
 import NodeCalls
-import Sharding
+import ShardModel
 import Synchronization
 import Testing
 

@@ -3,7 +3,7 @@ import Dispatch
 import Glibc
 import Leaderboards
 import LogRecords
-import Sharding
+import ShardModel
 import Synchronization
 import UringLog
 

@@ -1,6 +1,7 @@
 import Leaderboards
 import LogRecords
-import Sharding
+import ShardEngine
+import ShardModel
 import Synchronization
 
 /// Measures a complete shard in this process: submits with records and outcomes, queries, checkpoints and loading.

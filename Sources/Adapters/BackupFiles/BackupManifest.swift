@@ -2,7 +2,7 @@ internal import Cryptography
 internal import Foundation
 internal import Leaderboards
 import LogRecords
-package import Sharding
+package import ShardEngine
 
 /// The content of a backup: `manifest.json`, written last. A directory without one isn't a backup.
 ///

@@ -1,7 +1,7 @@
 internal import CommitLogs
 package import Leaderboards
 import LogRecords
-internal import Sharding
+internal import ShardModel
 
 /// Takes a backup: fetches what the origin has and the directory lacks.
 ///

@@ -1,7 +1,7 @@
 package import CheckpointStores
 internal import Glibc
 package import Leaderboards
-package import Sharding
+package import ShardEngine
 
 /// A checkpoint of one shard in a backup, as a read-only store.
 ///

@@ -2,7 +2,7 @@ package import CommitLogs
 internal import Glibc
 internal import Leaderboards
 internal import LogRecords
-internal import Sharding
+internal import ShardModel
 
 // A file of records contains only records in the layout of LogRecord+Codec; their checksums and their chain protect
 // them. Over HTTP each record has its position before it, and the end is marked:

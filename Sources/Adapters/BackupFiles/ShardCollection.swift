@@ -2,7 +2,7 @@ internal import CheckpointStores
 internal import CommitLogs
 internal import Leaderboards
 internal import LogRecords
-internal import Sharding
+internal import ShardEngine
 
 /// The files of one shard while a backup is taken: existing and new ones.
 final class ShardCollection {

@@ -1,7 +1,8 @@
 package import CommitLogs
+import ShardEngine
 package import Leaderboards
 internal import LogRecords
-internal import Sharding
+internal import ShardModel
 
 /// The point to which a shard is restored.
 package enum RestorePoint: Hashable, Sendable {

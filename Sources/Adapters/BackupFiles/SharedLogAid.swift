@@ -1,6 +1,6 @@
 package import CheckpointStores
 package import Leaderboards
-package import Sharding
+package import ShardEngine
 
 /// What a node does for a backup of its cluster, besides reading its store and its logs.
 package struct SharedLogAid: Sendable {

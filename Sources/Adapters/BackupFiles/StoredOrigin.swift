@@ -2,7 +2,7 @@ package import CheckpointStores
 package import CommitLogs
 internal import Dispatch
 package import Leaderboards
-internal import Sharding
+internal import ShardEngine
 
 /// A backup's source that reads a node's checkpoint store and logs, whether the node is running or not.
 package struct StoredOrigin: BackupOrigin {

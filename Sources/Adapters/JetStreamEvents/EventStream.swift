@@ -7,7 +7,7 @@ internal import Leaderboards
 package import Logging
 package import NATSClient
 internal import NIOCore
-internal import Sharding
+internal import ShardModel
 internal import Synchronization
 
 /// Publishes events to a JetStream stream of their own, as CloudEvents in JSON.

@@ -1,5 +1,5 @@
 package import Leaderboards
-package import Sharding
+package import ShardModel
 
 /// Plays that were read and aren't stored yet, reduced to what counts.
 ///

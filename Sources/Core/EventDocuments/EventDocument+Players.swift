@@ -1,4 +1,4 @@
-package import Sharding
+package import ShardModel
 
 extension EventType {
     /// Whether players may read their own events of this type.

@@ -2,7 +2,7 @@ internal import Cryptography
 internal import HTTPConventions
 package import JSON
 package import Leaderboards
-package import Sharding
+package import ShardModel
 
 /// An event as clients get it and as a history keeps it.
 ///

@@ -1,6 +1,6 @@
 internal import JSON
 internal import Leaderboards
-internal import Sharding
+internal import ShardModel
 internal import Sheets
 
 /// Events as rows of CSV (RFC 4180), for spreadsheets.

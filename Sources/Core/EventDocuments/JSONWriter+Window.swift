@@ -1,6 +1,6 @@
 internal import HTTPConventions
 package import JSON
-package import Sharding
+package import ShardModel
 
 extension JSONWriter {
     /// Writes a score's outcome in a window's season.

@@ -1,7 +1,7 @@
 import HTTPConventions
 internal import JSON
 package import Leaderboards
-package import Sharding
+package import ShardModel
 
 extension SubmissionBatch {
     /// Adds the score of an event as it was submitted. Returns false if it has none.

@@ -1,5 +1,5 @@
 package import Leaderboards
-package import Sharding
+package import ShardModel
 
 /// A leaderboard at a glance: the first ten of what is being played now.
 package struct BoardSummary: Sendable {

@@ -1,5 +1,4 @@
 package import Leaderboards
-import PageFiles
 
 extension HTML {
     /// A whole document.

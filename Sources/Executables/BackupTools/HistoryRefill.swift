@@ -14,7 +14,8 @@ import NodeCalls
 import NodeRuntime
 import NodeStorage
 import SQLDatabases
-import Sharding
+import ShardEngine
+import ShardModel
 import Tenancy
 
 /// Makes events of the records that a backup still has, and a history has missed.

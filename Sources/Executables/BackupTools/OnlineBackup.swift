@@ -5,7 +5,7 @@ import Leaderboards
 import NodeCalls
 package import NodeRuntime
 package import SQLDatabases
-import Sharding
+import ShardModel
 package import UseCases
 
 // Adapters that let the admin API stream a backup from a running node.

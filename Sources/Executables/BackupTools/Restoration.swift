@@ -1,4 +1,5 @@
 package import BackupFiles
+import ShardEngine
 import CheckpointStores
 import CommitLogs
 import ControlPlane
@@ -12,7 +13,7 @@ import NodeRuntime
 import NodeStorage
 import RocksDBCheckpoints
 import SQLDatabases
-import Sharding
+import ShardModel
 import UringLog
 
 /// Creates data directories from a backup. They are named `….restoring` until they are complete.

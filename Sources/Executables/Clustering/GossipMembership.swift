@@ -6,7 +6,7 @@ package import NodeCalls
 package import NodeRuntime
 package import Placement
 import ServiceLifecycle
-package import Sharding
+package import ShardModel
 import Synchronization
 package import UDPGossip
 

@@ -1,6 +1,6 @@
 import ControlPlane
 import NodeRuntime
-import Sharding
+import ShardModel
 import Tenancy
 
 /// The limits of projects from their tenants' plans. A project without a known plan has none, but no key gives access to it either.

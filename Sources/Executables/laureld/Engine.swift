@@ -13,7 +13,7 @@ import NodeStorage
 import RedisFrontend
 import SQLDatabases
 import ServiceLifecycle
-import Sharding
+import ShardEngine
 import UringLog
 
 /// Where a node keeps its records: in files of its own, or in the log that a cluster shares.

@@ -5,7 +5,7 @@ import LaureldSettings
 import Leaderboards
 import Logging
 import NodeCalls
-import Sharding
+import ShardModel
 import Tenancy
 
 extension OpenControlPlane {

@@ -15,7 +15,7 @@ import NodeRuntime
 import NodeStorage
 import RedisFrontend
 import ServiceLifecycle
-import Sharding
+import ShardEngine
 import StuckThreads
 import Tenancy
 import UseCases

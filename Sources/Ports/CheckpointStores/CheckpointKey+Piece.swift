@@ -1,5 +1,5 @@
 package import Leaderboards
-package import Sharding
+package import ShardModel
 
 extension CheckpointKey {
     /// The key of a piece that a manifest refers to.

@@ -1,6 +1,6 @@
 package import EventDocuments
 package import Leaderboards
-package import Sharding
+package import ShardModel
 
 /// What was kept of the feed, to be asked for.
 package protocol EventHistory: Sendable {

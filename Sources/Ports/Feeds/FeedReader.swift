@@ -1,7 +1,7 @@
 package import Analytics
 package import Leaderboards
 package import LogRecords
-package import Sharding
+package import ShardModel
 
 /// Takes the events of a node's shards, in the order of each shard, and remembers how far it is.
 ///

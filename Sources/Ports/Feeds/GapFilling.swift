@@ -1,6 +1,6 @@
 package import Analytics
 package import Leaderboards
-package import Sharding
+package import ShardModel
 
 /// Adds the events that a history lacks, from records that somebody still has.
 package protocol GapFilling: Sendable {

@@ -2,7 +2,7 @@ import ControlPlane
 import Feeds
 import Leaderboards
 import NodeCalls
-import Sharding
+import ShardModel
 
 extension Error {
     /// The reason for an operator, without the names of Swift's types and cases.

@@ -4,7 +4,7 @@ import JSON
 package import Leaderboards
 package import Logging
 package import NodeCalls
-import Sharding
+import ShardModel
 
 /// Checks new scores by the rules of their leaderboards, hides players where a rule says so, and writes down what a
 /// person should look at.

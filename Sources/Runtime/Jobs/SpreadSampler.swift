@@ -3,7 +3,7 @@ package import Feeds
 package import Leaderboards
 package import Logging
 package import NodeCalls
-import Sharding
+import ShardModel
 
 /// Writes down how the scores of each project's busiest leaderboards are spread. A day keeps its last sample.
 package struct SpreadSampler: Sendable {

@@ -1,5 +1,5 @@
 import Leaderboards
-package import Sharding
+package import ShardModel
 import TaskGroups
 
 // Keys are found first, and then each leaderboard is asked for its description, wherever it is.

@@ -1,6 +1,6 @@
 package import EventDocuments
 package import Leaderboards
-import Sharding
+import ShardModel
 
 extension LeaderboardService {
     /// The event that there would be if the season of a leaderboard that people look at first ended now.

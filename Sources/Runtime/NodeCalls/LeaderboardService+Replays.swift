@@ -1,6 +1,6 @@
 package import Feeds
 package import Leaderboards
-package import Sharding
+package import ShardModel
 
 extension LeaderboardService {
     /// What a draft would change. Of a very large ranking only the first places are compared.

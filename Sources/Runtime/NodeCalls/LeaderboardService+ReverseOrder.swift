@@ -1,5 +1,5 @@
 package import Leaderboards
-package import Sharding
+package import ShardModel
 
 /// A plain sorted set from its highest score, like ZREVRANGE.
 ///

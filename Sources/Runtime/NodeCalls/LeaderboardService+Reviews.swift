@@ -2,7 +2,7 @@ package import EventDocuments
 package import Feeds
 import HTTPConventions
 package import Leaderboards
-import Sharding
+import ShardModel
 
 extension ScoreJudge {
     /// Judges the scores of a leaderboard. Nil if there is none.

@@ -1,5 +1,5 @@
 import Leaderboards
-import Sharding
+import ShardModel
 import TaskGroups
 
 // What concerns a user in all leaderboards of a project. Every shard has to know, so each is told. All of this can be

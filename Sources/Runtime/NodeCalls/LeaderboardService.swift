@@ -1,5 +1,5 @@
 package import Leaderboards
-package import Sharding
+package import ShardModel
 
 /// What the services ask of a node. Implemented by `Node`, and by stand-ins in tests of a service alone.
 ///

@@ -1,5 +1,5 @@
 package import Leaderboards
-package import Sharding
+package import ShardModel
 
 /// A service whose questions are answered from one player's point of view. Everything else passes through.
 package struct PlayerService: LeaderboardService {

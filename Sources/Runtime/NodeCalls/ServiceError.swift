@@ -1,4 +1,4 @@
-package import Sharding
+package import ShardModel
 
 /// Why a node didn't do what it was asked.
 package enum ServiceError: Error, Sendable, Hashable {

@@ -1,5 +1,5 @@
 package import Leaderboards
-package import Sharding
+package import ShardModel
 
 /// One of the places that keys are divided among. Commands to keys at the same place run in one step.
 ///

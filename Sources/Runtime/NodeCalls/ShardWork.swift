@@ -1,5 +1,5 @@
 package import Leaderboards
-package import Sharding
+package import ShardEngine
 
 /// Commands for one shard, called on the shard's event loop without a task: a pipeline's commands for one place.
 ///

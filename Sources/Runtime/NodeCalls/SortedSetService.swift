@@ -1,5 +1,6 @@
 package import Leaderboards
-package import Sharding
+package import ShardEngine
+package import ShardModel
 
 /// What a protocol of many small commands asks of a node: to run them on the shard, many at a time.
 package protocol SortedSetService: Sendable {

@@ -1,5 +1,5 @@
 package import Leaderboards
-package import Sharding
+package import ShardModel
 
 extension SubmissionBatch {
     /// Whether one of these submissions is for such a leaderboard.

@@ -1,4 +1,4 @@
-package import Sharding
+package import ShardModel
 
 /// The usage of projects. Implemented by `Node`.
 ///

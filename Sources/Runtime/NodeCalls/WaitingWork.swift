@@ -1,6 +1,6 @@
 package import Leaderboards
 package import NIOCore
-package import Sharding
+package import ShardEngine
 
 /// Work that takes entries from one of several keys, and waits until one of them has some.
 ///

@@ -2,7 +2,7 @@ internal import CommitLogs
 internal import Leaderboards
 import LogRecords
 import NodeCalls
-internal import Sharding
+internal import ShardEngine
 
 /// The way of a shard's commands into its log, and the answers that wait for them.
 ///

@@ -2,7 +2,7 @@ internal import CommitLogs
 internal import Leaderboards
 internal import Logging
 import NodeCalls
-internal import Sharding
+internal import ShardModel
 
 /// Recurring work: closes seasons, deletes what has expired, counts what projects have, takes checkpoints, gives memory
 /// and log space back.

@@ -1,6 +1,6 @@
 internal import Leaderboards
 import NodeCalls
-internal import Sharding
+internal import ShardModel
 
 /// A reader that waits for the log for a limited time only. It gets one answer, whichever comes first.
 ///

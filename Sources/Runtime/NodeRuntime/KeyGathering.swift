@@ -1,6 +1,7 @@
 package import Leaderboards
+import ShardEngine
 package import NodeCalls
-package import Sharding
+package import ShardModel
 import TaskGroups
 
 /// Gathers the next keys of a project from all shards. Each shard is asked for about as many as it is likely to

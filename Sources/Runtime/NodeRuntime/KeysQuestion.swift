@@ -1,6 +1,6 @@
 internal import Leaderboards
 import NodeCalls
-package import Sharding
+package import ShardModel
 
 /// Asks each of several shards for the next keys of a project:
 ///

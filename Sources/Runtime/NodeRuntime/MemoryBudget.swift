@@ -1,7 +1,7 @@
 internal import Leaderboards
 internal import NIOPosix
 import NodeCalls
-internal import Sharding
+internal import ShardEngine
 
 extension Housekeeping {
     /// Removes leaderboards from memory while they exceed the budget, the least recently used first.

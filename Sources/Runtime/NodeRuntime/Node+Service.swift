@@ -1,6 +1,6 @@
 package import Leaderboards
 package import NodeCalls
-package import Sharding
+package import ShardModel
 import TaskGroups
 
 extension Node: LeaderboardService {

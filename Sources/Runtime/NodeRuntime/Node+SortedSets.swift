@@ -1,6 +1,6 @@
 package import Leaderboards
 package import NodeCalls
-package import Sharding
+package import ShardEngine
 
 extension Node: SortedSetService {
     package func place(of key: LeaderboardKey) -> ShardPlace {

@@ -1,6 +1,7 @@
 internal import Leaderboards
+import ShardEngine
 package import NodeCalls
-package import Sharding
+package import ShardModel
 
 extension Node: UsageService {
     package func usage(of project: String) async throws(ServiceError) -> Positioned<ProjectUsage> {

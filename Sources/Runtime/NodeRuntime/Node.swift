@@ -7,7 +7,7 @@ internal import NIOPosix
 package import NodeCalls
 internal import Placement
 internal import ServiceLifecycle
-internal import Sharding
+internal import ShardEngine
 internal import Synchronization
 
 /// A node: shards on the event loops, which share one log and one checkpoint store.

@@ -1,6 +1,6 @@
 internal import Glibc
 import Leaderboards
-package import Sharding
+package import ShardEngine
 
 /// Limits and behaviour of a node. Limits that affect outcomes are in `ShardSettings`.
 package struct NodeConfiguration: Sendable {

@@ -5,7 +5,7 @@ internal import LogRecords
 internal import Logging
 internal import NIOPosix
 import NodeCalls
-internal import Sharding
+internal import ShardModel
 
 /// Checks a node's data on disk by using it: loads every kept checkpoint completely, replays the log from each, and
 /// compares the results. Changes nothing.

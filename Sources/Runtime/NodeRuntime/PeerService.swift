@@ -2,7 +2,7 @@ package import Leaderboards
 package import NIOCore
 internal import NIOPosix
 package import NodeCalls
-package import Sharding
+package import ShardModel
 
 /// Carries out calls of other nodes on this node's shards.
 package struct PeerService: PeerHandler {

@@ -1,4 +1,5 @@
-package import Sharding
+import ShardEngine
+package import ShardModel
 internal import Synchronization
 
 /// The plans of projects. Asked about once a second for each project, and when a project begins.

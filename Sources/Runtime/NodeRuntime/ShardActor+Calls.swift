@@ -1,6 +1,7 @@
 import Leaderboards
 import NodeCalls
-import Sharding
+import ShardEngine
+import ShardModel
 
 // How any call about a leaderboard runs on its shard.
 extension ShardActor {

@@ -1,4 +1,5 @@
 internal import CheckpointStores
+import ShardEngine
 internal import Leaderboards
 internal import LogRecords
 internal import Logging
@@ -6,7 +7,7 @@ internal import NIOCore
 internal import NIOPosix
 import NodeCalls
 internal import Placement
-internal import Sharding
+internal import ShardModel
 
 /// The checkpoints of a shard, and how much has happened since.
 struct CheckpointProgress {

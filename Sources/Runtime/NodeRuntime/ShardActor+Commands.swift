@@ -1,7 +1,8 @@
 internal import Leaderboards
 import NodeCalls
 internal import Placement
-internal import Sharding
+internal import ShardEngine
+internal import ShardModel
 
 extension ShardActor {
     func submit(

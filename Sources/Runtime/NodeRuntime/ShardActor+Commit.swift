@@ -4,7 +4,7 @@ internal import LogRecords
 internal import Logging
 import NodeCalls
 internal import Placement
-internal import Sharding
+internal import ShardEngine
 internal import Telemetry
 
 extension ShardActor {

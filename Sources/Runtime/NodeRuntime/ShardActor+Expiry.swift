@@ -1,7 +1,7 @@
 internal import Leaderboards
 import NodeCalls
 internal import Placement
-internal import Sharding
+internal import ShardEngine
 
 extension ShardActor {
     /// Deletes expired sets to free memory and disk. Clients don't see them any more.

@@ -1,7 +1,8 @@
 internal import CheckpointStores
 internal import Leaderboards
 import NodeCalls
-internal import Sharding
+internal import ShardEngine
+internal import ShardModel
 
 extension ShardActor {
     /// Deletes all plain sets of a project in one step: other clients see all of them or none.

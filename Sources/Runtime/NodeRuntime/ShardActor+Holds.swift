@@ -1,8 +1,9 @@
 internal import Leaderboards
+import ShardEngine
 internal import NIOCore
 import NodeCalls
 internal import Placement
-internal import Sharding
+internal import ShardModel
 
 // Work whose keys a crossing holds is *parked*. It goes on in the order of its coming, right after the step that frees them.
 extension ShardActor {

@@ -5,7 +5,7 @@ internal import Leaderboards
 internal import Logging
 internal import NIOPosix
 import NodeCalls
-internal import Sharding
+internal import ShardEngine
 
 extension ShardActor {
     /// Loads pieces into memory. Commands for other leaderboards go on meanwhile. If a piece is being loaded already,

@@ -1,6 +1,6 @@
 import Leaderboards
 import NodeCalls
-package import Sharding
+package import ShardEngine
 import Synchronization
 
 extension ShardActor {

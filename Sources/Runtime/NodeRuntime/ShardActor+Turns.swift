@@ -1,7 +1,7 @@
 internal import Leaderboards
 internal import NIOCore
 import NodeCalls
-internal import Sharding
+internal import ShardEngine
 
 // A shard takes each command at once or in its project's turn, as `FairQueue` decides.
 extension ShardActor {

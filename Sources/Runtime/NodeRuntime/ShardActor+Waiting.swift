@@ -1,7 +1,7 @@
 internal import Leaderboards
 internal import NIOCore
 import NodeCalls
-internal import Sharding
+internal import ShardEngine
 
 // Work of blocked clients, which wait for entries. `step` serves it in the record of the command that made the entries,
 // so that no other command comes between. Otherwise the work ends without entries, whichever happens first on the

@@ -1,8 +1,7 @@
 internal import Leaderboards
 import NIOCore
 import NodeCalls
-internal import Outboxes
-import Sharding
+import ShardEngine
 
 // Work is called without a task (docs/decisions/0009): `enqueue`, then the project's turn (`arrive`), then `attempt`.
 extension ShardActor {

@@ -8,7 +8,8 @@ internal import NIOPosix
 import NodeCalls
 internal import Placement
 internal import Randomness
-internal import Sharding
+internal import ShardEngine
+internal import ShardModel
 internal import Synchronization
 
 /// A shard at work: it takes commands one at a time, lets the log make them durable, and then answers.

@@ -1,6 +1,6 @@
 internal import Leaderboards
 import NodeCalls
-internal import Sharding
+internal import ShardModel
 internal import Synchronization
 
 /// The shards of a node, and the newest layout that it has heard of. That is a hint for finding shards: each of them knows

@@ -1,7 +1,7 @@
 import Leaderboards
 import NIOCore
 import NodeCalls
-import Sharding
+import ShardEngine
 
 /// The clients that wait at a shard for entries, by key. Belongs to the shard's actor.
 ///

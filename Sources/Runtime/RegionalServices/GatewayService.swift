@@ -3,7 +3,7 @@ package import NodeCalls
 package import NodeRuntime
 internal import Regions
 package import Routing
-internal import Sharding
+internal import ShardModel
 
 /// Carries out calls of other regions, on whichever node of this one owns the shard.
 package struct GatewayService: PeerHandler, LeaderboardHomes {

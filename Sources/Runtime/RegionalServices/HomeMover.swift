@@ -5,7 +5,7 @@ import NodeRuntime
 import Regions
 import Routing
 import ServiceLifecycle
-package import Sharding
+package import ShardModel
 
 /// Moves leaderboards to other regions, and keeps this node informed of all moves.
 ///

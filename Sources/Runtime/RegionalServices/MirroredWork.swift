@@ -1,7 +1,7 @@
 internal import Leaderboards
 import NodeCalls
 import NodeRuntime
-internal import Sharding
+internal import ShardEngine
 
 /// Work on a leaderboard of another region, run on this node's mirror of that region. For clients that accept old data.
 ///

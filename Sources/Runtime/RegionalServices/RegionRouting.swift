@@ -2,7 +2,7 @@ package import Leaderboards
 package import NodeCalls
 package import NodeRuntime
 package import Regions
-internal import Sharding
+internal import ShardModel
 internal import Synchronization
 
 /// The home regions of leaderboards, as this node's region sees them.

@@ -3,7 +3,7 @@ package import NodeCalls
 import NodeRuntime
 import Regions
 import Routing
-package import Sharding
+package import ShardModel
 import TaskGroups
 
 extension RegionalService: LeaderboardService {

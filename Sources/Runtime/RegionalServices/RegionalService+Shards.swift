@@ -1,9 +1,10 @@
 package import Leaderboards
+import ShardModel
 package import NodeCalls
 import NodeRuntime
 import Regions
 import Routing
-package import Sharding
+package import ShardEngine
 
 extension RegionalService: ShardRouting {
     package func place(of key: LeaderboardKey) -> ShardPlace { regions.place(of: key, routed.place(of: key)) }

@@ -1,7 +1,7 @@
 package import Leaderboards
 package import NodeCalls
 import NodeRuntime
-package import Sharding
+package import ShardModel
 import TaskGroups
 
 extension RoutedService: LeaderboardService {

@@ -1,7 +1,7 @@
 package import Leaderboards
 package import NodeCalls
 import NodeRuntime
-package import Sharding
+package import ShardModel
 
 extension RoutedService: UsageService {
     package func usage(of project: String) async throws(ServiceError) -> Positioned<ProjectUsage> {

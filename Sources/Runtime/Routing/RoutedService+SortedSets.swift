@@ -1,7 +1,7 @@
 package import Leaderboards
 package import NodeCalls
 import NodeRuntime
-package import Sharding
+package import ShardEngine
 
 // Work runs on this node's shards only. If they return that another node has the place, the service forwards the work
 // itself.

@@ -1,6 +1,6 @@
 package import NodeCalls
 package import NodeRuntime
-internal import Sharding
+internal import ShardModel
 internal import Synchronization
 
 /// The nodes of a cluster as if they were one: what this node doesn't own is asked of its owner.

@@ -1,6 +1,6 @@
 package import NodeCalls
 package import NodeRuntime
-import Sharding
+import ShardModel
 package import Signals
 import Telemetry
 

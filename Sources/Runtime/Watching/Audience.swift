@@ -1,6 +1,6 @@
 internal import NIOCore
 internal import NodeCalls
-internal import Sharding
+internal import ShardModel
 
 /// Some of those who watch a page, and the page as they got it last. They hear of changes at the same moment.
 struct Audience {

@@ -1,5 +1,5 @@
 internal import NodeCalls
-internal import Sharding
+internal import ShardModel
 
 /// Everybody who watches, in audiences that take turns. So pages go out evenly, instead of all at one moment in which
 /// scores would have to wait.

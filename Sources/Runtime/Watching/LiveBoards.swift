@@ -3,7 +3,7 @@ package import Logging
 internal import NIOCore
 package import NodeCalls
 internal import ServiceLifecycle
-internal import Sharding
+internal import ShardModel
 internal import Synchronization
 
 /// Sends pages of rankings to everybody who watches them, whenever they have changed.

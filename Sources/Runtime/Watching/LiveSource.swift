@@ -1,6 +1,6 @@
 package import NIOCore
 package import NodeCalls
-package import Sharding
+package import ShardModel
 
 /// A page of a ranking that can be watched: how it is asked for, and how it is written down.
 package struct LiveSource: Sendable {

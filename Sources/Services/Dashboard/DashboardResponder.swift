@@ -7,7 +7,6 @@ package import Leaderboards
 package import Logging
 import NIOCore
 package import NodeCalls
-import PageFiles
 import PageParts
 package import UseCases
 

@@ -2,7 +2,6 @@ import ControlPlane
 import EventDocuments
 import HTTPConventions
 import Leaderboards
-import PageFiles
 import PageParts
 import UseCases
 

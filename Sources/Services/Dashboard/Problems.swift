@@ -3,7 +3,7 @@ import HTTPConventions
 import Leaderboards
 import NodeCalls
 import PageParts
-import Sharding
+import ShardModel
 import UseCases
 
 extension AdminProblem {

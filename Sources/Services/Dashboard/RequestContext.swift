@@ -6,7 +6,7 @@ import HTTPConventions
 import Leaderboards
 import NodeCalls
 import PageParts
-import Sharding
+import ShardModel
 import TaskGroups
 import UseCases
 

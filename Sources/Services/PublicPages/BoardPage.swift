@@ -3,9 +3,8 @@ import EventDocuments
 import HTTPConventions
 import Leaderboards
 import NodeCalls
-import PageFiles
 import PageParts
-import Sharding
+import ShardModel
 
 /// Who wins, and where am I?
 extension BoardPages {

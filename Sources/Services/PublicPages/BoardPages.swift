@@ -5,9 +5,8 @@ import HTTPConventions
 package import Leaderboards
 package import NIOCore
 package import NodeCalls
-import PageFiles
 import PageParts
-import Sharding
+import ShardModel
 import Synchronization
 
 /// Pages that everybody may open: a leaderboard at `/b/` and its slug, with what stands around it.

@@ -1,7 +1,7 @@
 import EventDocuments
 import Leaderboards
 import PageParts
-import Sharding
+import ShardModel
 
 /// Rows of a ranking, in the form in which board.js makes them, too.
 enum BoardRows {

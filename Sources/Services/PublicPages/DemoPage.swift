@@ -1,8 +1,7 @@
 import Leaderboards
 import NodeCalls
-import PageFiles
 import PageParts
-import Sharding
+import ShardModel
 
 /// Press when it turns green.
 extension Demonstration {

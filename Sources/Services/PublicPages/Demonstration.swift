@@ -5,7 +5,7 @@ import Glibc
 import Leaderboards
 package import NodeCalls
 import PageParts
-import Sharding
+import ShardModel
 
 /// Shows what Laurel does without a word: a game in which a visitor's reaction time gets its place among all others, and
 /// seasons of basketball that are entered while one watches.

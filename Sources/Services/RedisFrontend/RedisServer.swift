@@ -4,7 +4,6 @@ internal import NIOExtras
 internal import NIOPosix
 internal import NIOSSL
 package import NodeCalls
-internal import Outboxes
 internal import RESP
 internal import ServiceLifecycle
 internal import Synchronization

@@ -4,7 +4,7 @@ import Feeds
 import Jobs
 import Leaderboards
 import NodeCalls
-import Sharding
+import ShardModel
 import Synchronization
 
 /// The way of a project's events to one endpoint: what waits is looked for, sent and noted side by side.

@@ -1,6 +1,6 @@
 import ControlPlane
 import EventDocuments
-import Sharding
+import ShardModel
 
 extension WebhookEndpoint {
     /// The types of the history's events that are read for it.

@@ -6,34 +6,34 @@
 // A change of any of the files has this one compiled again.
 static const page_asset assets[] = {
     {"laurel.css", (const char[]){
-#embed "../../Core/PageFiles/Files/laurel.css" suffix(,)
+#embed "../../Core/PageParts/Files/laurel.css" suffix(,)
     0}},
     {"laurel.js", (const char[]){
-#embed "../../Core/PageFiles/Files/laurel.js" suffix(,)
+#embed "../../Core/PageParts/Files/laurel.js" suffix(,)
     0}},
     {"review.js", (const char[]){
-#embed "../../Core/PageFiles/Files/review.js" suffix(,)
+#embed "../../Core/PageParts/Files/review.js" suffix(,)
     0}},
     {"live.js", (const char[]){
-#embed "../../Core/PageFiles/Files/live.js" suffix(,)
+#embed "../../Core/PageParts/Files/live.js" suffix(,)
     0}},
     {"board.js", (const char[]){
-#embed "../../Core/PageFiles/Files/board.js" suffix(,)
+#embed "../../Core/PageParts/Files/board.js" suffix(,)
     0}},
     {"demo.js", (const char[]){
-#embed "../../Core/PageFiles/Files/demo.js" suffix(,)
+#embed "../../Core/PageParts/Files/demo.js" suffix(,)
     0}},
     {"embed.js", (const char[]){
-#embed "../../Core/PageFiles/Files/embed.js" suffix(,)
+#embed "../../Core/PageParts/Files/embed.js" suffix(,)
     0}},
     {"wait.js", (const char[]){
-#embed "../../Core/PageFiles/Files/wait.js" suffix(,)
+#embed "../../Core/PageParts/Files/wait.js" suffix(,)
     0}},
     {"laurel.svg", (const char[]){
-#embed "../../Core/PageFiles/Files/laurel.svg" suffix(,)
+#embed "../../Core/PageParts/Files/laurel.svg" suffix(,)
     0}},
     {"leaf.svg", (const char[]){
-#embed "../../Core/PageFiles/Files/leaf.svg" suffix(,)
+#embed "../../Core/PageParts/Files/leaf.svg" suffix(,)
     0}},
 };
 

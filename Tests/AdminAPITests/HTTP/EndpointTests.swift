@@ -5,7 +5,7 @@ import InMemoryPorts
 import JSON
 import Leaderboards
 import LoggingSupport
-import Sharding
+import ShardModel
 import Testing
 
 @testable import AdminAPI

@@ -4,7 +4,7 @@ import InMemoryPorts
 import JSON
 import Leaderboards
 import LogRecords
-import Sharding
+import ShardModel
 import Testing
 
 @testable import AdminAPI

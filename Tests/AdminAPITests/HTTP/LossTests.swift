@@ -7,7 +7,7 @@ import LogRecords
 import NodeCalls
 import Placement
 import PortConformance
-import Sharding
+import ShardModel
 import Synchronization
 import Testing
 

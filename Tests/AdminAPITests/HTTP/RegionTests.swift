@@ -8,7 +8,7 @@ import LoggingSupport
 import NodeCalls
 import PortConformance
 import Regions
-import Sharding
+import ShardModel
 import Synchronization
 import Testing
 

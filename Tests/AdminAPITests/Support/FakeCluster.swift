@@ -3,7 +3,7 @@ import Leaderboards
 import LogRecords
 import NodeCalls
 import Placement
-import Sharding
+import ShardModel
 import Synchronization
 
 /// A cluster of three nodes and four shards that follows orders at once, as far as a test wants.

@@ -2,7 +2,7 @@ import CommitLogs
 import Leaderboards
 import NodeCalls
 import Regions
-import Sharding
+import ShardModel
 import Synchronization
 
 /// Two regions, `eu`, which the node is in, and `us`, which it mirrors.

@@ -11,7 +11,7 @@ import Logging
 import LoggingSupport
 import NodeCalls
 import PortConformance
-import Sharding
+import ShardModel
 import Synchronization
 import Tenancy
 import TestSupport

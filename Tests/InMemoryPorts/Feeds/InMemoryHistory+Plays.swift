@@ -1,7 +1,7 @@
 package import Analytics
 package import Feeds
 package import Leaderboards
-import Sharding
+import ShardModel
 
 extension InMemoryHistory: PlayStore {
     struct Plays {

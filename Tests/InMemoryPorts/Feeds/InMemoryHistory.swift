@@ -3,7 +3,7 @@ package import EventDocuments
 package import Feeds
 package import Leaderboards
 internal import LogRecords
-package import Sharding
+package import ShardModel
 internal import Synchronization
 
 /// A history without a disk, for tests.

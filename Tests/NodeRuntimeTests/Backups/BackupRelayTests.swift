@@ -6,7 +6,7 @@ import Leaderboards
 import LogRecords
 import NodeCalls
 import NodeRuntime
-import Sharding
+import ShardModel
 import Synchronization
 import TestSupport
 import Testing

@@ -4,7 +4,7 @@ import CommitLogs
 import Leaderboards
 import NodeRuntime
 import Placement
-import Sharding
+import ShardModel
 import Synchronization
 
 extension ClusterPlace {

@@ -8,7 +8,7 @@ import NodeCalls
 import NodeRuntime
 import Placement
 import Routing
-import Sharding
+import ShardModel
 import Synchronization
 import TestSupport
 import Testing

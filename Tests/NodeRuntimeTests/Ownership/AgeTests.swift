@@ -2,7 +2,7 @@ import CommitLogs
 import Leaderboards
 import NodeCalls
 import Placement
-import Sharding
+import ShardModel
 import Testing
 
 @testable import NodeRuntime

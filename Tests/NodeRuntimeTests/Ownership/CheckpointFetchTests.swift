@@ -6,7 +6,7 @@ import LogRecords
 import NodeCalls
 import NodeRuntime
 import Placement
-import Sharding
+import ShardModel
 import Synchronization
 import Testing
 

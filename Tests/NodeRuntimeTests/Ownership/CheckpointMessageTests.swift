@@ -3,7 +3,8 @@ import LogRecords
 import NodeCalls
 import NodeRuntime
 import Placement
-import Sharding
+import ShardEngine
+import ShardModel
 import Testing
 
 @Suite("Messages about checkpoints")

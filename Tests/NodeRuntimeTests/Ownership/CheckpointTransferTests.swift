@@ -4,7 +4,8 @@ import InMemoryPorts
 import Leaderboards
 import NodeCalls
 import NodeRuntime
-import Sharding
+import ShardEngine
+import ShardModel
 import Testing
 
 /// Copies checkpoints from one store to another, without a network.

@@ -5,7 +5,7 @@ import LogRecords
 import Logging
 import LoggingSupport
 import NodeCalls
-import Sharding
+import ShardModel
 import Synchronization
 import TestSupport
 import Testing

@@ -2,7 +2,7 @@ import CommitLogs
 import Leaderboards
 import NodeCalls
 import Placement
-import Sharding
+import ShardModel
 import Synchronization
 import Testing
 

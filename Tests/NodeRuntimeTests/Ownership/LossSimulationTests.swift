@@ -4,7 +4,7 @@ import CommitLogs
 import Foundation
 import Leaderboards
 import Placement
-import Sharding
+import ShardModel
 import TestSupport
 import Testing
 

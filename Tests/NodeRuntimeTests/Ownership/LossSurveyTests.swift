@@ -3,7 +3,7 @@ import CommitLogs
 import Leaderboards
 import LogRecords
 import Placement
-import Sharding
+import ShardModel
 import Testing
 
 @testable import NodeRuntime

@@ -7,7 +7,7 @@ import EventDocuments
 import Feeds
 import Leaderboards
 import Placement
-import Sharding
+import ShardModel
 import Testing
 
 @testable import NodeRuntime

@@ -4,7 +4,7 @@ import LogRecords
 import CommitLogs
 import Leaderboards
 import Placement
-import Sharding
+import ShardModel
 import Testing
 
 @testable import NodeRuntime

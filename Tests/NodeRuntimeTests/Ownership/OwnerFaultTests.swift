@@ -5,7 +5,7 @@ import Leaderboards
 import LogRecords
 import NodeCalls
 import Placement
-import Sharding
+import ShardModel
 import Synchronization
 import Testing
 

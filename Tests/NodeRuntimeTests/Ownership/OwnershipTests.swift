@@ -5,7 +5,7 @@ import LogRecords
 import NodeCalls
 import NodeRuntime
 import Placement
-import Sharding
+import ShardModel
 import Testing
 
 @Suite("Ownership", .timeLimit(.minutes(20)))

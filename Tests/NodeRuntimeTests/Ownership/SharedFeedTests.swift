@@ -7,7 +7,8 @@ import Leaderboards
 import LogRecords
 import NodeCalls
 import Placement
-import Sharding
+import ShardEngine
+import ShardModel
 import Synchronization
 import TestSupport
 import Testing

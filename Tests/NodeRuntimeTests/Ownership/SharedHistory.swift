@@ -2,7 +2,7 @@ import Histories
 import Leaderboards
 import NodeCalls
 import Placement
-import Sharding
+import ShardModel
 import Synchronization
 import TestSupport
 

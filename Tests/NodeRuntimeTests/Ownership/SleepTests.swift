@@ -3,7 +3,7 @@ import Leaderboards
 import NodeCalls
 import NodeRuntime
 import Placement
-import Sharding
+import ShardModel
 import Synchronization
 import Testing
 

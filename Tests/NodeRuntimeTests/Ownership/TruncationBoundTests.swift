@@ -3,7 +3,7 @@ import Leaderboards
 import LogRecords
 import NodeCalls
 import Placement
-import Sharding
+import ShardModel
 import TestSupport
 import Testing
 

@@ -4,7 +4,7 @@ import InMemoryPorts
 import Leaderboards
 import NodeCalls
 import Placement
-import Sharding
+import ShardEngine
 import Synchronization
 import TestSupport
 import Testing

@@ -8,7 +8,7 @@ import LoggingSupport
 import NodeCalls
 import NodeRuntime
 import Placement
-import Sharding
+import ShardModel
 import Synchronization
 import Testing
 

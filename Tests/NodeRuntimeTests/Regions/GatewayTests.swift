@@ -4,7 +4,7 @@ import NodeCalls
 import NodeLink
 import Regions
 import ServiceLifecycle
-import Sharding
+import ShardModel
 import Synchronization
 import TestSupport
 import Testing

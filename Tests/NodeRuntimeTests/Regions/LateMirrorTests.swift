@@ -9,7 +9,8 @@ import Placement
 import RegionalServices
 import Regions
 import Routing
-import Sharding
+import ShardEngine
+import ShardModel
 import Synchronization
 import Testing
 

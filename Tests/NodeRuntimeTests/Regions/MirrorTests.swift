@@ -4,7 +4,7 @@ import NodeRuntime
 import RegionalServices
 import Regions
 import Routing
-import Sharding
+import ShardModel
 import Testing
 
 @Suite("What a mirror says of itself", .timeLimit(.minutes(20)))

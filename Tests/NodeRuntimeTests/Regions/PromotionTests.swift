@@ -3,7 +3,7 @@ import Leaderboards
 import LogRecords
 import NodeCalls
 import RegionalServices
-import Sharding
+import ShardModel
 import Synchronization
 import Testing
 

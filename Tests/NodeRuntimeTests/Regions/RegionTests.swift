@@ -2,7 +2,7 @@ import Leaderboards
 import Logging
 import NodeCalls
 import Regions
-import Sharding
+import ShardModel
 import Synchronization
 import Testing
 

@@ -1,6 +1,6 @@
 import Leaderboards
 import NodeCalls
-import Sharding
+import ShardModel
 
 extension ExampleMessage {
     static var contests: [ExampleMessage] {

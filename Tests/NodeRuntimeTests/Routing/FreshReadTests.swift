@@ -3,7 +3,7 @@ import NodeCalls
 import NodeRuntime
 import Placement
 import Routing
-import Sharding
+import ShardModel
 import Testing
 
 @Suite("Fresh reads at followers", .timeLimit(.minutes(20)))

@@ -3,7 +3,7 @@ import LogRecords
 import NodeCalls
 import NodeRuntime
 import Placement
-import Sharding
+import ShardEngine
 
 extension ExampleMessage {
     /// What operators ask nodes for.

@@ -2,7 +2,7 @@ import Leaderboards
 import NodeCalls
 import Placement
 import Routing
-import Sharding
+import ShardModel
 import Testing
 
 extension OverSockets {

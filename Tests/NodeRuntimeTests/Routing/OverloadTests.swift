@@ -3,7 +3,7 @@ import NIOPosix
 import NodeCalls
 import Placement
 import ServiceLifecycle
-import Sharding
+import ShardModel
 import Synchronization
 import Testing
 

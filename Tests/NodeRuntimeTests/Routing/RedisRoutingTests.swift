@@ -1,7 +1,7 @@
 import Leaderboards
 import NodeRuntime
 import Placement
-import Sharding
+import ShardModel
 import Testing
 
 extension OverSockets {

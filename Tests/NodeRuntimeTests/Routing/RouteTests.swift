@@ -1,5 +1,5 @@
 import NodeCalls
-import Sharding
+import ShardModel
 import Testing
 
 @testable import NodeRuntime

@@ -1,7 +1,7 @@
 import Leaderboards
 import NodeCalls
 import Placement
-import Sharding
+import ShardModel
 import Synchronization
 import Testing
 

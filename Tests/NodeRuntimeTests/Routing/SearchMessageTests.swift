@@ -1,6 +1,6 @@
 import Leaderboards
 import NodeCalls
-import Sharding
+import ShardModel
 import Testing
 
 @Suite("Searches between nodes")

@@ -9,7 +9,7 @@ import NodeCalls
 import NodeRuntime
 import Placement
 import ServiceLifecycle
-import Sharding
+import ShardModel
 import Synchronization
 
 /// Several nodes in one process, on one log, hearing of each other from the test. Time is the test's.

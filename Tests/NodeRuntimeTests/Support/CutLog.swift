@@ -2,7 +2,7 @@ import CommitLogs
 import InMemoryPorts
 import Leaderboards
 import LogRecords
-import Sharding
+import ShardModel
 import Synchronization
 
 /// One node's way to a log that others reach, too. It can be cut: appends then wait as those do whose outcome is not known, and

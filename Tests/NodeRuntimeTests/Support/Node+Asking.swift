@@ -1,6 +1,6 @@
 import Leaderboards
 import NodeCalls
-import Sharding
+import ShardModel
 
 extension LeaderboardKey {
     static let a = LeaderboardKey(project: "p", id: "a")

@@ -7,7 +7,7 @@ import NIOPosix
 import NodeCalls
 import NodeRuntime
 import ServiceLifecycle
-import Sharding
+import ShardModel
 import Synchronization
 
 /// What a node leaves behind when it ends, and what surrounds it while it runs.

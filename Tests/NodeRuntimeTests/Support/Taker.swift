@@ -2,7 +2,7 @@ import Leaderboards
 import NIOCore
 import NodeCalls
 import NodeRuntime
-import Sharding
+import ShardEngine
 import Synchronization
 import TestSupport
 

@@ -1,6 +1,6 @@
 import Leaderboards
 import NodeCalls
-import Sharding
+import ShardEngine
 import Synchronization
 import TestSupport
 

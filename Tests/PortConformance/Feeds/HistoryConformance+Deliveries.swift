@@ -2,7 +2,7 @@ import EventDocuments
 import Feeds
 import Leaderboards
 import LogRecords
-import Sharding
+import ShardModel
 
 extension HistoryConformance {
     static let deliveryChecks = [

@@ -2,7 +2,7 @@ import Analytics
 import Feeds
 import Leaderboards
 import LogRecords
-import Sharding
+import ShardModel
 
 extension HistoryConformance {
     static let playChecks = [

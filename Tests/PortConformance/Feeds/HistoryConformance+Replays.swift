@@ -1,6 +1,6 @@
 import Feeds
 import Leaderboards
-import Sharding
+import ShardModel
 
 extension HistoryConformance {
     static let replayChecks = [

@@ -3,7 +3,7 @@ import EventDocuments
 package import Feeds
 import Leaderboards
 import LogRecords
-import Sharding
+import ShardModel
 
 /// The checks that every history must pass, whatever keeps its rows. Each runs on an empty one.
 package enum HistoryConformance {

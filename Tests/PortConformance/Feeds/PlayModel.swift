@@ -3,7 +3,7 @@ package import Feeds
 import Leaderboards
 import LogRecords
 import Randomness
-import Sharding
+import ShardModel
 
 /// Feeds a history with generated plays of 150 days, and compares its analytics with sets of players.
 package struct PlayModel {

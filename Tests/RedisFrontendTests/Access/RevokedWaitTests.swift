@@ -3,7 +3,7 @@ import ControlPlane
 import Leaderboards
 import Logging
 import RESP
-import Sharding
+import ShardModel
 import Tenancy
 import Testing
 

@@ -1,5 +1,5 @@
 import NIOCore
-import Sharding
+import ShardModel
 import Testing
 
 @testable import RedisFrontend

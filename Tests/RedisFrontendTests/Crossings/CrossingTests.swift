@@ -1,7 +1,7 @@
 import Leaderboards
 import NodeCalls
 import RESP
-import Sharding
+import ShardEngine
 import TestSupport
 import Testing
 

@@ -2,7 +2,8 @@ import Leaderboards
 import NIOCore
 import NodeCalls
 import RESP
-import Sharding
+import ShardEngine
+import ShardModel
 import Synchronization
 
 @testable import RedisFrontend

@@ -1,6 +1,7 @@
 import Leaderboards
 import NodeCalls
-import Sharding
+import ShardEngine
+import ShardModel
 import Synchronization
 
 @testable import NodeRuntime

@@ -1,6 +1,6 @@
 import NIOCore
 import NodeCalls
-import Sharding
+import ShardEngine
 import TestSupport
 import Testing
 

@@ -1,5 +1,5 @@
 import NodeCalls
-import Sharding
+import ShardEngine
 import TestSupport
 import Testing
 

@@ -1,5 +1,5 @@
 import Leaderboards
-import Sharding
+import ShardModel
 import Testing
 
 /// Finished seasons are stored once, leave memory, and can still be queried.

@@ -2,7 +2,8 @@ import Leaderboards
 import TestSupport
 import Testing
 
-@testable import Sharding
+@testable import ShardEngine
+@testable import ShardModel
 
 /// Plain sets used to keep the time of each entry's last change. Their checkpoints must always load.
 @Suite("Checkpoints of plain sets with times")

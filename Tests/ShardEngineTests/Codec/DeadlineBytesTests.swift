@@ -1,5 +1,5 @@
 import Leaderboards
-import Sharding
+import ShardEngine
 import Testing
 
 /// The stored layout of a deadline never changes.

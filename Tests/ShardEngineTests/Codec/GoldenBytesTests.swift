@@ -1,5 +1,6 @@
 import Leaderboards
-import Sharding
+import ShardEngine
+import ShardModel
 import Testing
 
 /// Stored bytes never change: every later version must write and read them in the same way.

@@ -1,6 +1,6 @@
 import Leaderboards
 import LogRecords
-import Sharding
+import ShardEngine
 import TestSupport
 import Testing
 

@@ -1,5 +1,5 @@
 import Leaderboards
-import Sharding
+import ShardModel
 
 /// A short history with every kind of operation and of stored piece, always with the same bytes.
 enum StoredExamples {

@@ -1,5 +1,6 @@
 import Leaderboards
-import Sharding
+import ShardEngine
+import ShardModel
 import Testing
 
 /// The stored layout of usage never changes.

@@ -1,6 +1,6 @@
 import Leaderboards
 import Randomness
-import Sharding
+import ShardModel
 import Testing
 
 /// What contests leave in the log and in checkpoints. `Tests/API` compares their answers with a twin.

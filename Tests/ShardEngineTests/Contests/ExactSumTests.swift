@@ -2,7 +2,7 @@ import Leaderboards
 import Randomness
 import Testing
 
-@testable import Sharding
+@testable import ShardEngine
 
 @Suite("Sums of groups")
 struct ExactSumTests {

@@ -1,7 +1,7 @@
 import Randomness
 import Testing
 
-@testable import Sharding
+@testable import ShardEngine
 
 @Suite("Notes")
 struct NotesTests {

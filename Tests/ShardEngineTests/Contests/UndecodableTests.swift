@@ -1,7 +1,8 @@
 import Leaderboards
 import Testing
 
-@testable import Sharding
+@testable import ShardEngine
+@testable import ShardModel
 
 @Suite("Undecodable state isn't taken for absent")
 struct UndecodableTests {

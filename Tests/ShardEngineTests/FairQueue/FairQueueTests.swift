@@ -1,4 +1,4 @@
-import Sharding
+import ShardEngine
 import TestSupport
 import Testing
 

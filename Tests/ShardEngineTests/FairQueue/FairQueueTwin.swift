@@ -1,4 +1,4 @@
-import Sharding
+import ShardEngine
 
 /// A simple model of `FairQueue`: lists that are searched from the start.
 struct FairQueueTwin {

@@ -1,6 +1,7 @@
 import Leaderboards
 import LogRecords
-import Sharding
+import ShardEngine
+import ShardModel
 
 /// What someone knows who reads nothing but events.
 struct FeedFold {

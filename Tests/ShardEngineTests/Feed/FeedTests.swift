@@ -1,6 +1,7 @@
 import Leaderboards
 import LogRecords
-import Sharding
+import ShardEngine
+import ShardModel
 import TestSupport
 import Testing
 

@@ -1,5 +1,5 @@
 import Leaderboards
-import Sharding
+import ShardModel
 
 // Text for printing a difference between shard and model.
 

@@ -1,5 +1,6 @@
 import Leaderboards
-import Sharding
+import ShardEngine
+import ShardModel
 import TestSupport
 
 /// A shard and its simple model get the same random commands, and must return the same results.

@@ -1,6 +1,6 @@
 import TestSupport
 import Leaderboards
-import Sharding
+import ShardModel
 import Testing
 
 /// The shard compared with its simple model: live, replayed, and recovered from checkpoints.

@@ -1,5 +1,5 @@
 import Leaderboards
-import Sharding
+import ShardModel
 
 extension Twin {
     /// The parts of a page that are compared.

@@ -1,5 +1,6 @@
 import Leaderboards
-import Sharding
+import ShardEngine
+import ShardModel
 
 /// A simple model of the shard: follows the definitions with arrays, dictionaries and sorting.
 struct Twin {

@@ -1,5 +1,5 @@
 import Leaderboards
-import Sharding
+import ShardModel
 
 /// A ranking according to the definitions, made by sorting an array for each query.
 struct TwinBoard {

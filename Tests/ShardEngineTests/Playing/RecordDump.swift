@@ -1,5 +1,5 @@
 import Leaderboards
-import Sharding
+import ShardModel
 
 /// Records as text. Parses the stored layout independently, like a program in another language.
 struct RecordDump {

@@ -1,5 +1,5 @@
 import Leaderboards
-import Sharding
+import ShardModel
 
 /// Runs the commands of a transcript:
 ///

@@ -1,5 +1,6 @@
 import Leaderboards
-import Sharding
+import ShardEngine
+import ShardModel
 
 /// Leaderboards that many tests start with.
 enum Examples {

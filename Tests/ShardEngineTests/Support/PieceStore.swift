@@ -1,5 +1,6 @@
 import Leaderboards
-import Sharding
+import ShardEngine
+import ShardModel
 import Synchronization
 
 /// A checkpoint store for tests: a dictionary of pieces, and the shard's manifests by generation.

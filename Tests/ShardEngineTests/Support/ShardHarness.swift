@@ -1,7 +1,8 @@
 import Leaderboards
 import LogRecords
 import RankTrees
-import Sharding
+import ShardEngine
+import ShardModel
 
 /// A shard and what a node provides for it, on one thread: a clock, a log of records and a store of checkpoints.
 final class ShardHarness {

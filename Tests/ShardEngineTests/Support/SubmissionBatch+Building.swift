@@ -1,5 +1,5 @@
 import Leaderboards
-import Sharding
+import ShardModel
 
 /// A submission in the form that tests use.
 struct Entrant {

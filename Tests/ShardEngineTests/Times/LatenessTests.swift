@@ -1,5 +1,5 @@
 import Leaderboards
-import Sharding
+import ShardModel
 import Testing
 
 @Suite("Late scores and backfills in records and between nodes")

@@ -1,5 +1,5 @@
 import Leaderboards
-import Sharding
+import ShardModel
 import Testing
 
 /// A removed player is gone from every ranking, and the rest of a sealed season stays unchanged.

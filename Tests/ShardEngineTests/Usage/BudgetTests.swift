@@ -1,5 +1,5 @@
 import Leaderboards
-import Sharding
+import ShardModel
 import Testing
 
 /// A plan refuses what would exceed it before anything is logged, and refuses nothing else.

@@ -1,5 +1,5 @@
 import Leaderboards
-import Sharding
+import ShardModel
 import TestSupport
 import Testing
 

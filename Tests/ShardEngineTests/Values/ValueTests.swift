@@ -1,6 +1,7 @@
 import Leaderboards
 import Randomness
-import Sharding
+import ShardEngine
+import ShardModel
 import Testing
 
 /// Strings, hashes and sets in a shard. `LaureldTests/Redis` compares their commands with Redis.

@@ -1,6 +1,6 @@
 import Leaderboards
 import Randomness
-import Sharding
+import ShardEngine
 import Testing
 
 @Suite("Renaming, storing and trimming whole keys")

@@ -1,4 +1,4 @@
-internal import Sharding
+internal import ShardModel
 
 /// The tables of a history. Like those of the control database, released steps never change.
 ///

@@ -1,7 +1,7 @@
 package import EventDocuments
 package import Feeds
 internal import Leaderboards
-internal import Sharding
+internal import ShardModel
 
 extension SQLHistory: EventHistory {
     package func events(_ query: EventQuery) async throws(FeedError) -> EventPage {

@@ -1,7 +1,7 @@
 import Cryptography
 package import Feeds
 package import Leaderboards
-import Sharding
+import ShardModel
 
 extension SQLHistory: ReplayStore {
     package func replayedLeaderboards() async throws(FeedError) -> [LeaderboardKey] {

@@ -4,7 +4,7 @@ internal import EventDocuments
 package import Feeds
 package import Leaderboards
 internal import LogRecords
-package import Sharding
+package import ShardModel
 
 extension SQLHistory {
     package func take(

@@ -3,7 +3,7 @@ internal import Cryptography
 package import Feeds
 package import Leaderboards
 internal import LogRecords
-package import Sharding
+package import ShardModel
 
 /// What happened, in a database: SQLite on a standalone node, or Postgres.
 ///

@@ -1,7 +1,7 @@
 import HTTPConventions
 internal import JSON
 package import Leaderboards
-package import Sharding
+package import ShardModel
 
 /// Events as messages for webhooks: the same document as everywhere.
 package enum EventMessage {

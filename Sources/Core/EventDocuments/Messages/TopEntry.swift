@@ -1,5 +1,5 @@
 internal import JSON
-internal import Sharding
+internal import ShardModel
 
 /// A player has come among the first places of a ranking.
 ///

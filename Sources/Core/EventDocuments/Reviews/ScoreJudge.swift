@@ -1,6 +1,6 @@
 internal import JSON
 package import Leaderboards
-internal import Sharding
+internal import ShardModel
 
 /// Finds suspicious scores among the events of one leaderboard, which it gets in their order.
 package struct ScoreJudge: Sendable {

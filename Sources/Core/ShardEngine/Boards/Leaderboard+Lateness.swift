@@ -1,4 +1,4 @@
-package import Leaderboards
+import Leaderboards
 import ShardModel
 
 // Scores that are dated in the past. `docs/decisions/0003` has the rules.

@@ -18,7 +18,11 @@ package struct TournamentStanding: Hashable, Sendable {
     package var usedAttempts = 0
     package var attemptsLeft: Int?
 
-    package init(window: String, season: String, start: Timestamp, endOfJoining: Timestamp, endOfPlay: Timestamp, playerCount: Int, cohortCount: Int, joinedAt: Timestamp?, league: String?, cohort: Int?, usedAttempts: Int, attemptsLeft: Int?) {
+    package init(
+        window: String, season: String, start: Timestamp, endOfJoining: Timestamp, endOfPlay: Timestamp,
+        playerCount: Int, cohortCount: Int, joinedAt: Timestamp?, league: String?, cohort: Int?, usedAttempts: Int,
+        attemptsLeft: Int?
+    ) {
         (self.window, self.season, self.start) = (window, season, start)
         (self.endOfJoining, self.endOfPlay) = (endOfJoining, endOfPlay)
         (self.playerCount, self.cohortCount) = (playerCount, cohortCount)

@@ -71,7 +71,9 @@
 
     @inlinable package var bytes: [UInt8] { Array(UnsafeRawBufferPointer(start: storage, count: count)) }
 
-    @inlinable package borrowing func withBytes<Result>(_ body: (UnsafeRawBufferPointer) throws -> Result) rethrows -> Result {
+    @inlinable package borrowing func withBytes<Result>(_ body: (UnsafeRawBufferPointer) throws -> Result) rethrows
+        -> Result
+    {
         try body(UnsafeRawBufferPointer(start: storage, count: count))
     }
 

@@ -52,7 +52,9 @@ extension LeaderboardKey {
     /// reaches it by accident, and nobody is told of it.
     package var draft: LeaderboardKey { LeaderboardKey(project: project, id: id + Self.draftEnding) }
     /// The leaderboard of which this is the draft.
-    package var drafted: LeaderboardKey { LeaderboardKey(project: project, id: String(id.dropLast(Self.draftEnding.count))) }
+    package var drafted: LeaderboardKey {
+        LeaderboardKey(project: project, id: String(id.dropLast(Self.draftEnding.count)))
+    }
     package static let draftEnding = "\u{1}\u{1}draft"
 
     /// Whether the leaderboard belongs to another one. If so, it isn't listed and doesn't count as a leaderboard. Keys

@@ -4,7 +4,7 @@ import Foundation
 import Leaderboards
 import LogRecords
 import NodeRuntime
-import Sharding
+import ShardModel
 
 /// Verifies a backup: every file against the manifest, every piece and record against its checksum, and then the content.
 ///

@@ -4,7 +4,7 @@ import NodeCalls
 import NodeLink
 import NodeRuntime
 import RegionalServices
-import Sharding
+import ShardModel
 
 /// Reports the state of the regions as this node sees it.
 struct RegionInspector: RegionInspection {

@@ -3,7 +3,7 @@ import Foundation
 import HostProcess
 import LaureldSettings
 import Logging
-import Monitoring
+import AdminAPI
 import NIOCore
 import NodeCalls
 import OTLPExport

@@ -2,13 +2,13 @@ import CommitLogs
 import ControlPlane
 import Glibc
 import LaureldSettings
-import Monitoring
+import AdminAPI
 import NIOPosix
 import NodeCalls
 import NodeRuntime
 import NodeStorage
 import SQLDatabases
-import Sharding
+import ShardModel
 import Signals
 import TLSCertificates
 import Watching

@@ -1,6 +1,6 @@
 package import EventDocuments
 package import Leaderboards
-import Sharding
+import ShardModel
 
 /// An event on its way to the endpoint of a webhook.
 package struct Delivery: Hashable, Sendable {

@@ -1,6 +1,6 @@
 internal import EventDocuments
 package import Leaderboards
-package import Sharding
+package import ShardModel
 
 /// A ranking of a leaderboard's earlier scores by other rules.
 ///

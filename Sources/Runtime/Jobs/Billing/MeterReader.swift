@@ -2,7 +2,7 @@ import Charges
 package import ControlPlane
 package import Leaderboards
 import NodeCalls
-package import Sharding
+package import ShardModel
 
 /// Makes the five meters of what shards and webhooks have counted.
 package struct MeterReader: Sendable {

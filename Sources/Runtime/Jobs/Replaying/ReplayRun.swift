@@ -3,7 +3,7 @@ import EventDocuments
 import Feeds
 import Leaderboards
 import NodeCalls
-import Sharding
+import ShardModel
 
 /// The next steps of a replay.
 ///

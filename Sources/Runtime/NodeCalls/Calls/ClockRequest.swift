@@ -1,5 +1,6 @@
 package import Leaderboards
-package import Sharding
+package import ShardEngine
+package import ShardModel
 
 /// Sets a test clock, and answers what it shows in milliseconds since 1970.
 package struct ClockRequest: LeaderboardChange, Hashable {

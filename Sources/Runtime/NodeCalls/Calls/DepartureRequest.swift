@@ -1,5 +1,6 @@
 package import Leaderboards
-package import Sharding
+package import ShardEngine
+package import ShardModel
 
 /// Begins to move a leaderboard to another region: its name, run its home, run the new one.
 package struct DepartureRequest: LeaderboardChange, Hashable {

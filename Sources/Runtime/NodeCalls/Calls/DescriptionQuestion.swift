@@ -1,5 +1,6 @@
 package import Leaderboards
-package import Sharding
+package import ShardEngine
+package import ShardModel
 
 /// Asks for a leaderboard's definition and size: its name.
 package struct DescriptionQuestion: LeaderboardQuestion, Hashable {

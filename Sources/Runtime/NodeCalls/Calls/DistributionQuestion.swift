@@ -1,5 +1,6 @@
 package import Leaderboards
-package import Sharding
+package import ShardEngine
+package import ShardModel
 
 /// Asks for the scores that it takes to be among the best 1 %, 5 %, 10 %, 15 % and so on of a ranking:
 ///

@@ -1,5 +1,6 @@
 package import Leaderboards
-package import Sharding
+package import ShardEngine
+package import ShardModel
 
 /// Compares some rows of a ranking with those of its draft: the leaderboard's name, varint place of the first row.
 ///

@@ -1,5 +1,6 @@
 package import Leaderboards
-package import Sharding
+package import ShardEngine
+package import ShardModel
 
 /// Asks for the entries of certain users: the leaderboard's name, the ranking and the options as for a page, varint users, each a
 /// run.

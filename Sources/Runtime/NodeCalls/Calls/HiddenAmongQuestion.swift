@@ -1,5 +1,6 @@
 package import Leaderboards
-package import Sharding
+package import ShardEngine
+package import ShardModel
 
 /// Asks which of some users are hidden: the leaderboard's name, the options as for a page, and the users' names.
 package struct HiddenAmongQuestion: LeaderboardQuestion {

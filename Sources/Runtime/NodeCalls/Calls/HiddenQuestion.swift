@@ -1,5 +1,6 @@
 package import Leaderboards
-package import Sharding
+package import ShardEngine
+package import ShardModel
 
 /// Asks for the hidden users of a leaderboard in the order of their names: its name, run the name after which to begin
 /// or an empty one, varint limit.

@@ -1,5 +1,6 @@
 package import Leaderboards
-package import Sharding
+package import ShardEngine
+package import ShardModel
 
 /// Hides a user in every ranking of a leaderboard, or shows them again: the leaderboard's name, run user, u8 whether to
 /// hide them.

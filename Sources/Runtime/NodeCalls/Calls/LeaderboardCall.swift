@@ -1,5 +1,6 @@
 package import Leaderboards
-package import Sharding
+package import ShardEngine
+package import ShardModel
 
 /// A call of the API about one leaderboard, written once: its request, which is the value itself, its answer, and how it runs.
 ///

@@ -1,5 +1,6 @@
 package import Leaderboards
-package import Sharding
+package import ShardEngine
+package import ShardModel
 
 /// Asks the shard of a name for its modulus, as in `ShardPlace`: the name.
 package struct ModulusQuestion: LeaderboardQuestion, Hashable {

@@ -1,5 +1,6 @@
 package import Leaderboards
-package import Sharding
+package import ShardEngine
+package import ShardModel
 
 /// Asks a question from a player's point of view, which shows no sign of a ban: run player, then the question.
 package struct PlayerQuestion<Question: LeaderboardQuestion>: LeaderboardQuestion {

@@ -1,5 +1,6 @@
 package import Leaderboards
-package import Sharding
+package import ShardEngine
+package import ShardModel
 
 /// Asks what became of the submission with a request key.
 package struct ReceiptQuestion: LeaderboardQuestion, Hashable {

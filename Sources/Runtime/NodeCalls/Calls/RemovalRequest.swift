@@ -1,5 +1,6 @@
 package import Leaderboards
-package import Sharding
+package import ShardEngine
+package import ShardModel
 
 /// Removes a user's entry from a leaderboard: the leaderboard's name, run user.
 package struct RemovalRequest: LeaderboardChange, Hashable {

@@ -1,5 +1,6 @@
 package import Leaderboards
-package import Sharding
+package import ShardEngine
+package import ShardModel
 
 /// Asks whether a submission may be sent again: the leaderboard's name, run the request key, u32 the seconds since it was first
 /// sent, and u8 1 only if it has an operator of its own. The answer is 1, or 0 if it might count twice.

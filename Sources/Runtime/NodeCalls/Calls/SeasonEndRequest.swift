@@ -1,5 +1,6 @@
 package import Leaderboards
-package import Sharding
+package import ShardEngine
+package import ShardModel
 
 /// Ends the running season of a window: the leaderboard's name, run window, u8 1 and the season's name as a run, or 0 for
 /// whichever is running. Answers how it was.

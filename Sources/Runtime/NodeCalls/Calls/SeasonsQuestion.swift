@@ -1,5 +1,6 @@
 package import Leaderboards
-package import Sharding
+package import ShardEngine
+package import ShardModel
 
 /// Asks for the seasons of a leaderboard: its name, u8 1 and a window's name as a run, or 0 for all.
 package struct SeasonsQuestion: LeaderboardQuestion, Hashable {

@@ -1,5 +1,6 @@
 package import Leaderboards
-package import Sharding
+package import ShardEngine
+package import ShardModel
 
 /// Replaces a leaderboard's definition, if that still has a certain version:
 ///

@@ -1,5 +1,6 @@
 package import Leaderboards
-package import Sharding
+package import ShardEngine
+package import ShardModel
 
 /// Changes how one shard treats a user of a project, in all its leaderboards: a name in that shard, run user, u8 what,
 /// u8 whether this shard makes the event.

@@ -1,6 +1,7 @@
 package import Leaderboards
+import ShardEngine
 import Randomness
-package import Sharding
+package import ShardModel
 import TaskGroups
 
 /// Sends a score for each of many made-up players, for test projects.

@@ -1,5 +1,6 @@
 package import Leaderboards
-package import Sharding
+package import ShardEngine
+package import ShardModel
 
 /// Asks for the ranking of groups, or for the members of the one that `board` names.
 package struct GroupQuestion: LeaderboardQuestion, Hashable {

@@ -1,5 +1,6 @@
 package import Leaderboards
-package import Sharding
+package import ShardEngine
+package import ShardModel
 
 /// Asks for the winners among some places of a season, or for the reward of one user.
 package struct RewardQuestion: LeaderboardQuestion, Hashable {

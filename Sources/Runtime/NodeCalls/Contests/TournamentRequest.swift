@@ -1,5 +1,6 @@
 package import Leaderboards
-package import Sharding
+package import ShardEngine
+package import ShardModel
 
 /// Answers where a user stands in a tournament, after the changes that are set.
 ///

@@ -1,4 +1,4 @@
-package import Sharding
+package import ShardModel
 
 // Which ranking: window, season, dimension, value, each u8 1 and a run, or 0.
 extension BoardSelector: PeerMessage {

@@ -1,5 +1,5 @@
 internal import Leaderboards
-package import Sharding
+package import ShardModel
 
 // Rows of a ranking: varint entries and each, varint offset, varint total, u8 1 and the season as a run or 0, u8 1 and i64
 // milliseconds until the next reset or 0, varint columns and each as a run.

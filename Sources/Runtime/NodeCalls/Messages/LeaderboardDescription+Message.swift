@@ -1,5 +1,5 @@
 import Leaderboards
-package import Sharding
+package import ShardModel
 
 // A leaderboard as its tenant sees it:
 //

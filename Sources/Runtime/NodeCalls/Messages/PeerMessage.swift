@@ -1,4 +1,4 @@
-package import Sharding
+package import ShardModel
 
 /// A message between nodes, in bytes. Each layout is documented with its message. It belongs to version 1 of the
 /// protocol, and never changes within it.

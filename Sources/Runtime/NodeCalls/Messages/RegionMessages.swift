@@ -1,4 +1,4 @@
-package import Sharding
+package import ShardModel
 
 /// A region's introduction, as question and as answer: run its name, varint the epoch of its map.
 package struct RegionGreeting: PeerMessage, Hashable {

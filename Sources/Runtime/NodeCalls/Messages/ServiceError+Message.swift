@@ -1,4 +1,4 @@
-package import Sharding
+package import ShardModel
 
 // A service error:
 //

@@ -1,5 +1,5 @@
 package import LogRecords
-package import Sharding
+package import ShardEngine
 
 extension ShardPoint {
     /// The last record that a checkpoint reflects.

@@ -1,5 +1,5 @@
 internal import Leaderboards
-package import Sharding
+package import ShardModel
 
 // The answer to a submission:
 //

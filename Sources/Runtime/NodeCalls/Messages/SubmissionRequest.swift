@@ -1,4 +1,4 @@
-package import Sharding
+package import ShardModel
 
 /// Scores for one or several shards:
 ///

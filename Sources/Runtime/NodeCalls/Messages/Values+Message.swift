@@ -1,5 +1,5 @@
 package import Leaderboards
-package import Sharding
+package import ShardModel
 
 // A leaderboard's name: run project, run id.
 extension LeaderboardKey: PeerMessage {

@@ -1,7 +1,7 @@
 package import CommitLogs
 package import Leaderboards
 package import LogRecords
-import Sharding
+import ShardModel
 
 /// Acknowledged records that a shard's log has lost and an operator has given up.
 ///

@@ -1,4 +1,4 @@
-package import Sharding
+package import ShardModel
 
 /// Has a node let a shard's log go on from one of its checkpoints: varints in the order of the properties.
 package struct BridgeOrder: PeerMessage, Hashable {

@@ -2,7 +2,7 @@ package import CommitLogs
 package import Leaderboards
 package import LogRecords
 package import Placement
-package import Sharding
+package import ShardModel
 
 /// What operators ask of a node and, through it, of all others in its cluster.
 package protocol ClusterInspection: Sendable {

@@ -1,7 +1,8 @@
 package import Leaderboards
 package import LogRecords
 package import Placement
-package import Sharding
+package import ShardEngine
+package import ShardModel
 
 /// A node's report of itself and its shards:
 ///

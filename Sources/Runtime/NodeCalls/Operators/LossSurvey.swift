@@ -2,7 +2,7 @@ package import CommitLogs
 package import Leaderboards
 package import LogRecords
 internal import Placement
-internal import Sharding
+internal import ShardModel
 
 /// Finds out what a shard's log still has, what nodes and gossip know to have been in it, and whether the shard can go
 /// on from there.

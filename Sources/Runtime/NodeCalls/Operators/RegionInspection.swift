@@ -1,6 +1,6 @@
 package import Leaderboards
 package import Regions
-package import Sharding
+package import ShardModel
 
 /// What operators ask of a node about the regions.
 package protocol RegionInspection: Sendable {

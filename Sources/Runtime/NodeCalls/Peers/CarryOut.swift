@@ -1,4 +1,4 @@
-import Sharding
+import ShardModel
 
 /// Reads a request of another node, carries it out, and returns the answer in bytes.
 package func carryOut<Request: PeerMessage, Value: PeerMessage>(

@@ -1,4 +1,4 @@
-import Sharding
+import ShardModel
 
 /// The route to the owner of a place: another node of this region, or another region.
 ///

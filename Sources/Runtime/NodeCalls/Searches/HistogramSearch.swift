@@ -1,5 +1,5 @@
 package import Leaderboards
-package import Sharding
+package import ShardModel
 
 /// Counts entries by their first column, in buckets of one width. Empty bounds are the least and the greatest finite score.
 package struct HistogramSearch: RankingSearch {

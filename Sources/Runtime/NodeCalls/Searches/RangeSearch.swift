@@ -1,5 +1,5 @@
 package import Leaderboards
-package import Sharding
+package import ShardModel
 
 /// A page of the entries whose first column is within two bounds, either of which may be empty.
 package struct RangeSearch: RankingSearch {

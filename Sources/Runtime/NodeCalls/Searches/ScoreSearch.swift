@@ -1,5 +1,5 @@
 package import Leaderboards
-package import Sharding
+package import ShardModel
 
 /// Where a score would be if a new user submitted it now.
 package struct ScoreSearch: RankingSearch {

@@ -1,5 +1,6 @@
 package import Leaderboards
-package import Sharding
+package import ShardEngine
+package import ShardModel
 
 /// Something to look for in a ranking by its scores.
 package protocol RankingSearch: PeerMessage {

@@ -1,5 +1,5 @@
 package import Leaderboards
-package import Sharding
+package import ShardModel
 
 /// A ranking as a sorted list, at one moment. It is searched by bisection over its rows, in O(log² n), so a search shows exactly
 /// what pages show: with their tie rule, and without hidden users.

@@ -1,5 +1,5 @@
 package import Leaderboards
-package import Sharding
+package import ShardModel
 
 /// Divides a ranking at given ranks, shares or scores, and finds a user in it. Entries of one rank are never divided.
 package struct TierSearch: RankingSearch {

@@ -1,5 +1,6 @@
 import Leaderboards
-package import Sharding
+import ShardEngine
+package import ShardModel
 
 /// Enters scores into several leaderboards, all or none.
 ///

@@ -1,5 +1,6 @@
 import Leaderboards
-package import Sharding
+package import ShardEngine
+import ShardModel
 import TaskGroups
 
 // Ends transactions. All of this can be repeated, and by several nodes at once.

@@ -1,5 +1,6 @@
 package import Leaderboards
-package import Sharding
+package import ShardEngine
+package import ShardModel
 
 /// One step of a transaction in one leaderboard.
 package struct TransactionStep: LeaderboardChange {

@@ -4,7 +4,7 @@ internal import Leaderboards
 internal import LogRecords
 internal import Logging
 import NodeCalls
-internal import Sharding
+internal import ShardEngine
 
 /// Passes on another node's checkpoint of a shard, piece by piece as it arrives.
 ///

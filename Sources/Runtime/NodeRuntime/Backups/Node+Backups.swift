@@ -3,7 +3,7 @@ internal import CommitLogs
 package import Leaderboards
 internal import LogRecords
 import NodeCalls
-package import Sharding
+package import ShardEngine
 
 // The part of a cluster's node in a backup.
 extension Node {

@@ -2,7 +2,8 @@ package import CheckpointStores
 internal import CommitLogs
 internal import Leaderboards
 internal import LogRecords
-internal import Sharding
+internal import ShardEngine
+internal import ShardModel
 
 /// Makes any number of shards out of those of a backup, with the memory of one at a time.
 ///

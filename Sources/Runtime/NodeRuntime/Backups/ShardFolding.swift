@@ -5,7 +5,7 @@ package import LogRecords
 internal import Logging
 internal import NIOPosix
 import NodeCalls
-import Sharding
+import ShardEngine
 
 /// Brings a shard of a backup from one of its checkpoints through the records behind it, with every check that a
 /// starting node makes, but without a log or clock.

@@ -2,7 +2,7 @@ package import CheckpointStores
 package import CommitLogs
 package import Leaderboards
 package import LogRecords
-import Sharding
+import ShardEngine
 
 /// Puts a shard of a backup into the checkpoint stores of new nodes, with records that begin its history in a new log.
 ///

@@ -5,7 +5,7 @@ internal import LogRecords
 internal import Logging
 import NodeCalls
 internal import Randomness
-internal import Sharding
+internal import ShardModel
 internal import Synchronization
 
 /// Brings the events of a node's shards to a reader, such as the history.

@@ -4,7 +4,7 @@ internal import Leaderboards
 internal import LogRecords
 internal import Logging
 import NodeCalls
-internal import Sharding
+internal import ShardModel
 
 /// Reads a node's records, starting at the places that the reader has stored.
 protocol FeedReading: Sendable {

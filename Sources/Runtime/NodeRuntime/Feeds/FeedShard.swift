@@ -5,7 +5,8 @@ internal import Feeds
 internal import Leaderboards
 internal import LogRecords
 internal import NIOPosix
-internal import Sharding
+internal import ShardEngine
+internal import ShardModel
 
 /// The progress of the feed in one shard's records, with the events that aren't stored yet.
 struct FeedShard {

@@ -5,7 +5,7 @@ internal import LogRecords
 internal import Logging
 import NodeCalls
 internal import Placement
-internal import Sharding
+internal import ShardModel
 
 /// Reads the records of the shards that this node owns in a cluster.
 ///

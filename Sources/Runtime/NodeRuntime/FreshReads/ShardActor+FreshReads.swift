@@ -4,7 +4,7 @@ internal import Logging
 internal import NIOCore
 import NodeCalls
 internal import Placement
-internal import Sharding
+internal import ShardModel
 internal import Synchronization
 
 /// The reads of a hot shard that its follower answers as freshly as the owner would.

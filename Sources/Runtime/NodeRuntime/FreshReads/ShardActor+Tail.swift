@@ -2,9 +2,8 @@ internal import Leaderboards
 internal import LogRecords
 internal import NIOCore
 import NodeCalls
-internal import Outboxes
 internal import Placement
-internal import Sharding
+internal import ShardModel
 
 /// An owner's last records, for followers that ask before the log has shown them.
 struct RecentRecords {

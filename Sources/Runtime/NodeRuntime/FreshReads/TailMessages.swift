@@ -2,7 +2,7 @@ internal import CommitLogs
 internal import Leaderboards
 internal import LogRecords
 import NodeCalls
-internal import Sharding
+internal import ShardModel
 
 /// Asks an owner how far a follower must be to answer a fresh read: varint shard, varint the follower's last record.
 struct TailQuestion: PeerMessage, Hashable {

@@ -1,9 +1,10 @@
 package import CommitLogs
+import ShardEngine
 package import Leaderboards
 package import LogRecords
 package import NodeCalls
 package import Placement
-package import Sharding
+package import ShardModel
 import TaskGroups
 
 /// Asks a node and, through it, the others of its cluster. Each has a deadline of its own, and one that misses it is

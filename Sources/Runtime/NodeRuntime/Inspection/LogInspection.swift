@@ -2,7 +2,7 @@ internal import CommitLogs
 package import Leaderboards
 import LogRecords
 package import NodeCalls
-import Sharding
+import ShardModel
 
 extension LogInspection.Line {
     init(_ entry: LogEntry) {

@@ -2,7 +2,7 @@ internal import CheckpointStores
 internal import Leaderboards
 internal import NIOPosix
 package import NodeCalls
-internal import Sharding
+internal import ShardEngine
 
 // Reports on the checkpoints on a node's disk while it serves.
 extension Node {

@@ -1,8 +1,9 @@
 internal import CommitLogs
+import ShardEngine
 internal import Leaderboards
 package import NodeCalls
 internal import Placement
-internal import Sharding
+internal import ShardModel
 
 // A node's reports to operators.
 extension Node {

@@ -1,7 +1,8 @@
 internal import Leaderboards
+import ShardEngine
 internal import NodeCalls
 internal import Placement
-internal import Sharding
+internal import ShardModel
 package import Signals
 internal import Telemetry
 

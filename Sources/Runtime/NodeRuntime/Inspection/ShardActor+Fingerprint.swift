@@ -2,7 +2,7 @@ internal import CommitLogs
 internal import Leaderboards
 import NodeCalls
 internal import Placement
-internal import Sharding
+internal import ShardEngine
 
 /// A caller that waits for a shard's fingerprint.
 struct FingerprintWaiter {

@@ -1,7 +1,8 @@
 internal import Leaderboards
+import ShardModel
 package import NodeCalls
 internal import Placement
-internal import Sharding
+internal import ShardEngine
 internal import Synchronization
 
 /// Gives this region's checkpoints to nodes that mirror its log, whichever node here has them.

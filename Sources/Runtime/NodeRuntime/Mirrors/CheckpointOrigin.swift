@@ -1,7 +1,7 @@
 internal import Leaderboards
 package import NodeCalls
 internal import Placement
-internal import Sharding
+internal import ShardModel
 
 /// The source of checkpoints for a mirror: nodes of the region that it mirrors, through a gateway there.
 ///

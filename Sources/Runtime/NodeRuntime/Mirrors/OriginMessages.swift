@@ -1,6 +1,6 @@
 import NodeCalls
 internal import Placement
-package import Sharding
+package import ShardModel
 
 /// Asks a region for its checkpoints of a shard that reflect record `number` or a later one: varint shard, u64 number.
 package struct OriginQuestion: PeerMessage, Hashable {

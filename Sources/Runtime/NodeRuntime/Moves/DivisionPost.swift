@@ -1,8 +1,9 @@
 internal import Leaderboards
+import ShardModel
 internal import Logging
 import NodeCalls
 internal import Placement
-internal import Sharding
+internal import ShardEngine
 
 /// Carries the steps of a division to the owners of shards.
 struct DivisionPost: Sendable {

@@ -1,7 +1,7 @@
 package import Leaderboards
 internal import LogRecords
 import NodeCalls
-package import Sharding
+package import ShardModel
 internal import Synchronization
 
 /// The leaderboards that were moved between regions, as far as this node has heard. That is a hint for finding them: the

@@ -1,6 +1,7 @@
 internal import Leaderboards
 package import NodeCalls
-package import Sharding
+import ShardEngine
+package import ShardModel
 
 extension Node {
     /// The newest that this node has heard of.

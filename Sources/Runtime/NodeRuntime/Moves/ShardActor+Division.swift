@@ -1,7 +1,8 @@
 internal import Leaderboards
 import NodeCalls
 internal import Placement
-internal import Sharding
+internal import ShardEngine
+internal import ShardModel
 
 // The owner of a shard divides it:
 //

@@ -1,7 +1,8 @@
 internal import Leaderboards
+import ShardEngine
 import NodeCalls
 internal import Placement
-internal import Sharding
+internal import ShardModel
 
 // Which keys a shard has. A request is checked in the step in which it runs, because the shard may have been divided while
 // it waited. Precondition of all this: the shard isn't lent.

@@ -2,7 +2,8 @@ internal import CheckpointStores
 internal import Leaderboards
 import NodeCalls
 internal import Placement
-internal import Sharding
+internal import ShardEngine
+internal import ShardModel
 
 // The owner's part in moves of leaderboards: it takes their steps, and lends its checkpoints to those who pack parcels.
 extension ShardActor {

@@ -3,7 +3,7 @@ internal import Leaderboards
 internal import Logging
 import NodeCalls
 internal import Placement
-internal import Sharding
+internal import ShardModel
 
 extension ShardKeeper {
     /// Exchanges layouts with the other nodes, and begins to keep the shards that a division adds.

@@ -3,7 +3,7 @@ package import Leaderboards
 package import LogRecords
 package import NodeCalls
 package import Placement
-package import Sharding
+package import ShardModel
 
 /// Everything that a node needs to share its shards with other nodes.
 package struct NodeCluster: Sendable {

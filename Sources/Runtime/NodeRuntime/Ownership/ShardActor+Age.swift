@@ -2,7 +2,8 @@ internal import Leaderboards
 internal import Logging
 import NodeCalls
 internal import Placement
-internal import Sharding
+internal import ShardEngine
+internal import ShardModel
 
 // Answers from this node's memory, for clients that accept old data.
 extension ShardActor {

@@ -1,6 +1,6 @@
 import NodeCalls
 internal import Placement
-internal import Sharding
+internal import ShardModel
 internal import Synchronization
 
 // An owner answers reads from memory while its lease lasts (`OwnerLease`). After that, an answer depends on the next

@@ -6,7 +6,7 @@ internal import Logging
 internal import NIOPosix
 import NodeCalls
 internal import Placement
-internal import Sharding
+internal import ShardEngine
 
 // How a node comes to follow and own a shard that is shared, and how that ends. `ShardWatch` decides what to try, and
 // the log whether it succeeds.

@@ -4,7 +4,7 @@ import LogRecords
 internal import Logging
 import NodeCalls
 internal import Placement
-internal import Sharding
+internal import ShardModel
 
 // The keeper reads all logs: for the last record of each shard, and for the records that followers apply.
 extension ShardKeeper {

@@ -4,7 +4,7 @@ import LogRecords
 internal import Logging
 import NodeCalls
 internal import Placement
-internal import Sharding
+internal import ShardModel
 
 /// Ensures that each shard has an owner and followers, together with the keepers of the other nodes.
 ///

@@ -1,6 +1,7 @@
 internal import Leaderboards
 internal import LogRecords
-internal import Sharding
+internal import ShardEngine
+internal import ShardModel
 
 /// A recovered shard on its way to its actor.
 ///

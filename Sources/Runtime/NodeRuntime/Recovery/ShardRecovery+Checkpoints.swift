@@ -4,7 +4,8 @@ internal import LogRecords
 internal import Logging
 internal import NIOPosix
 import NodeCalls
-internal import Sharding
+internal import ShardEngine
+internal import ShardModel
 
 // The first half of a recovery: finding the newest checkpoint that can be used, and removing what none uses.
 extension ShardRecovery {

@@ -2,7 +2,7 @@ internal import CommitLogs
 internal import Leaderboards
 internal import LogRecords
 import NodeCalls
-internal import Sharding
+internal import ShardEngine
 
 // The second half of a recovery: checking and applying the records after the checkpoint.
 extension ShardRecovery {

@@ -1,9 +1,10 @@
 internal import CommitLogs
+import ShardEngine
 internal import Leaderboards
 import LogRecords
 internal import NIOPosix
 import NodeCalls
-internal import Sharding
+internal import ShardModel
 
 /// Recovery of a shard that other nodes write to as well.
 extension ShardRecovery {

@@ -6,7 +6,7 @@ internal import Logging
 internal import NIOCore
 internal import NIOPosix
 import NodeCalls
-internal import Sharding
+internal import ShardEngine
 
 /// Recovers shards from the newest readable checkpoint and the records behind it.
 ///

@@ -3,7 +3,7 @@ import HTTPConventions
 package import Leaderboards
 package import NodeCalls
 package import Placement
-import Sharding
+import ShardModel
 
 // Operations on nodes and shards. Only operators may use them, not members of tenants.
 extension Administration {

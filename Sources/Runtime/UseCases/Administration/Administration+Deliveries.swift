@@ -3,7 +3,7 @@ import EventDocuments
 package import Feeds
 import HTTPConventions
 package import Leaderboards
-import Sharding
+import ShardModel
 
 /// What endpoints got, and what is sent once more.
 extension Administration {

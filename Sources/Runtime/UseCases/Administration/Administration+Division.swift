@@ -1,7 +1,7 @@
 import ControlPlane
 import HTTPConventions
 import NodeCalls
-package import Sharding
+package import ShardModel
 
 extension Administration {
     /// Has the cluster divide its shards, unless it does or has done so. Returns how far it is.

@@ -5,7 +5,7 @@ package import Leaderboards
 import Logging
 package import NodeCalls
 import Regions
-import Sharding
+import ShardModel
 
 // Operations on regions, for operators.
 extension Administration {

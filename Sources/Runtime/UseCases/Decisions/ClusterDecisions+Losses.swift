@@ -4,7 +4,7 @@ import HTTPConventions
 import Leaderboards
 import LogRecords
 package import NodeCalls
-import Sharding
+import ShardModel
 
 extension ClusterState {
     /// Lets a quarantined shard continue after the last record of its log.

@@ -4,7 +4,7 @@ import JSON
 package import Leaderboards
 package import NodeCalls
 package import Placement
-package import Sharding
+package import ShardModel
 
 /// The state of a cluster at one moment: the reports of its nodes, and the orders.
 package struct ClusterState: Sendable {

@@ -1,7 +1,7 @@
 import Admission
 package import Leaderboards
 package import NodeCalls
-package import Sharding
+package import ShardModel
 import Tenancy
 
 /// Definitions, seasons, and the tools of test projects.

@@ -1,7 +1,7 @@
 package import Feeds
 package import Leaderboards
 import NodeCalls
-import Sharding
+import ShardModel
 
 extension LeaderboardActions {
     /// Starts a replay, which replaces the leaderboard's previous one.

@@ -3,7 +3,7 @@ package import EventDocuments
 package import Feeds
 import Leaderboards
 import NodeCalls
-import Sharding
+import ShardModel
 
 extension LeaderboardActions {
     /// The checks that `setReviewRules` makes, for a trial of the rules.

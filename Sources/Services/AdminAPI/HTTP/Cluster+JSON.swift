@@ -5,7 +5,7 @@ import Leaderboards
 import LogRecords
 import NodeCalls
 import Placement
-import Sharding
+import ShardModel
 import UseCases
 
 // Nodes and shards as operators see them. Node numbers are strings, since they need 64 bits.

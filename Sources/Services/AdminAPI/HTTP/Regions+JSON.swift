@@ -3,7 +3,7 @@ import JSON
 import Leaderboards
 import NodeCalls
 import Regions
-import Sharding
+import ShardModel
 import UseCases
 
 // Regions as operators see them.

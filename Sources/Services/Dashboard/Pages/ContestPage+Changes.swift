@@ -4,7 +4,7 @@ import HummingbirdCore
 import Leaderboards
 import NodeCalls
 import PageParts
-import Sharding
+import ShardModel
 import UseCases
 
 /// Refusing a build of the game, and trying a season out.

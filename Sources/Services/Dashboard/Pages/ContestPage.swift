@@ -1,7 +1,7 @@
 import Leaderboards
 import NodeCalls
 import PageParts
-import Sharding
+import ShardModel
 
 /// Shows a leaderboard's tournament, groups, rewards and upcoming seasons.
 struct ContestPage: DashboardPage {

@@ -2,7 +2,7 @@ import ControlPlane
 import Leaderboards
 import NodeCalls
 import PageParts
-import Sharding
+import ShardModel
 import TaskGroups
 import UseCases
 

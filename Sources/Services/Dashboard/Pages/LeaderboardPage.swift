@@ -2,7 +2,7 @@ import HummingbirdCore
 import Leaderboards
 import NodeCalls
 import PageParts
-import Sharding
+import ShardModel
 import UseCases
 
 /// Shows one ranking of a leaderboard.

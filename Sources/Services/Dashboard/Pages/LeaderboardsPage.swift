@@ -1,6 +1,6 @@
 import Leaderboards
 import PageParts
-import Sharding
+import ShardModel
 import UseCases
 
 /// Lists the leaderboards of a project, with their leaders and remaining time.

@@ -4,7 +4,7 @@ import HummingbirdCore
 import Leaderboards
 import NodeCalls
 import PageParts
-import Sharding
+import ShardModel
 import UseCases
 
 /// The four questions that make a leaderboard.

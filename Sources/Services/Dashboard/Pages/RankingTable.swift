@@ -3,7 +3,7 @@ import HummingbirdCore
 import Leaderboards
 import NIOCore
 import PageParts
-import Sharding
+import ShardModel
 import Sheets
 import UseCases
 

@@ -5,7 +5,7 @@ import HummingbirdCore
 import Leaderboards
 import NodeCalls
 import PageParts
-import Sharding
+import ShardModel
 import UseCases
 
 /// Re-ranks all scores by other rules, and compares the result with the current ranking.

@@ -3,7 +3,7 @@ import EventDocuments
 import Feeds
 import Leaderboards
 import PageParts
-import Sharding
+import ShardModel
 import UseCases
 
 /// Lists the review rules of a project.

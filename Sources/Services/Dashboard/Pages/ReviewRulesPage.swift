@@ -5,7 +5,7 @@ import HTTPConventions
 import HummingbirdCore
 import Leaderboards
 import PageParts
-import Sharding
+import ShardModel
 import UseCases
 
 /// Sets the rules that send the scores of one leaderboard to review.

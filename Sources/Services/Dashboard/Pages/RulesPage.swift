@@ -2,7 +2,7 @@ import HTTPConventions
 import HummingbirdCore
 import Leaderboards
 import PageParts
-import Sharding
+import ShardModel
 import UseCases
 
 /// Previews and changes a leaderboard's rules, or deletes it.

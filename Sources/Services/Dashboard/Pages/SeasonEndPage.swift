@@ -2,7 +2,7 @@ import HummingbirdCore
 import JSON
 import Leaderboards
 import PageParts
-import Sharding
+import ShardModel
 import UseCases
 
 /// Previews the result of the current season, and ends it early.

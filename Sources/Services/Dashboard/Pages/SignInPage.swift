@@ -1,5 +1,4 @@
 import HTTPConventions
-import PageFiles
 import PageParts
 import UseCases
 

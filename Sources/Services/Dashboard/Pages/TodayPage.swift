@@ -7,7 +7,7 @@ import HummingbirdCore
 import Invoices
 import Leaderboards
 import PageParts
-import Sharding
+import ShardModel
 import UseCases
 
 /// A project's home page: recent activity, and whatever needs attention.

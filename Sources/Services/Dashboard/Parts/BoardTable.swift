@@ -1,6 +1,6 @@
 import Leaderboards
 import PageParts
-import Sharding
+import ShardModel
 import TaskGroups
 
 extension View {

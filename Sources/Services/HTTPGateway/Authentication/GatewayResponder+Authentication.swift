@@ -6,7 +6,7 @@ import Hummingbird
 import Leaderboards
 import NIOCore
 import NodeCalls
-import Sharding
+import ShardModel
 import Tenancy
 
 /// Authentication and authorization.

@@ -1,6 +1,6 @@
 import JSON
 import Leaderboards
-import Sharding
+import ShardModel
 
 extension DefinitionReader {
     /// Whether the score is an average, and whether a switch counts from the next season on.

@@ -4,7 +4,7 @@ import HTTPTypes
 import JSON
 import Leaderboards
 import NodeCalls
-import Sharding
+import ShardModel
 
 extension GatewayResponder {
     static let groupRoutes = [

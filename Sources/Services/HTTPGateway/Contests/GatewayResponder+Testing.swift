@@ -1,11 +1,12 @@
 import ControlPlane
+import ShardModel
 import HTTPTypes
 import UseCases
 import HTTPConventions
 import JSON
 import Leaderboards
 import NodeCalls
-import Sharding
+import ShardEngine
 
 /// Clocks and made-up players, for test projects.
 extension GatewayResponder {

@@ -4,7 +4,7 @@ import HTTPConventions
 import JSON
 import Leaderboards
 import NodeCalls
-import Sharding
+import ShardModel
 import Tenancy
 
 extension GatewayResponder {

@@ -2,7 +2,7 @@ import HTTPConventions
 import HTTPTypes
 import Leaderboards
 import NodeCalls
-import Sharding
+import ShardModel
 
 /// The entity tags of a leaderboard, and the conditions that name them (RFC 9110, 13.1).
 ///

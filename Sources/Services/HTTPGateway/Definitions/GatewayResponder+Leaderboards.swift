@@ -7,7 +7,7 @@ import JSON
 import Leaderboards
 import NIOCore
 import NodeCalls
-import Sharding
+import ShardModel
 import Tenancy
 
 /// Leaderboards themselves: create, list, describe, change, delete.

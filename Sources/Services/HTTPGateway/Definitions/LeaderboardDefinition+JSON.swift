@@ -1,7 +1,7 @@
 import HTTPConventions
 import JSON
 import Leaderboards
-import Sharding
+import ShardModel
 
 /// A definition as JSON, from which `DefinitionReader` reads the same definition.
 extension LeaderboardDefinition {

@@ -1,7 +1,7 @@
 internal import ControlPlane
 internal import Leaderboards
 import NodeCalls
-internal import Sharding
+internal import ShardModel
 internal import Tenancy
 
 extension LeaderboardService {

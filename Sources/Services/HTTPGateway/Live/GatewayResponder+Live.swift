@@ -6,7 +6,7 @@ import JSON
 import Leaderboards
 import NIOCore
 import NodeCalls
-import Sharding
+import ShardModel
 import Tenancy
 import Watching
 

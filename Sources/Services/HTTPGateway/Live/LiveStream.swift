@@ -2,7 +2,7 @@ import HTTPConnections
 import HTTPTypes
 import HummingbirdCore
 import NIOCore
-import Outboxes
+import NodeCalls
 import ServiceLifecycle
 import Watching
 

@@ -5,7 +5,7 @@ import HTTPTypes
 package import Leaderboards
 package import NIOCore
 import NodeCalls
-import Sharding
+import ShardModel
 import Tenancy
 import Watching
 

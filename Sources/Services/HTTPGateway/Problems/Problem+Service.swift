@@ -1,7 +1,7 @@
 import HTTPConventions
 import Leaderboards
 import NodeCalls
-import Sharding
+import ShardModel
 
 /// The node's refusals and failures, as clients see them.
 extension Problem {

@@ -5,7 +5,7 @@ import Hummingbird
 import JSON
 import Leaderboards
 import NodeCalls
-import Sharding
+import ShardModel
 
 extension GatewayResponder {
     static let distributionRoutes = [

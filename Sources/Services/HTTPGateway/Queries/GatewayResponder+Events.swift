@@ -9,7 +9,7 @@ import JSON
 import Leaderboards
 import NIOCore
 import NodeCalls
-import Sharding
+import ShardModel
 import Tenancy
 
 extension GatewayResponder {

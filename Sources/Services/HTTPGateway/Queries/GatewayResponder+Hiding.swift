@@ -6,7 +6,7 @@ import Hummingbird
 import JSON
 import Leaderboards
 import NodeCalls
-import Sharding
+import ShardModel
 
 /// Users whom others don't see.
 extension GatewayResponder {

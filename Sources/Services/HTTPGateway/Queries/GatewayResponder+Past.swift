@@ -2,7 +2,7 @@ import HTTPConventions
 import JSON
 import Leaderboards
 import NodeCalls
-import Sharding
+import ShardModel
 
 /// The snapshot of a ranking that shows how it was at some time.
 struct PastRanking: Sendable {

@@ -6,7 +6,7 @@ import Hummingbird
 import JSON
 import Leaderboards
 import NodeCalls
-import Sharding
+import ShardModel
 import Tenancy
 
 /// Pages of a ranking, and the ranks of single users.

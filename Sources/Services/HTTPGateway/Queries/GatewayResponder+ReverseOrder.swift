@@ -1,7 +1,7 @@
 import HTTPConventions
 import Leaderboards
 import NodeCalls
-import Sharding
+import ShardModel
 
 /// `order=desc`: a plain sorted set in reverse order.
 ///

@@ -6,7 +6,7 @@ import Hummingbird
 import JSON
 import Leaderboards
 import NodeCalls
-import Sharding
+import ShardModel
 
 extension GatewayResponder {
     static let seasonRoutes = [

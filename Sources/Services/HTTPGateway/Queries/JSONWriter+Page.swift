@@ -2,7 +2,7 @@ import HTTPConventions
 import JSON
 import Leaderboards
 import NodeCalls
-import Sharding
+import ShardModel
 
 /// The cursors of the next and the previous page; nil if there is none.
 struct PageCursors {

@@ -8,7 +8,7 @@ import Hummingbird
 import JSON
 import Leaderboards
 import NodeCalls
-import Sharding
+import ShardModel
 
 /// The same scores under other rules.
 extension GatewayResponder {

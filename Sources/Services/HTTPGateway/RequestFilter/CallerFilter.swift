@@ -1,7 +1,7 @@
 import Admission
 import HTTPConventions
 import Leaderboards
-import Sharding
+import ShardModel
 import Tenancy
 
 /// Checks the texts of one caller's request with the filter of its project.

@@ -8,7 +8,7 @@ import Hummingbird
 import JSON
 import Leaderboards
 import NodeCalls
-import Sharding
+import ShardModel
 import Tenancy
 
 /// Suspicious scores: the rules that find them, and what a person decides.

@@ -1,7 +1,7 @@
 import HTTPConventions
 import Leaderboards
 import NodeCalls
-import Sharding
+import ShardModel
 
 /// A query parameter.
 enum Parameter: String, CaseIterable {

@@ -4,7 +4,8 @@ import HTTPTypes
 import JSON
 import Leaderboards
 import NodeCalls
-import Sharding
+import ShardEngine
+import ShardModel
 
 /// Scores that are sent again, so much later that their keys may be forgotten (docs/decisions/0008).
 extension GatewayResponder {

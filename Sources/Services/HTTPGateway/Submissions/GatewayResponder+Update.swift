@@ -6,7 +6,7 @@ import JSON
 import Leaderboards
 import NIOCore
 import NodeCalls
-import Sharding
+import ShardModel
 import Tenancy
 
 /// `POST /v1/scores/update`: one score, or `{"updates":[…]}`.

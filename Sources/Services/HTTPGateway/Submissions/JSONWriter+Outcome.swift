@@ -2,7 +2,7 @@ import EventDocuments
 import HTTPConventions
 import JSON
 import Leaderboards
-import Sharding
+import ShardModel
 
 extension JSONWriter {
     /// The outcome of a submission in all of its rankings.

@@ -1,7 +1,7 @@
 import HTTPConventions
 import JSON
 import Leaderboards
-import Sharding
+import ShardModel
 
 /// Reads submissions into a batch: each field once, directly from the body's bytes. Only the batch allocates memory.
 ///

@@ -8,7 +8,6 @@ import NIOHTTPTypesHTTP1
 import NIOSSL
 import NIOTLS
 import NodeCalls
-import Outboxes
 
 /// A connection with HTTP/1.1, in cleartext or within TLS. Hummingbird answers on it, after our guards have checked the
 /// requests.

@@ -5,7 +5,6 @@ import Logging
 import NIOCore
 import NIOHTTP1
 import NodeCalls
-import Outboxes
 import Tenancy
 
 /// Answers plain requests that have arrived whole, which are nearly all, from the bytes that the socket got.

@@ -5,7 +5,7 @@ import Hummingbird
 import JSON
 import NIOCore
 import NodeCalls
-import Sharding
+import ShardModel
 import Sheets
 import Tenancy
 

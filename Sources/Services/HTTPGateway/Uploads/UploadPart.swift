@@ -1,6 +1,6 @@
 import HTTPConventions
 import JSON
-import Sharding
+import ShardModel
 import Tenancy
 
 /// Lines of an upload that are submitted together, and the errors in them.

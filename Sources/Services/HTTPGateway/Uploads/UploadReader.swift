@@ -1,6 +1,6 @@
 import JSON
 import NIOCore
-import Sharding
+import ShardModel
 import Sheets
 
 /// Cuts an upload into lines as it arrives, and reads them into parts. Keeps only one chunk, the beginning of a line,

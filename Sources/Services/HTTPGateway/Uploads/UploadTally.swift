@@ -2,7 +2,7 @@ import HTTPConventions
 import JSON
 import Leaderboards
 import NodeCalls
-import Sharding
+import ShardModel
 
 /// The results of an upload so far.
 struct UploadTally {

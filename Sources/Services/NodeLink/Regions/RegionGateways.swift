@@ -4,7 +4,7 @@ package import NIOCore
 package import NodeCalls
 package import Regions
 internal import ServiceLifecycle
-internal import Sharding
+internal import ShardModel
 internal import Synchronization
 
 /// The links to the gateways of other regions, as a service that measures their latency.

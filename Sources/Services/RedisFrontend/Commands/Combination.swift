@@ -1,4 +1,4 @@
-internal import Sharding
+internal import ShardEngine
 
 /// The union, intersection or difference of several sorted sets (or sets, whose scores are then 1).
 ///

@@ -1,4 +1,5 @@
-import Sharding
+import ShardModel
+import ShardEngine
 
 /// A command that runs on a shard. Those on sorted sets and on keys are parsed: only the data can still make them fail.
 ///

@@ -2,7 +2,7 @@ internal import Leaderboards
 internal import NIOCore
 import NodeCalls
 internal import RESP
-internal import Sharding
+internal import ShardEngine
 internal import Synchronization
 internal import Tenancy
 

@@ -2,7 +2,7 @@ internal import Leaderboards
 internal import NIOCore
 import NodeCalls
 internal import RESP
-internal import Sharding
+internal import ShardModel
 
 // Commands with keys in different shards, and commands about all keys of a project.
 extension ClientSession {

@@ -4,7 +4,7 @@ internal import Leaderboards
 internal import NIOCore
 import NodeCalls
 internal import RESP
-internal import Sharding
+internal import ShardModel
 internal import Tenancy
 
 /// State of a client's session, and the dispatch of its commands.

@@ -3,7 +3,6 @@ internal import Logging
 internal import NIOCore
 internal import NIOExtras
 import NodeCalls
-internal import Outboxes
 internal import RESP
 internal import Tenancy
 

@@ -2,7 +2,8 @@ internal import Leaderboards
 internal import NIOCore
 import NodeCalls
 internal import RESP
-internal import Sharding
+internal import ShardEngine
+internal import ShardModel
 
 // A shard's side of crossings.
 extension CommandExecution {

@@ -1,5 +1,6 @@
 internal import Leaderboards
-internal import Sharding
+internal import ShardEngine
+internal import ShardModel
 
 // Reads what a key has in pages, and replaces it by such pages.
 extension CommandRunner {

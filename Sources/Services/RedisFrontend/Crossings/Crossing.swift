@@ -1,8 +1,9 @@
 internal import Leaderboards
+import ShardModel
 internal import NIOCore
 import NodeCalls
 internal import RESP
-internal import Sharding
+internal import ShardEngine
 
 /// One attempt at a transaction or a command whose keys lie in several shards (docs/decisions/0050).
 ///

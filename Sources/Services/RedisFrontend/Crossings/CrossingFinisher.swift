@@ -1,7 +1,7 @@
 package import Logging
 package import NodeCalls
 internal import ServiceLifecycle
-internal import Sharding
+internal import ShardModel
 internal import Synchronization
 
 /// Finishes Redis transactions with keys in several shards, if the node that began them died or lost a shard.

@@ -1,6 +1,7 @@
 internal import Leaderboards
 import NodeCalls
-internal import Sharding
+internal import ShardEngine
+internal import ShardModel
 
 /// What a crossing asks of one shard:
 ///

@@ -1,5 +1,6 @@
 internal import Leaderboards
-internal import Sharding
+internal import ShardEngine
+internal import ShardModel
 
 /// A page of what a key has, on its way to another shard:
 ///

@@ -1,6 +1,6 @@
 internal import Leaderboards
 internal import RESP
-internal import Sharding
+internal import ShardEngine
 
 // Unions, intersections and differences of sets.
 extension CommandRunner {

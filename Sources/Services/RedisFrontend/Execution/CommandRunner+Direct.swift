@@ -1,7 +1,7 @@
 internal import Leaderboards
 internal import NIOCore
 internal import RESP
-internal import Sharding
+internal import ShardEngine
 
 // Direct commands, which make up nearly all of the traffic: one key, parsed in place.
 extension CommandRunner {

@@ -1,6 +1,7 @@
 internal import Leaderboards
 internal import RESP
-internal import Sharding
+internal import ShardEngine
+internal import ShardModel
 
 // Commands on single entries: ZADD, ZINCRBY, ZREM, ZSCORE, ZMSCORE, ZRANK, ZREVRANK.
 extension CommandRunner {

@@ -1,6 +1,6 @@
 internal import Leaderboards
 internal import RESP
-internal import Sharding
+internal import ShardEngine
 
 // Expiry of keys: EXPIRE, PEXPIRE, EXPIREAT, PEXPIREAT, TTL, PTTL, EXPIRETIME, PEXPIRETIME, PERSIST.
 //

@@ -1,6 +1,7 @@
 internal import Leaderboards
 internal import RESP
-internal import Sharding
+internal import ShardEngine
+internal import ShardModel
 
 // Leaderboards with an integer column. Scores are stored exactly or refused, and replies have all their digits.
 extension CommandRunner {

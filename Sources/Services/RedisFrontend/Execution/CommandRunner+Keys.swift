@@ -1,6 +1,7 @@
 internal import Leaderboards
 internal import RESP
-internal import Sharding
+internal import ShardEngine
+internal import ShardModel
 
 // Commands on whole keys. The session runs those that concern all keys of a project (KEYS, SCAN, FLUSHALL, RANDOMKEY).
 extension CommandRunner {

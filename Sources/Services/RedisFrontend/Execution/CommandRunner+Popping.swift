@@ -1,6 +1,6 @@
 internal import NIOCore
 internal import RESP
-internal import Sharding
+internal import ShardEngine
 
 // Popping, random members and scans: ZPOPMIN, ZPOPMAX, ZMPOP, BZ…, ZRANDMEMBER, ZSCAN.
 extension CommandRunner {

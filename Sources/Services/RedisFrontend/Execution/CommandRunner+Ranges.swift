@@ -1,6 +1,7 @@
 internal import Leaderboards
 internal import RESP
-internal import Sharding
+internal import ShardEngine
+internal import ShardModel
 
 // Ranges by rank, score and member: ZRANGE and its variants, ZRANGESTORE, ZREMRANGEBY….
 extension CommandRunner {

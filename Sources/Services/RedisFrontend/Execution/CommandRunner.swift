@@ -1,7 +1,8 @@
 internal import Leaderboards
 internal import NIOCore
 internal import RESP
-internal import Sharding
+internal import ShardEngine
+internal import ShardModel
 
 /// Runs commands in one step on the shard that has their keys, and writes their replies.
 ///

@@ -1,5 +1,6 @@
 internal import Leaderboards
-internal import Sharding
+import ShardModel
+internal import ShardEngine
 
 /// What a key has. Valid until the shard changes.
 enum KeyItem {

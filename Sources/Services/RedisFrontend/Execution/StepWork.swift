@@ -1,6 +1,6 @@
 internal import Leaderboards
 import NodeCalls
-internal import Sharding
+internal import ShardEngine
 
 /// One step on a shard of this node, for a task that waits for the result. Like a pipeline, it waits for keys that are held.
 ///

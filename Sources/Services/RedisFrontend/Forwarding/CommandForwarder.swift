@@ -2,7 +2,7 @@ internal import Leaderboards
 internal import NIOCore
 import NodeCalls
 internal import RESP
-internal import Sharding
+internal import ShardEngine
 
 /// Has commands run by the node that owns their keys, after this node has found that it doesn't.
 struct CommandForwarder: Sendable {

@@ -2,7 +2,8 @@ internal import Leaderboards
 internal import NIOCore
 import NodeCalls
 internal import RESP
-package import Sharding
+package import ShardEngine
+package import ShardModel
 
 /// Commands of one client with all keys in one shard:
 ///

@@ -2,7 +2,7 @@ internal import Leaderboards
 internal import NIOCore
 import NodeCalls
 internal import RESP
-internal import Sharding
+internal import ShardEngine
 
 /// Commands from a client of another node, run on the shard of their keys like those of this node's clients. Commands
 /// for which one step has no room are not run and get no reply.

@@ -1,9 +1,8 @@
 internal import Leaderboards
 package import NIOCore
 package import NodeCalls
-internal import Outboxes
 internal import RESP
-internal import Sharding
+internal import ShardModel
 
 /// Runs commands from clients of other nodes on this node's shards.
 ///

@@ -1,6 +1,5 @@
 internal import NIOCore
 import NodeCalls
-internal import Outboxes
 internal import RESP
 internal import Synchronization
 internal import Telemetry

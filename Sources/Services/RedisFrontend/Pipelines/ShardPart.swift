@@ -2,7 +2,7 @@ internal import Leaderboards
 internal import NIOCore
 import NodeCalls
 internal import RESP
-internal import Sharding
+internal import ShardEngine
 
 /// The commands of a run with keys in one shard.
 ///

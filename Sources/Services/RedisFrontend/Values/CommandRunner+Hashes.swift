@@ -1,5 +1,5 @@
 internal import RESP
-internal import Sharding
+internal import ShardEngine
 
 // Commands on hashes.
 extension CommandRunner {

@@ -1,6 +1,6 @@
 internal import Leaderboards
 internal import RESP
-internal import Sharding
+internal import ShardEngine
 
 // Commands on strings.
 extension CommandRunner {

@@ -9,7 +9,7 @@ import Placement
 import RedisFrontend
 import Routing
 import ServiceLifecycle
-import Sharding
+import ShardModel
 import Synchronization
 import Testing
 

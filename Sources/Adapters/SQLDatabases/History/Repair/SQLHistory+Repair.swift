@@ -1,7 +1,7 @@
 internal import EventDocuments
 package import Feeds
 package import Leaderboards
-internal import Sharding
+internal import ShardModel
 
 extension SQLHistory: RepairableHistory {
     /// How many events one step looks at.

@@ -2,7 +2,7 @@ internal import Analytics
 internal import EventDocuments
 internal import JSON
 internal import Leaderboards
-internal import Sharding
+internal import ShardModel
 
 // Takes duplicates out of the analytics. Players need no correction, since a player counts once a day anyway.
 // Precondition of both functions: the transaction has the readers' turn.

@@ -2,7 +2,8 @@ package import CheckpointStores
 package import Leaderboards
 package import LogRecords
 import NodeCalls
-package import Sharding
+package import ShardEngine
+import ShardModel
 
 /// Writes a checkpoint that arrives from another store chunk by chunk, and makes it valid only when all of it was
 /// verified.

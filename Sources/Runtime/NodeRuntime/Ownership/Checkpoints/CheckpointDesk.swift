@@ -1,7 +1,8 @@
 internal import CheckpointStores
+import ShardEngine
 internal import Leaderboards
 import NodeCalls
-internal import Sharding
+internal import ShardModel
 internal import Synchronization
 
 /// Serves this node's checkpoints to other nodes, chunk by chunk.

@@ -5,7 +5,7 @@ internal import LogRecords
 internal import NIOPosix
 import NodeCalls
 internal import Placement
-internal import Sharding
+internal import ShardModel
 internal import Synchronization
 internal import TaskGroups
 

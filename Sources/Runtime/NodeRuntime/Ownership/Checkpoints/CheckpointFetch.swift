@@ -5,7 +5,7 @@ internal import LogRecords
 internal import Logging
 internal import NIOPosix
 import NodeCalls
-internal import Sharding
+internal import ShardEngine
 
 /// Fetches a checkpoint that fits the log from another node, and makes it this node's own. A mirror fetches from a node
 /// of its origin.

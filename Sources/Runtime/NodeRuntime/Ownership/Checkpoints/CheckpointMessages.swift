@@ -2,7 +2,8 @@ package import Leaderboards
 package import LogRecords
 import NodeCalls
 package import Placement
-package import Sharding
+package import ShardEngine
+package import ShardModel
 
 /// Asks what a node has of some shards:
 ///

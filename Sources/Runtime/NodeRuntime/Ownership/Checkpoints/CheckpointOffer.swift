@@ -2,7 +2,7 @@ internal import Leaderboards
 internal import LogRecords
 import NodeCalls
 package import Placement
-internal import Sharding
+internal import ShardEngine
 
 /// A checkpoint that another node has.
 package struct CheckpointOffer: Hashable, Sendable {

@@ -2,7 +2,8 @@ package import CheckpointStores
 package import Leaderboards
 package import LogRecords
 import NodeCalls
-package import Sharding
+package import ShardEngine
+import ShardModel
 
 /// Reads a stored checkpoint as a sequence of chunks, which `CheckpointCopy` writes into another store.
 ///

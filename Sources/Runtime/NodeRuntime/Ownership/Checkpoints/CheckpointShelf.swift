@@ -2,7 +2,7 @@ internal import CheckpointStores
 internal import Leaderboards
 internal import LogRecords
 import NodeCalls
-internal import Sharding
+internal import ShardEngine
 internal import Synchronization
 
 /// The checkpoints in this node's store, and which of them were verified since the process started.

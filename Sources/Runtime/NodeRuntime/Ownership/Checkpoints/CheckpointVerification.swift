@@ -2,7 +2,7 @@ internal import Glibc
 internal import Leaderboards
 internal import Logging
 internal import NIOPosix
-internal import Sharding
+internal import ShardModel
 
 /// Verifies checkpoints that a node waits for, one at a time, on a thread of low priority.
 struct CheckpointVerification: Sendable {

@@ -2,7 +2,7 @@ internal import CommitLogs
 internal import Leaderboards
 import LogRecords
 import NodeCalls
-internal import Sharding
+internal import ShardModel
 
 /// Whether a checkpoint and the log belong together.
 enum LogFit: Hashable {

@@ -3,7 +3,7 @@ internal import Leaderboards
 internal import Logging
 import NodeCalls
 internal import Placement
-internal import Sharding
+internal import ShardModel
 internal import TaskGroups
 
 /// Cuts the shared log of the shards that this node owns when that is safe (`TruncationBound`).

@@ -1,5 +1,6 @@
 internal import Leaderboards
-internal import Sharding
+internal import ShardEngine
+internal import ShardModel
 
 /// Puts the pieces of a checkpoint together from its chunks (`CheckpointReader`).
 struct PieceAssembly {

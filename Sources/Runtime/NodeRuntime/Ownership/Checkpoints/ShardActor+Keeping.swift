@@ -1,10 +1,11 @@
 internal import Leaderboards
+import ShardEngine
 package import LogRecords
 internal import Logging
 internal import NIOPosix
 package import NodeCalls
 internal import Placement
-import Sharding
+import ShardModel
 
 /// A shard's part in cutting the shared log.
 struct CheckpointKeeping {

@@ -3,7 +3,7 @@ internal import Leaderboards
 import LogRecords
 import NodeCalls
 internal import Placement
-internal import Sharding
+internal import ShardModel
 
 // The part of a survey that reads the log of a damaged shard.
 extension Node {

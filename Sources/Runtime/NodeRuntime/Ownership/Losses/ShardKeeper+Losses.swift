@@ -4,7 +4,7 @@ internal import LogRecords
 internal import Logging
 import NodeCalls
 internal import Placement
-internal import Sharding
+internal import ShardModel
 
 // Records that operators have given up (`AcceptedLoss`). Before a node does anything else with such a shard, it forgets
 // its memory, the newest record that it has seen in the log, and how far it has watched the log group, which may reuse

@@ -3,7 +3,7 @@ import HTTPTypes
 import JSON
 import Leaderboards
 import NodeCalls
-import Sharding
+import ShardModel
 import UseCases
 
 extension AdminRoute {

@@ -5,7 +5,7 @@ import HTTPConventions
 import HTTPTypes
 import JSON
 import Leaderboards
-import Sharding
+import ShardModel
 import UseCases
 
 extension AdminRoute {

@@ -13,7 +13,7 @@ END = "-- end of a step --"
 class Guides(NodeTest):
     def follow(self, guide: str, count: int) -> None:
         """All steps run in one shell, as a reader's do."""
-        text = (REPOSITORY / f"docs/guides/{guide}.md").read_text().replace("127.0.0.1:8080", f"127.0.0.1:{self.node.port}")
+        text = (REPOSITORY / f"docs/build/{guide}.md").read_text().replace("127.0.0.1:8080", f"127.0.0.1:{self.node.port}")
         steps = re.findall(r"```sh\n(.*?)```\n+(?:```(?:text|json)\n(.*?)```)?", text, re.DOTALL)
         self.assertEqual(len(steps), count)
         script = "".join(f"{commands}echo '{END}'\n" for commands, _ in steps).replace("curl ", "curl --silent --show-error ")

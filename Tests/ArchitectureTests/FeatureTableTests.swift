@@ -2,23 +2,58 @@ import Testing
 
 @Suite("The table of features")
 struct FeatureTableTests {
-    private func unproven(in repository: Repository) -> [Substring] {
+    private static let path = "docs/start/features.md"
+
+    /// The tests behind each row, by the page that the row links to.
+    private static let evidence: [String: [String]] = [
+        "build/leaderboards": ["CombiningTests", "ShardModelTests", "EntryExpiryTests", "BoardFileTests"],
+        "build/scores": ["RequestTableTests", "test_atomic", "test_twin"],
+        "build/rankings": ["PagingTests", "RestingTests", "AgeTests", "test_searches"],
+        "build/seasons": ["SeasonQueryTests", "SeasonGoldenTests", "PastTests"],
+        "build/dimensions": ["DimensionTests", "RunDimensionTests"],
+        "build/tournaments": ["test_contests", "test_twin"],
+        "build/clans": ["test_twin"],
+        "build/rewards": ["SealedSeasonTests", "test_atomic", "test_twin"],
+        "build/live-boards": ["LiveBoardTests"],
+        "build/webhooks": ["WebhookTests"],
+        "build/authentication": ["AuthorizationTests", "LimitTests"],
+        "build/testing": ["test_contests"],
+        "run/moderation": ["HidingTests", "ReviewTests"],
+        "run/re-ranking": ["ReplayTests", "test_contests"],
+        "run/player-data": ["EventTests"],
+        "migrate/import-export": ["test_imports"],
+        "reference/sdks": ["test_rules"],
+        "operate/tenants": ["FairnessTests", "BillingTests", "DashboardTests"],
+        "cluster/regions": ["RegionsTests"],
+    ]
+
+    private func rows(in repository: Repository) -> [Substring] {
+        Array(repository.texts[Self.path]!.split(separator: "\n").filter { $0.hasPrefix("|") }.dropFirst(2))
+    }
+
+    private func unproven(in repository: Repository, by evidence: [String: [String]]) -> [Substring] {
         let tests = Set(
             repository.paths.filter { $0.hasPrefix("Tests/") }.compactMap {
                 $0.split(separator: "/").last?.prefix { $0 != "." }
             })
-        return repository.texts["docs/start/features.md"]!.split(separator: "\n").filter { row in
-            let named = row.matches(of: /`(\w+)`/).map(\.1)
-            return row.contains(/\| (yes|partly) \|/) && (named.isEmpty || !tests.isSuperset(of: named))
+        return rows(in: repository).filter { row in
+            guard let page = row.firstMatch(of: /\]\(\.\.\/([^.]+)\.md\)/)?.1, let named = evidence[String(page)] else {
+                return true
+            }
+            return repository.texts["docs/\(page).md"] == nil || !named.allSatisfy { tests.contains($0[...]) }
         }
     }
 
-    @Test("Each that is there names tests that exist")
-    func tests() { #expect(unproven(in: .here) == []) }
+    @Test("Each feature links to its page and has tests")
+    func tests() {
+        #expect(rows(in: .here).count == Self.evidence.count)
+        #expect(unproven(in: .here, by: Self.evidence) == [])
+    }
 
-    @Test("Canary: a feature without a test, or with one that is gone, is found")
+    @Test("Canary: a feature without a link, a page or an existing test is found")
     func canary() {
-        let page = "| a | yes | `A` |\n| b | partly | `B` |\n| c | yes | |\n| d | no | |"
-        #expect(unproven(in: Repository(["docs/start/features.md": page, "Tests/A.swift": ""])).count == 2)
+        let page = "| Feature |\n|---|\n| [a](../a.md) |\n| [b](../b.md) |\n| [c](../c.md) |\n| d |"
+        let repository = Repository([Self.path: page, "docs/a.md": "", "docs/b.md": "", "Tests/A.swift": ""])
+        #expect(unproven(in: repository, by: ["a": ["A"], "b": ["B"], "c": ["A"]]).count == 3)
     }
 }

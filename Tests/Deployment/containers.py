@@ -98,7 +98,8 @@ class ImageCase(Case):
 
     def shell(self, node: Container, script: str) -> str:
         script = script.replace("laurel-data", str(node.mounts["/var/lib/laurel"])).replace("127.0.0.1", node.address)
-        return run("bash", "-ec", script, cwd=REPOSITORY)
+        setup = f'export PATH="$PWD/.build-package/tree/bin:$PATH" LAUREL_HTTP=http://{node.address}:8080\n'
+        return run("bash", "-ec", setup + script, cwd=REPOSITORY)
 
     def quickstart(self, node: Container, *, only_last: bool = False) -> None:
         quickstart(lambda script: self.shell(node, script), only_last=only_last)

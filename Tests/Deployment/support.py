@@ -45,9 +45,9 @@ def quickstart(shell: Callable[[str], str], *, only_last: bool = False) -> None:
     """Runs the commands of the quickstart as one script, and compares the output with the page. The last one only reads."""
     page = (REPOSITORY / "docs/start/quickstart.md").read_text()
     steps = re.findall(r"```sh\n(.*?)```\n+(?:```(?:json|text)\n(.*?)```)?", page, re.DOTALL)
-    assert len(steps) > 10
+    assert len(steps) == 3
     if only_last:
-        steps = [step for step in steps if not step[1]] + steps[-1:]
+        steps = steps[-1:]
     printed = shell("".join(commands + "echo @@\n" for commands, _ in steps)).split("@@\n")[:-1]
     for (commands, expected), output in zip(steps, printed, strict=True):
         assert re.fullmatch(re.escape(expected.strip()).replace("…", ".*"), output.strip()), f"{commands}printed\n{output}"

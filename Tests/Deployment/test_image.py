@@ -47,9 +47,14 @@ class Image(ImageCase):
         eventually(lambda: run(*curl, "https://scores.example/readyz"))
         prelude = f'curl() {{ command {" ".join(curl)} "$@"; }}\n'
         quickstart(lambda script: self.shell(node, prelude + script.replace("http://127.0.0.1:8080", "https://scores.example")))
+        # The import bypasses nginx. This upload exceeds its default body limit of 1 MiB.
+        lines = "".join(json.dumps({"leaderboard": "race", "user": f"player-{n}", "score": n}) + "\n" for n in range(20_000))
+        key = (node.mounts["/var/lib/laurel"] / "admin.key").read_text().strip()
+        upload = ["-H", f"X-Api-Key: {key}", "-H", "Content-Type: application/x-ndjson", "--data-binary", "@-"]
+        self.assertEqual(json.loads(run(*curl, *upload, "https://scores.example/v1/scores/bulk", input=lines))["accepted"], 20_000)
         link = self.inside(node, "laurel", "dashboard").strip().replace("http://127.0.0.1:8081", "https://dashboard.scores.example")
         self.assertRegex(run(*curl, "--include", "--cookie-jar", self.folder / "jar", link), re.compile("set-cookie:.*secure", re.I))
-        self.assertIn("best-season", run(*curl, "--location", "--cookie", self.folder / "jar", "https://dashboard.scores.example/"))
+        self.assertIn("career", run(*curl, "--location", "--cookie", self.folder / "jar", "https://dashboard.scores.example/"))
 
 
 class Compose(ImageCase):

@@ -6,6 +6,7 @@ import gzip
 import json
 import os
 import re
+import shutil
 import sys
 import threading
 from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
@@ -55,6 +56,17 @@ class Documents(Reader):
             self.assertLessEqual(block.count("\n"), 5)
             self.assertEqual(run(*examples(language, block, []), env=self.environment), "1\n")
         self.assertEqual(self.scores("race"), {"ann": 600})
+
+    def test_the_quickstart_runs_in_a_clone_without_installing_an_sdk(self) -> None:
+        self.create("race", SUM)
+        page = "docs/start/quickstart.md"
+        shutil.copy(REPOSITORY / "package.json", self.folder)
+        for language, file in [("python", "first.py"), ("javascript", "first.mjs")]:
+            shutil.copytree(REPOSITORY / "sdks" / language, self.folder / "sdks" / language)
+            (self.folder / file).write_text(self.blocks(page, language)[0])
+            (command,) = re.findall(f"(?m)^    (.* {file})$", (REPOSITORY / page).read_text())
+            self.assertEqual(run("bash", "-ec", command, env=self.environment, cwd=self.folder), "1\n")
+        self.assertEqual(self.scores("race"), {"ann": 240})
 
     def test_each_sdk_installs_from_a_git_url(self) -> None:
         self.create("race", SUM)

@@ -30,34 +30,60 @@ extension RealProcess {
         @Test("The guide's commands print what the guide says, and every rank is what python computes")
         func guide() async throws {
             let steps = try Guide().steps
-            // The last step is the one behind `kill -9`.
-            let restart = steps.count - 1
+            try #require(steps.count == 3)
             try await TemporaryDirectory.with { directory in
                 try FileManager.default.createSymbolicLink(
                     atPath: directory.path + "/docs", withDestinationPath: Repository.path + "/docs")
                 let data = directory.path + "/laurel-data"
                 var laureld = try Laureld(data: data, settings: [])
-                let oneMore = steps.firstIndex { $0.commands.contains("scores/update") }!
-                compare(
-                    try Guide.run(steps[..<oneMore], directory: directory.path, port: laureld.port), steps[..<oneMore])
+                let tools = (try builtProduct("laurel") as NSString).deletingLastPathComponent
+                let setup = Guide.Step(commands: "export PATH=\(tools):$PATH LAUREL_HTTP=http://127.0.0.1:8080\n")
+                compare(try Guide.run([setup] + steps, directory: directory.path, port: laureld.port), [setup] + steps)
+                try uploadSeasons(laureld.client())
                 try compare(laureld.client(), with: expected())
 
-                // The functions are defined before; what follows needs them again.
-                let functions = steps.filter { $0.output == nil }
-                let submission = functions + [steps[oneMore]]
-                compare(try Guide.run(submission, directory: directory.path, port: laureld.port), submission)
+                let score = #"{"leaderboard":"by-season","user":"you","score":21.5,"at":"1996-07-01T00:00:00Z"}"#
+                let receipt: Receipt = try laureld.client().post("/v1/scores/update", score).decoded()
+                #expect(receipt.rank == 14)
                 try laureld.kill()
                 laureld = try Laureld(data: data, settings: [])
-                let last = functions + [steps[restart]]
-                compare(try Guide.run(last, directory: directory.path, port: laureld.port), last)
+                compare(try Guide.run([steps[2]], directory: directory.path, port: laureld.port), [steps[2]])
+                let around = try laureld.client().page("by-season/around/you?window=season&season=1996&radius=1")
+                #expect(around.entries.map(\.user) == ["jordami01", "you", "pippesc01"])
+                #expect(around.me == Entry(rank: 2, user: "you", score: 21.5))
                 #expect(try laureld.stop() == .exited(0))
             }
+        }
+
+        /// Ranks the guide's data in two more ways: by each player's best season, and within each season.
+        private func uploadSeasons(_ client: Client) throws {
+            try client.createLeaderboard(#"{"id":"best-season"}"#)
+            try client.createLeaderboard(#"{"id":"by-season","windows":[{"name":"season","every":"year"}]}"#)
+            let file = try String(contentsOfFile: Repository.path + "/docs/data/nba-war.csv", encoding: .utf8)
+            let rows = try file.split(whereSeparator: \.isNewline).dropFirst().map { row -> String in
+                let cells = row.split(separator: ",")
+                guard let score = Double(cells[4]) else { throw Failure("no score in \(row)") }
+                return #""user":"\#(cells[1])","score":\#(score),"at":"\#(cells[0])-06-30T00:00:00Z""#
+            }
+            for board in ["best-season", "by-season"] {
+                let lines = rows.map { #"{"leaderboard":"\#(board)",\#($0)}"# }
+                let headers = [("Idempotency-Key", board)]
+                let first: UploadSummary = try client.upload(lines, headers: headers).decoded()
+                #expect(first == UploadSummary(accepted: 8021, unchanged: 11138, rejected: 0, skipped: 0))
+                let retry: UploadSummary = try client.upload(lines, headers: headers).decoded()
+                #expect(retry == UploadSummary(accepted: 0, unchanged: 0, rejected: 0, skipped: 19159))
+            }
+            let users = #"{"users":["duncati01","jordami01","nobody01"]}"#
+            let friends = try client.post("/v1/leaderboards/best-season/ranks", users)
+            let page: Page = try friends.decoded()
+            #expect(page.entries.map(\.rank) == [11, 1])
+            #expect(friends.text.contains(#""not_found":["nobody01"]"#))
         }
 
         @Test("The first requests of the README are answered as it says")
         func readme() async throws {
             let steps = try Guide(path: "README.md").steps
-            #expect(steps.count == 2 && steps.allSatisfy { $0.output != nil })
+            #expect(steps.count == 1 && steps.allSatisfy { $0.output != nil })
             try await TemporaryDirectory.with { directory in
                 let laureld = try Laureld(data: directory.path + "/laurel-data", settings: [])
                 compare(try Guide.run(steps, directory: directory.path, port: laureld.port), steps)
@@ -91,6 +117,8 @@ extension RealProcess {
             for ranking in rankings where ranking.query.isEmpty {
                 let top = try client.page("\(ranking.board)/top?limit=50").entries
                 #expect(differences(top, ranking.entries(0..<50)) == [], "\(ranking.name)")
+                let later = try client.page("\(ranking.board)/top?from_rank=4&limit=3").entries
+                #expect(differences(later, ranking.entries(3..<6)) == [], "\(ranking.name)")
                 for _ in 0..<200 {
                     let index = random.below(ranking.entries.count)
                     let user = ranking.entries[index].user

@@ -926,6 +926,10 @@ paths:
     get:
       operationId: listAudit
       summary: List audit log entries, newest first.
+      description: >-
+        Includes admin API changes, and actions on leaderboards and players made in the dashboard or with an API key over HTTP.
+        Those actions are recorded in the background, and this request waits up to 2 s for this node's queued entries.
+        Score submissions and Redis commands aren't audited. Members see only their own tenant.
       parameters:
         - $ref: "#/components/parameters/query_limit"
         - $ref: "#/components/parameters/query_cursor"
@@ -1729,12 +1733,12 @@ components:
       properties:
         revision: {type: integer}
         at: {$ref: "#/components/schemas/Time"}
-        actor: {type: string}
-        action: {type: string}
-        target: {type: string}
+        actor: {type: string, description: "The operator, a member (`member mem_…`) or an API key (`key key_…`)."}
+        action: {type: string, description: "The action, such as `leaderboard.delete` or `player.hide`."}
+        target: {type: string, description: "The affected resource. An erased player's ID is replaced with `a player`."}
         tenant: {type: [string, "null"]}
         request_id: {type: string}
-        detail: {type: string}
+        detail: {type: string, description: "Additional information, or `outcome unknown` if the action may not have been applied."}
     Anomaly:
       type: object
       required: [at, tenant, project, key, leaderboard, kind, explanation]

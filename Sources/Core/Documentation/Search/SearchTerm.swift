@@ -29,6 +29,8 @@ struct SearchTerm {
         if letters.count > 3, letters.last == letters.dropLast().last, letters.last! >= UInt8(ascii: "a") {
             letters.removeLast()
         }
+        // "retry" must match "retries", but "Unity" must not match "unit".
+        if letters.last == UInt8(ascii: "y") { return String(decoding: letters.dropLast(), as: UTF8.self) + "i" }
         return String(decoding: letters, as: UTF8.self)
     }
 
@@ -38,7 +40,7 @@ struct SearchTerm {
     }
 
     /// Each step removes its first matching suffix.
-    private static let suffixes = [["s"], ["ency", "ent", "ion", "ing", "ied", "ed", "ie", "e", "y"]].map {
+    private static let suffixes = [["s"], ["ency", "ent", "ion", "ing", "ed", "e"]].map {
         $0.map { Array($0.utf8) }
     }
     private static let stopWords: Set = [

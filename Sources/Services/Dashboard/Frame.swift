@@ -122,7 +122,7 @@ extension View {
     func link(toBoard id: String) -> HTML { "<a href=\"\(home)/leaderboards/\(Form.encoded(id))\">\(id)</a>" }
 
     var earlierEvents: HTML {
-        "<p class=\"small soft\">These are the latest. A developer can <a href=\"/docs/events#reading\">export all events</a>.</p>"
+        "<p class=\"small soft\">These are the latest. A developer can <a href=\"/docs/build/events#read-events\">export all events</a>.</p>"
     }
 }
 

@@ -48,7 +48,7 @@ extension ConnectionsPage {
             """
         let empty: HTML? =
             endpoints.isEmpty
-            ? "<p>Nowhere yet. Your server can hear when a season ends, and <a href=\"/docs/guides/rewards\">hand out the rewards</a>.</p>"
+            ? "<p>Nowhere yet. Your server can hear when a season ends, and <a href=\"/docs/build/rewards\">hand out the rewards</a>.</p>"
             : nil
         return """
             <section aria-labelledby="told"><h2 id="told">Where events go</h2>\(cases)\(table)\(empty)</section>

@@ -60,7 +60,7 @@ struct ContestPage: DashboardPage {
     private func terms(of definition: LeaderboardDefinition, _ standing: TournamentStanding?) -> HTML {
         guard let rules = definition.contest.tournament, let standing else {
             return
-                "Tournaments, leagues, rewards and clans are <a href=\"/docs/http-api#leaderboards\">part of its rules</a>."
+                "Tournaments, leagues, rewards and clans are <a href=\"/docs/build/leaderboards\">part of its rules</a>."
         }
         let (joining, play) = (moment(standing.endOfJoining), moment(standing.endOfPlay))
         var sentences = [

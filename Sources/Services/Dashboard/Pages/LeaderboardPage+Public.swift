@@ -19,7 +19,7 @@ extension LeaderboardPage {
         let end = mayChange ? button("Take it down", to: boardPath, [("do", "unpublish")], kind: "quiet") : nil
         return """
             <section><h2>Everybody can see it</h2><p><a href="\(link)">\(link)</a></p>\
-            <p class="small"><a href="\(link)?overlay&rows=5">For streams</a>, and <a href="/docs/guides/live-boards">for your own site</a></p>\(publicHeading)\(end)</section>
+            <p class="small"><a href="\(link)?overlay&rows=5">For streams</a>, and <a href="/docs/build/live-boards">for your own site</a></p>\(publicHeading)\(end)</section>
             """
     }
 

@@ -156,7 +156,7 @@ private struct NoPlayersPage: View {
             "Players", in: "Players",
             """
             <header class="field"><div class="wide"><h1 class="say">\(title)</h1>
-            <p class="also">\(reason) <a href="/docs/guides/players">How it works</a></p><p class="also">\(hiddenLink)</p></div></header>
+            <p class="also">\(reason) <a href="/docs/run/analytics">How it works</a></p><p class="also">\(hiddenLink)</p></div></header>
             """)
     }
 }

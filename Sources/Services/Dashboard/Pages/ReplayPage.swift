@@ -61,7 +61,7 @@ struct ReplayPage: DashboardPage {
     private func otherRules(than definition: LeaderboardDefinition) -> HTML {
         guard let column = definition.columns.first, definition.columns.count == 1 else {
             return
-                "<p>This leaderboard compares several values. Its rules can be changed <a href=\"/docs/guides/rules\">with a file</a>.</p>"
+                "<p>This leaderboard compares several values. Its rules can be changed <a href=\"/docs/run/re-ranking\">with a file</a>.</p>"
         }
         let mistake = mistake(if: form["do"] == "replay")
         let sent = mistake.isMade ? NewBoard(mistake.typed) : nil

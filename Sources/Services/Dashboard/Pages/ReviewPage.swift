@@ -134,7 +134,7 @@ struct ReviewPage: DashboardPage {
         let latest = decided.prefix(Self.caseCountMax)
         let more: HTML? =
             decided.count > latest.count
-            ? "<p class=\"small soft\">These are the latest \(latest.count). A developer can <a href=\"/docs/guides/reviews#review\">list all decisions</a>.</p>"
+            ? "<p class=\"small soft\">These are the latest \(latest.count). A developer can <a href=\"/docs/run/moderation#review-queue\">list all decisions</a>.</p>"
             : nil
         let rows: [HTML] = latest.map { review in
             let isKept = review.state == .kept

@@ -55,7 +55,7 @@ struct SeasonEndPage: DashboardPage {
         let told: HTML? =
             page.nextReset == nil
             ? nil
-            : "<section><h2>What your programs hear</h2><div class=\"code\"><pre class=\"shown\" tabindex=\"0\"><code>\(event)</code></pre></div><p class=\"small\">It comes as an <a href=\"/docs/events\">event</a>, with the first 100. There, <code>entries</code> also counts hidden players.</p></section>"
+            : "<section><h2>What your programs hear</h2><div class=\"code\"><pre class=\"shown\" tabindex=\"0\"><code>\(event)</code></pre></div><p class=\"small\">It comes as an <a href=\"/docs/build/events\">event</a>, with the first 100. There, <code>entries</code> also counts hidden players.</p></section>"
         return frame(
             "The end of \(id)", in: "Leaderboards",
             """

@@ -1,4 +1,5 @@
 import Analytics
+import ShardEngine
 import EventDocuments
 import Feeds
 import InMemoryPorts

@@ -1,4 +1,5 @@
 import CheckpointStores
+import ShardEngine
 import CommitLogs
 import InMemoryPorts
 import Leaderboards

@@ -1,4 +1,5 @@
 import NodeCalls
+import ShardEngine
 import Leaderboards
 import ServiceLifecycle
 import ShardModel

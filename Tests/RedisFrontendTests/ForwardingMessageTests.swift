@@ -1,4 +1,5 @@
 import Leaderboards
+import ShardEngine
 import NIOCore
 import NodeCalls
 import RESP

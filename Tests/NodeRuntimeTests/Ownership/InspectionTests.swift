@@ -1,4 +1,5 @@
 import CommitLogs
+import ShardEngine
 import Leaderboards
 import LogRecords
 import NodeCalls

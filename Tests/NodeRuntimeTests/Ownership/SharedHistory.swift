@@ -1,4 +1,5 @@
 import Histories
+import ShardEngine
 import Leaderboards
 import NodeCalls
 import Placement

@@ -1,4 +1,5 @@
 import Leaderboards
+import ShardModel
 import NodeCalls
 import ShardEngine
 import Synchronization

@@ -1,4 +1,5 @@
 import AccessSupport
+import ShardEngine
 import ControlPlane
 import Leaderboards
 import Logging

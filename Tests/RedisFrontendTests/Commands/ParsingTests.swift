@@ -1,4 +1,5 @@
 import NIOCore
+import ShardEngine
 import ShardModel
 import Testing
 

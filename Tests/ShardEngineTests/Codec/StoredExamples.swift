@@ -1,4 +1,5 @@
 import Leaderboards
+import ShardEngine
 import ShardModel
 
 /// A short history with every kind of operation and of stored piece, always with the same bytes.

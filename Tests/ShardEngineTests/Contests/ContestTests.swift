@@ -1,4 +1,5 @@
 import Leaderboards
+import ShardEngine
 import Randomness
 import ShardModel
 import Testing

@@ -1,4 +1,5 @@
 import TestSupport
+import ShardEngine
 import Leaderboards
 import ShardModel
 import Testing

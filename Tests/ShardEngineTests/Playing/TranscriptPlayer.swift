@@ -1,4 +1,5 @@
 import Leaderboards
+import ShardEngine
 import ShardModel
 
 /// Runs the commands of a transcript:

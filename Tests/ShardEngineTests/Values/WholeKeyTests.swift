@@ -1,4 +1,5 @@
 import Leaderboards
+import ShardModel
 import Randomness
 import ShardEngine
 import Testing

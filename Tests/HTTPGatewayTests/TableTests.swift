@@ -63,7 +63,7 @@ import Testing
             ("1.234.567", nil, "1234567"),
             ("0,125", nil, "0.125"), ("1\u{A0}234,5", nil, "1234.5"), ("1'234.5", nil, "1234.5"), ("-7", nil, "-7"),
             ("1.234", .comma, "1234"), ("1.234", .point, "1.234"), ("1,234", .point, "1234"),
-            ("1,5E+03", nil, "1.5E+03"),
+            ("1,5E+03", nil, "1.5E+03"), (".5", nil, "0.5"), ("-,25", nil, "-0.25"),
         ] as [(String, DecimalMark?, String)])
     func numbers(text: String, mark: DecimalMark?, expected: String) throws {
         #expect(try plainNumber(text, mark) == expected)

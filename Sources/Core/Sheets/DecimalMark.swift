@@ -39,6 +39,8 @@ package func plainNumber(_ text: String, _ mark: DecimalMark?) throws(JSONError)
     else {
         return text
     }
-    digits = groups.joined() + (parts.count > 1 ? "." + parts[1] : "")
+    // Some programs write .5 for 0.5.
+    let zero = parts.count > 1 && !parts[1].isEmpty && ["", "-", "+"].contains(parts[0]) ? "0" : ""
+    digits = groups.joined() + zero + (parts.count > 1 ? "." + parts[1] : "")
     return digits
 }

@@ -18,7 +18,7 @@ cpu := $(shell [ "$$(uname -m)" = x86_64 ] && grep -qm1 avx2 /proc/cpuinfo && ec
 DEBUG_INFO ?= dwarf
 release := --configuration release --scratch-path .build-release -debug-info-format $(DEBUG_INFO) $(cpu)
 strict := --scratch-path .build-check --explicit-target-dependency-import-check error
-lint := --configuration .swift-format --recursive --parallel Sources Tests loadtest sdks/swift Package.swift
+lint := --configuration .swift-format --recursive --parallel Sources Tests loadtest sdks/swift docs/site Package.swift
 
 # The first try of a build sometimes fails: see .ci/retry.
 build := .ci/retry swift build

@@ -1,11 +1,11 @@
 import Testing
 
-/// docs/ARCHITECTURE.md draws the way of a request through the files, and says where new code goes.
+/// The architecture pages follow requests through the files, and say where new code goes.
 enum ArchitecturePage {
     static let document = "docs/ARCHITECTURE.md"
 
     /// In a drawing, the files of a module stand indented below its name.
-    static func problems(in repository: Repository) -> [String] {
+    static func problems(in repository: Repository, document: String = document) -> [String] {
         guard let text = repository.texts[document] else { return ["\(document) is missing"] }
         let sources = repository.files(in: "Sources", ".swift").map { $0.path.split(separator: "/") }
         let modules = Set(sources.compactMap { $0.dropFirst(2).first })
@@ -25,8 +25,10 @@ enum ArchitecturePage {
 
 @Suite("The architecture's page")
 struct ArchitecturePageTests {
-    @Test("The files that it names exist, in the modules that it draws")
-    func files() { #expect(ArchitecturePage.problems(in: .here) == []) }
+    @Test(
+        "The files that it names exist, in the modules that it draws",
+        arguments: [ArchitecturePage.document, "docs/internals/request-paths.md"])
+    func files(document: String) { #expect(ArchitecturePage.problems(in: .here, document: document) == []) }
 
     @Test(
         "Canary: a file that is gone, or in another module, is found",
@@ -41,7 +43,7 @@ struct ArchitecturePageTests {
     @Test(
         "New code may go where the page says",
         arguments: [
-            ("Sources/Services/Billing", "import ControlPlane\nimport Feeds\nimport Leaderboards"),
+            ("Sources/Runtime/Jobs", "import ControlPlane\nimport Feeds\nimport Leaderboards"),
             ("Sources/Services/Dashboard/Pages", "import ControlPlane\nimport Feeds\nimport NodeCalls"),
             ("Sources/Core/Leaderboards/Windows", ""),
         ])

@@ -22,6 +22,11 @@ enum Layering {
     /// What a node is made of. Services reach it through the protocols of NodeCalls.
     static let engines: Set<String> = ["NodeRuntime", "Routing", "RegionalServices"]
 
+    /// The modules that run, restore or forward to a shard. All others import only `ShardModel`.
+    static let shardEngineUsers = engines.union([
+        "BackupFiles", "BackupTools", "HTTPGateway", "NodeCalls", "RedisFrontend", "laureld",
+    ])
+
     static func problems(in repository: Repository) -> [String] {
         let layerOfModule = modules(in: repository)
         var problems: [String] = []
@@ -46,6 +51,9 @@ enum Layering {
                 let isLibrary = layer.name == "Executables" && executableLibraries.contains(module)
                 if !layer.mayImport.contains(imported), !isPure, !isShared, !isLibrary {
                     problems.append("\(path): \(layer.name) must not import \(module) of \(imported)")
+                }
+                if module == "ShardEngine", !shardEngineUsers.contains(parts[2]) {
+                    problems.append("\(path): import ShardModel instead of ShardEngine")
                 }
                 if layer.name == "Services", engines.contains(module) {
                     problems.append("\(path): services import NodeCalls instead of \(module)")
@@ -147,6 +155,12 @@ struct LayeringTests {
         let files = [
             "Sources/Runtime/NodeRuntime/A.swift": "", "Sources/Services/HTTPGateway/A.swift": "import NodeRuntime",
         ]
+        #expect(Layering.problems(in: Repository(files)).count == 1)
+    }
+
+    @Test("Canary: a port that imports the shard's engine is found")
+    func shardEngineCanary() {
+        let files = ["Sources/Core/ShardEngine/A.swift": "", "Sources/Ports/Feeds/A.swift": "import ShardEngine"]
         #expect(Layering.problems(in: Repository(files)).count == 1)
     }
 

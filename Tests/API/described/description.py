@@ -7,7 +7,8 @@ import yaml
 from stage import REPOSITORY, Document
 
 API: Document = yaml.load((REPOSITORY / "docs/openapi.yaml").read_text(), yaml.CSafeLoader)
-STATUSES = {code: int(status) for code, status in re.findall(r"### (\w+)\n\n\*\*(\d+)\*\*", (REPOSITORY / "docs/reference/errors.md").read_text())}
+ERRORS = (REPOSITORY / "docs/reference/errors.md").read_text()
+STATUSES = {code: int(status) for code, status in re.findall(r"### (\w+)\n\n\*\*(\d+)\*\*", ERRORS)}
 
 
 def resolved(node: Document) -> Document:

@@ -253,7 +253,7 @@ struct HandOverTests {
                     guard number < 50 else { return }
                     if number == 10 {
                         Task { await shard.handOver(to: heir) }
-                        await until { await shard.handOver != nil }
+                        await until { await shard.state.isHandingOver }
                     }
                     let before = await shard.stepCount
                     let isRefused = Flag()

@@ -14,7 +14,8 @@ from sweep.credentials import Credential, make_credentials
 from sweep.projects import Project, unique_name
 from sweep.sampling import Sampling
 
-# "Who may do what" in docs/build/scores.md. Any other GET needs `read`, and any other method `admin`.
+# "API keys and scopes" in docs/build/authentication.md.
+# Any other GET needs `read`, and any other method `admin`.
 SCOPES = {
     "": {"health", "readiness", "watchPublicBoard"},
     "read": {"ranks", "makeTicket"},

@@ -13,7 +13,8 @@ enum ConfigurationDocument {
 
 @Suite("Documents")
 struct DocumentTests {
-    @Test("docs/reference/configuration.md describes all settings of laureld, with their kind, values, default and scope")
+    @Test(
+        "docs/reference/configuration.md describes all settings of laureld, with their kind, values, default and scope")
     func configuration() { #expect(ConfigurationDocument.problems(in: .here) == []) }
 
     @Test(

@@ -17,7 +17,8 @@ import Testing
             ("authentication", "build/authentication"), ("anti-cheat", "run/moderation"), ("GDPR", "run/player-data"),
             ("failover", "cluster/failover"), ("resharding", "cluster/resharding"), ("restore", "operate/backup"),
             ("time zone", "build/seasons"), ("missing_api_key", "reference/errors"),
-            ("http-idle-seconds", "reference/configuration"), ("Unity", "reference/sdks"),
+            ("http-idle-seconds", "reference/configuration"), ("Unity", "reference/sdks"), ("SSL", "operate/tls"),
+            ("timezone", "build/seasons"), ("high availability", "cluster/failover"), ("daily reset", "build/seasons"),
         ])
     func topics(query: String, page: String) throws {
         let first = try #require(Self.index.results(for: query).first)

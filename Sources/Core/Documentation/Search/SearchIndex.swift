@@ -6,6 +6,11 @@ package struct SearchIndex: Sendable {
     package static let termCountMax = 12
     package static let resultCountMax = 20
     private static let resultsPerPageMax = 3
+    /// Other words for the manual's terms.
+    private static let synonyms: [Substring: Substring] = [
+        "429": "rate limit", "c#": "unity", "https": "tls", "rollback": "downgrade", "shadowban": "shadow ban",
+        "ssl": "tls", "timezone": "time zone", "timezones": "time zone",
+    ]
 
     package struct Result: Sendable {
         package var page: String
@@ -69,6 +74,7 @@ package struct SearchIndex: Sendable {
 
     /// The sections that have the most words of the query, best first.
     package func results(for query: String) -> [Result] {
+        let query = query.lowercased().split(separator: " ").map { Self.synonyms[$0] ?? $0 }.joined(separator: " ")
         let stems = Set(SearchTerm.all(in: ArraySlice(query.utf8)).prefix(Self.termCountMax).map(\.stem))
         var matches: [Int: (termCount: Int, score: Double, offset: Int?)] = [:]
         // The rarest word comes first, and so chooses the excerpt.

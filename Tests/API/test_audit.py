@@ -84,6 +84,22 @@ class Audit(Stage):
         hidden = [("player.hide", board + user) for user in ("a player", "a player", "joann") for board in ("ann/", "")]
         self.assertEqual(self.entries(), [("leaderboard.create", "ann"), *hidden, *[("player.forget", "a player")] * 2])
 
+    def test_erasure_spares_a_player_whose_id_ends_alike(self) -> None:
+        for user in ("steam%2F42", "steam%252F42"):
+            self.ask("PUT", f"/v1/hidden/{user}")
+        self.ask("DELETE", "/v1/users/42")
+        self.assertEqual(self.entries()[:2], [("player.hide", "steam%2F42"), ("player.hide", "steam%252F42")])
+        self.ask("DELETE", "/v1/users/steam%2F42")
+        self.assertEqual(self.entries()[:2], [("player.hide", "a player"), ("player.hide", "steam%252F42")])
+
+    def test_entries_and_erasures_are_stored_before_the_response(self) -> None:
+        uri = f"file:{self.folder}/laurel-data/control.sqlite?mode=rw"
+        with contextlib.closing(sqlite3.connect(uri, timeout=60, uri=True)) as database:
+            for method, path, expected in (("PUT", "hidden", "ann"), ("DELETE", "users", "a player")):
+                self.ask(method, f"/v1/{path}/ann")
+                stored = database.execute("SELECT target FROM audit_log WHERE action = 'player.hide'").fetchall()
+                self.assertEqual(stored, [(f"default/{expected}",)])
+
     def test_both_filter_the_id_of_a_new_leaderboard(self) -> None:
         self.configure(filter={"mode": "block", "threshold": 1})
         name = "javascript:alert"

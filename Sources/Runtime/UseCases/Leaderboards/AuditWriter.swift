@@ -6,8 +6,8 @@ import Synchronization
 
 /// Writes the audit entries of leaderboard actions in the background, in order and in batches.
 ///
-/// These actions change shards, so they must neither wait for the control database nor fail with it. A failed write is
-/// retried. Entries that don't fit into the queue, or are still in it at shutdown, go to the node's log instead.
+/// These actions change shards, so they must not fail with the control database, and wait for it only while it responds.
+/// A failed write is retried. Entries that don't fit into the queue, or are still in it at shutdown, go to the node's log instead.
 package final class AuditWriter: Service {
     struct Entry {
         /// Its target doesn't include the player, whose id must stay out of the node's log.
@@ -26,9 +26,13 @@ package final class AuditWriter: Service {
         var redactions: [Redaction] = []
         var repeats: [(redaction: Redaction, due: ContinuousClock.Instant)] = []
         var isFailing = false
+        /// Whether a flush has timed out since the last write.
+        var isSlow = false
+        var requestedFlushes = 0
+        var completedFlushes = 0
     }
 
-    private static let interval = Duration.milliseconds(50)
+    private static let interval = Duration.milliseconds(100)
     private static let batchCount = 200
     /// Each redaction is repeated after this time, for entries that were still queued on other nodes.
     static let repeatDelay = Duration.seconds(60)
@@ -37,6 +41,7 @@ package final class AuditWriter: Service {
     private let capacity: Int
     private let logger: Logger
     private let state = Mutex(State())
+    private let wakeUps = AsyncStream<Void>.makeStream(bufferingPolicy: .bufferingNewest(1))
 
     /// - Parameter capacity: how many entries may be queued, and how many redactions
     package init(store: any AuditStore, capacity: Int = 100_000, logger: Logger) {
@@ -51,20 +56,31 @@ package final class AuditWriter: Service {
         state.withLock { $0.redactions.count < capacity ? $0.redactions.append(redaction) : log(redaction) }
     }
 
-    /// Waits until the queue is empty, for 2 s at most. Doesn't wait while writes fail.
+    /// Waits until what is queued now is stored, for 2 s at most. Doesn't wait while writes fail or hang.
     package func flush() async {
         let deadline = ContinuousClock.now + .seconds(2)
-        while .now < deadline, !state.withLock({ $0.isFailing || $0.entries.isEmpty && $0.redactions.isEmpty }) {
-            do { try await Task.sleep(for: .milliseconds(5)) } catch { return }
+        let number = state.withLock {
+            $0.requestedFlushes += 1
+            return $0.requestedFlushes
+        }
+        wakeUps.continuation.yield()
+        while state.withLock({ $0.completedFlushes < number && !$0.isFailing && !$0.isSlow }) {
+            guard .now < deadline else { return state.withLock { $0.isSlow = true } }
+            do { try await Task.sleep(for: .milliseconds(1)) } catch { return }
         }
     }
 
     package func run() async {
-        await cancelWhenGracefulShutdown {
-            var delay = Self.interval
-            while (try? await Task.sleep(for: delay)) != nil {
-                // In a task of its own: a write that is cancelled may have been made, and would be made twice.
-                delay = await Task { await self.write() }.value ? Self.interval : .seconds(1)
+        await cancelWhenGracefulShutdown { [self] in
+            await withDiscardingTaskGroup { group in
+                group.addTask {
+                    while (try? await Task.sleep(for: Self.interval)) != nil { self.wakeUps.continuation.yield() }
+                }
+                for await _ in wakeUps.stream {
+                    // In a task of its own: a write that is cancelled may have been made, and would be made twice.
+                    let isWritten = await Task { await self.write() }.value
+                    if !isWritten { try? await Task.sleep(for: .seconds(1)) }
+                }
             }
         }
         await Task { _ = await self.write() }.value
@@ -83,7 +99,7 @@ package final class AuditWriter: Service {
             for start in stride(from: 0, to: queued.entries.count, by: Self.batchCount) {
                 let batch = queued.entries[start...].prefix(Self.batchCount).map { entry in
                     var note = entry.note
-                    if let player = entry.player { note.target += "/\(player)" }
+                    if let player = entry.player { note.target += "/\(Self.escaped(player))" }
                     return (note: note, at: entry.at)
                 }
                 try await store.append(batch)
@@ -102,13 +118,21 @@ package final class AuditWriter: Service {
             if !queued.isFailing { logger.error("can't write the audit log; entries are queued in memory: \(error)") }
             isFailing = true
         }
-        state.withLock { $0.isFailing = isFailing }
+        state.withLock { ($0.isFailing, $0.isSlow, $0.completedFlushes) = (isFailing, false, queued.requestedFlushes) }
         return !isFailing
     }
 
     private func apply(_ redaction: Redaction) async throws(ControlError) {
         let principal = redaction.principal
-        try await store.redact(player: redaction.player, in: principal.project, of: principal.tenant)
+        // Entries of earlier versions have the id unescaped.
+        for player in Set([Self.escaped(redaction.player), redaction.player]) {
+            try await store.redact(player: player, in: principal.project, of: principal.tenant)
+        }
+    }
+
+    /// Slashes separate the parts of a target.
+    private static func escaped(_ player: String) -> String {
+        player.replacing("%25", with: "%2525").replacing("%2F", with: "%252F").replacing("/", with: "%2F")
     }
 
     private func log(_ entry: Entry) {

@@ -51,7 +51,7 @@ extension LeaderboardActions {
         let ended = try await audited("season.end", "\(id)/\(window)", by: principal, if: { _ in false }) {
             try await service.apply(request).value
         }
-        record("season.end", "\(id)/\(window)/\(ended.season.id)", by: principal)
+        await record("season.end", "\(id)/\(window)/\(ended.season.id)", by: principal)
         return ended
     }
 

@@ -14,7 +14,7 @@ extension LeaderboardActions {
         let problems = current.draftProblems(of: replay.draft)
         guard problems.isEmpty else { throw ServiceError.refused(.invalidDefinition(problems)) }
         try await history().start(replay)
-        record("leaderboard.replay", replay.key.id, by: principal)
+        await record("leaderboard.replay", replay.key.id, by: principal)
     }
 
     /// The leaderboard's replay, provided that it has `replayID` if that is given.
@@ -39,13 +39,13 @@ extension LeaderboardActions {
         }
         let endsAdopted = { (replay: Replay) in replay.progress.isAdopted != replay.progress.isExchanging }
         if endsAdopted(new) != endsAdopted(old) {
-            record(isAdopted ? "leaderboard.adopt-replay" : "leaderboard.undo-replay", id, by: principal)
+            await record(isAdopted ? "leaderboard.adopt-replay" : "leaderboard.undo-replay", id, by: principal)
         }
         return new
     }
 
     package func dropReplay(_ replayID: String? = nil, of id: String, by principal: Principal) async throws {
         try await service.dropReplay(replay(replayID, of: id, by: principal), in: history())
-        record("leaderboard.drop-replay", id, by: principal)
+        await record("leaderboard.drop-replay", id, by: principal)
     }
 }

@@ -24,7 +24,7 @@ extension LeaderboardActions {
         try await check(rules, of: id, by: principal)
         let previous = try await history().reviewRules(of: key.project)[key] ?? []
         try await history().setReviewRules(rules, of: key)
-        if Set(rules) != Set(previous) { record("review.rules", id, by: principal) }
+        if Set(rules) != Set(previous) { await record("review.rules", id, by: principal) }
         return previous
     }
 
@@ -50,7 +50,7 @@ extension LeaderboardActions {
             || decided.decision?.note != review.decision?.note
         {
             let action = state == .open ? "review.reopen" : state == .kept ? "review.keep" : "review.hide"
-            record(action, key.id, player: EventDocument.name(of: review.finding.user), by: principal)
+            await record(action, key.id, player: EventDocument.name(of: review.finding.user), by: principal)
         }
         return decided
     }

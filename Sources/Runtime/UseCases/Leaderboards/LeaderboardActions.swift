@@ -8,7 +8,7 @@ package import Tenancy
 
 /// The administrative changes to leaderboards and players, shared by the HTTP API and the dashboard.
 ///
-/// Each action authorizes its principal, makes the change and queues an audit entry. Shards enforce the plan's limits.
+/// Each action authorizes its principal, makes the change and writes an audit entry. Shards enforce the plan's limits.
 /// Actions throw `ActionError`, `ServiceError`, `FeedError`, `Denial` (for a key) and `AdminProblem` (for a member).
 package struct LeaderboardActions: Sendable {
     let service: any LeaderboardService
@@ -37,23 +37,25 @@ package struct LeaderboardActions: Sendable {
     ) async throws -> Value {
         do {
             let value = try await change()
-            if isChange(value) { record(action, target, player: player, by: principal) }
+            if isChange(value) { await record(action, target, player: player, by: principal) }
             return value
         } catch ServiceError.outcomeUnknown(let reason) {
-            record(action, target, player: player, by: principal, detail: "outcome unknown")
+            await record(action, target, player: player, by: principal, detail: "outcome unknown")
             throw ServiceError.outcomeUnknown(reason)
         }
     }
 
     func record(
         _ action: String, _ target: String?, player: [UInt8]? = nil, by principal: Principal, detail: String = ""
-    ) {
+    ) async {
         // The key of a sorted set may contain a zero byte, which not every database can store.
         let path = target.map { "/" + $0.replacing("\0", with: "\u{1A}00") }
         let note = AuditNote(
             actor: principal.actor, action: action, target: principal.project.text + (path ?? ""),
             tenant: principal.tenant, requestID: principal.requestID, detail: detail)
         audit?.enqueue(AuditWriter.Entry(note: note, player: player.map(EventDocument.text(of:)), at: clock.now()))
+        // Games create leaderboards by the thousand, which mustn't cost a database transaction each.
+        if action != "leaderboard.create" || principal.caller == nil { await audit?.flush() }
     }
 }
 

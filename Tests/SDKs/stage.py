@@ -27,6 +27,8 @@ SECRET = "a-secret-of-at-least-32-characters"
 SUM = {"columns": [{"type": "integer", "operator": "sum"}]}
 # Mono takes the encoding of its console from it.
 os.environ["LC_ALL"] = "C.UTF-8"
+# Node parses that file at every start, which triples the cost of hundreds of short runs.
+os.environ.pop("NODE_EXTRA_CA_CERTS", None)
 
 
 def run(*command: str | Path, **options: Any) -> str:

@@ -95,6 +95,21 @@ class Contests(NodeTest):
         filled = self.node.on("full", "POST /fill", players=40)
         self.assertEqual((filled["players"], filled["refused"], self.node.on("full", "GET /tournament")["cohorts"]), (25, 15, 3))
 
+    def test_players_without_a_visible_score_fill_the_demotion_places(self) -> None:
+        users = ["ann", "bob", "cid", "dan", "eve", "fay", "gus", "hal"]
+        self.create("down", **DAYS, tie="shared_with_gap",
+                    tournament={"cohort_size": 5, "leagues": {"names": ["tin", "gold"], "promote": 1, "demote": 2}})
+        for user in users:
+            self.submit("down", user, 1)
+        self.node.on("down", "POST /clock", seconds=86400)
+        self.assertEqual({self.node.on("down", f"PUT /tournament/players/{user}")["me"]["league"] for user in users}, {"gold"})
+        for user, score in [("ann", 3), ("bob", 2), ("cid", 1), ("dan", 9), ("fay", 2), ("gus", 1)]:
+            self.submit("down", user, score)
+        self.node.on("down", "PUT /hidden/dan")
+        self.node.on("down", "POST /clock", seconds=86400)
+        demoted = [user for user in users if self.node.on("down", "GET /tournament", user=user)["me"]["league"] == "tin"]
+        self.assertEqual(demoted, ["dan", "eve", "gus", "hal"])
+
     def test_pages_of_winners_have_each_once(self) -> None:
         for board, rules, count in [("paged", {}, 12), ("paged-cohorts", {"tournament": {"cohort_size": 7}}, 18)]:
             self.create(board, **DAYS, **rules, rewards=[{"name": "medal", "percent": 30}])

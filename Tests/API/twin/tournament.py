@@ -83,10 +83,11 @@ class Tournament:
         if last.season.seals_at:
             rows = self.rivals(last.season, user)
             own = row_of(user, rows)
-            ahead = sum(row["rank"] < own["rank"] for row in rows) if own else len(rows)
+            size = sum(seat.cohort == last.cohort for seat in self.seats[last.season.id])
+            ahead = sum(row["rank"] < own["rank"] for row in rows) if own else size
             if own and ahead < leagues["promote"]:
                 league = min(league + 1, len(leagues["names"]) - 1)
-            elif leagues["demote"] and len(rows) - ahead <= leagues["demote"]:
+            elif leagues["demote"] and size - ahead <= leagues["demote"]:
                 league = max(league - 1, 0)
         missed = 0
         while (season := self.window.before(season)) is not last.season:

@@ -115,7 +115,9 @@ struct Round {
             let board = leaderboard.seasons[index].board
         else { return min(seat.league, leagues.names.count - 1) }
         let result = leaderboard.result(of: user, in: board)
-        return leagues.league(after: seat.league, ahead: result?.ahead, of: result?.total ?? 0)
+        let cohort = result?.cohort.flatMap { leaderboard[leaderboard.seasons[index].note.cohort(named: $0)] }
+        let total = max(cohort?.playerCount ?? 0, result?.total ?? 0)
+        return leagues.league(after: seat.league, ahead: result?.ahead, of: total)
     }
 
     private func missedSeasons(after seat: Seat, countMax: Int) -> Int {

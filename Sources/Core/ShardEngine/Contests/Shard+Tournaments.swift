@@ -78,10 +78,8 @@ extension Shard {
         field.playerCount += 1
         if let (key, cohort) = seating.cohort {
             note(key, cohort, in: leaderboard, &record)
-            if cohort.number > field.cohortCount {
-                field.cohortCount = cohort.number
-                note(round.note.cohort(named: Cohort.name(cohort.number)), cohort, in: leaderboard, &record)
-            }
+            note(round.note.cohort(named: Cohort.name(cohort.number)), cohort, in: leaderboard, &record)
+            field.cohortCount = max(field.cohortCount, cohort.number)
         }
         note(round.note.field, field, in: leaderboard, &record)
     }

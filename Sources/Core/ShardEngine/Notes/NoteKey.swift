@@ -35,7 +35,7 @@ struct SeasonNote {
     var field: NoteKey<Field> { NoteKey(in: prefix, "n") }
     /// The cohort that is being filled.
     func openCohort(league: Int, match: [UInt8]) -> NoteKey<Cohort> { NoteKey(in: prefix, "o", [UInt8(league)], match) }
-    /// A cohort as it was opened.
+    /// Any cohort. Before log revision 1, its count of players stayed at 1.
     func cohort(named name: [UInt8]) -> NoteKey<Cohort> { NoteKey(in: prefix, "k", name) }
 
     /// An empty note that marks a backfill until it is sealed.

@@ -80,6 +80,22 @@ class Contests(NodeTest):
             about | FIRST_DAY | {"reward": "medal", "rank": 1, "prize": {"coins": 5}, "claimed_at": claims[1]["claimed_at"]}])
         self.assertEqual([(event["build"], event["operator"]) for event in self.events("told", "score.changed", 1)], [("1.0", "set")])
 
+    def test_incomplete_groups_rank_last_where_the_lowest_sum_leads(self) -> None:
+        self.create("relay", columns=[{"type": "integer", "order": "asc"}], dimensions=["club"], groups=[{"dimension": "club", "top": 3}])
+        for club, times in {"solo": [50], "pair": [70, 71], "duo": [71, 70], "fast": [60, 61, 62, 99], "slow": [80, 81, 82]}.items():
+            for index, seconds in enumerate(times):
+                self.submit("relay", f"{club}-{index}", seconds, dimensions={"club": club})
+
+        def ranks(first: int = 1) -> list[tuple[int, str]]:
+            return [(group["rank"], group["group"]) for group in self.node.on("relay", "GET /groups", from_rank=first)["groups"]]
+
+        self.assertEqual(ranks(), [(1, "fast"), (2, "slow"), (3, "duo"), (3, "pair"), (5, "solo")])
+        self.assertEqual(ranks(4), [(3, "pair"), (5, "solo")])
+        self.assertEqual(self.node.on("relay", "GET /groups/solo")["rank"], 5)
+        self.node.on("relay", "PUT /memberships/solo-0", group="pair")
+        self.node.on("relay", "PUT /hidden/slow-0")
+        self.assertEqual(ranks(), [(1, "fast"), (2, "pair"), (3, "duo"), (4, "slow")])
+
     def test_made_up_players_follow_the_seed_and_the_rules(self) -> None:
         for board, seed in [("fill-a", 1), ("fill-b", 1), ("fill-c", 2)]:
             self.create(board, columns=[{"type": "integer", "max": 50}], dimensions=["clan"], groups=[{"dimension": "clan"}],

@@ -63,8 +63,10 @@ class View:
                 score = sum(scores) / len(scores) if rule["score"] == "average" else sum(scores)
                 groups.append({"group": name, "score": score, "members": len(members)})
                 self.board.seen.update({f"group {rule['score']}": len(scores) > 1, "group top": len(scores) < len(members)})
-        groups.sort(key=lambda group: (sign * group["score"], group["group"]))
-        return [group | {"rank": 1 + sum(sign * other["score"] < sign * group["score"] for other in groups)} for group in groups]
+        needed = rule.get("top", 0) if sign == 1 and rule["score"] == "sum" else 0
+        keys = {group["group"]: (max(0, needed - group["members"]), sign * group["score"]) for group in groups}
+        groups.sort(key=lambda group: (keys[group["group"]], group["group"]))
+        return [group | {"rank": 1 + sum(key < keys[group["group"]] for key in keys.values())} for group in groups]
 
     def group(self, rule: Document, name: str) -> Document:
         for group in self.groups(rule):

@@ -11,6 +11,8 @@ final class GroupRanking {
     private let ofMembers: Column
     /// Type and order of the groups' scores.
     let column: Column
+    /// Where the lowest sum leads, a missing member would be an advantage. So tree n has the groups that are n members short of
+    /// `top`, and ranks behind tree n - 1. Otherwise all groups are in tree 0.
     private(set) var order: RankForest
     /// Only if all members count.
     private var sums: [UInt32: ExactSum] = [:]
@@ -44,11 +46,26 @@ final class GroupRanking {
             let score = (sums[group] ?? sum(of: group, in: ranking)).value(
                 as: column.type, dividedBy: rule.isAverage ? max(count, 1) : 1)
             guard count > 0, let bits = column.bits(of: score) else { continue }
-            order.insert(group, key: column.key(ofBits: bits), in: 0) {
+            let missingCount = column.order == .ascending && !rule.isAverage ? (rule.top ?? count) - count : 0
+            order.insert(group, key: column.key(ofBits: bits), in: UInt32(missingCount)) {
                 name($0).lexicographicallyPrecedes(name(group))
             }
         }
         changed = []
+    }
+
+    func groups(at places: Range<Int>) -> [UInt32] {
+        var (groups, first) = ([UInt32](), 0)
+        for tree in 0..<UInt32(order.treeCount) {
+            let end = first + order.count(in: tree)
+            groups += places.clamped(to: first..<end).compactMap { order.entry(at: $0 - first, in: tree)?.slot }
+            first = end
+        }
+        return groups
+    }
+
+    func rank(ofKey key: UInt64, in tree: UInt32) -> Int {
+        (0..<tree).reduce(order.count(below: key, in: tree) + 1) { $0 + order.count(in: $1) }
     }
 
     /// How many of a group's members count.

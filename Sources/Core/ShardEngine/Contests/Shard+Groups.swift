@@ -23,10 +23,10 @@ extension Shard {
         guard let board = view.board, let dimension = view.dimension else { return page }
 
         let groups = board.groups(by: rule, dimension: dimension)
-        page.total = groups.order.count(in: 0)
+        page.total = groups.order.totalCount
         var numbers = [view.tree]
         if selector.value == nil {
-            numbers = places.clamped(to: 0..<page.total).compactMap { groups.order.entry(at: $0, in: 0)?.slot }
+            numbers = groups.groups(at: places)
         } else {
             page.members = view.entries(places.clamped(to: 0..<view.total), metadata: false)
         }
@@ -79,9 +79,9 @@ extension Board {
     }
 
     fileprivate func row(of group: UInt32, in groups: GroupRanking, dimension: Int) -> GroupPage.Group? {
-        guard let key = groups.order.key(of: group) else { return nil }
+        guard let key = groups.order.key(of: group), let tree = groups.order.tree(of: group) else { return nil }
         return GroupPage.Group(
-            rank: groups.order.count(below: key, in: 0) + 1, name: members.valueName(group, dimension: dimension),
+            rank: groups.rank(ofKey: key, in: tree), name: members.valueName(group, dimension: dimension),
             score: Score([groups.column.value(ofBits: groups.column.bits(ofKey: key))]),
             memberCount: slices[dimension].count(in: group),
             countedCount: groups.countedCount(of: group, in: slices[dimension]))

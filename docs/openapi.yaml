@@ -1658,7 +1658,7 @@ components:
       additionalProperties: false
       required: [names]
       properties:
-        names: {type: array, minItems: 2, maxItems: 32, items: {type: string, pattern: "^[A-Za-z0-9_-]{1,64}$"}, description: "The league names, lowest first. New players start in the lowest league."}
+        names: {type: array, minItems: 2, maxItems: 32, items: {type: string, pattern: "^[A-Za-z0-9_-]{1,64}$"}, description: "The league names, lowest first. New players start in the lowest league. When the list changes, players keep their league by name."}
         promote: {type: integer, minimum: 0, maximum: 1000000, default: 0, description: The number of players promoted from each cohort.}
         demote: {type: integer, minimum: 0, maximum: 1000000, default: 0, description: The number of players relegated from each cohort. Players without a visible score fill these places first.}
         idle_seasons: {type: [integer, "null"], minimum: 1, maximum: 30, description: A player drops one league each time they miss this many consecutive seasons.}

@@ -29,6 +29,13 @@ class Replays(NodeTest):
         self.assertEqual(self.scores("race"), {"bob": 25, "ann": 10, "dan": 4})
         self.assertEqual(self.submit("race", "ann", 1, build="1.1")["code"], "build_refused")
 
+    def test_players_keep_their_league(self) -> None:
+        self.create("tiers", **DAYS, tournament={"cohort_size": 2, "leagues": {"names": ["tin", "gold"], "promote": 1}})
+        self.submit("tiers", "ann", 1)
+        self.node.on("tiers", "POST /clock", seconds=86400)
+        self.replay("tiers", {"tournament": {"leagues": {"names": ["wood", "tin", "gold"], "promote": 0}}})
+        self.assertEqual(self.node.on("tiers", "GET /tournament", user="ann")["me"]["league"], "gold")
+
     def test_groups_cohorts_attempts_and_claims_stay(self) -> None:
         leagues = {"names": ["tin", "gold"], "promote": 1}
         self.create("cup", **DAYS, **SUM, dimensions=["clan"], groups=[{"dimension": "clan"}], rewards=[{"name": "medal", "rank": 1}],
@@ -185,6 +192,47 @@ class Contests(NodeTest):
         self.create("sized", **DAYS, tournament={"cohort_size": 2})
         self.assertEqual(self.node.on("sized", "PATCH", {"tournament": {"cohort_size": 3}})["tournament"]["cohort_size"], 3)
         self.assertEqual(self.node.on("sized", "PATCH", {"tournament": None})["code"], "immutable_field")
+
+
+class Leagues(NodeTest):
+    def play_a_day(self, board: str, promote: int) -> None:
+        self.create(board, **DAYS, tournament={"cohort_size": 4, "leagues": {"names": ["tin", "gold"], "promote": promote, "demote": 1}})
+        for user, score in [("ann", 4), ("bob", 3), ("cid", 2), ("dan", 1)]:
+            self.submit(board, user, score)
+        self.node.on(board, "POST /clock", seconds=86400)
+
+    def change(self, board: str, **leagues: object) -> None:
+        self.assertNotIn("code", self.node.on(board, "PATCH", {"tournament": {"leagues": leagues}}))
+
+    def leagues(self, board: str) -> str:
+        return " ".join(self.node.on(board, "GET /tournament", user=user)["me"]["league"] for user in ("ann", "bob", "cid", "dan", "new"))
+
+    def test_players_keep_their_league_when_others_are_added_renamed_or_removed(self) -> None:
+        self.play_a_day("named", promote=2)
+        self.node.on("named", "PUT /tournament/players/ann")
+        self.change("named", names=["wood", "tin", "iron", "gold"])
+        self.assertEqual(self.leagues("named"), "gold gold tin tin wood")
+        self.assertEqual([self.node.on("named", f"PUT /tournament/players/{user}")["me"]["cohort"] for user in ("cid", "new", "bob")],
+                         [2, 3, 1])
+        for names, expected in [("wood zinc iron gold", "gold gold zinc zinc wood"), ("zinc iron", "iron iron zinc zinc zinc"),
+                                ("iron zinc gold", "iron iron zinc zinc zinc")]:
+            self.change("named", names=names.split())
+            self.assertEqual(self.leagues("named"), expected)
+        for orderly in (False, True):
+            self.node.restart(orderly=orderly)
+            self.assertEqual(self.leagues("named"), "iron iron zinc zinc zinc")
+
+    def test_a_finished_season_keeps_its_rules(self) -> None:
+        self.play_a_day("kept", promote=3)
+        self.submit("kept", "ann", 1)
+        self.node.on("kept", "POST /clock", seconds=86400)
+        self.submit("kept", "dan", 2)
+        self.submit("kept", "new", 1)
+        for promote in (2, 1):
+            self.change("kept", promote=promote)
+            self.assertEqual(self.leagues("kept"), "gold gold gold tin tin")
+        self.node.on("kept", "POST /clock", seconds=86400)
+        self.assertEqual(self.leagues("kept"), "gold gold gold gold tin")
 
 
 class EarlyEnds(NodeTest):

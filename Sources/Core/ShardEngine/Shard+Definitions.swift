@@ -47,6 +47,7 @@ extension Shard {
         try checkUnchanged(current, definition)
         try checkReturning(definition, leaderboard)
         try checkUpgrade(definition)
+        try keepLadder(of: leaderboard, before: definition, into: &record)
         var definition = definition
         definition.version = current.version + 1
         definition.clockOffsetMilliseconds = current.clockOffsetMilliseconds

@@ -91,6 +91,9 @@ class History(ScoreSteps, ReadSteps):
     def change_rules(self) -> None:
         patch = changeable_rules(self.chance, self.board.definition)
         self.check("PATCH", lambda: self.board.definition.update(patch), patch)
+        if (tournament := self.board.tournament) and "leagues" in tournament.rules:
+            leagues = {"names": ["wood", "tin", "iron", "silver", "gold"], "promote": 1 + self.count % 2, "demote": self.count % 3}
+            self.check("PATCH", lambda: tournament.change_leagues(leagues, self.now), {"tournament": {"leagues": leagues}})
 
     # Time
 

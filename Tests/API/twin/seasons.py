@@ -35,6 +35,8 @@ class Season:
     is_backfill: bool = False
     rewards: list[Document] = field(default_factory=list)
     """As they were when it was sealed."""
+    leagues: Document | None = None
+    """As they were when it ended, if they have changed since."""
     claims: dict[str, tuple[str | None, Document]] = field(default_factory=dict)
     """For each user the idempotency key, and what they got."""
 

@@ -18,7 +18,7 @@ Rivals = Callable[[Season, str], list[Document]]
 class Seat:
     season: Season
     joined_at: datetime
-    league: int
+    league: str | None
     match: str | None
     cohort: int | None = None
     used: int = 0
@@ -75,11 +75,12 @@ class Tournament:
         seat.used += 1
         return seat
 
-    def next_league(self, user: str, season: Season) -> int:
-        leagues, last = self.rules.get("leagues"), self.last_seats.get(user)
-        if not leagues or not last:
-            return 0
-        league = last.league
+    def next_league(self, user: str, season: Season) -> str | None:
+        present, last = self.rules.get("leagues"), self.last_seats.get(user)
+        if not present or not last:
+            return present["names"][0] if present else None
+        leagues = last.season.leagues or present
+        league = before = leagues["names"].index(last.league)
         if last.season.seals_at:
             rows = self.rivals(last.season, user)
             own = row_of(user, rows)
@@ -92,15 +93,19 @@ class Tournament:
         missed = 0
         while (season := self.window.before(season)) is not last.season:
             missed += 1
-        decay = min(league, missed // leagues.get("idle_seasons", 10**6))
-        self.seen.update({"promoted": league > last.league, "demoted": league < last.league, "decayed": decay > 0})
-        return int(league - decay)
+        rung = present["names"].index(leagues["names"][league])
+        decay = min(rung, missed // present.get("idle_seasons", 10**6))
+        self.seen.update({"promoted": league > before, "demoted": league < before, "decayed": decay > 0})
+        return str(present["names"][rung - decay])
 
-    def league_name(self, league: int) -> str | None:
-        return str(self.rules["leagues"]["names"][league]) if "leagues" in self.rules else None
+    def change_leagues(self, leagues: Document, now: datetime) -> None:
+        for season in self.window.seasons:
+            if season.end <= now:
+                season.leagues = season.leagues or self.rules["leagues"]
+        self.rules["leagues"] = self.rules["leagues"] | leagues
 
     def league_of(self, season: Season, cohort: str | None) -> str | None:
-        return next((self.league_name(seat.league) for seat in self.seats[season.id] if str(seat.cohort) == cohort), None)
+        return next((seat.league for seat in self.seats[season.id] if str(seat.cohort) == cohort), None)
 
     def standing(self, user: str, now: datetime) -> Document:
         season, seat = self.window.at(now), self.seat(user, now)
@@ -111,5 +116,5 @@ class Tournament:
             "players": len(self.seats[season.id]), "cohorts": len({other.cohort for other in self.seats[season.id]} - {None}),
             "me": {
                 "joined_at": text(seat.joined_at) if seat else None, "cohort": seat.cohort if seat else None,
-                "league": self.league_name(seat.league if seat else self.next_league(user, season)),
+                "league": seat.league if seat else self.next_league(user, season),
                 "attempts_used": seat.used if seat else 0, "attempts_left": self.attempts_left(seat)}}

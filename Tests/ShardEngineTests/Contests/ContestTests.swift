@@ -108,6 +108,23 @@ struct ContestTests {
         #expect(stored.map(StoredExamples.hex) == Self.golden)
     }
 
+    @Test("Added leagues get numbers, up to a limit, once all nodes understand them", arguments: [false, true])
+    func addedLeagues(areNodesNew: Bool) throws {
+        let harness = Examples.harness(Self.definition)
+        harness.shard.mayMarkLateness = areNodesNew
+        try harness.enter("ann", 1)
+        let refused = (UInt32(1)...400).first { version in
+            var definition = Self.definition
+            if version % 2 == 1 { definition.contest.tournament?.leagues?.names = ["lowest", "low", "high"] }
+            defer { harness.commit() }
+            return harness.command { shard, record throws(Refusal) in
+                try shard.update(Self.key, definition, replacing: version, into: &record)
+            }.refusal != nil
+        }
+        #expect(refused == (areNodesNew ? 385 : nil))
+        #expect(try harness.replayed().stateHash() == harness.stateHash())
+    }
+
     @Test("While older nodes follow the shard, there are no contests")
     func olderNodes() {
         let harness = ShardHarness(at: Examples.start, asVersion1: true)

@@ -70,9 +70,10 @@ struct Round {
         guard let size = rules.cohortSize else { return Seating(seat: seat, isNew: true) }
         let key = note.openCohort(
             league: seat.league, match: rules.match.map { match ?? leaderboard.value(of: user, dimension: $0) } ?? [])
+        let league = leaderboard.ladder?.name(of: seat.league)
         var cohort =
-            leaderboard[key].flatMap { $0.playerCount < size ? $0 : nil }
-            ?? Cohort(number: field.cohortCount + 1, league: rules.leagues?.name(of: seat.league))
+            leaderboard[key].flatMap { $0.playerCount < size && $0.league == league ? $0 : nil }
+            ?? Cohort(number: field.cohortCount + 1, league: league)
         cohort.playerCount += 1
         seat.cohort = cohort.number
         return Seating(seat: seat, isNew: true, cohort: (key, cohort))
@@ -90,7 +91,7 @@ struct Round {
             window: rules.window, season: season.id, start: season.start, endOfJoining: rules.endOfJoining(season),
             endOfPlay: rules.endOfPlay(in: season, joinedAt: seat?.joinedAt), playerCount: field.playerCount,
             cohortCount: field.cohortCount,
-            joinedAt: seat?.joinedAt, league: rules.leagues?.name(of: seat?.league ?? nextLeague(of: user)),
+            joinedAt: seat?.joinedAt, league: leaderboard.ladder?.name(of: seat?.league ?? nextLeague(of: user)),
             cohort: seat?.cohort,
             usedAttempts: seat?.usedAttempts ?? 0, attemptsLeft: seat.map(attemptsLeft) ?? rules.attempts)
     }
@@ -103,21 +104,24 @@ struct Round {
 
     /// Precondition: `missingLastSeason` returns nil.
     private func nextLeague(of user: [UInt8]) -> Int {
-        guard let leagues = rules.leagues, let last = leaderboard[Note.seat(of: user)] else { return 0 }
-        let league = league(of: user, after: last, leagues)
-        guard let idleSeasons = leagues.idleSeasons else { return league }
-        return league - missedSeasons(after: last, countMax: league * idleSeasons) / idleSeasons
+        guard let ladder = leaderboard.ladder else { return 0 }
+        guard let last = leaderboard[Note.seat(of: user)] else { return ladder.number(of: 0) }
+        let rung = ladder.rung(of: league(of: user, after: last, ladder))
+        let lost = ladder.leagues.idleSeasons.map { missedSeasons(after: last, countMax: rung * $0) / $0 } ?? 0
+        return ladder.number(of: rung - lost)
     }
 
     /// Nobody moves after a season that had no scores or isn't kept. A hidden player counts as one without a score.
-    private func league(of user: [UInt8], after seat: Seat, _ leagues: Leagues) -> Int {
+    private func league(of user: [UInt8], after seat: Seat, _ present: Ladder) -> Int {
         guard let index = leaderboard.index(ofSeason: seat.season, window: rules.window),
             let board = leaderboard.seasons[index].board
-        else { return min(seat.league, leagues.names.count - 1) }
+        else { return seat.league }
+        let ladder = leaderboard.formerLadder(ofSeasonAt: index) ?? present
         let result = leaderboard.result(of: user, in: board)
         let cohort = result?.cohort.flatMap { leaderboard[leaderboard.seasons[index].note.cohort(named: $0)] }
         let total = max(cohort?.playerCount ?? 0, result?.total ?? 0)
-        return leagues.league(after: seat.league, ahead: result?.ahead, of: total)
+        let rung = ladder.leagues.league(after: ladder.rung(of: seat.league), ahead: result?.ahead, of: total)
+        return ladder.number(of: rung)
     }
 
     private func missedSeasons(after seat: Seat, countMax: Int) -> Int {

@@ -8,6 +8,7 @@ struct Seat {
     var season: String
     var seasonStart: Timestamp
     var joinedAt: Timestamp
+    /// Its number in the `Ladder`.
     var league = 0
     /// From 1 on.
     var cohort: Int?

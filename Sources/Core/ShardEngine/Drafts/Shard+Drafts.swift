@@ -122,6 +122,7 @@ extension Shard {
         let leaderboard = try resident(key, at: record.time)
         guard let number = numbers[key.draft] else { throw .unknownLeaderboard }
         let draft = residentLeaderboard(number)
+        try keepLadder(of: leaderboard, before: draft.definition, into: &record)
         // Only its own seasons get rewards when they are sealed.
         if !leaderboard.definition.contest.rewards.isEmpty { _ = doDueWork(in: leaderboard, into: &record) }
         // Under the leaderboard's name they would end once more, and everybody would hear of it.

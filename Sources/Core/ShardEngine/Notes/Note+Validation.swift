@@ -15,6 +15,7 @@ extension Note {
         case "h", "f": _ = try Transaction.decode(value)
         case "n": _ = try Field.decode(value)
         case "o", "k": _ = try Cohort.decode(value)
+        case "l": _ = try Ladder.decode(value)
         case "r": _ = try [Reward].decode(value)
         case "c": _ = try Claim.decode(value)
         // Written by a newer version, and never read by this one.

@@ -24,6 +24,9 @@ enum Note {
     static func hold(on user: [UInt8]) -> NoteKey<Transaction> { NoteKey("h", user) }
     /// The latest transaction that was given up. Neither it nor an earlier one can be decided any more.
     static let fence = NoteKey<Transaction>("f")
+
+    /// The leagues before their last change.
+    static let ladder = NoteKey<Ladder>("l")
 }
 
 /// The keys of notes that go when their season does.
@@ -43,6 +46,8 @@ struct SeasonNote {
     /// The rewards as they were when the season was sealed.
     var rewards: NoteKey<[Reward]> { NoteKey(in: prefix, "r") }
     func claim(of user: [UInt8]) -> NoteKey<Claim> { NoteKey(in: prefix, "c", user) }
+    /// The leagues that applied to this season, and to earlier ones without such a note.
+    var ladder: NoteKey<Ladder> { NoteKey(in: prefix, "l") }
 }
 
 extension Leaderboard.SeasonSlot {

@@ -1608,8 +1608,8 @@ components:
         day: {type: integer, minimum: 1, maximum: 28, default: 1}
         month: {type: integer, minimum: 1, maximum: 12, default: 1}
         cron: {type: string}
-        from: {type: string, format: date-time}
-        until: {type: string, format: date-time}
+        from: {type: string, format: date-time, description: The start of a single season. It can change until the season has a score.}
+        until: {type: string, format: date-time, description: The end of a single season. It can change until the season is final.}
         timezone: {type: string, default: UTC, description: "An IANA name, such as Europe/Oslo."}
         grace: {type: integer, minimum: 0, maximum: 604800, default: 0, description: The number of seconds to wait before retrying.}
         snapshots: {type: integer, minimum: 1, maximum: 1000, description: "The number of snapshots to retain. If set, each season is a snapshot of the all-time ranking at the season's end."}

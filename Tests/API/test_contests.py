@@ -256,6 +256,47 @@ class EarlyEnds(NodeTest):
             self.assertEqual((page["season"], page["entries"]), (name, []))
 
 
+class MovedEvents(NodeTest):
+    def windows(self, start: str, end: str) -> list[Document]:
+        return [{"name": "cup", "from": f"2031-03-03T{start}:00Z", "until": f"2031-03-03T{end}:00Z", "grace": 1800}]
+
+    def move(self, board: str, start: str, end: str) -> int:
+        return int(self.node.on(board, "PATCH", {"windows": self.windows(start, end)}).get("status", 200))
+
+    def wait(self, board: str, time: str) -> None:
+        self.node.on(board, "POST /clock", to=f"2031-03-03T{time}:00Z")
+
+    def test_the_end_moves_until_the_season_is_final(self) -> None:
+        self.create("longer", now="2031-03-03T12:00:00Z", windows=self.windows("10:00", "14:00"),
+                    dimensions=[{"name": "car", "of": "run"}], rewards=[{"name": "gold", "rank": 1}])
+        self.submit("longer", "ann", 1, dimensions={"car": "red"}, at="2031-03-03T12:04:00Z")
+        dates = [("11:00", "14:00"), ("10:00", "11:00"), ("10:00", "12:03"), ("10:00", "13:00")]
+        self.assertEqual([self.move("longer", *pair) for pair in dates], [422, 422, 422, 200])
+        self.wait("longer", "13:10")
+        self.assertEqual(self.move("longer", "10:00", "16:00"), 200)
+        self.wait("longer", "15:00")
+        self.submit("longer", "bob", 2, dimensions={"car": "red"})
+        for orderly in (False, True):
+            self.node.restart(orderly=orderly)
+            for dimension in (None, "car:red"):
+                self.assertEqual(self.scores("longer", window="cup", dimension=dimension), {"bob": 2, "ann": 1})
+        self.wait("longer", "16:31")
+        self.assertEqual(self.node.on("longer", "POST /rewards/bob/claim", window="cup", season="2031-03-03T10:00")["reward"], "gold")
+        self.assertEqual(self.move("longer", "10:00", "18:00"), 422)
+
+    def test_players_stay_joined_when_the_start_moves(self) -> None:
+        self.create("later", now="2031-03-03T08:00:00Z", windows=self.windows("10:00", "14:00"), tournament={"join_required": True})
+        season = self.node.on("later", "PUT /tournament/players/ann")["season"]
+        self.assertEqual([self.move("later", start, "20:00") for start in ("09:00", "15:00")], [200, 200])
+        self.wait("later", "12:00")
+        self.assertEqual(self.submit("later", "ann", 1)["code"], "tournament_closed")
+        self.wait("later", "15:00")
+        self.assertEqual(self.submit("later", "ann", 2)["windows"][0]["season"], season)
+        self.assertEqual(self.scores("later", window="cup", season="2031-03-03T15:00"), {"ann": 2})
+        self.node.on("later", "POST /seasons/end", window="cup")
+        self.assertEqual(self.move("later", "15:00", "21:00"), 422)
+
+
 class Restarts(NodeTest):
     def test_a_change_keeps_the_other_rules_while_the_values_of_runs_are_on_disk(self) -> None:
         self.create("cars", **DAYS, dimensions=[{"name": "car", "of": "run"}], tournament={"attempts": 3})

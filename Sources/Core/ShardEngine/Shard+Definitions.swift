@@ -44,7 +44,9 @@ extension Shard {
         if current.isPlainSet { throw .immutable(field: "definition of a plain sorted set") }
         let problems = definition.problems()
         if !problems.isEmpty { throw .invalidDefinition(problems) }
-        try checkUnchanged(current, definition)
+        let moved = current.eventsMoved(by: definition)
+        try checkUnchanged(current, definition, except: moved)
+        for event in moved { try checkDates(of: event, in: leaderboard, at: record.time) }
         try checkReturning(definition, leaderboard)
         try checkUpgrade(definition)
         try keepLadder(of: leaderboard, before: definition, into: &record)
@@ -56,9 +58,10 @@ extension Shard {
             current.expiry.idleDays == nil && definition.expiry.idleDays != nil
             ? current.time(at: record.time).day : current.expiry.idleSince
         let operation = RedefineOperation(leaderboard: leaderboard.number, definition: definition)
-        begin(.redefine, in: &record)
+        begin(moved.isEmpty ? .redefine : .reschedule, in: &record)
         operation.write(to: &record.writer)
         apply(operation)
+        for event in moved { reschedule(event, in: leaderboard, into: &record) }
         return leaderboard.description
     }
 
@@ -180,7 +183,7 @@ extension Shard {
     }
 
     func checkUnchanged(
-        _ current: LeaderboardDefinition, _ new: LeaderboardDefinition
+        _ current: LeaderboardDefinition, _ new: LeaderboardDefinition, except moved: [MovedEvent] = []
     ) throws(Refusal) {
         func shape(_ column: Column) -> Column {
             Column(name: column.name, type: column.type, order: column.order, operator: column.operator)
@@ -193,7 +196,8 @@ extension Shard {
         }
         for window in new.windows {
             if let old = current.windows.first(where: { $0.name == window.name }),
-                old.schedule != window.schedule || old.timeZone != window.timeZone
+                (old.schedule != window.schedule && !moved.contains { $0.name == window.name })
+                    || old.timeZone != window.timeZone
                     || (old.snapshotsKept == nil) != (window.snapshotsKept == nil)
             {
                 throw .immutable(field: "windows.\(window.name)")

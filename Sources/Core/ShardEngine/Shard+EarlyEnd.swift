@@ -24,21 +24,29 @@ extension Shard {
         let slot = leaderboard.seasons[index]
         // Scores of this millisecond are in the season already, so it ends after them.
         let end = leaderboard.time(at: record.time).advanced(by: .milliseconds(1))
+        setEnd(end, ofSeason: slot.season.id, of: window, in: leaderboard, into: &record)
+        return SeasonDescription(
+            window: name, season: leaderboard.seasons[index].season, entryCount: slot.board?.visibleCount ?? 0,
+            isClosed: false)
+    }
+
+    /// Changes the end of an open season, also in the parts and the draft.
+    func setEnd(
+        _ end: Timestamp, ofSeason id: String, of window: WindowDefinition, in leaderboard: Leaderboard,
+        into record: inout RecordBuilder
+    ) {
         for number in [leaderboard.number] + partNumbers(of: leaderboard) {
             let board = residentLeaderboard(number)
-            guard let index = board.index(ofSeason: slot.season.id, window: name), !board.seasons[index].isClosed else {
+            guard let index = board.index(ofSeason: id, window: window.name), !board.seasons[index].isClosed else {
                 continue
             }
             let operation = EndSeasonOperation(
-                leaderboard: number, window: name, season: slot.season.id, end: end,
+                leaderboard: number, window: window.name, season: id, end: end,
                 closesAt: end.advanced(by: window.grace))
             begin(.endSeason, in: &record)
             operation.write(to: &record.writer)
             _ = apply(operation)
         }
-        return SeasonDescription(
-            window: name, season: leaderboard.seasons[index].season, entryCount: slot.board?.visibleCount ?? 0,
-            isClosed: false)
     }
 
     /// False if there is no such open season.
@@ -67,10 +75,13 @@ extension Leaderboard {
     }
 
     /// An event is named after its local start time, and players may join it before it is stored. It keeps the name under
-    /// which they joined if the time zone rules change meanwhile.
+    /// which they joined if its start or the time zone rules change meanwhile.
     func asJoined(_ season: Season, of window: WindowDefinition) -> Season {
-        guard form.isTournament, case .fixed = window.schedule, let zone = window.calendar?.timeZone, zone != .utc
-        else { return season }
+        guard form.isTournament, case .fixed = window.schedule else { return season }
+        if let id = members.notes[Note.seasonID(ofEvent: window.name)] {
+            return Season(id: String(decoding: id, as: UTF8.self), start: season.start, end: season.end)
+        }
+        guard let zone = window.calendar?.timeZone, zone != .utc else { return season }
         let start = zone.local(at: season.start).asUTC
         for quarters in [0] + Array(-12...12) {
             let local = CivilTime(start.advanced(by: .seconds(900 * quarters)))
@@ -86,7 +97,8 @@ extension Leaderboard {
     func latestSeason(of window: WindowDefinition, at instant: Timestamp) -> Season? {
         if let season = season(of: window, at: instant) { return season }
         let begun = seasons.filter { $0.window == window.name && $0.season.start <= instant }
-        return begun.max { $0.season.start < $1.season.start }?.season ?? window.latestSeason(at: instant)
+        return begun.max { $0.season.start < $1.season.start }?.season
+            ?? window.latestSeason(at: instant).map { asJoined($0, of: window) }
     }
 }
 

@@ -50,10 +50,10 @@ extension Shard {
                 throw ReplayError.outOfOrder("creation of \(operation.key) as \(operation.leaderboard)")
             }
             apply(operation)
-        case .redefine:
+        case .redefine, .reschedule:
             let operation = try RedefineOperation(from: &reader)
             try require(operation.leaderboard, load)
-            try checkRedefinition(operation)
+            try checkRedefinition(operation, tag)
             apply(operation)
         case .deleteLeaderboard: try replayDeletion(from: &reader, list)
         case .openSeason, .openBackfill:
@@ -205,12 +205,13 @@ extension Shard {
         }
     }
 
-    private func checkRedefinition(_ operation: RedefineOperation) throws(ReplayError) {
+    private func checkRedefinition(_ operation: RedefineOperation, _ tag: OperationTag) throws(ReplayError) {
         let current = residentLeaderboard(operation.leaderboard).definition
         guard operation.definition.version == current.version + 1 else {
             throw .outOfOrder("definition version \(operation.definition.version) after \(current.version)")
         }
-        do { try checkUnchanged(current, operation.definition) } catch {
+        let moved = tag == .reschedule ? current.eventsMoved(by: operation.definition) : []
+        do { try checkUnchanged(current, operation.definition, except: moved) } catch {
             throw .outcomeDiffers("redefinition: \(error)")
         }
     }

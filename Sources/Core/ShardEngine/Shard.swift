@@ -51,7 +51,7 @@ package final class Shard {
     /// Whether records may contain operations that version 1 doesn't support. False while nodes with that version
     /// follow the shard. Set by the owner of the shard.
     package var mayUseNewOperations = true
-    /// Whether all nodes read operations 35 to 37, for late scores and backfills. Set by the owner of the shard.
+    /// Whether all nodes read log revision 1: operations 35 to 38 and its notes. Set by the owner of the shard.
     package var mayMarkLateness = true
     /// True during a read for a player, who can't look up other hidden members by name.
     var isReadByPlayer = false

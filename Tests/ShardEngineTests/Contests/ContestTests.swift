@@ -132,6 +132,29 @@ struct ContestTests {
         #expect(harness.shard.leaderboardCount == 0)
     }
 
+    @Test(
+        "An event moves only when all nodes can read that, and no draft has its dates", arguments: [false, true],
+        [false, true])
+    func movedEvent(areNodesNew: Bool, hasDraft: Bool) throws {
+        func event(hours: Int) -> LeaderboardDefinition {
+            let until = Examples.start.advanced(by: .seconds(3600 * hours))
+            let window = WindowDefinition(name: "cup", schedule: .fixed(from: Examples.start, until: until))
+            return LeaderboardDefinition(columns: Self.definition.columns, windows: [window])
+        }
+        let harness = Examples.harness(event(hours: 1))
+        harness.shard.mayMarkLateness = areNodesNew
+        try harness.enter("ann", 1)
+        let result = harness.command { shard, record throws(Refusal) in
+            if hasDraft { _ = try shard.makeDraft(of: Self.key, event(hours: 1), into: &record) }
+            _ = try shard.update(Self.key, event(hours: 2), replacing: 1, into: &record)
+        }
+        harness.commit()
+        let moves = areNodesNew && !hasDraft
+        #expect((result.refusal == nil) == moves)
+        #expect(harness.shard.nextDeadline == Examples.start.advanced(by: .seconds(moves ? 7200 : 3600)))
+        #expect(try harness.replayed().stateHash() == harness.stateHash())
+    }
+
     private static let golden: [String] = [
         "010036c86da101000001010170016107000000000000000301000106706f696e747300010200010364617903555443000000"
             + "00000000000100010000000101010204636c616e06636f686f72740000000103312e30000103646179000000000004050001"

@@ -85,7 +85,7 @@ package struct EventDecoder: Sendable {
             let board = FeedBoard(key: define.key, definition: define.definition)
             boards.change(define.leaderboard, to: board)
             add(.leaderboardCreated, of: board, .definition(version: define.definition.version))
-        case .redefine:
+        case .redefine, .reschedule:
             let redefine = try RedefineOperation(from: &reader)
             guard let old = try boards.board(redefine.leaderboard) else { return }
             let board = FeedBoard(key: old.key, definition: redefine.definition)

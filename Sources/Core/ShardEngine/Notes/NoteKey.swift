@@ -15,6 +15,8 @@ struct NoteKey<Value: ByteCoded> {
 
 /// The keys of notes about a whole leaderboard.
 enum Note {
+    /// The id, as text, under which players joined an event before its start was moved.
+    static func seasonID(ofEvent window: String) -> [UInt8] { NoteKey<Field>("e", Array(window.utf8)).bytes }
     /// The last season that a user has joined.
     static func seat(of user: [UInt8]) -> NoteKey<Seat> { NoteKey("p", user) }
 

@@ -8,6 +8,7 @@ import ShardModel
 //   replace: definition
 //   delete: nothing more
 //
+// Operation 38 is like operation 2, and may change the dates of events.
 struct DefineOperation: Hashable {
     var leaderboard: UInt32
     var key: LeaderboardKey

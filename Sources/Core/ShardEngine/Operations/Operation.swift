@@ -42,6 +42,7 @@ enum OperationTag: UInt8 {
     case submitLate = 35
     case openBackfill = 36
     case sealBackfill = 37
+    case reschedule = 38
 }
 
 /// The start of a data record's payload.

@@ -1,7 +1,7 @@
 /// Tells apart builds that read different operations, also within one release. A node announces its revision to the
 /// cluster as build metadata of its version: `0.2.0+1`.
 ///
-/// Revision 1 reads operations 35 to 37.
+/// Revision 1 reads operations 35 to 38.
 package enum LogRevision {
     package static let current = 1
 

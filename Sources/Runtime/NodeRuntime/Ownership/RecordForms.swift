@@ -14,7 +14,7 @@ final class RecordForms: Sendable {
 
     var mayBeNew: Bool { areNew.load(ordering: .relaxed) }
 
-    /// Operations 35 to 37.
+    /// Operations 35 to 38.
     var mayMarkLateness: Bool { markLateness.load(ordering: .relaxed) }
 
     func update(_ members: [ClusterMember]) {

@@ -1,0 +1,60 @@
+import Leaderboards
+import ShardModel
+
+/// An event, which is a window with fixed dates, before and after a change of these dates.
+struct MovedEvent {
+    let old: (window: WindowDefinition, season: Season)
+    let new: (window: WindowDefinition, season: Season)
+
+    var name: String { new.window.name }
+}
+
+extension LeaderboardDefinition {
+    func eventsMoved(by definition: LeaderboardDefinition) -> [MovedEvent] {
+        definition.windows.compactMap { new in
+            guard let old = windows.first(where: { $0.name == new.name }), old.schedule != new.schedule,
+                case .fixed(let oldStart, _) = old.schedule, case .fixed(let newStart, _) = new.schedule,
+                let before = old.season(at: oldStart), let after = new.season(at: newStart)
+            else { return nil }
+            return MovedEvent(old: (old, before), new: (new, after))
+        }
+    }
+}
+
+extension Shard {
+    /// Throws if the new dates would reopen a final season, or could leave out one of its scores.
+    func checkDates(of event: MovedEvent, in leaderboard: Leaderboard, at time: Timestamp) throws(Refusal) {
+        let (field, now, end) = ("windows.\(event.name)", leaderboard.time(at: time), event.new.season.end ?? .never)
+        func refusal(_ code: String, _ message: String) -> Refusal {
+            .invalidDefinition([DefinitionProblem(field: field, code: code, message: message)])
+        }
+        let isFinal = event.old.window.isFinal(event.old.season, at: now)
+        for slot in leaderboard.seasons where slot.window == event.name {
+            let isOver = isFinal || slot.isClosed || slot.closesAt <= now || slot.season.end != event.old.season.end
+            if isOver || slot.season.start != event.new.season.start { throw .immutable(field: field) }
+            // Scores may be dated a little ahead.
+            if end < slot.season.end ?? .never, end <= now.advanced(by: settings.futureTolerance) {
+                throw refusal("range", "An earlier end must be more than five minutes away. End the season instead.")
+            }
+        }
+        if isFinal { throw refusal("immutable_field", "The event is over, so its dates are final.") }
+        if end <= now { throw refusal("range", "The new end must be in the future.") }
+        if !marksLateness { throw refusal("upgrade", "Events can be moved after all nodes have been upgraded.") }
+        // Adopting or undoing it would bring the old dates back.
+        if numbers[leaderboard.key.draft] != nil {
+            throw refusal("immutable_field", "Drop the leaderboard's replay before you move an event.")
+        }
+    }
+
+    /// Gives the open season its new end. Seats refer to the season's id, so it stays once somebody has joined.
+    func reschedule(_ event: MovedEvent, in leaderboard: Leaderboard, into record: inout RecordBuilder) {
+        let id = leaderboard.asJoined(event.old.season, of: event.old.window).id
+        if id != event.new.season.id, leaderboard[SeasonNote(window: event.name, season: id).field] != nil {
+            let key = Note.seasonID(ofEvent: event.name)
+            carryOut(NoteOperation(leaderboard: leaderboard.number, key: key, value: Array(id.utf8)), into: &record)
+        }
+        if let slot = leaderboard.seasons.first(where: { $0.window == event.name }), let end = event.new.season.end {
+            setEnd(end, ofSeason: slot.season.id, of: event.new.window, in: leaderboard, into: &record)
+        }
+    }
+}

@@ -1683,7 +1683,7 @@ components:
         dimension: {type: string, description: A player dimension.}
         score: {enum: [sum, average], default: sum}
         top: {type: [integer, "null"], minimum: 1, maximum: 1000, description: "The number of top members whose scores count, or null for all. Where the lowest sum leads, groups with fewer members rank last."}
-        switching: {enum: [at_once, next_season], default: at_once, description: "With `next_season`, a player's entry stays with their original group for the rest of the season."}
+        switching: {enum: [at_once, next_season], default: at_once, description: "With `next_season`, a player's entry stays with their original group for the rest of the season. A change after a season's end leaves that season alone."}
     Dimension:
       description: A plain name defines a player dimension. A run dimension has a separate ranking for each value.
       oneOf:

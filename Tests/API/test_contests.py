@@ -18,6 +18,28 @@ class Replays(NodeTest):
         self.assertNotIn("code", self.node.on(board, f"POST {path}/adopt"))
         eventually(lambda: self.node.on(board, f"GET {path}")["state"] == "adopted")
 
+    def test_a_change_of_group_during_grace_leaves_the_ended_season_alone(self) -> None:
+        self.create("merge", now=DAYS["now"], windows=[{"name": "day", "every": "day", "grace": 7200}], **SUM, dimensions=["clan"],
+                    groups=[{"dimension": "clan"}])
+        for user, score, clan in [("ann", 50, "owls"), ("bob", 20, "owls"), ("cid", 5, "owls"), ("dan", 40, "bees"), ("eve", 3, None)]:
+            self.submit("merge", user, score, dimensions={"clan": clan} if clan else {})
+        self.node.on("merge", "POST /clock", to="2031-03-04T01:00:00Z")
+        self.submit("merge", "bob", 1, dimensions={"clan": "bees"})
+        for user in ("ann", "eve"):
+            self.node.on("merge", f"PUT /memberships/{user}", group="bees")
+        self.node.on("merge", "DELETE /memberships/cid")
+
+        def clans() -> list[Document]:
+            pages = [self.node.on("merge", "GET /groups", **season) for season in (FIRST_DAY, {})]
+            return [{group["group"]: group["score"] for group in page["groups"]} for page in pages]
+
+        expected = [{"owls": 75, "bees": 40}, {"bees": 114}]
+        self.assertEqual(clans(), expected)
+        self.replay("merge", {"tie": "last"})
+        self.assertEqual(clans(), expected)
+        self.node.restart(orderly=False)
+        self.assertEqual(clans(), expected)
+
     def test_a_build_is_undone(self) -> None:
         self.create("race", **SUM)
         for user, score, build in [("ann", 10, "1.0"), ("ann", 900, "1.1"), ("bob", 20, "1.0"), ("cid", 800, "1.1"), ("bob", 5, None)]:

@@ -114,6 +114,7 @@ extension Shard {
         begin(operation.tag, in: &record)
         operation.write(to: &record.writer)
         apply(operation)
+        lockGroupsAtEnd(in: leaderboard, into: &record)
     }
 
     func apply(_ operation: OpenSeasonOperation) {

@@ -61,7 +61,7 @@ class Board:
             self.seen.update({"late": season.is_sealed, "within grace": season.end <= now < season.end + window.grace})
             answer["windows"].append({"window": name, "season": season.id, **outcome})
         if any(outcome["accepted"] for outcome in [answer, *answer["windows"]]):
-            self.set_values(user, {name: value for name, value in given.items() if name != "car"})
+            self.set_values(user, {name: value for name, value in given.items() if name != "car"}, granted)
         return answer
 
     def require(self, condition: Document, user: str, at: datetime, late: set[str]) -> None:
@@ -92,14 +92,16 @@ class Board:
         return {"accepted": bool(new), **written(entry.score, columns), **written(old.score if old else None, columns, "previous_"),
                 "rank": after and after["rank"], "previous_rank": before and before["rank"]}
 
-    def set_values(self, user: str, values: dict[str, str]) -> None:
+    def set_values(self, user: str, values: dict[str, str], at: datetime) -> None:
         """An empty value is none."""
         slow = [rule["dimension"] for rule in self.definition.get("groups", []) if rule["switching"] == "next_season"]
         for name, value in values.items():
             if self.values[user].get(name, "") == value:
                 continue
             self.values[user][name] = value
-            for table in [self.all_time] + [season.table for season in self.seasons() if not season.is_sealed]:
+            is_group = any(rule["dimension"] == name for rule in self.definition.get("groups", []))
+            reached = [season for season in self.seasons() if not is_group or season.is_backfill or at < season.end]
+            for table in [self.all_time] + [season.table for season in reached if not season.is_sealed]:
                 if entry := table.entries.get(user):
                     stays = table is not self.all_time and name in slow and entry.values.get(name)
                     entry.values[name] = stays or value

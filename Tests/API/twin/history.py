@@ -61,7 +61,7 @@ class History(ScoreSteps, ReadSteps):
         by = self.chance.choice(self.board.definition["groups"])["dimension"]
         group = self.chance.choice([*VALUES[by], None])
         self.check(f"{'PUT' if group else 'DELETE'} /memberships/{self.user}",
-                   lambda: self.board.set_values(self.user, {by: group or ""}), by=by, group=group)
+                   lambda: self.board.set_values(self.user, {by: group or ""}, self.now), by=by, group=group)
 
     # Administration
 

@@ -85,6 +85,26 @@ struct ContestTests {
         #expect(try harness.garbage() == [])
     }
 
+    @Test(
+        "An ended season keeps its groups once all nodes know that rule, and both forms replay",
+        arguments: [false, true])
+    func endedGroups(areNodesNew: Bool) throws {
+        let window = WindowDefinition(name: "day", schedule: .every(CalendarCycle(.day)), grace: .seconds(2 * 86400))
+        var definition = LeaderboardDefinition(
+            columns: Self.definition.columns, windows: [window], dimensions: ["clan"])
+        definition.contest.groups = [GroupRule(dimension: "clan")]
+        let harness = Examples.harness(definition)
+        harness.shard.mayMarkLateness = areNodesNew
+        try harness.enter("ann", 1, attributes: [("clan", "owls")])
+        harness.now = harness.now.advanced(by: .seconds(86400))
+        try harness.enter("ann", 1, attributes: [("clan", "bees")])
+        let ended = BoardSelector(window: "day", season: BoardSelector.previousSeason)
+        let page = try harness.shard.groups(Self.key, ended, at: 0..<10, now: harness.now)
+        let clan = areNodesNew ? "owls" : "bees"
+        #expect(page.groups.map(\.name) == [Array(clan.utf8)])
+        #expect(try harness.replayed().stateHash() == harness.stateHash())
+    }
+
     @Test("Rules, terms, notes, claims and memberships are stored as they always were")
     func bytes() throws {
         let (harness, ann) = (Examples.harness(Self.definition), Array("ann".utf8))

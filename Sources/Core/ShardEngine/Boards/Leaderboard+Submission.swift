@@ -164,7 +164,7 @@ extension Leaderboard {
         members.setValue(number, of: member, dimension: dimension)
         allTime.move(member, toValue: number, ofDimension: dimension)
         let stays = form.definition.staysInSeason(form.definition.dimensions[dimension])
-        for season in seasons where !season.isClosed {
+        for season in seasons where !season.isClosed && !isLocked(season, dimension: dimension, at: time) {
             guard let board = season.board, let slot = board.slot(of: member) else { continue }
             // A draft's past seasons are open while it is filled, though they were final when the change came.
             if isDraft, let window = form.definition.windows.first(where: { $0.name == season.window }),

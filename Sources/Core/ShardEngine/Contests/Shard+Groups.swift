@@ -51,15 +51,43 @@ extension Shard {
         }
         leaderboard.tail = nil
         takeDueSnapshots(of: leaderboard, into: &record)
+        lockGroupsAtEnd(in: leaderboard, into: &record)
         carryOut(
             MembershipOperation(
                 leaderboard: leaderboard.number, user: membership.user, dimension: dimension, group: membership.group,
                 at: membership.at ?? leaderboard.time(at: record.time)),
             into: &record)
     }
+
+    /// Marks the seasons that are open beyond their end, so that later changes of membership leave them alone.
+    ///
+    /// Older logs have no marks, and so replay as they ran. For the same reason, a draft copies those of its leaderboard.
+    func lockGroupsAtEnd(in leaderboard: Leaderboard, into record: inout RecordBuilder) {
+        guard marksLateness, !leaderboard.form.definition.contest.groups.isEmpty else { return }
+        let original = leaderboard.isDraft ? numbers[leaderboard.key.drafted].flatMap { leaderboards[$0] } : nil
+        // All seasons of a draft are open, and each was the last when it opened.
+        for slot in leaderboard.seasons.suffix(leaderboard.isDraft ? 1 : leaderboard.seasons.count) where !slot.isClosed
+        {
+            let (key, end) = (slot.note.groupLock, slot.season.end ?? .never)
+            guard leaderboard.members.notes[key] == nil, !leaderboard.isBackfill(slot) else { continue }
+            var isNeeded = end < slot.closesAt || end <= leaderboard.time(at: record.time)
+            if case .resident(let whole)? = original, whole.index(ofSeason: slot.season.id, window: slot.window) != nil
+            {
+                isNeeded = whole.members.notes[key] != nil
+            }
+            if isNeeded { carryOut(NoteOperation(leaderboard: leaderboard.number, key: key, value: []), into: &record) }
+        }
+    }
 }
 
 extension Leaderboard {
+    /// Whether a change of group comes too late for a season.
+    func isLocked(_ slot: SeasonSlot, dimension: Int, at time: Timestamp) -> Bool {
+        slot.season.end ?? .never <= time
+            && form.definition.contest.groups.contains { $0.dimension == form.definition.dimensions[dimension] }
+            && members.notes[slot.note.groupLock] != nil
+    }
+
     /// Empty for none.
     func value(of user: [UInt8], dimension: String) -> [UInt8] {
         guard let member = user.withUnsafeBytes({ members.table.find($0) }),

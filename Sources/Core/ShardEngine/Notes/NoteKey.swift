@@ -45,6 +45,8 @@ struct SeasonNote {
 
     /// An empty note that marks a backfill until it is sealed.
     var backfill: [UInt8] { NoteKey<Field>(in: prefix, "b").bytes }
+    /// An empty note: entries stay in their groups from the season's end on.
+    var groupLock: [UInt8] { NoteKey<Field>(in: prefix, "g").bytes }
     /// The rewards as they were when the season was sealed.
     var rewards: NoteKey<[Reward]> { NoteKey(in: prefix, "r") }
     func claim(of user: [UInt8]) -> NoteKey<Claim> { NoteKey(in: prefix, "c", user) }

@@ -1647,7 +1647,7 @@ components:
         join_seconds: {type: [integer, "null"], minimum: 1, maximum: 1000000000, description: How long players can join after a season starts.}
         duration_seconds: {type: [integer, "null"], minimum: 1, maximum: 1000000000, description: How long players can play after a season starts.}
         play_seconds: {type: [integer, "null"], minimum: 1, maximum: 1000000000, description: How long each player can play after joining.}
-        capacity: {type: [integer, "null"], minimum: 1, maximum: 1000000000, description: The maximum number of players per season.}
+        capacity: {type: [integer, "null"], minimum: 1, maximum: 1000000000, description: The maximum number of players per season. Players who join while hidden everywhere don't count.}
         attempts: {type: [integer, "null"], minimum: 1, maximum: 1000000000, description: The maximum number of scores per player per season.}
         cohort_size: {type: [integer, "null"], minimum: 1, maximum: 1000000000, description: "The number of players who compete with each other. Cohorts fill in join order, and add the `cohort` dimension."}
         match: {type: [string, "null"], description: "A player dimension used for matchmaking: everyone in a cohort has the same value. Requires `cohort_size`."}

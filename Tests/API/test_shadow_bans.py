@@ -46,6 +46,20 @@ class ShadowBans(PlayerTest):
         winners = self.node.on("others", "GET /rewards", window="week", key=player("bob"))["winners"]
         self.assertEqual([winner["user"] for winner in winners], ["ann"])
 
+    def test_a_banned_player_takes_no_seat_and_cannot_tell(self) -> None:
+        self.create("seats", **RULES | {"tournament": {"capacity": 2}})
+        for user in ("mal", "max"):
+            self.node.ask("PUT", f"/v1/hidden/{user}")
+
+        def counts(viewer: str) -> set[int]:
+            return {self.node.on("seats", "GET /tournament", user=user, key=player(viewer))["players"] for user in (None, "mal", "ann")}
+
+        self.assertEqual(self.node.on("seats", "PUT /tournament/players/mal", key=player("mal"))["players"], 1)
+        self.assertEqual((counts("mal"), counts("ann")), ({1}, {0}))
+        self.assertEqual([self.submit("seats", user, 1).get("code") for user in ("ann", "cid", "mal", "dan", "max")],
+                         [None, None, None, "tournament_full", "tournament_full"])
+        self.assertEqual((counts("mal"), counts("ann")), ({2}, {2}))
+
     def test_a_token_reads_only_its_own_events(self) -> None:
         self.fill("told")
         self.submit("told", "eve", 10, metadata={"level": 1, "hidden": True})

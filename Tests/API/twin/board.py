@@ -19,7 +19,7 @@ class Board:
         self.values: dict[str, dict[str, str]] = defaultdict(dict)
         """For each user, by dimension."""
         rules = definition.get("tournament")
-        self.tournament = Tournament(rules, self.windows[rules["window"]], self.rivals, seen) if rules else None
+        self.tournament = Tournament(rules, self.windows[rules["window"]], self.rivals, banned, seen) if rules else None
 
     def rows(self, entries: Entries, viewer: str | None = None) -> list[Document]:
         """Hidden users see only themselves."""

@@ -61,6 +61,9 @@ class ScoreSteps(Session):
                 codes.add(str(refusal))
         if len({name for name, _ in pairs if trial[name].tournament}) > 1:
             codes.add("too_many")
+        for name, board in self.boards.items():
+            if not codes and board.tournament and not board.tournament.has_room([user for to, user in pairs if to == name], self.now):
+                codes.add("tournament_full")
         self.seen["atomic undone" if codes else "atomic done"] += bool(results)
         self.boards = self.boards if codes else trial
         self.send("/v1/scores/atomic", {"updates": scores}, {"code": min(codes)} if codes else {"results": results}, codes)

@@ -23,11 +23,12 @@ class Seat:
     cohort: int | None = None
     used: int = 0
     extra: int = 0
+    is_counted: bool = True
 
 
 class Tournament:
-    def __init__(self, rules: Document, window: Window, rivals: Rivals, seen: Counter[str]) -> None:
-        self.rules, self.window, self.rivals, self.seen = rules, window, rivals, seen
+    def __init__(self, rules: Document, window: Window, rivals: Rivals, banned: set[str], seen: Counter[str]) -> None:
+        self.rules, self.window, self.rivals, self.banned, self.seen = rules, window, rivals, banned, seen
         self.last_seats: dict[str, Seat] = {}
         self.seats: dict[str, list[Seat]] = defaultdict(list)
         """By season. The seat of an erased player stays taken."""
@@ -44,6 +45,14 @@ class Tournament:
     def attempts_left(self, seat: Seat | None) -> int | None:
         return max(0, self.rules["attempts"] + (seat.extra - seat.used if seat else 0)) if "attempts" in self.rules else None
 
+    def players(self, season: Season, own: Seat | None = None) -> int:
+        count = sum(seat.is_counted or seat is own for seat in self.seats[season.id])
+        return int(min(count, self.rules.get("capacity", count)))
+
+    def has_room(self, users: list[str], now: datetime) -> bool:
+        count = self.players(self.window.at(now)) + sum(not self.seat(user, now) for user in users)
+        return bool(count <= self.rules.get("capacity", count))
+
     def join(self, user: str, match: str | None, now: datetime) -> Seat:
         if seat := self.seat(user, now):
             return seat
@@ -51,7 +60,7 @@ class Tournament:
         others = self.seats[season.id]
         if now >= self.until(season, join_seconds=season.start):
             raise RefusedError("joining_closed")
-        if len(others) == self.rules.get("capacity"):
+        if not self.has_room([user], now):
             raise RefusedError("tournament_full")
         seat = Seat(season, now, self.next_league(user, season), match if "match" in self.rules else None)
         if "cohort_size" in self.rules:
@@ -59,6 +68,7 @@ class Tournament:
             with_room = [cohort for cohort, count in alike.items() if count < self.rules["cohort_size"]]
             seat.cohort = with_room[0] if with_room else len({other.cohort for other in others}) + 1
             self.seen["cohort filled"] += bool(alike and not with_room)
+        seat.is_counted = "capacity" not in self.rules or user not in self.banned
         others.append(seat)
         self.last_seats[user] = seat
         return seat
@@ -113,7 +123,7 @@ class Tournament:
             "window": self.rules["window"], "season": season.id, "begin": text(season.start),
             "join_until": text(self.until(season, join_seconds=season.start)),
             "play_until": text(self.until(season, play_seconds=seat.joined_at if seat else None)),
-            "players": len(self.seats[season.id]), "cohorts": len({other.cohort for other in self.seats[season.id]} - {None}),
+            "players": self.players(season, seat), "cohorts": len({other.cohort for other in self.seats[season.id]} - {None}),
             "me": {
                 "joined_at": text(seat.joined_at) if seat else None, "cohort": seat.cohort if seat else None,
                 "league": seat.league if seat else self.next_league(user, season),

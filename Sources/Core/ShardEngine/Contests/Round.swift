@@ -86,7 +86,12 @@ struct Round {
     }
 
     func standing(of user: [UInt8]) -> TournamentStanding {
-        let (seat, field) = (seat(of: user), field)
+        let seat = seat(of: user)
+        var field = field
+        // A banned player must neither miss themselves nor see more players than fit.
+        if leaderboard[Note.uncountedSeat(of: user)]?.season == season.id, field.playerCount < rules.capacity ?? .max {
+            field.playerCount += 1
+        }
         return TournamentStanding(
             window: rules.window, season: season.id, start: season.start, endOfJoining: rules.endOfJoining(season),
             endOfPlay: rules.endOfPlay(in: season, joinedAt: seat?.joinedAt), playerCount: field.playerCount,

@@ -75,7 +75,13 @@ extension Shard {
         note(Note.seat(of: user), seating.seat, in: leaderboard, &record)
         guard seating.isNew else { return }
         var field = round.field
-        field.playerCount += 1
+        if round.rules.capacity != nil, mayMarkLateness, let banned = leaderboard.account?.banned,
+            user.withUnsafeBytes({ banned.contains($0) })
+        {
+            note(Note.uncountedSeat(of: user), seating.seat, in: leaderboard, &record)
+        } else {
+            field.playerCount += 1
+        }
         if let (key, cohort) = seating.cohort {
             note(key, cohort, in: leaderboard, &record)
             note(round.note.cohort(named: Cohort.name(cohort.number)), cohort, in: leaderboard, &record)

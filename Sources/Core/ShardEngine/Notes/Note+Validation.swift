@@ -10,7 +10,7 @@ extension Note {
             Result { () throws(ByteReader.Problem) in try kind(of: key) }
         }.get()
         switch letter {
-        case "p": _ = try Seat.decode(value)
+        case "p", "u": _ = try Seat.decode(value)
         case "t": _ = try Promise.decode(value)
         case "h", "f": _ = try Transaction.decode(value)
         case "n": _ = try Field.decode(value)

@@ -19,6 +19,8 @@ enum Note {
     static func seasonID(ofEvent window: String) -> [UInt8] { NoteKey<Field>("e", Array(window.utf8)).bytes }
     /// The last season that a user has joined.
     static func seat(of user: [UInt8]) -> NoteKey<Seat> { NoteKey("p", user) }
+    /// A copy of the last seat that a user took while banned, which `Field` doesn't count.
+    static func uncountedSeat(of user: [UInt8]) -> NoteKey<Seat> { NoteKey("u", user) }
 
     static func promise(_ transaction: Transaction) -> NoteKey<Promise> { NoteKey("t", transaction.encoded) }
     static let promises = NoteKey<Promise>("t")

@@ -29,6 +29,7 @@ extension Shard {
         guard leaderboard.hasNotes else { return false }
         let count = record.operationCount
         note(Note.seat(of: user), nil, in: leaderboard, &record)
+        note(Note.uncountedSeat(of: user), nil, in: leaderboard, &record)
         for slot in leaderboard.seasons { note(slot.note.claim(of: user), nil, in: leaderboard, &record) }
         return record.operationCount > count
     }

@@ -23,7 +23,8 @@ extension GatewayResponder {
     func tournament(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
         let (key, user) = (try inquiry.key(match), try query.user() ?? inquiry.access.caller.userName)
         let isHidden = try await isHidden(user, from: inquiry, in: key)
-        return try await standing(after: TournamentRequest(key, user: isHidden ? [] : user ?? []), hasUser: user != nil)
+        let request = TournamentRequest(key, user: isHidden ? [] : user ?? [])
+        return try await standing(after: request, hasUser: user != nil, viewer: inquiry.access.caller.userName)
     }
 
     func join(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
@@ -40,9 +41,16 @@ extension GatewayResponder {
         return try await standing(after: request)
     }
 
-    private func standing(after request: TournamentRequest, hasUser: Bool = true) async throws -> Response {
+    private func standing(after request: TournamentRequest, hasUser: Bool = true, viewer: [UInt8]? = nil) async throws
+        -> Response
+    {
         let found = try await service.apply(request)
-        let standing = found.value
+        var standing = found.value
+        // Banned players count only for themselves, so another user's count would give a ban away.
+        if let viewer, viewer != request.user {
+            standing.playerCount = try await service.apply(TournamentRequest(request.key, user: viewer)).value
+                .playerCount
+        }
         return answer(at: found.position) {
             $0.member("window", standing.window)
             $0.member("season", standing.season)

@@ -90,7 +90,7 @@ def page() -> Iterator[str]:
     routes = {
         operation["operationId"]: (method, path)
         for path, methods in API["paths"].items() for method, operation in methods.items() if method != "parameters"}
-    yield (HERE / "introduction.md").read_text().strip()
+    yield (HERE / "introduction.md").read_text().strip().replace("](../../docs/", "](../")
     yield "A • marks required or always-present fields. Any route can return a [Problem](#problem-type) with an [error code](errors.md)."
     yield "See also [SDKs](sdks.md), [submitting scores](../build/scores.md) and [reading rankings](../build/rankings.md)."
     for section, examples in yaml.safe_load((HERE / "examples.yaml").read_text()).items():

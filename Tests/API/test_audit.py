@@ -73,6 +73,14 @@ class Audit(Stage):
             ("player.remove", "race/ann"), ("review.rules", "race"), ("season.end", "race/daily/2090-01-01"),
             *((f"leaderboard.{verb}", "cup") for verb in ("create", "replay", "adopt-replay", "undo-replay", "drop-replay"))])
 
+    def test_extra_attempts_are_audited(self) -> None:
+        self.enter_test_project()
+        self.create("race", {"windows": [{"name": "daily", "every": "day"}], "tournament": {"window": "daily", "attempts": 1}})
+        self.ask("POST", f"{RACE}/clock?to=2090-01-01T12:00:00Z")
+        self.submit("race", "ann", 1)
+        self.ask("PUT", f"{RACE}/tournament/players/ann/attempts?extra=5")
+        self.assertEqual(self.entries()[-1], ("player.grant-attempts", "race/ann"))
+
     def test_erasure_removes_the_player_from_earlier_entries(self) -> None:
         self.create("ann")
         for user in ("ann", "bob", "joann"):

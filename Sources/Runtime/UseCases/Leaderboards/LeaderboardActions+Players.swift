@@ -1,6 +1,7 @@
 import ControlPlane
 import EventDocuments
 package import NodeCalls
+package import ShardModel
 
 /// Moderation and erasure. Player ids aren't filtered here, so that a player whose id is refused can still be removed.
 extension LeaderboardActions {
@@ -26,6 +27,17 @@ extension LeaderboardActions {
         let key = try principal.authorize(id)
         try await audited("player.remove", id, player: user, by: principal) {
             try await service.removeEntry(key, user: user)
+        }
+    }
+
+    /// Sets how many tournament attempts a player has in this season beyond the usual number.
+    package func grantAttempts(_ count: Int, to user: [UInt8], on id: String, by principal: Principal) async throws
+        -> Positioned<TournamentStanding>
+    {
+        var request = TournamentRequest(try principal.authorize(id), user: user)
+        request.extraAttempts = count
+        return try await audited("player.grant-attempts", id, player: user, by: principal) {
+            try await service.apply(request)
         }
     }
 

@@ -36,6 +36,7 @@ enum AuditWords {
         "plan.create": "made the plan",
         "plan.prices": "set the prices of the plan",
         "player.forget": "erased a player of",
+        "player.grant-attempts": "set the extra attempts of",
         "player.hide": "hid the player",
         "player.remove": "removed the entry of",
         "player.show": "showed again the player",

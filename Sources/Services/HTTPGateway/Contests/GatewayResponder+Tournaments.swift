@@ -1,3 +1,4 @@
+import UseCases
 import ControlPlane
 import HTTPTypes
 import HTTPConventions
@@ -35,10 +36,11 @@ extension GatewayResponder {
     }
 
     func grantAttempts(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
-        var request = try TournamentRequest(inquiry.key(match), user: match.userName())
+        let (key, user) = (try inquiry.key(match), try match.userName())
         _ = try query.required(.extra)
-        request.extraAttempts = try query.integer(.extra, in: 0...1_000_000)
-        return try await standing(after: request)
+        let count = try query.integer(.extra, in: 0...1_000_000) ?? 0
+        let found = try await actions.grantAttempts(count, to: user, on: key.id, by: inquiry.principal)
+        return response(found.value, at: found.position, hasUser: true)
     }
 
     private func standing(after request: TournamentRequest, hasUser: Bool = true, viewer: [UInt8]? = nil) async throws
@@ -51,7 +53,11 @@ extension GatewayResponder {
             standing.playerCount = try await service.apply(TournamentRequest(request.key, user: viewer)).value
                 .playerCount
         }
-        return answer(at: found.position) {
+        return response(standing, at: found.position, hasUser: hasUser)
+    }
+
+    private func response(_ standing: TournamentStanding, at position: LogPosition, hasUser: Bool) -> Response {
+        answer(at: position) {
             $0.member("window", standing.window)
             $0.member("season", standing.season)
             $0.member("begin", standing.start)

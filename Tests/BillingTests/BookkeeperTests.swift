@@ -87,7 +87,8 @@ final class BookkeeperTests: NodeClock {
 
     @Test("Requests to a new node count although it crashed before its first reading")
     func earlyCrash() async throws {
-        let project = Project(id: ProjectID("game")!, tenant: tenant.id, name: "Game", createdAt: tenant.createdAt)
+        time.withLock { $0 = Timestamp(rfc3339: "2026-11-03T10:00:00Z")! }
+        let project = Project(id: ProjectID("game")!, tenant: tenant.id, name: "Game", createdAt: now())
         var usage = ProjectUsage()
         usage.counters.requestsReported = 7
         func started() async throws -> Bookkeeper {
@@ -101,10 +102,10 @@ final class BookkeeperTests: NodeClock {
             return keeper
         }
         _ = try await started()
-        time.withLock { $0 = Timestamp(seconds: 5) }
+        time.withLock { $0 = $0.advanced(by: .seconds(5)) }
         var memory = Bookkeeper.Memory()
         try await started().step(&memory)
-        #expect(store.meterDays(of: ["acme"], in: 0...0).map { $0.quantities[.requests] } == [7])
+        #expect(store.meterDays(of: ["acme"], in: now().day...now().day).map { $0.quantities[.requests] } == [7])
     }
 
     @Test("A month closes 48 hours after its end")

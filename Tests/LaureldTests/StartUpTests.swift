@@ -296,13 +296,20 @@ extension RealProcess {
                 #expect(try laureld.stop() == .exited(0))
                 // Checkpoints without their log: found out after the node listens.
                 try FileManager.default.removeItem(atPath: data + "/log")
-                for _ in 0..<6 {
+                var knockedCount = 0
+                for _ in 0..<60 where knockedCount < 6 {
                     let process = try Laureld.launch(data: data, environment: ["SWIFT_BACKTRACE": "enable=no"])
-                    let port = try Laureld.port(of: process)
-                    await withTaskGroup { group in
-                        for _ in 0..<4 {
-                            group.addTask {
-                                for _ in 0..<100_000 { guard (try? HTTPConnection(port: port)) != nil else { return } }
+                    // Recovery may fail before the port is announced.
+                    if process.output.line(containing: "Laurel listens on") != nil {
+                        knockedCount += 1
+                        let port = try Laureld.port(of: process)
+                        await withTaskGroup { group in
+                            for _ in 0..<4 {
+                                group.addTask {
+                                    for _ in 0..<100_000 {
+                                        guard (try? HTTPConnection(port: port)) != nil else { return }
+                                    }
+                                }
                             }
                         }
                     }
@@ -312,6 +319,7 @@ extension RealProcess {
                     #expect(status == .exited(1))
                     #expect(text.contains("the log ends before position"), "\(text.prefix(1000))")
                 }
+                #expect(knockedCount == 6)
             }
         }
 

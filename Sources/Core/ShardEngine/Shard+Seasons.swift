@@ -4,7 +4,7 @@ import ShardModel
 // A season opens with its first score, and closes exactly once after its end. Both are operations in a record, so that
 // all replicas agree on the moment.
 extension Shard {
-    var marksLateness: Bool { mayUseNewOperations && mayMarkLateness }
+    var usesCurrentLog: Bool { mayUseNewOperations && areNodesCurrent }
 
     /// Seals an open season.
     func close(_ slot: Leaderboard.SeasonSlot, of leaderboard: Leaderboard, into record: inout RecordBuilder) {
@@ -15,7 +15,7 @@ extension Shard {
         // Nobody is told of parts.
         if mayUseNewOperations, !leaderboard.isPart { operation.first = board.map(leaderboard.firstEntries) ?? [] }
         let isBackfill = leaderboard.isBackfill(slot)
-        operation.isBackfill = isBackfill && marksLateness && operation.first != nil
+        operation.isBackfill = isBackfill && usesCurrentLog && operation.first != nil
         begin(operation.tag, in: &record)
         operation.write(to: &record.writer)
         apply(operation)
@@ -110,7 +110,7 @@ extension Shard {
         if leaderboard.isDraft, closesAt != .never { closesAt = closesAt.advanced(by: Self.draftGrace) }
         let operation = OpenSeasonOperation(
             leaderboard: leaderboard.number, window: window.name, season: season.id, start: season.start,
-            end: season.end ?? .never, closesAt: closesAt, isBackfill: isFinal && marksLateness && !leaderboard.isPart)
+            end: season.end ?? .never, closesAt: closesAt, isBackfill: isFinal && usesCurrentLog && !leaderboard.isPart)
         begin(operation.tag, in: &record)
         operation.write(to: &record.writer)
         apply(operation)

@@ -99,9 +99,9 @@ extension Shard {
                 return outcome
             }
         }
-        if marksLateness { operation.lateSeasons = bytes[submission.lateSeasons] }
+        if usesCurrentLog { operation.lateSeasons = bytes[submission.lateSeasons] }
         let mayBeLate = (offlineSecondsMax != nil && operation.at < now) || !operation.lateSeasons.isEmpty
-        guard mayBeLate, marksLateness, !leaderboard.isPlainSet else {
+        guard mayBeLate, usesCurrentLog, !leaderboard.isPlainSet else {
             return try submit(&operation, to: leaderboard, known: known, passage, into: &record)
         }
         let late: [UInt8]

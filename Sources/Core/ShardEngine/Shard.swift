@@ -51,8 +51,8 @@ package final class Shard {
     /// Whether records may contain operations that version 1 doesn't support. False while nodes with that version
     /// follow the shard. Set by the owner of the shard.
     package var mayUseNewOperations = true
-    /// Whether all nodes read log revision 1: operations 35 to 38 and its notes. Set by the owner of the shard.
-    package var mayMarkLateness = true
+    /// Whether all nodes read operations from 35 on, and their notes. Set by the owner of the shard.
+    package var areNodesCurrent = true
     /// True during a read for a player, who can't look up other hidden members by name.
     var isReadByPlayer = false
     /// Number of leaderboards that are only on disk.

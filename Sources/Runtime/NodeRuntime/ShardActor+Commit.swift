@@ -77,7 +77,7 @@ extension ShardActor {
     /// Makes a record of the operations that all nodes which may follow the shard can read.
     func makeRecord() -> RecordBuilder {
         shard.mayUseNewOperations = environment.ownership?.forms.mayBeNew ?? true
-        shard.mayMarkLateness = environment.ownership?.forms.mayMarkLateness ?? true
+        shard.areNodesCurrent = environment.ownership?.forms.areNodesCurrent ?? true
         return shard.makeRecord(at: environment.clock.now())
     }
 

@@ -94,7 +94,7 @@ struct ContestTests {
             columns: Self.definition.columns, windows: [window], dimensions: ["clan"])
         definition.contest.groups = [GroupRule(dimension: "clan")]
         let harness = Examples.harness(definition)
-        harness.shard.mayMarkLateness = areNodesNew
+        harness.shard.areNodesCurrent = areNodesNew
         try harness.enter("ann", 1, attributes: [("clan", "owls")])
         harness.now = harness.now.advanced(by: .seconds(86400))
         try harness.enter("ann", 1, attributes: [("clan", "bees")])
@@ -131,7 +131,7 @@ struct ContestTests {
     @Test("Added leagues get numbers, up to a limit, once all nodes understand them", arguments: [false, true])
     func addedLeagues(areNodesNew: Bool) throws {
         let harness = Examples.harness(Self.definition)
-        harness.shard.mayMarkLateness = areNodesNew
+        harness.shard.areNodesCurrent = areNodesNew
         try harness.enter("ann", 1)
         let refused = (UInt32(1)...400).first { version in
             var definition = Self.definition
@@ -162,7 +162,7 @@ struct ContestTests {
             return LeaderboardDefinition(columns: Self.definition.columns, windows: [window])
         }
         let harness = Examples.harness(event(hours: 1))
-        harness.shard.mayMarkLateness = areNodesNew
+        harness.shard.areNodesCurrent = areNodesNew
         try harness.enter("ann", 1)
         let result = harness.command { shard, record throws(Refusal) in
             if hasDraft { _ = try shard.makeDraft(of: Self.key, event(hours: 1), into: &record) }

@@ -15,7 +15,7 @@ struct LatenessTests {
     @Test("They are marked only when all nodes can read that, and both forms replay", arguments: [false, true])
     func forms(areNodesNew: Bool) throws {
         let harness = ShardHarness(at: Timestamp(rfc3339: "2026-11-02T12:00:00Z")!)
-        harness.shard.mayMarkLateness = areNodesNew
+        harness.shard.areNodesCurrent = areNodesNew
         let column = Column(name: "points", type: .integer, order: .descending, operator: .best)
         let window = WindowDefinition(name: "weekly", schedule: .every(.weekly))
         _ = harness.create(

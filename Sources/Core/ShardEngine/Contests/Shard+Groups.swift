@@ -63,7 +63,7 @@ extension Shard {
     ///
     /// Older logs have no marks, and so replay as they ran. For the same reason, a draft copies those of its leaderboard.
     func lockGroupsAtEnd(in leaderboard: Leaderboard, into record: inout RecordBuilder) {
-        guard marksLateness, !leaderboard.form.definition.contest.groups.isEmpty else { return }
+        guard usesCurrentLog, !leaderboard.form.definition.contest.groups.isEmpty else { return }
         let original = leaderboard.isDraft ? numbers[leaderboard.key.drafted].flatMap { leaderboards[$0] } : nil
         // All seasons of a draft are open, and each was the last when it opened.
         for slot in leaderboard.seasons.suffix(leaderboard.isDraft ? 1 : leaderboard.seasons.count) where !slot.isClosed

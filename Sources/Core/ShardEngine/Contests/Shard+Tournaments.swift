@@ -75,7 +75,7 @@ extension Shard {
         note(Note.seat(of: user), seating.seat, in: leaderboard, &record)
         guard seating.isNew else { return }
         var field = round.field
-        if round.rules.capacity != nil, mayMarkLateness, let banned = leaderboard.account?.banned,
+        if round.rules.capacity != nil, areNodesCurrent, let banned = leaderboard.account?.banned,
             user.withUnsafeBytes({ banned.contains($0) })
         {
             note(Note.uncountedSeat(of: user), seating.seat, in: leaderboard, &record)

@@ -10,15 +10,17 @@ final class RecordForms: Sendable {
     private static let leastRelease = (major: 0, minor: 2)
 
     private let areNew = Atomic<Bool>(false)
-    private let markLateness = Atomic<Bool>(false)
+    private let areCurrent = Atomic<Bool>(false)
 
     var mayBeNew: Bool { areNew.load(ordering: .relaxed) }
 
-    /// Operations 35 to 38.
-    var mayMarkLateness: Bool { markLateness.load(ordering: .relaxed) }
+    /// Whether every node reads the current `LogRevision`.
+    var areNodesCurrent: Bool { areCurrent.load(ordering: .relaxed) }
 
     func update(_ members: [ClusterMember]) {
-        markLateness.store(members.allSatisfy { !$0.isPresent || LogRevision.of($0.version) >= 1 }, ordering: .relaxed)
+        areCurrent.store(
+            members.allSatisfy { !$0.isPresent || LogRevision.of($0.version) >= LogRevision.current },
+            ordering: .relaxed)
         areNew.store(members.allSatisfy { !$0.isPresent || Self.reads($0.version) }, ordering: .relaxed)
     }
 

@@ -38,9 +38,12 @@ package struct Column: Hashable, Sendable {
     /// The range of values that a submission may have.
     package var minimum: Value?
     package var maximum: Value?
+    /// Digits after the point to which a decimal column rounds its values. Nil for floating point.
+    package var decimals: Int?
 
     package init(
-        name: String, type: ValueType, order: Order, operator: Operator, minimum: Value? = nil, maximum: Value? = nil
+        name: String, type: ValueType, order: Order, operator: Operator, minimum: Value? = nil, maximum: Value? = nil,
+        decimals: Int? = nil
     ) {
         self.name = name
         self.type = type
@@ -48,7 +51,10 @@ package struct Column: Hashable, Sendable {
         self.operator = `operator`
         self.minimum = minimum
         self.maximum = maximum
+        self.decimals = decimals
     }
+
+    package static let decimalsMax = 9
 
     /// A value of one column.
     package enum Value: Hashable, Sendable {
@@ -109,6 +115,14 @@ extension Column {
     }
 
     package func isBetter(_ bits: UInt64, than other: UInt64) -> Bool { key(ofBits: bits) < key(ofBits: other) }
+
+    /// Whether a value is at least as good as a minimum score, which may date from a column of another type.
+    package func value(_ value: Value, reaches minimum: Value?) -> Bool {
+        guard let minimum else { return true }
+        let (low, high) = order == .descending ? (minimum, value) : (value, minimum)
+        if case (.integer(let low), .integer(let high)) = (low, high) { return low <= high }
+        return low.double <= high.double
+    }
 }
 
 extension Double {

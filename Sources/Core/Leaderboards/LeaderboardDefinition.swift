@@ -126,6 +126,12 @@ extension LeaderboardDefinition {
             if let maximum = column.maximum, column.bits(of: maximum) == nil {
                 problem("columns[\(index)].max", "type", "The bound doesn't match the column's type.")
             }
+            if let decimals = column.decimals, !(0...Column.decimalsMax).contains(decimals) {
+                problem("columns[\(index)].decimals", "range", "The number must be from 0 to \(Column.decimalsMax).")
+            }
+            if column.decimals != nil, column.type != .decimal {
+                problem("columns[\(index)].decimals", "type", "Only a column of type decimal has decimals.")
+            }
             if column.boundsAreEmpty {
                 problem("columns[\(index)].min", "range", "The minimum is greater than the maximum.")
             }
@@ -152,6 +158,17 @@ extension LeaderboardDefinition {
             }
         }
         return problems + expiry.problems() + contest.problems(in: self)
+    }
+
+    /// The first field in use that nodes with an older log revision can't read.
+    package var fieldNeedingCurrentLog: String? {
+        if let index = columns.firstIndex(where: { $0.decimals != nil }) { return "columns[\(index)].decimals" }
+        if let index = contest.rewards.firstIndex(where: { $0.minimumScore != nil }) {
+            return "rewards[\(index)].min_score"
+        }
+        if contest.tournament?.leagues?.minimumScore != nil { return "tournament.leagues.min_score" }
+        if contest.tournament?.closesAfterDuration == true { return "tournament.close_after_duration" }
+        return contest.claimHold == nil ? nil : "hold_claims"
     }
 
     func isName(_ name: String) -> Bool {

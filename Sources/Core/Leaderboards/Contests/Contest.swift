@@ -5,6 +5,8 @@ package struct Contest: Hashable, Sendable {
     /// A player gets the first one that they qualify for.
     package var rewards: [Reward] = []
     package var groups: [GroupRule] = []
+    /// Nil if rewards can be claimed as soon as a season closes.
+    package var claimHold: ClaimHold?
 
     package init() {}
 
@@ -20,6 +22,14 @@ package struct Contest: Hashable, Sendable {
         check.expectDifferent(groups.map(\.dimension), at: "groups")
         return check.problems
     }
+}
+
+/// What claims wait for after a season closes. Raw values are stored, so never reuse one.
+package enum ClaimHold: UInt8, Sendable, CaseIterable {
+    /// A decision on each open review of the season.
+    case reviews = 1
+    /// A moderator's confirmation of the result.
+    case confirmation = 2
 }
 
 /// Which builds of a game may send scores.

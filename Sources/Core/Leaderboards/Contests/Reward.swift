@@ -7,6 +7,8 @@ package struct Reward: Hashable, Sendable {
     package var millionths: Int?
     /// Nil for any.
     package var league: String?
+    /// The worst value of the first column that gets it.
+    package var minimumScore: Column.Value?
     /// A JSON object for the game.
     package var prize: [UInt8]?
 
@@ -30,6 +32,7 @@ package struct Reward: Hashable, Sendable {
         check.expectName(name, at: "\(field).name")
         check.expectWindow(window, at: "\(field).window")
         check.expect(rank, at: "\(field).rank")
+        check.expectScore(minimumScore, at: "\(field).min_score")
         if (rank == nil) == (millionths == nil) { check.fail(field, "missing_field", "Give either rank or percent.") }
         if let millionths, !(1...1_000_000).contains(millionths) {
             check.fail("\(field).percent", "range", "The share must be from 0.0001 to 100 percent.")

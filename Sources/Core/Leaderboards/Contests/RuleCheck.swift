@@ -12,6 +12,11 @@ struct RuleCheck {
         fail(field, "range", "The number must be from \(range.lowerBound) to \(range.upperBound).")
     }
 
+    mutating func expectScore(_ value: Column.Value?, at field: String) {
+        guard let value, let column = definition.columns.first, column.bits(of: value) == nil else { return }
+        fail(field, "type", "The score doesn't match the type of the first column.")
+    }
+
     mutating func expectName(_ name: String, at field: String) {
         if !definition.isName(name) {
             fail(field, "name", "A name must have 1 to 64 of the characters A-Z a-z 0-9 _ -.")

@@ -8,6 +8,8 @@ package struct Tournament: Hashable, Sendable {
     /// For how long after a season's start players can join, and play.
     package var joinSeconds: Int?
     package var durationSeconds: Int?
+    /// Whether a season closes when its duration is over, instead of at the end of its window.
+    package var closesAfterDuration = false
     /// For how long a player can play after joining.
     package var playSeconds: Int?
     /// Players in a season.
@@ -51,6 +53,9 @@ package struct Tournament: Hashable, Sendable {
         for (name, limit) in Self.limits { check.expect(self[keyPath: limit], at: "tournament.\(name)") }
         check.expectDimension(match, at: "tournament.match")
         leagues?.check(&check)
+        if closesAfterDuration, durationSeconds == nil {
+            check.fail("tournament.duration_seconds", "missing_field", "close_after_duration needs a duration.")
+        }
         if cohortSize == nil, match != nil || leagues != nil {
             check.fail("tournament.cohort_size", "missing_field", "Matching and leagues need cohorts.")
         }
@@ -69,6 +74,8 @@ package struct Leagues: Hashable, Sendable {
     package var demoted = 0
     /// A player drops one league each time they miss this many seasons in a row.
     package var idleSeasons: Int?
+    /// The worst value of the first column with which a player is promoted.
+    package var minimumScore: Column.Value?
 
     package init(names: [String]) { self.names = names }
 
@@ -93,6 +100,7 @@ package struct Leagues: Hashable, Sendable {
         check.expect(promoted, in: 0...1_000_000, at: "tournament.leagues.promote")
         check.expect(demoted, in: 0...1_000_000, at: "tournament.leagues.demote")
         check.expect(idleSeasons, in: 1...30, at: "tournament.leagues.idle_seasons")
+        check.expectScore(minimumScore, at: "tournament.leagues.min_score")
     }
 }
 

@@ -1,11 +1,18 @@
 package import Leaderboards
 
 // A contest and its rules, in definitions: the properties in the order below, as `ByteWriter+Values.swift` writes them.
+// Later options extend a flag, so rules without them keep their bytes and older versions reject rules with them:
+//
+//   contest     flag of the tournament, plus twice the claim hold
+//   tournament  flag for joining, plus 2 if it closes after its duration
+//   reward      flag of the league, plus 2 if a minimum score follows the prize
+//   leagues     have no flag: with a minimum score, they begin with an empty list of names and that score
 
 extension Contest: ByteCoded {
     package func write(to writer: inout ByteWriter) {
         builds.write(to: &writer)
-        writer.writeOptional(value: tournament)
+        writer.write(flag: tournament != nil, option: claimHold?.rawValue ?? 0)
+        tournament?.write(to: &writer)
         rewards.write(to: &writer)
         groups.write(to: &writer)
     }
@@ -13,7 +20,9 @@ extension Contest: ByteCoded {
     package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         self.init()
         builds = try reader.readValue()
-        tournament = try reader.readOptionalValue()
+        let (hasTournament, hold) = try reader.readFlag(optionMax: UInt8(ClaimHold.allCases.count))
+        claimHold = ClaimHold(rawValue: hold)
+        if hasTournament { tournament = try Tournament(from: &reader) }
         rewards = try reader.readValue()
         groups = try reader.readValue()
     }
@@ -35,7 +44,7 @@ extension BuildRule: ByteCoded {
 extension Tournament: ByteCoded {
     package func write(to writer: inout ByteWriter) {
         writer.writeRun(window)
-        writer.write(flag: needsJoining)
+        writer.write(flag: needsJoining, option: closesAfterDuration ? 1 : 0)
         writer.writeOptional(count: joinSeconds)
         writer.writeOptional(count: durationSeconds)
         writer.writeOptional(count: playSeconds)
@@ -48,7 +57,8 @@ extension Tournament: ByteCoded {
 
     package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         self.init(window: try reader.readString())
-        needsJoining = try reader.readFlag()
+        let (flag, option) = try reader.readFlag(optionMax: 1)
+        (needsJoining, closesAfterDuration) = (flag, option == 1)
         joinSeconds = try reader.readOptionalCount()
         durationSeconds = try reader.readOptionalCount()
         playSeconds = try reader.readOptionalCount()
@@ -62,6 +72,10 @@ extension Tournament: ByteCoded {
 
 extension Leagues: ByteCoded {
     package func write(to writer: inout ByteWriter) {
+        if let minimumScore {
+            writer.writeRuns([])
+            writer.write(minimum: minimumScore)
+        }
         writer.writeRuns(names)
         writer.writeCount(promoted)
         writer.writeCount(demoted)
@@ -70,6 +84,10 @@ extension Leagues: ByteCoded {
 
     package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         self.init(names: try reader.readStrings())
+        if names.isEmpty {
+            minimumScore = try reader.readMinimum()
+            names = try reader.readStrings()
+        }
         promoted = try reader.readCount()
         demoted = try reader.readCount()
         idleSeasons = try reader.readOptionalCount()
@@ -82,16 +100,20 @@ extension Reward: ByteCoded {
         writer.writeRun(window)
         writer.writeOptional(count: rank)
         writer.writeOptional(count: millionths)
-        writer.writeOptional(league)
+        writer.write(flag: league != nil, option: minimumScore == nil ? 0 : 1)
+        if let league { writer.writeRun(league) }
         writer.writeOptional(prize)
+        if let minimumScore { writer.write(minimum: minimumScore) }
     }
 
     package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         self.init(name: try reader.readString(), window: try reader.readString())
         rank = try reader.readOptionalCount()
         millionths = try reader.readOptionalCount()
-        league = try reader.readOptionalString()
+        let (hasLeague, option) = try reader.readFlag(optionMax: 1)
+        if hasLeague { league = try reader.readString() }
         prize = try reader.readOptionalArray()
+        if option == 1 { minimumScore = try reader.readMinimum() }
     }
 }
 
@@ -108,5 +130,26 @@ extension GroupRule: ByteCoded {
         isAverage = try reader.readFlag()
         top = try reader.readOptionalCount()
         switchesNextSeason = try reader.readFlag()
+    }
+}
+
+extension ByteWriter {
+    fileprivate mutating func write(flag: Bool, option: UInt8) { write(option << 1 | UInt8(flag ? 1 : 0)) }
+
+    /// As a score of one column.
+    fileprivate mutating func write(minimum: Column.Value) { Score([minimum]).write(to: &self) }
+}
+
+extension ByteReader {
+    fileprivate mutating func readFlag(optionMax: UInt8) throws(Problem) -> (flag: Bool, option: UInt8) {
+        let byte: UInt8 = try read()
+        guard byte >> 1 <= optionMax else { throw .invalid("flag") }
+        return (byte & 1 == 1, byte >> 1)
+    }
+
+    fileprivate mutating func readMinimum() throws(Problem) -> Column.Value {
+        let score = try Score(from: &self)
+        guard score.count == 1, score.value(0).double.isFinite else { throw .invalid("minimum score") }
+        return score.value(0)
     }
 }

@@ -5,7 +5,7 @@ import Leaderboards
 //   u8      layout version (1, or 2 or 3 if the last parts are needed)
 //   varint  definition version
 //   u8      tie rule
-//   u8      columns, then for each: run name, u8 type, u8 order, u8 operator,
+//   u8      columns, then for each: run name, u8 type (or 128 plus its fixed decimals), u8 order, u8 operator,
 //           u8 bounds (1 minimum, 2 maximum), then 8 bytes for each bound, in the column's type
 //   u8      windows, then for each: run name, run time zone, i64 grace in milliseconds, u8 schedule:
 //             1 every: u8 period (0 day, 1 week, 2 month, 3 year), varint count, u8 anchor?, [i64 day number],
@@ -91,9 +91,11 @@ extension Expiry {
 }
 
 extension Column {
+    private static let decimalsMark: UInt8 = 128
+
     fileprivate func write(to writer: inout ByteWriter) {
         writer.writeRun(name)
-        writer.write(type.rawValue)
+        writer.write(decimals.map { Self.decimalsMark | UInt8(clamping: $0) } ?? type.rawValue)
         writer.write(order.rawValue)
         writer.write(`operator`.rawValue)
         writer.write(UInt8((minimum == nil ? 0 : 1) | (maximum == nil ? 0 : 2)))
@@ -104,10 +106,13 @@ extension Column {
 
     fileprivate init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         let name = try reader.readString()
-        guard let type = ValueType(rawValue: try reader.read()), let order = Order(rawValue: try reader.read()),
+        let tag: UInt8 = try reader.read()
+        let decimals = tag < Self.decimalsMark ? nil : Int(tag - Self.decimalsMark)
+        guard decimals ?? 0 <= Self.decimalsMax, let type = decimals == nil ? ValueType(rawValue: tag) : .decimal,
+            let order = Order(rawValue: try reader.read()),
             let `operator` = Operator(rawValue: try reader.read())
         else { throw .invalid("column") }
-        self.init(name: name, type: type, order: order, operator: `operator`)
+        self.init(name: name, type: type, order: order, operator: `operator`, decimals: decimals)
         let bounds: UInt8 = try reader.read()
         if bounds & 1 != 0 { minimum = value(ofBits: try reader.read()) }
         if bounds & 2 != 0 { maximum = value(ofBits: try reader.read()) }

@@ -5,8 +5,8 @@ import ShardModel
 extension Shard {
     /// Applies the payload of a data record, and compares every outcome with the recorded one.
     ///
-    /// `load` loads a leaderboard from disk. `list` only lists its pieces, for one that is to be deleted. If either
-    /// throws, the shard is in an undefined state and must be dropped.
+    /// `load` loads a leaderboard from disk. `list` only lists its pieces, for one that is to be deleted. `read`
+    /// reads a sealed season. If one throws, the shard is in an undefined state and must be dropped.
     package func apply(
         payload: UnsafeRawBufferPointer,
         loading load: (StoredLeaderboard) throws(LoadError) -> LoadedLeaderboard = { stored throws(LoadError) in
@@ -14,7 +14,8 @@ extension Shard {
         },
         listing list: (StoredLeaderboard) throws(LoadError) -> StoredPieces = { stored throws(LoadError) in
             throw .missing(StoredPiece(kind: .leaderboardManifest, serial: stored.manifest))
-        }
+        },
+        reading read: (SealedSeason) throws(LoadError) -> Void = { _ throws(LoadError) in }
     ) throws(ReplayError) {
         var reader = ByteReader(payload)
         do {
@@ -28,7 +29,7 @@ extension Shard {
             while !reader.isAtEnd {
                 let tag: UInt8 = try reader.read()
                 guard let tag = OperationTag(rawValue: tag) else { throw ReplayError.unknownOperation(tag) }
-                try apply(tag, from: &reader, load, list)
+                try apply(tag, from: &reader, load, list, read)
             }
         } catch let error as ReplayError {
             throw error
@@ -40,9 +41,12 @@ extension Shard {
     }
 
     private typealias Load = (StoredLeaderboard) throws(LoadError) -> LoadedLeaderboard
+    private typealias Read = (SealedSeason) throws(LoadError) -> Void
     private typealias List = (StoredLeaderboard) throws(LoadError) -> StoredPieces
 
-    private func apply(_ tag: OperationTag, from reader: inout ByteReader, _ load: Load, _ list: List) throws {
+    private func apply(_ tag: OperationTag, from reader: inout ByteReader, _ load: Load, _ list: List, _ read: Read)
+        throws
+    {
         switch tag {
         case .define:
             let operation = try DefineOperation(from: &reader)
@@ -131,6 +135,10 @@ extension Shard {
             try require(operation.leaderboard, load)
             guard apply(operation) else { throw ReplayError.outOfOrder("renaming of set \(operation.leaderboard)") }
         case .derive: try replay(try DeriveOperation(from: &reader), load)
+        case .rewrite:
+            let operation = try RewriteOperation(from: &reader)
+            try require(operation.leaderboard, load)
+            try replay(operation, reading: read)
         case .trim:
             let operation = try TrimOperation(from: &reader)
             try require(operation.leaderboard, load)

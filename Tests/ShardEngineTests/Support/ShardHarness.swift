@@ -91,7 +91,8 @@ final class ShardHarness {
                 if let loader = store?.loader {
                     try shard.apply(
                         payload: bytes, loading: { stored throws(LoadError) in try loader.load(stored) },
-                        listing: { stored throws(LoadError) in try loader.pieces(of: stored) })
+                        listing: { stored throws(LoadError) in try loader.pieces(of: stored) },
+                        reading: { season throws(LoadError) in try loader.read(season) })
                 } else {
                     try shard.apply(payload: bytes)
                 }

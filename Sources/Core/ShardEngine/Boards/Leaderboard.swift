@@ -144,6 +144,8 @@ final class Leaderboard {
         var chunks: [UInt64]?
         /// The contents of the chunks, if members were removed between sealing and storing.
         var stored: BoardSum?
+        /// The sealed board has changed since the last checkpoint began.
+        var isRewritten = false
 
         /// The contents when the season was sealed.
         var closing: BoardSum { BoardSum(entryCount: entryCount, content: content) }

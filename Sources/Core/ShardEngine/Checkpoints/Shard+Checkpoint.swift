@@ -207,6 +207,7 @@ extension Leaderboard {
         members.snapshot!.notes = members.notes.takeChanged(since: stored?.entryChunks ?? [], nextSerial: &nextSerial)
         (manifest.noteChunks, manifest.noteContent) = (members.notes.serials, members.notes.content)
         manifest.hiddenEntryCount = allTime.count - allTime.visibleCount
+        for index in seasonSlots.indices { seasonSlots[index].isRewritten = false }
         isClean = true
         return ShardSnapshot.Part(
             leaderboard: self, manifest: manifest,
@@ -235,10 +236,11 @@ extension Leaderboard {
         }
     }
 
-    /// Sealed seasons on disk won't be stored again.
+    /// Sealed seasons on disk won't be stored again, unless an entry is rewritten.
     func noteStored(_ sealedSeasons: [LeaderboardManifest.StoredSeason]) {
         for season in sealedSeasons {
-            guard let index = index(ofSeason: season.season.id, window: season.window) else { continue }
+            guard let index = index(ofSeason: season.season.id, window: season.window), !seasons[index].isRewritten
+            else { continue }
             setChunks(
                 season.board.chunks, holding: season.closing == nil ? nil : season.board.sum, at: index)
         }

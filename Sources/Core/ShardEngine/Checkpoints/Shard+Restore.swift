@@ -80,7 +80,9 @@ extension Shard {
     package func install(_ season: SealedSeason) {
         guard case .resident(let leaderboard)? = leaderboards[season.leaderboard.number],
             leaderboard === season.leaderboard,
-            let index = leaderboard.index(ofSeason: season.slot.season.id, window: season.slot.window)
+            let index = leaderboard.index(ofSeason: season.slot.season.id, window: season.slot.window),
+            // It may have been rewritten in the meantime.
+            leaderboard.seasons[index].chunks == season.slot.chunks
         else { return }
         leaderboard.setSealedBoard(season.restoration.board, at: index)
         leaderboard.enlist()

@@ -159,6 +159,7 @@ package struct EventDecoder: Sendable {
         case .changeValue: _ = try ValueOperation(from: &reader)
         case .rename: boards.learn(try RenameOperation(from: &reader).newNumber, nil)
         case .derive: _ = try DeriveOperation(from: &reader)
+        case .rewrite: _ = try RewriteOperation(from: &reader)
         case .trim: _ = try TrimOperation(from: &reader)
         case .note: _ = try NoteOperation(from: &reader)
         case .setDeadline: _ = try DeadlineOperation(from: &reader)

@@ -43,6 +43,7 @@ enum OperationTag: UInt8 {
     case openBackfill = 36
     case sealBackfill = 37
     case reschedule = 38
+    case rewrite = 52
 }
 
 /// The start of a data record's payload.

@@ -111,6 +111,8 @@ extension ShardRecovery {
                     return try loader.load(stored)
                 } listing: { stored throws(LoadError) in
                     try loader.pieces(of: stored)
+                } reading: { season throws(LoadError) in
+                    try loader.read(season)
                 }
                 return nil
             } catch {

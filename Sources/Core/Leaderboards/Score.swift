@@ -60,7 +60,7 @@ package enum ScoreError: Error, Hashable, Sendable {
     case columnCount(expected: Int)
     /// The value doesn't match the column's type: a fraction in an integer column, NaN, or an infinity.
     case type(column: Int)
-    /// The value is outside the column's bounds.
+    /// The value is outside the column's bounds, or too large for its fixed decimals.
     case bounds(column: Int)
     /// The sum is outside the range of the column's type.
     case overflow(column: Int)
@@ -115,6 +115,12 @@ extension LeaderboardDefinition {
             if overflow { throw .overflow(column: index) }
             return UInt64(bitPattern: sum)
         case .decimal:
+            if let fixed = columns[index].fixedPoint {
+                guard let sum = fixed.sum(Double(bitPattern: left), Double(bitPattern: right)) else {
+                    throw .overflow(column: index)
+                }
+                return sum.bitPattern
+            }
             // Old + new, in this order: the same result as a client gets that adds up its own scores.
             let sum = Double(bitPattern: right) + Double(bitPattern: left)
             if !sum.isFinite { throw .overflow(column: index) }
@@ -136,7 +142,11 @@ extension LeaderboardDefinition {
 
     package func bits(of value: Column.Value, in column: Column, _ index: Int) throws(ScoreError) -> UInt64 {
         if column.operator == .count { return one(column) }
-        guard let bits = column.bits(of: value) ?? bits(ofInfinity: value) else { throw .type(column: index) }
+        guard var bits = column.bits(of: value) ?? bits(ofInfinity: value) else { throw .type(column: index) }
+        if let fixed = column.fixedPoint {
+            guard let rounded = fixed.rounded(Double(bitPattern: bits)) else { throw .bounds(column: index) }
+            bits = rounded.bitPattern
+        }
         if let minimum = column.minimum.flatMap(column.bits(of:)),
             column.magnitude(ofBits: bits) < column.magnitude(ofBits: minimum)
         {

@@ -50,6 +50,7 @@ extension Shard {
         try checkReturning(definition, leaderboard)
         try checkUpgrade(definition)
         try keepLadder(of: leaderboard, before: definition, into: &record)
+        keepGroupRules(of: leaderboard, before: definition, into: &record)
         var definition = definition
         definition.version = current.version + 1
         definition.clockOffsetMilliseconds = current.clockOffsetMilliseconds
@@ -157,12 +158,15 @@ extension Shard {
     }
 
     /// Older nodes would take such a definition for damage.
-    private func checkUpgrade(_ definition: LeaderboardDefinition) throws(Refusal) {
-        if mayUseNewOperations { return }
+    func checkUpgrade(_ definition: LeaderboardDefinition) throws(Refusal) {
         func refusal(_ field: String, _ what: String) -> Refusal {
             let message = "\(what) after all nodes have been upgraded."
             return .invalidDefinition([DefinitionProblem(field: field, code: "upgrade", message: message)])
         }
+        if !usesCurrentLog, let field = definition.fieldNeedingCurrentLog {
+            throw refusal(field, "The option \(field) is available")
+        }
+        if mayUseNewOperations { return }
         if !definition.contest.isEmpty { throw refusal("", "Tournaments, rewards, groups and builds are available") }
         if !definition.expiry.isEmpty { throw refusal("expire", "Entries and seasons can expire") }
         guard definition.windows.allSatisfy({ $0.snapshotsKept == nil }) else {
@@ -186,7 +190,9 @@ extension Shard {
         _ current: LeaderboardDefinition, _ new: LeaderboardDefinition, except moved: [MovedEvent] = []
     ) throws(Refusal) {
         func shape(_ column: Column) -> Column {
-            Column(name: column.name, type: column.type, order: column.order, operator: column.operator)
+            Column(
+                name: column.name, type: column.type, order: column.order, operator: column.operator,
+                decimals: column.decimals)
         }
         if current.columns.map(shape) != new.columns.map(shape) { throw .immutable(field: "columns") }
         if current.cohortWindow != new.cohortWindow { throw .immutable(field: "tournament.cohort_size") }

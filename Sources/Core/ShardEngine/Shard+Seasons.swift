@@ -20,6 +20,7 @@ extension Shard {
         operation.write(to: &record.writer)
         apply(operation)
         if !isBackfill { fixRewards(of: slot, in: leaderboard, into: &record) }
+        fixGroupRules(of: slot, in: leaderboard, into: &record)
         dropSeasons(of: slot.window, leaderboard, into: &record)
     }
 

@@ -175,6 +175,7 @@ extension Shard {
         if !leaderboard.form.definition.windows.isEmpty, leaderboard.openSeasons(at: operation.at) == nil {
             try openSeasons(for: operation, leaderboard, into: &record)
         }
+        if !operation.attributes.isEmpty { try changeGroups(before: operation, in: leaderboard, into: &record) }
         let outcome = try enter(operation, into: leaderboard, known: known, &record)
         if hasParts { try submitToParts(operation, of: leaderboard, into: &record) }
         if leaderboard.tail != nil { leaderboard.tail!.append(operation, outcome) }

@@ -39,6 +39,13 @@ extension Leaderboard {
         _ = try seasonPlans(operation, for: member)
     }
 
+    /// Whether `apply` would change an entry.
+    func accepts(_ operation: SubmissionOperation, of member: UInt32) throws(ScoreError) -> Bool {
+        let plan = try plan(operation, for: member, in: allTime)
+        let seasons = try seasonPlans(operation, for: member)
+        return plan.change.isAccepted || seasons.contains { $0.isAccepted }
+    }
+
     /// The effect of a submission on one board.
     private struct Plan {
         let old: Score?

@@ -7,7 +7,9 @@ import RankTrees
 /// that have changed.
 /// Invariant: a group that isn't in `changed` is in `order` with its score, if it has a visible member.
 final class GroupRanking {
-    let rule: GroupRule
+    let scoring: GroupScoring
+    /// If set, sums are in its units.
+    private let fixed: FixedPoint?
     private let ofMembers: Column
     /// Type and order of the groups' scores.
     let column: Column
@@ -18,15 +20,19 @@ final class GroupRanking {
     private var sums: [UInt32: ExactSum] = [:]
     private var changed: Set<UInt32>
 
-    init(_ rule: GroupRule, of ranking: Ranking, _ rules: BoardRules) {
-        self.rule = rule
+    init(_ scoring: GroupScoring, of ranking: Ranking, _ rules: BoardRules) {
+        self.scoring = scoring
+        fixed = scoring.decimals.map { FixedPoint(decimals: $0) }
         ofMembers = rules.first
         column = Column(
-            name: "score", type: rule.isAverage ? .decimal : rules.first.type, order: rules.first.order, operator: .sum)
+            name: "score", type: scoring.rule.isAverage ? .decimal : rules.first.type, order: rules.first.order,
+            operator: .sum)
         order = RankForest(limits: rules.limits)
         changed = Set((0..<UInt32(ranking.forest.treeCount)).filter { ranking.count(in: $0) > 0 })
         if rule.top == nil { for group in changed { sums[group] = sum(of: group, in: ranking) } }
     }
+
+    private var rule: GroupRule { scoring.rule }
 
     var memoryBytes: Int { order.memoryBytes + sums.capacity * 80 + changed.capacity * 4 }
 
@@ -44,9 +50,10 @@ final class GroupRanking {
             _ = order.remove(group)
             let count = countedCount(of: group, in: ranking)
             let score = (sums[group] ?? sum(of: group, in: ranking)).value(
-                as: column.type, dividedBy: rule.isAverage ? max(count, 1) : 1)
+                as: column.type, dividedBy: (rule.isAverage ? max(count, 1) : 1) * Int(fixed?.scale ?? 1))
             guard count > 0, let bits = column.bits(of: score) else { continue }
-            let missingCount = column.order == .ascending && !rule.isAverage ? (rule.top ?? count) - count : 0
+            let needsAll = scoring.ranksIncompleteLast && column.order == .ascending && !rule.isAverage
+            let missingCount = needsAll ? (rule.top ?? count) - count : 0
             order.insert(group, key: column.key(ofBits: bits), in: UInt32(missingCount)) {
                 name($0).lexicographicallyPrecedes(name(group))
             }
@@ -80,5 +87,8 @@ final class GroupRanking {
         return sum
     }
 
-    private func score(ofKey key: UInt64) -> Column.Value { ofMembers.value(ofBits: ofMembers.bits(ofKey: key)) }
+    private func score(ofKey key: UInt64) -> Column.Value {
+        let value = ofMembers.value(ofBits: ofMembers.bits(ofKey: key))
+        return fixed.map { .decimal($0.units(of: value.double)) } ?? value
+    }
 }

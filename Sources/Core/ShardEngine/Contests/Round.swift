@@ -124,7 +124,8 @@ struct Round {
         let ladder = leaderboard.formerLadder(ofSeasonAt: index) ?? present
         let result = leaderboard.result(of: user, in: board)
         let cohort = result?.cohort.flatMap { leaderboard[leaderboard.seasons[index].note.cohort(named: $0)] }
-        let total = max(cohort?.playerCount ?? 0, result?.total ?? 0)
+        let total = max(
+            cohort.map { leaderboard.playerCount(of: $0, in: leaderboard.seasons[index]) } ?? 0, result?.total ?? 0)
         let rung = ladder.leagues.league(after: ladder.rung(of: seat.league), ahead: result?.ahead, of: total)
         return ladder.number(of: rung)
     }

@@ -9,20 +9,19 @@ extension Shard {
     {
         let leaderboard = try resident(key, at: now)
         leaderboard.lastUse = max(now, time)
-        guard
-            let rule = leaderboard.definition.contest.groups.first(where: {
-                $0.dimension == selector.dimension ?? $0.dimension
-            })
-        else { throw .objection(.unknownGroup) }
+        let slot = try seasonSlot(selectedBy: selector, of: leaderboard, now: now)
+        guard let scoring = leaderboard.groupScoring(by: selector.dimension, in: slot) else {
+            throw .objection(.unknownGroup)
+        }
         var selector = selector
-        selector.dimension = rule.dimension
+        selector.dimension = scoring.rule.dimension
         let view = try view(of: leaderboard, selector, now: now)
         var page = GroupPage()
-        (page.dimension, page.season) = (rule.dimension, view.season?.id)
+        (page.dimension, page.season) = (scoring.rule.dimension, view.season?.id)
         if selector.value != nil, view.total == 0 { throw .objection(.unknownGroup) }
         guard let board = view.board, let dimension = view.dimension else { return page }
 
-        let groups = board.groups(by: rule, dimension: dimension)
+        let groups = board.groups(by: scoring, dimension: dimension)
         page.total = groups.order.totalCount
         var numbers = [view.tree]
         if selector.value == nil {
@@ -32,6 +31,17 @@ extension Shard {
         }
         page.groups = numbers.compactMap { board.row(of: $0, in: groups, dimension: dimension) }
         return page
+    }
+
+    private func seasonSlot(selectedBy selector: BoardSelector, of leaderboard: Leaderboard, now: Timestamp)
+        throws(Refusal) -> Leaderboard.SeasonSlot?
+    {
+        var whole = selector
+        (whole.dimension, whole.value) = (nil, nil)
+        guard let window = selector.window, let season = try view(of: leaderboard, whole, now: now).season else {
+            return nil
+        }
+        return leaderboard.index(ofSeason: season.id, window: window).map { leaderboard.seasons[$0] }
     }
 
     /// Changes a user's value of a dimension without a score. They needn't have an entry yet.
@@ -57,6 +67,30 @@ extension Shard {
                 leaderboard: leaderboard.number, user: membership.user, dimension: dimension, group: membership.group,
                 at: membership.at ?? leaderboard.time(at: record.time)),
             into: &record)
+    }
+
+    /// Keeps a backdated score from taking an entry of an ended season to another group.
+    ///
+    /// The change is logged before the score as a change of membership at the present time. A replay of the history then
+    /// repeats it, although a draft doesn't know when a score arrived.
+    func changeGroups(
+        before operation: SubmissionOperation, in leaderboard: Leaderboard, into record: inout RecordBuilder
+    )
+        throws(Refusal)
+    {
+        guard !leaderboard.form.definition.contest.groups.isEmpty, usesCurrentLog, !leaderboard.isPart,
+            let member = leaderboard.members.table.find(operation.user)
+        else { return }
+        let changes = leaderboard.groupChanges(by: operation, of: member)
+        if changes.isEmpty { return }
+        let now = leaderboard.time(at: record.time)
+        let ends = leaderboard.seasons.lazy
+            .filter { !$0.isClosed && $0.board?.slot(of: member) != nil && !leaderboard.isBackfill($0) }
+            .compactMap(\.season.end)
+        guard let end = ends.filter({ $0 <= now }).max() else { return }
+        do { guard try leaderboard.accepts(operation, of: member) else { return } } catch { throw .score(error) }
+        lockGroupsAtEnd(in: leaderboard, into: &record)
+        if operation.at < end { for change in changes { try setGroup(change, leaderboard.key, into: &record) } }
     }
 
     /// Marks the seasons that are open beyond their end, so that later changes of membership leave them alone.
@@ -88,6 +122,18 @@ extension Leaderboard {
             && members.notes[slot.note.groupLock] != nil
     }
 
+    fileprivate func groupChanges(by operation: SubmissionOperation, of member: UInt32) -> [GroupMembership] {
+        var changes: [GroupMembership] = []
+        _ = forEachAttribute(in: operation.attributes) { name, value in
+            guard let rule = form.definition.contest.groups.first(where: { name.elementsEqual($0.dimension.utf8) }),
+                let index = form.definition.dimensions.firstIndex(of: rule.dimension),
+                !members.valueName(of: member, dimension: index).elementsEqual(value)
+            else { return }
+            changes.append(GroupMembership(user: Array(operation.user), dimension: rule.dimension, group: Array(value)))
+        }
+        return changes
+    }
+
     /// Empty for none.
     func value(of user: [UInt8], dimension: String) -> [UInt8] {
         guard let member = user.withUnsafeBytes({ members.table.find($0) }),
@@ -98,9 +144,10 @@ extension Leaderboard {
 }
 
 extension Board {
-    fileprivate func groups(by rule: GroupRule, dimension: Int) -> GroupRanking {
+    fileprivate func groups(by scoring: GroupScoring, dimension: Int) -> GroupRanking {
         let slice = slices[dimension]
-        let groups = slice.groups.flatMap { $0.rule == rule ? $0 : nil } ?? GroupRanking(rule, of: slice, rules)
+        let groups =
+            slice.groups.flatMap { $0.scoring == scoring ? $0 : nil } ?? GroupRanking(scoring, of: slice, rules)
         slice.groups = groups
         groups.settle(in: slice) { members.valueName($0, dimension: dimension) }
         return groups

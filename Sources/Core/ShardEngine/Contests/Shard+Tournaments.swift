@@ -83,6 +83,7 @@ extension Shard {
             field.playerCount += 1
         }
         if let (key, cohort) = seating.cohort {
+            beginCountingCohorts(in: round, into: &record)
             note(key, cohort, in: leaderboard, &record)
             note(round.note.cohort(named: Cohort.name(cohort.number)), cohort, in: leaderboard, &record)
             field.cohortCount = max(field.cohortCount, cohort.number)

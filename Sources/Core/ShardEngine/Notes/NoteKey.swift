@@ -31,6 +31,8 @@ enum Note {
 
     /// The leagues before their last change.
     static let ladder = NoteKey<Ladder>("l")
+    /// The rules for groups of the closed seasons that have none of their own.
+    static let earlyGroupScorings = NoteKey<[GroupScoring]>("W")
 }
 
 /// The keys of notes that go when their season does.
@@ -44,6 +46,11 @@ struct SeasonNote {
     func openCohort(league: Int, match: [UInt8]) -> NoteKey<Cohort> { NoteKey(in: prefix, "o", [UInt8(league)], match) }
     /// Any cohort. Before log revision 1, its count of players stayed at 1.
     func cohort(named name: [UInt8]) -> NoteKey<Cohort> { NoteKey(in: prefix, "k", name) }
+    var openCohorts: [UInt8] { NoteKey<Cohort>(in: prefix, "o").bytes }
+    /// The field before the first player joined under log revision 1 or later.
+    var uncountedField: NoteKey<Field> { NoteKey(in: prefix, "X") }
+    /// The rules for groups when the season was sealed.
+    var groupScorings: NoteKey<[GroupScoring]> { NoteKey(in: prefix, "W") }
 
     /// An empty note that marks a backfill until it is sealed.
     var backfill: [UInt8] { NoteKey<Field>(in: prefix, "b").bytes }

@@ -9,6 +9,8 @@ struct BoardDifference {
     }
 
     private(set) var lines: [Line] = []
+    /// Only the node can tell whether an event can still be moved.
+    private(set) var movesEvent = false
 
     /// - Parameters:
     ///   - old: as the node writes it, with all members
@@ -24,7 +26,7 @@ struct BoardDifference {
             )
         }
         tournament(old[field: "tournament"], new[field: "tournament"])
-        for name in ["builds", "rewards", "groups"] {
+        for name in ["builds", "rewards", "hold_claims", "groups"] {
             compare(name, old[field: name], new[field: name], isPossible: true)
         }
     }
@@ -46,7 +48,7 @@ struct BoardDifference {
                 "columns", .array(old.map(\.[field: "name"])), .array(new.map(\.[field: "name"])), isPossible: false)
         }
         for (old, new) in zip(old, new) {
-            for field in ["type", "order", "operator"] {
+            for field in ["type", "order", "operator", "decimals"] {
                 compare("\(old[field: "name"].cell).\(field)", old[field: field], new[field: field], isPossible: false)
             }
             for field in ["min", "max"] {
@@ -68,7 +70,12 @@ struct BoardDifference {
             let (from, to) = (before[field: "snapshots"], window[field: "snapshots"])
             compare("\(name).grace", before[field: "grace"], window[field: "grace"], isPossible: true)
             compare("\(name).snapshots", from, to, isPossible: (from == .null) == (to == .null))
-            let free = ["grace", "snapshots"]
+            let dates = before["from"] != nil && window["from"] != nil ? ["from", "until"] : []
+            for date in dates where before[field: date] != window[field: date] {
+                compare("\(name).\(date)", before[field: date], window[field: date], isPossible: true)
+                movesEvent = true
+            }
+            let free = ["grace", "snapshots"] + dates
             compare(name, before.without(free), window.without(free), isPossible: false)
         }
     }

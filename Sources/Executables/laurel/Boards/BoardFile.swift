@@ -39,8 +39,13 @@ struct BoardFile {
 
 /// A leaderboard as the node describes it.
 struct BoardDescription: Decodable, Sendable {
+    struct Warning: Decodable, Sendable {
+        var message: String
+    }
+
     var id: String
     var version: Int64
+    var warnings: [Warning]?
 
     /// Sets of the Redis protocol have no definition.
     var isPlainSet: Bool { version == 0 }
@@ -54,7 +59,7 @@ struct BoardPage: Decodable, Sendable {
 extension Answer<BoardDescription> {
     /// Without what only the node decides.
     var definition: JSONValue {
-        ["version", "entry_count", "created_at", "updated_at", "position"]
+        ["version", "entry_count", "created_at", "updated_at", "position", "warnings"]
             .reduce(document) { $0.setting($1, to: nil) }
     }
 }

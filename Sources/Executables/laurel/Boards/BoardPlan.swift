@@ -9,8 +9,11 @@ struct BoardPlan {
         /// Nil if the leaderboard is new.
         var current: Answer<BoardDescription>?
 
-        var lines: [BoardDifference.Line] {
-            current.map { BoardDifference(from: $0.definition, to: definition).lines } ?? []
+        var lines: [BoardDifference.Line] { difference?.lines ?? [] }
+        var movesEvent: Bool { difference?.movesEvent ?? false }
+
+        private var difference: BoardDifference? {
+            current.map { BoardDifference(from: $0.definition, to: definition) }
         }
     }
 
@@ -24,6 +27,9 @@ struct BoardPlan {
         for board in file.boards {
             do {
                 let wanted = try await client.described(board.definition)
+                for warning in wanted.content.warnings ?? [] {
+                    Output.complain(Output.printable("warning: \(board.id): \(warning.message)"))
+                }
                 let step = Step(definition: wanted.definition, id: board.id, current: current[board.id])
                 if step.current == nil || !step.lines.isEmpty { steps.append(step) }
             } catch let failure as Failure {
@@ -48,21 +54,27 @@ struct BoardPlan {
     }
 
     func carryOut(_ client: AdminClient) async throws {
-        for step in steps {
+        // The node may refuse to move an event, so those steps come before anything else changes.
+        for step in steps.filter(\.movesEvent) + steps.filter({ !$0.movesEvent }) {
             do {
                 guard let current = step.current else {
                     try await client.create(step.definition)
                     continue
                 }
-                // Null restores the default, which nothing else can say.
-                let patch = ["expire", "builds", "tournament", "rewards", "groups"].reduce(step.definition) {
-                    $0.setting($1, to: $0[field: $1])
-                }
+                let patch = step.definition.patch(replacing: current.definition)
                 try await client.change(step.id, patch, version: current.content.version)
             } catch let failure as Failure {
                 throw Failure(failure.code, "\(Output.printable(step.id)): \(failure.description)")
             }
         }
+    }
+}
+
+extension JSONValue {
+    /// The merge patch that turns `old` into this value. It has null for each member that is gone.
+    fileprivate func patch(replacing old: JSONValue) -> JSONValue {
+        guard case .object = self else { return self }
+        return old.fields.reduce(self) { $0.setting($1.key, to: self[field: $1.key].patch(replacing: $1.value)) }
     }
 }
 

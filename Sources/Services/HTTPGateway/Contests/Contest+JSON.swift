@@ -1,3 +1,4 @@
+import HTTPConventions
 import JSON
 import Leaderboards
 
@@ -12,6 +13,7 @@ extension Contest {
             ),
             ("tournament", tournament?.json),
             ("rewards", rewards.isEmpty ? nil : .array(rewards.map(\.json))),
+            ("hold_claims", claimHold.map { word($0, DefinitionReader.claimHolds) }),
             ("groups", groups.isEmpty ? nil : .array(groups.map(\.json))),
         ]
         return all.compactMap { name, value in value.map { JSONValue.Member(name, $0) } }
@@ -25,26 +27,28 @@ extension Tournament {
         ]
         members += Self.limits.map { JSONValue.Member($0.name, .count(self[keyPath: $0.path])) }
         members += [JSONValue.Member("match", .optional(match)), JSONValue.Member("leagues", leagues?.json ?? .null)]
-        return .object(members)
+        return JSONValue.object(members).adding("close_after_duration", closesAfterDuration ? .boolean(true) : nil)
     }
 }
 
 extension Leagues {
     fileprivate var json: JSONValue {
-        [
+        let json: JSONValue = [
             "names": .strings(names), "promote": .integer(promoted), "demote": .integer(demoted),
             "idle_seasons": .count(idleSeasons),
         ]
+        return json.adding("min_score", minimumScore.map { JSONValue($0) })
     }
 }
 
 extension Reward {
     fileprivate var json: JSONValue {
-        [
+        let json: JSONValue = [
             "name": .string(name), "window": .string(window), "rank": .count(rank),
             "percent": millionths.map { .decimal(Double($0) / 10_000) } ?? .null, "league": .optional(league),
             "prize": prize?.withUnsafeBytes { try? JSONValue($0) } ?? .null,
         ]
+        return json.adding("min_score", minimumScore.map { JSONValue($0) })
     }
 }
 
@@ -59,4 +63,10 @@ extension GroupRule {
 
 extension JSONValue {
     static func count(_ number: Int?) -> JSONValue { .optional(number.map(Int64.init)) }
+
+    /// The object with an option that is shown only where it is set.
+    func adding(_ name: String, _ value: JSONValue?) -> JSONValue {
+        guard let value, case .object(let members) = self else { return self }
+        return .object(members + [Member(name, value)])
+    }
 }

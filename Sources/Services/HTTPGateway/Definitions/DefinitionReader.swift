@@ -27,6 +27,8 @@ struct DefinitionReader {
         }
         definition.expiry = expiry(fields.take("expire"), at: "expire")
         readContest(&fields, into: &definition)
+        // Clients send the response of a dry run back as a definition.
+        _ = fields.take("warnings")
         refuse(fields, at: "")
         if let id, !LeaderboardDefinition.isID(Array(id.utf8)) {
             problem("id", .invalidName, "An id has 1 to 128 of the characters A-Z a-z 0-9 _ - . :")
@@ -71,13 +73,14 @@ extension DefinitionReader {
             order: choice(fields.take("order"), at: "\(path).order", Self.orders) ?? .descending,
             operator: choice(fields.take("operator"), at: "\(path).operator", Self.operators) ?? .best,
             minimum: bound(fields.take("min"), at: "\(path).min", type),
-            maximum: bound(fields.take("max"), at: "\(path).max", type))
+            maximum: bound(fields.take("max"), at: "\(path).max", type),
+            decimals: integer(fields.take("decimals"), at: "\(path).decimals"))
         refuse(fields, at: path)
         return column
     }
 
     /// The lowest or highest value of a column. Like a score it may be a string, and a decimal column rounds it.
-    private mutating func bound(_ value: JSONValue?, at path: String, _ type: Column.ValueType) -> Column.Value? {
+    mutating func bound(_ value: JSONValue?, at path: String, _ type: Column.ValueType) -> Column.Value? {
         var bound: Column.Value?
         if case .string(let text)? = value {
             do throws(JSONError) {

@@ -61,7 +61,7 @@ extension GatewayResponder {
         let description = LeaderboardDescription(
             key: key, definition: definition, createdAt: now, updatedAt: now, entryCount: 0)
         var writer = JSONWriter()
-        writer.value(.object(description.members))
+        writer.value(JSONValue.object(description.members).adding("warnings", definition.warningsJSON))
         return answer(writer)
     }
 
@@ -143,18 +143,19 @@ extension GatewayResponder {
         headers: HTTPFields = [:]
     ) -> Response {
         answer(
-            description, tag: EntityTag.version(description.value.definition.version), status: status, headers: headers)
+            description, tag: EntityTag.version(description.value.definition.version), status: status, headers: headers,
+            warnings: description.value.definition.warningsJSON)
     }
 
     private func answer(
         _ description: Positioned<LeaderboardDescription>, tag: String, status: HTTPResponse.Status = .ok,
-        headers: HTTPFields = [:]
+        headers: HTTPFields = [:], warnings: JSONValue? = nil
     ) -> Response {
         var headers = headers
         headers[.eTag] = tag
         let position = JSONValue.Member("position", .string(description.position.description))
         var writer = JSONWriter()
-        writer.value(.object(description.value.members + [position]))
+        writer.value(JSONValue.object(description.value.members + [position]).adding("warnings", warnings))
         return answer(writer, status: status, headers: headers)
     }
 }

@@ -17,6 +17,14 @@ extension LeaderboardDefinition {
         ] + (expiry.isEmpty ? [] : [JSONValue.Member("expire", expiry.json)]) + contest.members
     }
 
+    /// Nil if there are none.
+    var warningsJSON: JSONValue? {
+        let all: [JSONValue] = warnings().map {
+            ["field": .string($0.field), "code": .string($0.code), "message": .string($0.message)]
+        }
+        return all.isEmpty ? nil : .array(all)
+    }
+
     private func json(ofDimension name: String) -> JSONValue {
         guard runDimensions.contains(name) else { return .string(name) }
         return .object([JSONValue.Member("name", .string(name)), JSONValue.Member("of", .string("run"))])
@@ -31,14 +39,14 @@ extension Expiry {
 
 extension Column {
     fileprivate var json: JSONValue {
-        .object([
+        JSONValue.object([
             JSONValue.Member("name", .string(name)),
             JSONValue.Member("type", word(type, DefinitionReader.types)),
             JSONValue.Member("order", word(order, DefinitionReader.orders)),
             JSONValue.Member("operator", word(self.operator, DefinitionReader.operators)),
             JSONValue.Member("min", minimum.map { JSONValue($0) } ?? .null),
             JSONValue.Member("max", maximum.map { JSONValue($0) } ?? .null),
-        ])
+        ]).adding("decimals", decimals.map { JSONValue.integer($0) })
     }
 }
 

@@ -1,0 +1,70 @@
+import Leaderboards
+import ShardModel
+
+/// Everything in a definition that decides one ranking of groups. A season keeps what applied when it closed.
+///
+/// Stored as its properties in order.
+struct GroupScoring: Equatable {
+    var rule: GroupRule
+    /// Of the first column.
+    var decimals: Int?
+    /// False for seasons that closed under an older log revision.
+    var ranksIncompleteLast = true
+}
+
+extension GroupScoring: ByteCoded {
+    func write(to writer: inout ByteWriter) {
+        rule.write(to: &writer)
+        writer.writeOptional(count: decimals)
+        writer.write(flag: ranksIncompleteLast)
+    }
+
+    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        rule = try reader.readValue()
+        decimals = try reader.readOptionalCount()
+        ranksIncompleteLast = try reader.readFlag()
+        if decimals ?? 0 > Column.decimalsMax { throw .invalid("decimals") }
+    }
+}
+
+extension Leaderboard {
+    /// A rule that was added after a season closed applies as it is now.
+    ///
+    /// - Parameters:
+    ///   - dimension: nil for that of the first rule
+    ///   - slot: nil for all-time, and for a season without scores
+    func groupScoring(by dimension: String?, in slot: SeasonSlot?) -> GroupScoring? {
+        var scorings = presentScorings
+        if let slot, slot.isClosed { scorings = (self[slot.note.groupScorings] ?? earlyScorings) + scorings }
+        return scorings.first { $0.rule.dimension == dimension ?? $0.rule.dimension }
+    }
+
+    fileprivate var presentScorings: [GroupScoring] {
+        form.definition.contest.groups.map { GroupScoring(rule: $0, decimals: rules.first.decimals) }
+    }
+
+    /// For closed seasons without their own.
+    fileprivate var earlyScorings: [GroupScoring] {
+        self[Note.earlyGroupScorings]
+            ?? form.definition.contest.groups.map { GroupScoring(rule: $0, ranksIncompleteLast: false) }
+    }
+}
+
+extension Shard {
+    /// Stores the rules for groups with a season that closes.
+    func fixGroupRules(of slot: Leaderboard.SeasonSlot, in leaderboard: Leaderboard, into record: inout RecordBuilder) {
+        let scorings = leaderboard.presentScorings
+        guard usesCurrentLog, !leaderboard.isPart, scorings != leaderboard.earlyScorings else { return }
+        note(slot.note.groupScorings, scorings, in: leaderboard, &record)
+    }
+
+    /// Before the rules for groups first change, stores them once for all the seasons that closed without a note.
+    func keepGroupRules(
+        of leaderboard: Leaderboard, before definition: LeaderboardDefinition, into record: inout RecordBuilder
+    ) {
+        guard usesCurrentLog, leaderboard.definition.contest.groups != definition.contest.groups,
+            leaderboard[Note.earlyGroupScorings] == nil, leaderboard.seasons.contains(where: \.isClosed)
+        else { return }
+        note(Note.earlyGroupScorings, leaderboard.earlyScorings, in: leaderboard, &record)
+    }
+}

@@ -35,7 +35,7 @@ package struct BoardSummary: Sendable {
     package var ground: HTML? {
         guard let last = page.entries.last, let spread, spread != "0" else { return nil }
         let (first, count) = (page.entries[0], page.entries.count)
-        let format = ScoreFormat(page.entries.map(\.score))
+        let format = ScoreFormat(page.entries.map(\.score), columns: definition.columns)
         return Charts.sprouts(
             "first-ten", scores, first: "1st \(format.text(first.score, column: 0))",
             last: "\(Words.ordinal(count)) \(format.text(last.score, column: 0))",
@@ -79,7 +79,10 @@ extension LeaderboardDefinition {
             case .sharedWithGap, .sharedDense: "Equal scores share a place."
             case .member: "In a tie, names decide."
             }
-        return ([column] + seasons + [tie]).joined(separator: " ")
+        let rounding = columns.prefix(1).compactMap(\.decimals).map {
+            "Scores are rounded to \(Words.count($0, "decimal"))."
+        }
+        return ([column] + rounding + seasons + [tie]).joined(separator: " ")
     }
 }
 

@@ -5,11 +5,26 @@ package import Leaderboards
 /// Each column has its own number of decimals. board.js follows the same rules for rows that arrive later.
 package struct ScoreFormat: Sendable {
     private let decimals: [Int]
+    /// A column with fixed decimals shows all of them, or none if its values are all whole.
+    private let fixedDecimals: [Int?]
 
-    package init(_ scores: [Score]) {
+    package init(_ scores: [Score], columns: [Column] = []) {
+        fixedDecimals = columns.indices.map { column in
+            let values = scores.filter { column < $0.count }.map { $0.value(column).double }
+            // A closed season may date from before the column had fixed decimals.
+            let areRounded = values.allSatisfy { columns[column].fixedPoint?.rounded($0) == $0 }
+            return areRounded && values.contains { $0 != $0.rounded() } ? columns[column].decimals : nil
+        }
         decimals = (0..<(scores.map(\.count).max() ?? 0)).map { column in
             Words.decimals(toTellApart: scores.filter { column < $0.count }.map { $0.value(column).double })
         }
+    }
+
+    /// Tells board.js the fixed decimals of a live table. Nil if there are none.
+    package static func attribute(for columns: [Column]) -> HTML? {
+        if columns.allSatisfy({ $0.decimals == nil }) { return nil }
+        let list = columns.map { String($0.decimals ?? 0) }.joined(separator: ",")
+        return " data-decimals=\"\(list)\""
     }
 
     /// All columns: `61.2341 · 7`
@@ -18,7 +33,14 @@ package struct ScoreFormat: Sendable {
     }
 
     package func text(_ score: Score, column: Int) -> String {
-        Words.number(score.value(column), decimals: column < decimals.count ? decimals[column] : 0)
+        if column < fixedDecimals.count, let count = fixedDecimals[column] {
+            let fixed = FixedPoint(decimals: count)
+            if let units = Int(exactly: fixed.units(of: score.value(column).double.magnitude)) {
+                let (scale, sign) = (Int(fixed.scale), score.value(column).double < 0 ? "-" : "")
+                return "\(sign)\(Words.number(units / scale)).\(String(scale + units % scale).dropFirst())"
+            }
+        }
+        return Words.number(score.value(column), decimals: column < decimals.count ? decimals[column] : 0)
     }
 }
 

@@ -31,7 +31,7 @@ struct Route: Sendable {
             actions: ["replay", "adopt-replay", "undo-replay", "drop-replay"]),
         Route(
             get: "/leaderboards/*/contest", page: ContestPage.self, post: "/leaderboards/*",
-            actions: ["refuse-build", "allow-build", "advance", "fill"]),
+            actions: ["refuse-build", "allow-build", "advance", "fill", "move-event"]),
         Route(get: "/leaderboards/*", page: LeaderboardPage.self, post: "/leaderboards/*"),
         Route(get: "/player", page: PlayerPage.self, post: "/player"),
         Route(get: "/players", page: PlayersPage.self),

@@ -23,7 +23,8 @@ extension BoardPages {
         }
         var shown = found
         shown.entries = Array(found.entries.prefix(rows))
-        if query.has("overlay") { return overlay(board, shown, rows) }
+        let columns = description.definition.columns
+        if query.has("overlay") { return overlay(board, shown, rows, columns) }
         var first = found
         first.entries = Array(found.entries.prefix(10))
         let summary = BoardSummary(description: description, page: first)
@@ -60,7 +61,7 @@ extension BoardPages {
                   <button class="button">Find me</button>
                 </form>\(missing)
               </header>
-              \(table(board, shown, of: own, summary, rows))
+              \(table(board, shown, of: own, summary, rows, columns))
             </main>
             \(ground)
             <footer><p class="wide"><a href="/docs/"><img src="\(PageFile.path)/laurel.svg" alt="Laurel" width="60" height="20"></a> counts every place exactly, and at once.</p></footer>
@@ -68,20 +69,21 @@ extension BoardPages {
     }
 
     /// For streams: the ranking alone, large and without a ground.
-    private func overlay(_ board: PublicBoard, _ page: Page, _ rowCount: Int) -> HTML {
+    private func overlay(_ board: PublicBoard, _ page: Page, _ rowCount: Int, _ columns: [Column]) -> HTML {
         let title = board.title ?? board.leaderboard
         return HTML.document(
             title, at: clock.now(), scripts: ["board.js"], frame: "clear", kind: "overlay", style: board.style,
             """
             <main><h1 class="unseen">\(title)</h1>
-            \(table(board, page, of: nil, nil, rowCount))</main>
+            \(table(board, page, of: nil, nil, rowCount, columns))</main>
             """)
     }
 
     private func table(
-        _ board: PublicBoard, _ page: Page, of own: Entry?, _ summary: BoardSummary?, _ rowCount: Int
+        _ board: PublicBoard, _ page: Page, of own: Entry?, _ summary: BoardSummary?, _ rowCount: Int,
+        _ columns: [Column]
     ) -> HTML {
-        let format = ScoreFormat(page.entries.map(\.score) + (own.map { [$0.score] } ?? []))
+        let format = ScoreFormat(page.entries.map(\.score) + (own.map { [$0.score] } ?? []), columns: columns)
         let isOn = page.entries.contains { $0.user == own?.user }
         let further: HTML? = isOn ? nil : own.map { "<tbody>\(BoardRows.row($0, format, isOwn: true))</tbody>" }
         let places = summary.map { Charts.places($0.scores) } ?? []
@@ -91,7 +93,7 @@ extension BoardPages {
         }
         let user = own.map { "&user=" + Form.encoded(EventDocument.text(of: $0.user)) } ?? ""
         return """
-            <table class="ranking" data-board="/b/\(board.slug)/live?limit=\(rowCount)\(user)" data-chart="first-ten">
+            <table class="ranking" data-board="/b/\(board.slug)/live?limit=\(rowCount)\(user)" data-chart="first-ten"\(ScoreFormat.attribute(for: columns))>
               <caption class="unseen">The first \(page.entries.count)</caption>
               <thead class="silent"><tr><th scope="col" class="place">Place</th><th scope="col">Player</th><th scope="col" class="num">Score</th></tr></thead>
               <tbody>\(rows)</tbody>\(further)

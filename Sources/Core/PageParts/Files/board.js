@@ -25,9 +25,14 @@ for (const table of document.querySelectorAll('[data-board]')) {
     while (decimals <= 20 && new Set(different.map(value => rounded(value, decimals))).size < different.length) decimals++
     return decimals
   }
-  let decimals = [], shown = [], own
+  const fixedDecimals = table.dataset.decimals?.split(',').map(Number) ?? []
+  const fixedFormat = (values, places) =>
+    places && !values.every(Number.isInteger) && values.every(value => Number(value.toFixed(places)) === value)
+      ? new Intl.NumberFormat('en', { minimumFractionDigits: places, maximumFractionDigits: places }) : undefined
+  let decimals = [], fixed = [], shown = [], own
   const columns = entry => entry.scores ?? [entry.score]
-  const number = (value, column = 0) => Number.isInteger(value) ? whole.format(value) : rounded(withoutNoise(value), decimals[column])
+  const number = (value, column = 0) =>
+    fixed[column]?.format(value) ?? (Number.isInteger(value) ? whole.format(value) : rounded(withoutNoise(value), decimals[column]))
   const words = entry => columns(entry).map(number).join(' · ')
   const make = (tag, className, textContent = '') => Object.assign(document.createElement(tag), { className, textContent })
 
@@ -54,6 +59,7 @@ for (const table of document.querySelectorAll('[data-board]')) {
   const fillAll = () => {
     const scores = [...shown, ...own ? [own] : []].map(columns)
     decimals = scores[0]?.map((_, column) => toTellApart(scores.map(score => score[column]))) ?? []
+    fixed = fixedDecimals.map((places, column) => fixedFormat(scores.map(score => score[column]), places))
     shown.forEach((entry, i) => fill(body.rows[i], entry))
     const row = table.tBodies[1]?.rows[0]
     if (own && row) fill(row, own)

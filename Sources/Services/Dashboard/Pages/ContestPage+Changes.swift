@@ -44,6 +44,8 @@ extension ContestPage {
         let action = context.form["do"] ?? ""
         if action.hasSuffix("-build") {
             try await setBuild(context, isRefused: action == "refuse-build")
+        } else if action == "move-event" {
+            try await moveEvent(context)
         } else if action == "fill" {
             var filling = Filling()
             filling.seed = UInt64(truncatingIfNeeded: context.now.milliseconds)
@@ -70,6 +72,7 @@ extension ContestPage {
         switch query["done"] {
         case "refuse-build": toast("\(id) refuses scores of that build from now on.")
         case "allow-build": toast("\(id) takes scores of that build again.")
+        case "move-event": toast("The event has its new dates.")
         case "fill": toast("Made-up players have sent their scores.")
         case "advance": toast("The clock of \(id) has moved on.")
         default: nil

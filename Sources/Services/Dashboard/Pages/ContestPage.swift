@@ -52,7 +52,7 @@ struct ContestPage: DashboardPage {
               <p class="when"><a href="\(home)/leaderboards">Leaderboards</a> / <a href="\(boardPath)">\(id)</a></p>
               <h1 class="say">\(title)</h1><p class="also">\(terms(of: definition, standing))</p></div></header>
             <div class="wide page split">\(sections)\(resets(of: definition))
-              <div class="beside">\(testing(definition))\(builds(definition.contest.builds))</div></div>
+              <div class="beside">\(prizeRules)\(eventForms)\(testing(definition))\(builds(definition.contest.builds))</div></div>
             \(contestDone(on: id))
             """)
     }
@@ -78,7 +78,7 @@ struct ContestPage: DashboardPage {
     func moment(_ time: Timestamp) -> String { "\(Words.date(time)) at \(Words.clock(time)) UTC" }
 
     private func section(_ rule: GroupRule, _ page: GroupPage) -> HTML {
-        let format = ScoreFormat(page.groups.map(\.score))
+        let format = ScoreFormat(page.groups.map(\.score), columns: definition.columns)
         let rows: [HTML] = page.groups.map { group in
             """
             <tr><td class="place">\(group.rank)</td><th scope="row"><bdi>\(text(of: group.name))</bdi></th>\

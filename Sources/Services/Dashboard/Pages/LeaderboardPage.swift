@@ -119,7 +119,7 @@ struct LeaderboardPage: DashboardPage {
     /// What the ground shows.
     private func figures() -> HTML? {
         guard let spread = summary.spread, spread != "0" else { return nil }
-        let format = ScoreFormat(summary.page.entries.map(\.score))
+        let format = ScoreFormat(summary.page.entries.map(\.score), columns: summary.definition.columns)
         let rows = zip(summary.page.entries, Charts.places(summary.scores)).map { entry, x in
             Figures.Row(
                 name: Words.ordinal(entry.rank.number),
@@ -188,7 +188,7 @@ struct LeaderboardPage: DashboardPage {
     // MARK: The ranking
 
     private func ranking(_ page: Page, of wanted: String?) -> HTML {
-        let format = ScoreFormat(page.entries.map(\.score))
+        let format = ScoreFormat(page.entries.map(\.score), columns: summary.definition.columns)
         var last: Entry?
         let rows: [HTML] = page.entries.map { entry in
             let name = text(of: entry.user)
@@ -305,7 +305,7 @@ struct LeaderboardPage: DashboardPage {
     /// Says so, and has the rules as they were.
     private func changeDone(on id: String) -> HTML? {
         guard query["done"] == "change" else { return nil }
-        let old = ["lowest", "highest", "idle", "seasons"].map { ($0, query[$0] ?? "") }
+        let old = ["lowest", "highest", "idle", "seasons", "hold"].map { ($0, query[$0] ?? "") }
         return toast("The new rules hold on \(id).", undo: button("Undo", to: boardPath, old + [("do", "change")]))
     }
 }

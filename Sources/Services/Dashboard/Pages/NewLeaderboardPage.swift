@@ -13,6 +13,10 @@ struct NewBoard: Sendable {
     var operation: Column.Operator
     var order: Column.Order
     var period: CalendarCycle.Period?
+    var holdsClaims: Bool
+    var sumsExactly: Bool
+
+    static let sumDecimals = 3
 
     static let operations: [(name: String, operation: Column.Operator, words: String)] = [
         ("best", .best, "the best score"), ("sum", .sum, "all scores, added up"),
@@ -31,15 +35,19 @@ struct NewBoard: Sendable {
         operation = Self.operations.first { $0.name == form["operator"] }?.operation ?? .best
         order = Self.orders.first { $0.name == form["order"] }?.order ?? .descending
         period = Self.periods.first { $0.name == form["every"] ?? "" }?.period
+        (holdsClaims, sumsExactly) = (form["hold"] != nil, form["exact"] != nil)
     }
 
     var definition: LeaderboardDefinition {
-        let column = Column(name: "score", type: .decimal, order: order, operator: operation)
+        let decimals = sumsExactly && operation == .sum ? Self.sumDecimals : nil
+        let column = Column(name: "score", type: .decimal, order: order, operator: operation, decimals: decimals)
         let windows = period.map { period in
             let names: [CalendarCycle.Period: String] = [.day: "daily", .week: "weekly", .month: "monthly"]
             return [WindowDefinition(name: names[period] ?? "yearly", schedule: .every(CalendarCycle(period)))]
         }
-        return LeaderboardDefinition(columns: [column], windows: windows ?? [])
+        var definition = LeaderboardDefinition(columns: [column], windows: windows ?? [])
+        definition.contest.claimHold = holdsClaims ? .reviews : nil
+        return definition
     }
 
     /// What some players would have, by the rules that were chosen.
@@ -98,7 +106,13 @@ struct NewLeaderboardPage: DashboardPage {
 
     private func questions(_ heading: HTML) -> HTML {
         let mistake = mistake()
-        let new = NewBoard(mistake.isMade ? mistake.typed : query)
+        var new = NewBoard(mistake.isMade ? mistake.typed : query)
+        // A cleared checkbox isn't sent, so the defaults apply only to a fresh form.
+        if !mistake.isMade, !query.has("operator") { (new.holdsClaims, new.sumsExactly) = (true, true) }
+        func option(_ field: String, _ words: String, _ isOn: Bool) -> HTML {
+            let mark: HTML = isOn ? " checked" : ""
+            return "<label><input type=\"checkbox\" name=\"\(field)\" value=\"on\"\(mark)> \(words)</label>"
+        }
         func choices<Value: Equatable>(
             _ field: String, _ legend: String, _ all: [(String, Value, String)], _ chosen: Value
         ) -> HTML {
@@ -127,6 +141,9 @@ struct NewLeaderboardPage: DashboardPage {
                 \(choices("operator", "What counts", NewBoard.operations, new.operation))
                 \(choices("order", "What is better", NewBoard.orders, new.order))
                 \(choices("every", "A new season starts", NewBoard.periods, new.period))
+                <fieldset class="choices"><legend>Safeguards</legend>
+                  \(option("hold", "hold prizes for open reviews", new.holdsClaims))
+                  \(option("exact", "exact sums, to \(NewBoard.sumDecimals) decimals", new.sumsExactly))</fieldset>
                 <p class="acts"><button class="button first">Create</button>
                 <button class="button" formmethod="get" formaction="\(home)/new" formnovalidate data-shows="example">Try it on examples</button></p>
               </form>
@@ -142,6 +159,9 @@ struct NewLeaderboardPage: DashboardPage {
     static func submit(_ context: RequestContext) async throws -> Response {
         guard let id = context.form["id"], LeaderboardDefinition.isID(Array(id.utf8)) else {
             throw AdminProblem(.invalidFields, "A name has 1 to 128 letters, digits and _ - . :")
+        }
+        if id == "." || id == ".." {
+            throw AdminProblem(.invalidFields, "Browsers drop “\(id)” from addresses. Choose another name.")
         }
         try await context.actions.create(id, NewBoard(context.form).definition, by: context.principal)
         let isFirst = try await context.service.list(project: context.project.id.text, after: nil, limit: 2).count == 1

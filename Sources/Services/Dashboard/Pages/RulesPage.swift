@@ -42,6 +42,10 @@ struct RulesPage: DashboardPage {
             <div class="input"><label for="\(name)">\(label)</label><input id="\(name)" name="\(name)" inputmode="decimal" value="\(values[name] ?? "")" autocomplete="off" aria-describedby="\(name)-hint"><p class="hint" id="\(name)-hint">\(hint)</p></div>
             """
         }
+        let holds: [HTML] = BoardRules.claimHolds.map { name, _, words in
+            let mark: HTML = name == values["hold"] ? " selected" : ""
+            return "<option value=\"\(name)\"\(mark)>\(words)</option>"
+        }
         let title: HTML =
             changes.isEmpty
             ? "What should <strong>hold</strong> on \(id)?"
@@ -61,6 +65,7 @@ struct RulesPage: DashboardPage {
                   \(input("highest", "The highest possible score", "A player who sends more has cheated, or found a mistake."))
                   \(input("idle", "Days without a score until somebody leaves the board", "Empty: everybody stays."))
                   \(input("seasons", "How many past seasons are kept", "Empty: all of them."))
+                  <div class="input"><label for="hold">Rewards can be claimed</label><select id="hold" name="hold">\(holds)</select></div>
                   <p class="acts"><button class="button\(changes.isEmpty ? " first" : "")">See what would change</button></p></form></section>
               <div class="beside">\(proposal(changes, wanted, definition.version))
                 <section><h2>Not needed any more?</h2><p><a class="button danger" href="#delete">Delete \(id)…</a></p></section></div>

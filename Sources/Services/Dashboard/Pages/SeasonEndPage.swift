@@ -35,7 +35,7 @@ struct SeasonEndPage: DashboardPage {
             page.nextReset.map {
                 "\(lead) on <strong>\(Words.date($0)) at \(Words.clock($0))</strong> UTC."
             } ?? "It has no seasons, so it never ends."
-        let format = ScoreFormat(page.entries.map(\.score))
+        let format = ScoreFormat(page.entries.map(\.score), columns: definition.columns)
         let rows: [HTML] = page.entries.map { entry in
             let rank = entry.rank.number
             let place: HTML = rank <= 3 ? "<span class=\"medal m\(rank)\">\(rank)</span>" : "\(Words.number(rank))"

@@ -10,12 +10,19 @@ struct BoardRules: Equatable, Sendable {
     var highest: Column.Value?
     var idleDays: Int?
     var seasonsKept: Int?
+    var claimHold: ClaimHold?
+
+    static let claimHolds: [(name: String, hold: ClaimHold?, words: String)] = [
+        ("none", nil, "as soon as a season closes"), ("reviews", .reviews, "once open reviews are decided"),
+        ("confirmation", .confirmation, "once a moderator confirms"),
+    ]
 
     init(of definition: LeaderboardDefinition) {
         lowest = definition.columns.first?.minimum
         highest = definition.columns.first?.maximum
         idleDays = definition.expiry.idleDays
         seasonsKept = definition.expiry.seasonsKept
+        claimHold = definition.contest.claimHold
     }
 
     /// - Parameter form: an empty field lifts a rule
@@ -25,12 +32,18 @@ struct BoardRules: Equatable, Sendable {
         highest = try form.value("highest", definition.columns.first?.type)
         idleDays = try form.count("idle", upTo: Expiry.idleDaysMax)
         seasonsKept = try form.count("seasons", upTo: Expiry.seasonsKeptMax)
+        guard let name = form["hold"] else { return }
+        guard let choice = Self.claimHolds.first(where: { $0.name == name }) else {
+            throw AdminProblem(.invalidFields, "Choose when rewards can be claimed.")
+        }
+        claimHold = choice.hold
     }
 
     func applied(to definition: LeaderboardDefinition) -> LeaderboardDefinition {
         var changed = definition
         if !changed.columns.isEmpty { (changed.columns[0].minimum, changed.columns[0].maximum) = (lowest, highest) }
         (changed.expiry.idleDays, changed.expiry.seasonsKept) = (idleDays, seasonsKept)
+        changed.contest.claimHold = claimHold
         return changed
     }
 
@@ -39,6 +52,7 @@ struct BoardRules: Equatable, Sendable {
         [
             ("lowest", lowest.map(Words.plain) ?? ""), ("highest", highest.map(Words.plain) ?? ""),
             ("idle", idleDays.map(String.init) ?? ""), ("seasons", seasonsKept.map(String.init) ?? ""),
+            ("hold", Self.claimHolds.first { $0.hold == claimHold }?.name ?? ""),
         ]
     }
 
@@ -66,6 +80,9 @@ struct BoardRules: Equatable, Sendable {
                     "Only the last \(Words.count($0, "season")) \($0 == 1 ? "is" : "are") kept. Older ones are removed for good."
                 }
                     ?? "All seasons are kept from now on.")
+        }
+        if claimHold != new.claimHold, let choice = Self.claimHolds.first(where: { $0.hold == new.claimHold }) {
+            changes.append("Rewards can be claimed \(choice.words).")
         }
         return changes
     }

@@ -11,12 +11,16 @@ struct ScoreJudgeTests {
             leaderboard: "race", user: user, details: details)
     }
 
+    private func column(_ order: Column.Order = .descending) -> Column {
+        Column(name: "points", type: .integer, order: order, operator: .best)
+    }
+
     private func reasons(
         _ rule: ReviewRule, isAscending: Bool = false, tenth: Double? = nil, _ events: EventDocument...
     )
         -> [String]
     {
-        var judge = ScoreJudge([rule], isAscending: isAscending)
+        var judge = ScoreJudge([rule], column: column(isAscending ? .ascending : .descending))
         judge.bestTenth = tenth
         return events.flatMap { judge.findings(in: $0).map(\.reason) }
     }
@@ -39,7 +43,7 @@ struct ScoreJudgeTests {
     @Test func `More scores than a number within some seconds are found, for each player`() {
         let rule = ReviewRule(.pace, 3, seconds: 10)
         let events = [0, 1, 2, 11, 12, 13, 14].map { event(1, second: $0) }
-        var judge = ScoreJudge([rule], isAscending: false)
+        var judge = ScoreJudge([rule], column: column())
         var found: [String] = []
         for event in events {
             found += judge.findings(in: event).map(\.event)
@@ -59,7 +63,7 @@ struct ScoreJudgeTests {
     }
 
     @Test func `Whoever is settled isn't found again by the same rule`() {
-        var judge = ScoreJudge([ReviewRule(.beyond, 5), ReviewRule(.jump, 2)], isAscending: false)
+        var judge = ScoreJudge([ReviewRule(.beyond, 5), ReviewRule(.jump, 2)], column: column())
         judge.settle(judge.findings(in: event(9, last: 1))[0])
         #expect(judge.findings(in: event(9, last: 1)).map(\.rule.kind) == [.jump])
         #expect(judge.findings(in: event(9, last: 1, user: "bob")).count == 2)

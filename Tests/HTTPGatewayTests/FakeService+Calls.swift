@@ -30,6 +30,7 @@ extension FakeService {
             }
         case is ReceiptQuestion, is RewardQuestion, is GroupQuestion: throw await noContest(in: question.key)
         // As an older node does. Tests/API has a player's view on real nodes.
+        case is ReviewRulesQuestion, is ReviewsQuestion, is ReviewedBoardsQuestion: throw .unknownOperation
         case _ where question is HiddenAmongQuestion || Question.operation.rawValue.hasPrefix("player-"):
             throw .unknownOperation
         default: preconditionFailure("the stand-in does not know \(Question.self)")
@@ -80,7 +81,7 @@ extension FakeService {
         case let change as RemovalRequest:
             answer = Positioned(PeerNothing(), at: try await removeEntry(change.key, user: change.user))
         // As an older node does.
-        case is ReportedHidingRequest: throw .unknownOperation
+        case is ReportedHidingRequest, is ReviewRulesRequest, is ReviewImportRequest: throw .unknownOperation
         case let change as HidingRequest:
             answer = Positioned(PeerNothing(), at: try setHidden(change))
         case let change as UserRequest:

@@ -3,11 +3,13 @@ import Feeds
 import HTTPTypes
 import InMemoryPorts
 import Leaderboards
+import ShardModel
 import Synchronization
 import Testing
 
 @testable import HTTPGateway
 
+/// The fake service acts as an older node, so reviews stay in the history. Tests/API has those in shards.
 @Suite struct ReviewTests {
     private let key = LeaderboardKey(project: "default", id: "race")
 

@@ -7,6 +7,7 @@ extension EventType {
         case .scoreChanged, .scoreKept, .entryRemoved, .entryExpired, .rewardClaimed, .groupChanged: true
         // A hidden player never becomes the leader, and would notice that the event is missing.
         case .leaderChanged: false
+        case .reviewOpened: false
         case .entryHidden, .entryShown, .userHidden, .userShown, .userErased, .seasonOpened, .seasonClosed,
             .seasonRemoved, .leaderboardCreated, .leaderboardChanged, .leaderboardReplaced, .leaderboardDeleted:
             false

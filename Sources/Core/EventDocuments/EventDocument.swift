@@ -34,8 +34,11 @@ package struct EventDocument: Hashable, Sendable {
     package init(_ event: FeedEvent) {
         var writer = JSONWriter(capacity: 256)
         writer.details(of: event)
+        var id = event.id.description
+        // Receivers of this webhook have always got an id that ends with the rule.
+        if case .review(let review) = event.content { id += "_\(review.rule.kind.rawValue)" }
         self.init(
-            id: event.id.description, type: event.type, at: event.at, leaderboard: event.key.id,
+            id: id, type: event.type, at: event.at, leaderboard: event.key.id,
             user: event.user.map(Self.text(of:)), details: writer.text)
     }
 
@@ -117,6 +120,11 @@ extension JSONWriter {
                 member("season", season)
             }
             score(lead.score)
+        case .review(let review):
+            member("review", review.id)
+            member("rule", review.rule.kind.rawValue)
+            member("reason", review.finding.reason)
+            member("hidden", review.hides)
         case .removal(let removal):
             if let score = removal.score { self.score(score) }
             if let rank = removal.rank { member("rank", rank) }

@@ -5,11 +5,12 @@ package import ShardModel
 extension Shard {
     /// Maximum number of hidden members of a leaderboard.
     package static let hiddenCountMax = 100_000
+    static var tooManyHidden: Refusal { .limitReached(what: "hidden users of a leaderboard", limit: hiddenCountMax) }
 
     /// Hides a member in every ranking of a leaderboard, or shows them again exactly where they were.
     ///
     /// Others don't see a hidden member, and rank as if there were no such entry. Scores of hidden members still count,
-    /// and they see their own place.
+    /// and they see their own place. Showing lifts the moderator's ban or, if there is none, the hiding by reviews.
     package func setHidden(
         _ isHidden: Bool, _ key: LeaderboardKey, user: [UInt8], into record: inout RecordBuilder
     ) throws(Refusal) {
@@ -19,22 +20,82 @@ extension Shard {
             throw Self.cannotHide("Members can be hidden after all nodes have been upgraded.")
         }
         guard user.withUnsafeBytes({ leaderboard.members.table.find($0) }) != nil else { throw .unknownUser }
-        if isHidden, leaderboard.members.marks.count >= Self.hiddenCountMax {
-            throw .limitReached(what: "hidden users of a leaderboard", limit: Self.hiddenCountMax)
-        }
+        let (marks, ban) = (leaderboard.localMarks(of: user), HidingReason.leaderboard.rawValue)
+        if isHidden, marks == 0, leaderboard.members.marks.count >= Self.hiddenCountMax { throw Self.tooManyHidden }
         leaderboard.tail = nil
+        if marks & ~ban != 0, !leaderboard.isPart {
+            if !isHidden, marks & ban == 0 { liftReviews(of: user, in: leaderboard, &record) }
+            updateHiding(of: user, isBanned: isHidden, in: leaderboard, &record)
+        }
+        let leaders = leaders(of: leaderboard, watching: user)
         user.withUnsafeBytes { user in
             for number in [leaderboard.number] + partNumbers(of: leaderboard) {
                 hide(isHidden, user, on: residentLeaderboard(number), into: &record)
             }
         }
+        announceLeaders(since: leaders, into: &record)
     }
 
-    /// Does nothing if the member is hidden or shown already, or isn't known.
+    /// Makes a player's marks agree with their reviews, in a leaderboard and its parts.
+    ///
+    /// - Parameter isBanned: nil to leave the moderator's ban as it is
+    func updateHiding(
+        of user: [UInt8], isBanned: Bool? = nil, in leaderboard: Leaderboard, _ record: inout RecordBuilder
+    ) {
+        let leaders = leaders(of: leaderboard, watching: user)
+        // `missingForRules` loads them. Even without that, `submitToParts` hides the score itself.
+        let hasParts = !leaderboard.form.definition.runDimensions.isEmpty && missingParts(of: leaderboard).isEmpty
+        let marks = leaderboard.marks(of: user, isBanned: isBanned)
+        setMarks(marks, of: user, on: leaderboard, includingParts: hasParts, into: &record)
+        announceLeaders(since: leaders, into: &record)
+    }
+
+    /// Sets all reasons but the project's. Precondition: `usesCurrentLog`, or the leaderboard has reviews.
+    func setMarks(
+        _ marks: UInt8, of user: [UInt8], on leaderboard: Leaderboard, includingParts: Bool = false,
+        into record: inout RecordBuilder
+    ) {
+        let old = leaderboard.localMarks(of: user)
+        guard marks != old else { return }
+        let operation = HidingOperation(
+            leaderboard: leaderboard.number, user: user, marks: marks, includesParts: includingParts,
+            isAnnounced: (old == 0) != (marks == 0))
+        begin(.hiding, in: &record)
+        operation.write(to: &record.writer)
+        apply(operation)
+    }
+
+    /// Hides a player in a part for the same reasons as in the whole.
+    func copyMarks(
+        _ marks: UInt8, of user: UnsafeRawBufferPointer, to part: Leaderboard, into record: inout RecordBuilder
+    ) {
+        if marks == HidingReason.leaderboard.rawValue {
+            hide(true, user, on: part, into: &record)
+        } else {
+            setMarks(marks, of: Array(user), on: part, into: &record)
+        }
+    }
+
+    func partNumbers(changedBy operation: HidingOperation) -> [UInt32] {
+        operation.includesParts ? partNumbers(of: residentLeaderboard(operation.leaderboard)) : []
+    }
+
+    func apply(_ operation: HidingOperation) {
+        let parts = partNumbers(changedBy: operation).map(residentLeaderboard).filter { part in
+            operation.user.withUnsafeBytes { part.members.table.find($0) } != nil
+        }
+        for leaderboard in [residentLeaderboard(operation.leaderboard)] + parts {
+            leaderboard.setMarks(operation.marks, of: operation.user)
+            changed(leaderboard)
+        }
+    }
+
+    /// Sets or lifts a moderator's ban. Does nothing if that changes nothing, or if the member isn't known.
     func hide(
         _ isHidden: Bool, _ user: UnsafeRawBufferPointer, on leaderboard: Leaderboard, into record: inout RecordBuilder
     ) {
-        guard let member = leaderboard.members.table.find(user), leaderboard.members.isHiddenHere(member) != isHidden
+        guard let member = leaderboard.members.table.find(user),
+            (leaderboard.members.localMarks(of: member) & HidingReason.leaderboard.rawValue != 0) != isHidden
         else { return }
         let operation = MarkOperation(leaderboard: leaderboard.number, user: user, mark: isHidden ? 1 : 0)
         begin(.mark, in: &record)

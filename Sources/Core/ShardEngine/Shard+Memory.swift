@@ -33,6 +33,7 @@ extension Shard {
             freed += max(leaderboard.memoryBytes - StoredLeaderboard.memoryBytes, 1)
             leaderboards[leaderboard.number] = .stored(leaderboard.entry(manifest: leaderboard.stored!.manifest))
             storedCount += 1
+            evictionCount += 1
             usage.roster.leave(leaderboard)
         }
         (lastTarget, lastAsked) = (nil, nil)

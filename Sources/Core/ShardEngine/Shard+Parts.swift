@@ -22,7 +22,7 @@ extension Shard {
             copy.requestKey = UnsafeRawBufferPointer(start: nil, count: 0)
             _ = try enter(copy, into: leaderboard, &record)
             if let member = whole.members.table.find(operation.user), whole.members.isHiddenHere(member) {
-                hide(true, operation.user, on: leaderboard, into: &record)
+                copyMarks(whole.members.localMarks(of: member), of: operation.user, to: leaderboard, into: &record)
             }
         }
     }

@@ -36,6 +36,8 @@ extension Shard {
         // Finding the sealed seasons of a member would mean reading all of them. So anyone with a name counts as a
         // member of one.
         if !leaderboard.seasons.contains(where: \.isClosed), !leaderboard.isInOpenBoard(member) { return false }
+        let leaders = leaders(of: leaderboard, watching: user)
+        defer { announceLeaders(since: leaders, into: &record) }
         let operation = WithdrawalOperation(
             leaderboard: leaderboard.number, user: user, loss: leaderboard.loss(of: member))
         begin(.withdraw, in: &record)
@@ -47,6 +49,8 @@ extension Shard {
     func erase(_ user: UnsafeRawBufferPointer, from leaderboard: Leaderboard, into record: inout RecordBuilder) -> Bool
     {
         guard let member = leaderboard.members.table.find(user) else { return false }
+        let leaders = leaders(of: leaderboard, watching: user)
+        defer { announceLeaders(since: leaders, into: &record) }
         let operation = WithdrawalOperation(
             leaderboard: leaderboard.number, user: user, loss: leaderboard.loss(of: member), .person)
         begin(.withdraw, in: &record)
@@ -58,6 +62,8 @@ extension Shard {
     func removeExpired(from leaderboard: Leaderboard, into record: inout RecordBuilder) -> Int {
         if leaderboard.isShelf { return removeExpiredValues(from: leaderboard, into: &record) }
         let expired = leaderboard.expiredMembers(at: leaderboard.time(at: record.time))
+        let leaders = leaders(of: leaderboard)
+        defer { announceLeaders(since: leaders, into: &record) }
         for (count, member) in expired.enumerated() {
             if record.byteCount >= RecordBuilder.closingByteCountMax { return count }
             leaderboard.members.name(of: member).withUnsafeBytes { user in
@@ -77,6 +83,8 @@ extension Shard {
         _ user: UnsafeRawBufferPointer, of leaderboard: Leaderboard, into record: inout RecordBuilder
     ) -> Bool {
         guard let member = leaderboard.members.table.find(user), leaderboard.isInOpenBoard(member) else { return false }
+        let leaders = leaders(of: leaderboard, watching: user)
+        defer { announceLeaders(since: leaders, into: &record) }
         let operation = RemovalOperation(leaderboard: leaderboard.number, user: user)
         begin(.removeEntry, in: &record)
         operation.write(to: &record.writer)

@@ -81,6 +81,14 @@ extension Shard {
             let operation = try MarkOperation(from: &reader)
             try require(operation.leaderboard, load)
             guard apply(operation) else { throw ReplayError.outcomeDiffers("mark of a member") }
+        case .reviewRules: try replay(try ReviewRulesOperation(from: &reader), load)
+        case .review: try replay(try ReviewOperation(from: &reader), load)
+        case .hiding:
+            let operation = try HidingOperation(from: &reader)
+            try require(operation.leaderboard, load)
+            for number in partNumbers(changedBy: operation) { try require(number, load) }
+            apply(operation)
+        case .leader: _ = try LeaderOperation(from: &reader)
         case .removeEntry:
             let operation = try RemovalOperation(from: &reader)
             try require(operation.leaderboard, load)

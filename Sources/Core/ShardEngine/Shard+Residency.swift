@@ -29,6 +29,7 @@ extension Shard {
                 guard let leaderboard = try? target(bytes[submission.leaderboard], project: project, at: time),
                     leaderboard.hasNotes
                 else { continue }
+                if hasStored, case let parts = missingForRules(of: leaderboard), !parts.isEmpty { return parts }
                 let user = bytes[submission.user]
                 if leaderboard.isHeld(user) { return [.hold(leaderboard: leaderboard.number, user: Array(user))] }
                 if let season = leaderboard.missingLastSeason(of: user) { return [season] }
@@ -70,10 +71,10 @@ extension Shard {
     package func missing(for key: LeaderboardKey, withParts: Bool = true) -> [MissingPiece] {
         if let whole = missingWhole(key) { return [whole] }
         if case let shelf = missingShelf(of: key.project), !shelf.isEmpty { return shelf }
-        guard withParts, let number = numbers[key], case .resident(let leaderboard)? = leaderboards[number] else {
+        guard hasStored, let number = numbers[key], case .resident(let leaderboard)? = leaderboards[number] else {
             return []
         }
-        return missingParts(of: leaderboard)
+        return withParts ? missingParts(of: leaderboard) : missingForRules(of: leaderboard)
     }
 
     private func missingParts(of key: LeaderboardKey, for attributes: [UInt8]) -> [MissingPiece] {

@@ -54,7 +54,7 @@ extension Leaderboard {
             // The project's bans aren't part of a leaderboard: one on disk doesn't know them.
             for name in members.hiddenNames {
                 writer.writeRun(name)
-                writer.write(UInt8(1))
+                writer.write(localMarks(of: name))
             }
         }
         for dimension in 0..<definition.dimensions.count {

@@ -140,6 +140,9 @@ extension Shard {
         throws(Refusal)
     {
         if mayHaveNotes, leaderboard.isHeld(operation.user) { throw .objection(.busy) }
+        if mayHaveNotes, leaderboard.members.marks.count >= Self.hiddenCountMax {
+            try requireNoHiding(for: operation, in: leaderboard, at: now)
+        }
         if !operation.terms.isEmpty || leaderboard.form.definition.contest.builds.isRequired {
             try defined(leaderboard.key, at: now).checkTerms(of: operation)
         }
@@ -176,7 +179,13 @@ extension Shard {
             try openSeasons(for: operation, leaderboard, into: &record)
         }
         if !operation.attributes.isEmpty { try changeGroups(before: operation, in: leaderboard, into: &record) }
-        let outcome = try enter(operation, into: leaderboard, known: known, &record)
+        let outcome: SubmissionOutcome
+        if mayHaveNotes, !leaderboard.isPart, let checker = leaderboard.members.reviews?.checker {
+            outcome = try enter(operation, checkedBy: checker, into: leaderboard, known: known, &record)
+        } else {
+            outcome = try enter(operation, into: leaderboard, known: known, &record)
+        }
+        if outcome.losesLead { announceLeaders(after: outcome, in: leaderboard, &record) }
         if hasParts { try submitToParts(operation, of: leaderboard, into: &record) }
         if leaderboard.tail != nil { leaderboard.tail!.append(operation, outcome) }
         return outcome

@@ -15,7 +15,7 @@ extension Shard {
         let old = whole.time(at: record.time)
         let new = (start ?? old).advanced(by: duration)
         guard Self.testTimes.contains(new) else { throw .limitReached(what: "years from 1970 on", limit: 130) }
-        if new < old, whole.allTime.count > 0 || !whole.seasons.isEmpty || whole.hasNotes {
+        if new < old, whole.allTime.count > 0 || !whole.seasons.isEmpty || whole.hasNotesBesideRules {
             throw .objection(.clockGoesBack)
         }
         whole.tail = nil

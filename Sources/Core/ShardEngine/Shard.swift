@@ -57,6 +57,10 @@ package final class Shard {
     var isReadByPlayer = false
     /// Number of leaderboards that are only on disk.
     var storedCount = 0
+    /// Increases whenever a leaderboard leaves memory.
+    var evictionCount = 0
+    /// By project: the leaderboards that may have review rules or reviews.
+    var reviewed: [String: Set<LeaderboardKey>] = [:]
     var snapshot: ShardSnapshot?
     /// Pieces that only the previous checkpoint needs. The next one removes them.
     var retiredByLast: [StoredPiece] = []
@@ -158,6 +162,7 @@ package struct StoredLeaderboard: Hashable, Sendable {
     package let nextDue: Timestamp?
     package let deadline: Timestamp?
     package internal(set) var size: LeaderboardSize
+    var reviews: ReviewSummary?
 }
 
 extension Shard {

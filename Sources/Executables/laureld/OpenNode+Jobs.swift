@@ -27,13 +27,17 @@ extension OpenNode {
         guard let history, let sender else { return [] }
         let directory = control.directory
         let reviewer = Reviewer(history.store, of: service, post: { try await sender.post($0) }, logger: context.logger)
+        let migration = ReviewMigration(history.store, to: service, logger: context.logger)
         let replayer = Replayer(
             history.store, of: service, choosing: { ProjectID($0).map(directory.historyChoice) ?? .changes },
             now: { SystemClock().now() }, logger: context.logger)
         let repairer = HistoryRepairer(history.store, logger: context.logger) { directory.timeZone(of: $0) }
         var jobs: [any Service] = [
             repairer.job(when: isResponsible),
-            job("score review", every: .seconds(1), state: [:]) { try await reviewer.check(&$0) },
+            job("score review", every: .seconds(1), state: Reviewer.State()) { state in
+                try await migration.run(&state.handovers) { SystemClock().now() }
+                try await reviewer.check(&state.judges, after: state.handovers)
+            },
             job("re-ranking", every: .milliseconds(250), state: ()) { _ in
                 try await replayer.advance()
             },

@@ -39,6 +39,7 @@ extension OpenNode {
         http.history = history?.store
         http.liveBoards = liveBoards
         http.audit = control.audit
+        http.publications = Publications(store: control.store, directory: control.directory)
         http.site = site
         transport.configure(&http, settings)
         http.crossOrigin = control.crossOrigin
@@ -110,7 +111,8 @@ extension OpenNode {
         _ administration: Administration, _ token: OperatorToken, isSecure: Bool
     ) throws -> DashboardResponder {
         let actions = LeaderboardActions(
-            service: service, history: history?.store, gatekeeper: control.gatekeeper, audit: control.audit)
+            service: service, history: history?.store, gatekeeper: control.gatekeeper, audit: control.audit,
+            publications: Publications(store: control.store, directory: control.directory))
         var settings = DashboardResponder.Settings(now: { SystemClock().now() }, random: DataDirectory.randomBytes)
         settings.isSecure = isSecure
         settings.panels = context.settings.grafanaPanels

@@ -32,7 +32,7 @@ package struct EventQuery: Hashable, Sendable {
     package var after = EventPlace.start
     /// Only events from then on.
     package var since: Timestamp?
-    /// Only these types; all if empty.
+    /// Only these types; `EventType.listed` if empty.
     package var types: Set<EventType> = []
     package var leaderboard: String?
     /// As in `EventDocument`.
@@ -51,7 +51,7 @@ extension EventQuery {
 
     /// What a user reads whose names were unknown.
     package static var typesMessage: String {
-        "It must be one or more of \(EventType.allCases.map(\.name).joined(separator: ", ")), with commas between."
+        "It must be one or more of \(EventType.listed.map(\.name).joined(separator: ", ")), with commas between."
     }
 }
 

@@ -1,12 +1,12 @@
 package import EventDocuments
 package import Leaderboards
+package import ShardModel
 
-/// Keeps the rules by which scores are checked, and the scores that a person should look at.
+/// The rules and reviews that earlier releases keep in the history database.
 ///
-/// It is part of a history: without events there is nothing to check. `HistoryConformance` has what every version must
-/// do.
+/// They stay here while a cluster has older nodes, and then migrate to their leaderboards.
 package protocol ReviewStore: Sendable {
-    /// The projects that have rules, in order.
+    /// The projects that have rules or reviews, in order.
     func reviewedProjects() async throws(FeedError) -> [String]
 
     /// The rules of one project. It doesn't matter whether those of others can be read.
@@ -30,39 +30,29 @@ package protocol ReviewStore: Sendable {
     /// The reviews of a project, the latest first.
     func reviews(_ query: ReviewQuery) async throws(FeedError) -> [Review]
 
+    /// Deletes reviews that have migrated.
+    func remove(_ reviews: [Review]) async throws(FeedError)
+
     /// Changes how a review stands. Returns nil if there is no such review, or if it has already been changed since.
     func decide(_ review: Review, was: Review.State) async throws(FeedError) -> Review?
 }
 
 /// A player whose score broke a rule.
 package struct Review: Hashable, Sendable {
-    package enum State: String, CaseIterable, Sendable {
-        /// It waits for a person.
-        case open
-        /// The score stays.
-        case kept
-        /// Nobody else sees the player on this leaderboard.
-        case hidden
-    }
-
-    package struct Decision: Hashable, Sendable {
-        package var at: Timestamp
-        /// Who decided: the id of a key.
-        package var by: String
-        package var note: String
-
-        package init(at: Timestamp, by: String, note: String) {
-            self.at = at
-            self.by = by
-            self.note = note
-        }
-    }
+    package typealias State = ScoreReview.State
+    package typealias Decision = ScoreReview.Decision
 
     package var key: LeaderboardKey
     package var finding: ScoreJudge.Finding
     package var state: State
     /// Nil as long as nobody has decided.
     package var decision: Decision?
+    private var isLifted = false
+
+    package init(_ stored: ScoreReview, on key: LeaderboardKey) {
+        self.init(stored.finding, on: key)
+        (state, decision, isLifted) = (stored.state, stored.decision, stored.isLifted)
+    }
 
     package init(_ finding: ScoreJudge.Finding, on key: LeaderboardKey) {
         self.key = key
@@ -70,11 +60,11 @@ package struct Review: Hashable, Sendable {
         state = .open
     }
 
-    /// The id of the event, with the rule: one score can break several.
+    /// The id of the score, with the rule: one score can break several.
     package var id: String { "\(finding.event).\(finding.rule.kind.rawValue)" }
 
     /// Whether nobody else sees the player because of this review.
-    package var hides: Bool { state == .hidden || state == .open && finding.rule.reaction == .hide }
+    package var hides: Bool { !isLifted && (state == .hidden || state == .open && finding.rule.reaction == .hide) }
 }
 
 package struct ReviewQuery: Sendable {

@@ -6,13 +6,21 @@ package import Logging
 package import NodeCalls
 import ShardModel
 
-/// Checks new scores by the rules of their leaderboards, hides players where a rule says so, and writes down what a
-/// person should look at.
+/// Enforces the rules that are still in the history database, because the cluster has older nodes.
 ///
 /// It reads events, so it sees a score about a second after it was entered. One node of a cluster does it for all. If
 /// two believe that they are that one, only one of them moves the place in the store.
 package struct Reviewer: Sendable {
     package typealias History = EventHistory & ReviewStore
+    package typealias Handovers = [LeaderboardKey: ReviewMigration.Handover]
+
+    /// What the job keeps between its steps.
+    package struct State: Sendable {
+        package var judges: [String: [LeaderboardKey: ScoreJudge]] = [:]
+        package var handovers: Handovers = [:]
+
+        package init() {}
+    }
 
     private let history: any History
     private let service: any LeaderboardService
@@ -33,15 +41,18 @@ package struct Reviewer: Sendable {
     /// Checks what is new in every project with rules. Projects take turns, a page of events at a time.
     ///
     /// - Parameter judges: those of the last call, by project
-    package func check(_ judges: inout [String: [LeaderboardKey: ScoreJudge]]) async throws {
+    package func check(_ judges: inout [String: [LeaderboardKey: ScoreJudge]], after handovers: Handovers = [:])
+        async throws
+    {
         var hasMore = true
         while hasMore, !Task.isCancelled {
             let last = exchange(&judges, with: [:])
             hasMore = false
-            for project in try await history.reviewedProjects() {
+            let projects = try await history.reviewedProjects()
+            for project in Set(projects + handovers.keys.map(\.project)).sorted() {
                 await bulkhead.run(for: "project \(project)") {
                     var own = last[project] ?? [:]
-                    if try await check(project, &own) { hasMore = true }
+                    if try await check(project, &own, handovers) { hasMore = true }
                     // Not after an error: they would see the same scores twice.
                     judges[project] = own
                 }
@@ -50,7 +61,9 @@ package struct Reviewer: Sendable {
     }
 
     /// Returns whether there are more events.
-    private func check(_ project: String, _ judges: inout [LeaderboardKey: ScoreJudge]) async throws -> Bool {
+    private func check(_ project: String, _ judges: inout [LeaderboardKey: ScoreJudge], _ handovers: Handovers)
+        async throws -> Bool
+    {
         let start = try await history.reviewPlace(of: project)
         var query = EventQuery(project: project)
         query.after = start
@@ -58,15 +71,19 @@ package struct Reviewer: Sendable {
         query.limit = 1000
         let page = try await history.events(query)
         if page.end == start { return false }
-        let rules = try await history.reviewRules(of: project)
+        let rules = try await history.reviewRules(of: project).merging(handovers.mapValues(\.rules)) { own, _ in own }
         judges = judges.filter { rules[$0.key] == $0.value.rules }
         var reviews: [Review] = []
         var updated: Set<LeaderboardKey> = []
         for event in page.events {
             let key = LeaderboardKey(project: project, id: event.leaderboard)
-            guard let rules = rules[key] else { continue }
+            guard let rules = rules[key], event.at <= handovers[key]?.at ?? event.at else { continue }
             if judges[key] == nil { judges[key] = try await judge(rules, key, before: start) }
-            if updated.insert(key).inserted { try await judges[key]?.update(from: service, key) }
+            if updated.insert(key).inserted {
+                // A replay may have changed the order.
+                if let current = try await ScoreJudge(rules, of: key, service) { judges[key]?.column = current.column }
+                try await judges[key]?.update(from: service, key)
+            }
             reviews += judges[key]?.findings(in: event).map { Review($0, on: key) } ?? []
         }
         let found = reviews
@@ -104,7 +121,8 @@ package struct Reviewer: Sendable {
         for review in reviews {
             var query = ReviewQuery(project: review.key.project)
             (query.leaderboard, query.user) = (review.key.id, review.finding.user)
-            let known = try await history.reviews(query) + new.filter { $0.key == review.key }
+            let known =
+                try await ReviewQueue(service, legacy: history).reviews(query) + new.filter { $0.key == review.key }
             let isKnown = known.contains {
                 $0.finding.user == review.finding.user && $0.finding.rule.kind == review.finding.rule.kind
             }

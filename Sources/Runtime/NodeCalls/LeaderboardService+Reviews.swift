@@ -2,7 +2,7 @@ package import EventDocuments
 package import Feeds
 import HTTPConventions
 package import Leaderboards
-import ShardModel
+package import ShardModel
 
 extension ScoreJudge {
     /// Judges the scores of a leaderboard. Nil if there is none.
@@ -14,7 +14,7 @@ extension ScoreJudge {
             if case .refused = error { return nil }
             throw error
         }
-        self.init(rules, isAscending: definition.columns.first?.order == .ascending)
+        self.init(rules, column: definition.columns[0])
     }
 
     /// Asks what it takes to be in the best tenth now, if a rule needs it.
@@ -32,7 +32,7 @@ extension ScoreJudge {
             return
         }
         let mark = distribution.marks.first { $0.percent == 10 }
-        switch distribution.total >= Self.entryCountMin ? mark?.score.value(0) : nil {
+        switch distribution.total >= ReviewRule.entryCountMin ? mark?.score.value(0) : nil {
         case .integer(let number)?: bestTenth = Double(number)
         case .decimal(let number)?: bestTenth = number
         case nil: bestTenth = nil
@@ -40,6 +40,7 @@ extension ScoreJudge {
     }
 }
 
+// Reviews that are still in the history database, because the cluster has older nodes.
 extension LeaderboardService {
     /// Changes how a review stands, and hides the player or shows them again. Throws errors of the service and of the
     /// store.

@@ -42,7 +42,7 @@ extension LeaderboardService {
     }
 
     /// Names that reach every shard of every region of a project. Only the first one reaches the first shard.
-    private func keysOfShards(of project: String) async throws(ServiceError) -> [LeaderboardKey] {
+    func keysOfShards(of project: String) async throws(ServiceError) -> [LeaderboardKey] {
         var all: [LeaderboardKey] = []
         for region in [nil] + furtherRegions(of: project).map(Optional.some) {
             var keys = LeaderboardKey.besideEach(of: shardCount, project: project, in: region)

@@ -105,8 +105,7 @@ package struct DashboardResponder: Sendable {
             return .redirect(to: "/sign-in?next=\(Form.encoded(next))\(isChange ? "&form=lost" : "")")
         }
         let state = PageState(
-            administrator: administrator, query: query, form: form, now: settings.now(), publicURL: settings.address(),
-            hasHistory: history != nil)
+            administrator: administrator, query: query, form: form, now: settings.now(), publicURL: settings.address())
         var context = RequestContext(dashboard: self, state: state)
         return try await context.respond(to: path, isChange: isChange)
     }

@@ -13,7 +13,6 @@ struct PageState: Sendable {
     let now: Timestamp
     /// The address of the HTTP API.
     let publicURL: String
-    let hasHistory: Bool
     /// Nil for the operator.
     var email: String?
     /// The first projects, for the menu.

@@ -81,12 +81,7 @@ extension RequestContext {
     func reviews(_ state: Review.State, limit: Int) async throws -> [Review] {
         var query = ReviewQuery(project: project.id.text)
         (query.state, query.limit) = (state, limit)
-        return try await history?.reviews(query) ?? []
-    }
-
-    func reviewStore() throws -> any ReviewStore {
-        guard let history else { throw AdminProblem(.notFound, ReviewPage.withoutHistory) }
-        return history
+        return try await actions.reviewQueue.reviews(query)
     }
 
     /// Display names for the members, tokens and keys that records refer to, as in `member mem_…` or `key_…`.

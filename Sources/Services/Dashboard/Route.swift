@@ -3,7 +3,9 @@ import Feeds
 import HTTPConventions
 import HTTPTypes
 import HummingbirdCore
+import NodeCalls
 import PageParts
+import ShardModel
 import UseCases
 
 /// A page below `/p/{project}`, and the path to which its forms are posted. `*` matches any one segment.
@@ -105,7 +107,13 @@ extension RequestContext {
     private mutating func show(_ match: Route.Match?) async throws -> Response {
         guard let match else { throw AdminProblem.notFound }
         if state.project != nil {
-            let found = try await reviews(.open, limit: Self.openReviewCountMax + 1)
+            var found: [Review] = []
+            do {
+                found = try await reviews(.open, limit: Self.openReviewCountMax + 1)
+            } catch let error as ServiceError {
+                // Other pages only show a badge, and must open while a shard is down.
+                if match.page == ReviewPage.self || match.page == TodayPage.self { throw error }
+            }
             state.openReviews = Array(found.prefix(Self.openReviewCountMax))
             state.hasMoreReviews = found.count > Self.openReviewCountMax
         }

@@ -51,7 +51,8 @@ final class GatewayResponder: Sendable {
 
     var actions: LeaderboardActions {
         LeaderboardActions(
-            service: service, history: configuration.history, gatekeeper: gatekeeper, audit: configuration.audit)
+            service: service, history: configuration.history, gatekeeper: gatekeeper, audit: configuration.audit,
+            publications: configuration.publications)
     }
 
     // MARK: From the request to the answer
@@ -199,7 +200,7 @@ final class GatewayResponder: Sendable {
         _ inquiry: Inquiry, _ match: Route.Match, _ text: Substring, _ receiver: @escaping Progress.Receiver
     ) throws {
         let query = try Query(text, for: match.route)
-        if !query.isEmpty { try inspect(query, of: inquiry) }
+        if !query.isEmpty { try inspect(query, of: inquiry, sparingUser: match.route.scope == .admin) }
         guard query[.at] != nil || query[.atLeast] != nil else { return try begin(inquiry, match, query, receiver) }
         let key = try inquiry.key(match)
         receiver(

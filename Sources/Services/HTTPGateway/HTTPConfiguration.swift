@@ -67,6 +67,8 @@ package struct HTTPConfiguration: Sendable {
     package var history: (any History)?
     /// Writes the audit log. The caller runs it. Nil if there is none.
     package var audit: AuditWriter?
+    /// Nil if there are no public pages.
+    package var publications: Publications?
 
     /// Boards that can be watched. The caller runs it. Nil if there are none.
     package var liveBoards: LiveBoards?

@@ -1,6 +1,7 @@
-package import EventDocuments
+import EventDocuments
 package import Feeds
 package import Leaderboards
+package import ShardModel
 
 extension InMemoryHistory: ReviewStore {
     /// What a history knows of reviews.
@@ -11,7 +12,8 @@ extension InMemoryHistory: ReviewStore {
     }
 
     package func reviewedProjects() async throws(FeedError) -> [String] {
-        try withReviews { reviews, _ in Set(reviews.rules.keys.map(\.project)).sorted() }
+        try withReviews { reviews, _ in Set(reviews.rules.keys.map(\.project) + reviews.all.map(\.key.project)).sorted()
+        }
     }
 
     package func reviewRules(of project: String) async throws(FeedError) -> [LeaderboardKey: [ReviewRule]] {
@@ -20,10 +22,10 @@ extension InMemoryHistory: ReviewStore {
 
     package func setReviewRules(_ rules: [ReviewRule], of key: LeaderboardKey) async throws(FeedError) {
         try withReviews { reviews, turn in
-            reviews.rules[key] = rules.isEmpty ? nil : rules
-            if reviews.places[key.project] == nil {
+            if !rules.isEmpty, !reviews.rules.keys.contains(where: { $0.project == key.project }) {
                 reviews.places[key.project] = EventPlace(turn: turn, number: .max)
             }
+            reviews.rules[key] = rules.isEmpty ? nil : rules
         }
     }
 
@@ -54,6 +56,12 @@ extension InMemoryHistory: ReviewStore {
                     && query.after.map { review.place < ($0.at, $0.id) } ?? true
             }
             return Array(found.sorted { $0.place > $1.place }.prefix(query.limit))
+        }
+    }
+
+    package func remove(_ removed: [Review]) async throws(FeedError) {
+        try withReviews { reviews, _ in
+            for review in removed { reviews.all.removeAll { $0.id == review.id && $0.key == review.key } }
         }
     }
 

@@ -1,6 +1,7 @@
 import EventDocuments
 import Feeds
 import Leaderboards
+import ShardModel
 
 extension HistoryConformance {
     static let reviewChecks = [
@@ -54,6 +55,10 @@ extension HistoryConformance {
             (review.state, review.decision) = (.open, nil)
             try expect(try await history.decide(review, was: .kept) == review, "taken back")
             try expect(try await history.reviews(ReviewQuery(project: "p")) == [review], "as before")
+            try await history.setReviewRules([], of: key)
+            try expect(try await history.reviewedProjects() == ["p"], "reviews alone list a project")
+            try await history.remove([review])
+            try expect(try await history.reviewedProjects() == [], "until they are removed")
         },
     ]
 

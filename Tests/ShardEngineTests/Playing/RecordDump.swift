@@ -37,6 +37,12 @@ struct RecordDump {
             )
             return "report of \(project): \(reads) reads, \(requests) requests"
         }
+        if tag == 42 {
+            let (name, user) = (names[UInt64(try reader.read(UInt32.self))]!, text(try reader.readRun()))
+            _ = try Score(from: &reader)
+            let season = [try reader.readOptionalString(), try reader.readOptionalString()].compactMap(\.self)
+            return (["\(user) leads \(name)"] + season).joined(separator: " ")
+        }
         let number = try reader.readVarint()
         switch tag {
         case 1:

@@ -1,12 +1,15 @@
-package import EventDocuments
+import EventDocuments
 package import Feeds
 package import Leaderboards
+package import ShardModel
 
 extension SQLHistory: ReviewStore {
     package func reviewedProjects() async throws(FeedError) -> [String] {
         try await read { (connection) throws(SQLError) in
             var projects: [String] = []
-            for var row in try connection.run("SELECT DISTINCT project FROM history_rules ORDER BY project") {
+            for var row in try connection.run(
+                "SELECT project FROM history_rules UNION SELECT project FROM history_reviews ORDER BY project")
+            {
                 projects.append(try row.text())
             }
             return projects
@@ -29,6 +32,12 @@ extension SQLHistory: ReviewStore {
     package func setReviewRules(_ rules: [ReviewRule], of key: LeaderboardKey) async throws(FeedError) {
         let place: [SQLValue] = [.text(key.project), .text(key.id)]
         try await write { (connection) throws(SQLError) in
+            // Scores that arrived while the project had no rules aren't checked later.
+            if !rules.isEmpty {
+                try connection.run(
+                    "DELETE FROM history_review_places WHERE project = $1"
+                        + " AND NOT EXISTS (SELECT 1 FROM history_rules WHERE project = $1)", .text(key.project))
+            }
             try connection.run("DELETE FROM history_rules WHERE project = $1 AND leaderboard = $2", place)
             if rules.isEmpty { return }
             try connection.run(
@@ -92,6 +101,16 @@ extension SQLHistory: ReviewStore {
                 reviews.append(try Review(&row))
             }
             return reviews
+        }
+    }
+
+    package func remove(_ reviews: [Review]) async throws(FeedError) {
+        try await write { (connection) throws(SQLError) in
+            for review in reviews {
+                try connection.run(
+                    "DELETE FROM history_reviews WHERE project = $1 AND id = $2", .text(review.key.project),
+                    .text(review.id))
+            }
         }
     }
 

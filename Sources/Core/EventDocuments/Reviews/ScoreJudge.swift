@@ -1,8 +1,10 @@
 internal import JSON
 package import Leaderboards
-internal import ShardModel
+package import ShardModel
 
 /// Finds suspicious scores among the events of one leaderboard, which it gets in their order.
+///
+/// Shards check live scores. This tries rules on past ones, and enforces them while a cluster has older nodes.
 package struct ScoreJudge: Sendable {
     package struct Finding: Hashable, Sendable {
         package var event: String
@@ -25,8 +27,8 @@ package struct ScoreJudge: Sendable {
     }
 
     package let rules: [ReviewRule]
-    /// Whether lower scores are better.
-    private let isAscending: Bool
+    /// The leaderboard's first column.
+    package var column: Column
     /// The score that it takes to be in the best tenth. Nil if there are too few to say.
     package var bestTenth: Double?
     /// The times of each player's last scores, as far as `pace` looks back.
@@ -40,12 +42,9 @@ package struct ScoreJudge: Sendable {
         var kind: ReviewRule.Kind
     }
 
-    /// With fewer entries, the best tenth says nothing.
-    package static let entryCountMin = 100
-
-    package init(_ rules: [ReviewRule], isAscending: Bool) {
+    package init(_ rules: [ReviewRule], column: Column) {
         self.rules = rules
-        self.isAscending = isAscending
+        self.column = column
     }
 
     /// The seconds that it looks back.
@@ -64,43 +63,24 @@ package struct ScoreJudge: Sendable {
         guard event.type == .scoreChanged || event.type == .scoreKept, let user = event.user else { return [] }
         let pace = pace(of: event)
         let details = Array("{\(event.details)}".utf8).withUnsafeBytes { try? JSONValue($0) }
-        guard let written = details?.first("score"), let score = written.number else { return [] }
+        let isIncrement = column.operator != .sum && details?["operator"] == .string("sum")
+        let source = isIncrement ? details : details?["submitted"] ?? details
+        guard let written = source?.first("score"), let score = written.number else { return [] }
         return rules.compactMap { rule in
-            if settled.contains(Settled(user: user, kind: rule.kind)) { return nil }
-            let reason: String? =
+            let reference: Double? =
                 switch rule.kind {
-                case .beyond:
-                    isBetter(score, than: rule.number) ? "\(written) is beyond \(text(rule.number))." : nil
-                case .jump:
-                    details?.first("previous_score").flatMap { last in
-                        compare(written, last, by: rule.number, "the player's score before")
-                    }
-                case .outlier:
-                    bestTenth.flatMap {
-                        compare(written, number($0), by: rule.number, "what it takes to be in the best tenth")
-                    }
-                case .pace:
-                    pace > Int(rule.number) ? "\(pace) scores within \(rule.seconds) seconds." : nil
+                case .beyond: 0
+                case .jump: details?.first("previous_score")?.number
+                case .outlier: bestTenth
+                case .pace: Double(pace)
                 }
-            return reason.map {
-                Finding(event: event.id, user: user, at: event.at, rule: rule, reason: $0, score: written.description)
-            }
+            guard let reference, rule.applies(to: column), !settled.contains(Settled(user: user, kind: rule.kind)),
+                rule.isBroken(by: score, reference: reference, isAscending: column.order == .ascending)
+            else { return nil }
+            let reason = rule.reason(written.description, Column.Value.decimal(reference).text)
+            return Finding(
+                event: event.id, user: user, at: event.at, rule: rule, reason: reason, score: written.description)
         }
-    }
-
-    private func isBetter(_ score: Double, than other: Double) -> Bool { isAscending ? score < other : score > other }
-
-    /// A sentence if a score is better than another by a factor. Only positive ones can be compared so.
-    private func compare(_ score: JSONValue, _ other: JSONValue, by factor: Double, _ what: String) -> String? {
-        guard let new = score.number, let old = other.number, new > 0, old > 0 else { return nil }
-        let ratio = isAscending ? old / new : new / old
-        guard ratio >= factor else { return nil }
-        return "\(score) is \(text((ratio * 10).rounded(.down) / 10)) times better than \(what), \(other)."
-    }
-
-    private func text(_ number: Double) -> String { self.number(number).description }
-    private func number(_ number: Double) -> JSONValue {
-        Int64(exactly: number).map(JSONValue.integer) ?? .decimal(number)
     }
 
     /// Counts the player's scores up to this one.

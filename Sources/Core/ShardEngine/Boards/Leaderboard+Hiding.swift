@@ -3,8 +3,13 @@ import RankTrees
 
 /// Why a member is hidden. Stored as bits, so never reuse one.
 enum HidingReason: UInt8 {
+    /// A moderator's ban on this leaderboard.
     case leaderboard = 1
     case project = 2
+    /// An open review whose rule hides.
+    case review = 4
+    /// A review that a moderator has decided against the player.
+    case verdict = 8
 }
 
 extension Leaderboard {
@@ -14,6 +19,22 @@ extension Leaderboard {
         guard let member = members.table.find(user) else { return false }
         let old = members.marks[member] ?? 0
         let new = isHidden ? old | reason.rawValue : old & ~reason.rawValue
+        return replaceMarks(old, with: new, of: member)
+    }
+
+    func localMarks(of user: [UInt8]) -> UInt8 {
+        user.withUnsafeBytes { members.table.find($0) }.map(members.localMarks(of:)) ?? 0
+    }
+
+    /// Sets all reasons but the project's. Adds an unknown player, so that their first entry is hidden.
+    func setMarks(_ marks: UInt8, of user: [UInt8]) {
+        guard localMarks(of: user) != marks else { return }
+        let member = user.withUnsafeBytes { addMember(named: $0) }
+        let (old, project) = (members.marks[member] ?? 0, HidingReason.project.rawValue)
+        _ = replaceMarks(old, with: (old & project) | (marks & ~project), of: member)
+    }
+
+    private func replaceMarks(_ old: UInt8, with new: UInt8, of member: UInt32) -> Bool {
         guard new != old else { return false }
         members.setMark(new, of: member)
         guard (old == 0) != (new == 0) else { return true }
@@ -30,8 +51,11 @@ extension Leaderboard {
 
 extension Members {
     /// Whether a member is hidden on this leaderboard, and not only by the project.
-    func isHiddenHere(_ member: UInt32) -> Bool {
-        hasMarks && marks[member, default: 0] & HidingReason.leaderboard.rawValue != 0
+    func isHiddenHere(_ member: UInt32) -> Bool { localMarks(of: member) != 0 }
+
+    /// The bits of all reasons but the project's.
+    func localMarks(of member: UInt32) -> UInt8 {
+        hasMarks ? marks[member, default: 0] & ~HidingReason.project.rawValue : 0
     }
 
     /// The members who are hidden on this leaderboard, ordered by name.

@@ -32,15 +32,12 @@ extension Leaderboard {
             if forgetting { members.forget(member) } else { members.release(member) }
             return true
         }
-        let staysHidden = !forgetting && members.isHiddenHere(member)
+        let marks = forgetting ? 0 : members.localMarks(of: member)
         members.withdraw(member)
         if form.expires { members.setDay(UInt16(clamping: self.time(at: time).day), of: member) }
         for slot in seasons where slot.isClosed { slot.board?.leaveOut(member) }
         // The old slot has lost its name.
-        if staysHidden {
-            _ = addMember(named: user)
-            _ = hide(true, because: .leaderboard, user)
-        }
+        setMarks(marks, of: Array(user))
         return true
     }
 

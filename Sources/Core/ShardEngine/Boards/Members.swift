@@ -27,6 +27,8 @@ final class Members {
     var notes = Notes()
     /// When the first promise among the notes is overdue.
     var nextSettling: Timestamp?
+    /// Nil unless the notes have review rules or reviews.
+    var reviews: ReviewIndex?
     /// The last result of `Leaderboard.openSeasons`, until seasons or windows change.
     var openSeasons: (times: Range<Timestamp>, indices: [Int])?
     /// During a checkpoint: the chunks written so far, with their serials.
@@ -40,6 +42,7 @@ final class Members {
 
     var memoryBytes: Int {
         table.memoryBytes + values.memoryBytes + days.memoryBytes + withdrawn.capacity * 16 + notes.memoryBytes
+            + (reviews?.memoryBytes ?? 0)
     }
 
     func nameHash(of member: UInt32) -> UInt64 {
@@ -87,6 +90,7 @@ final class Members {
     func forget(_ member: UInt32) {
         if hasMarks { setMark(0, of: member) }
         if hasDays { setDay(0, of: member) }
+        reviews?.checker?.pace?.reset(member)
         for dimension in 0..<dimensionCount { setValue(0, of: member, dimension: dimension) }
         size.storedBytes -= StoredBytes.ofMember(nameByteCount: table.withName(of: member) { $0.count })
         table.remove(member)

@@ -96,6 +96,7 @@ package struct LeaderboardLoader: Sendable {
         }
         guard leaderboard.members.notes.content == manifest.noteContent else { throw .contentDiffers("notes") }
         leaderboard.findNextSettling()
+        leaderboard.indexReviews()
     }
 
     /// Sets the size of a leaderboard. Measures it only if it was never counted, because that takes as long as

@@ -19,7 +19,7 @@ extension ShardManifest {
                 StoredLeaderboard(
                     number: stored.number, key: stored.key,
                     manifest: try raise(stored.manifest, below: nextSerial, by: offset),
-                    nextDue: stored.nextDue, deadline: stored.deadline, size: stored.size))
+                    nextDue: stored.nextDue, deadline: stored.deadline, size: stored.size, reviews: stored.reviews))
         }
         return ShardManifest(
             generation: generation, position: position, number: number, hash: hash, epoch: epoch, time: time,

@@ -72,7 +72,8 @@ extension Shard {
         requests.write(to: &tables)
         uploads.write(to: &tables)
         usage.write(to: &tables)
-        let version: UInt8 = !moves.isEmpty ? 5 : usage.hasBans ? 4 : 3
+        let hasReviews = entries.contains { $0.reviews != nil }
+        let version: UInt8 = hasReviews ? 6 : !moves.isEmpty ? 5 : usage.hasBans ? 4 : 3
         if version >= 4 { usage.writeBans(to: &tables) }
         if version >= 5 { moves.write(to: &tables) }
         let manifest = ShardManifest(
@@ -169,7 +170,7 @@ extension Leaderboard {
     func entry(manifest: UInt64) -> StoredLeaderboard {
         StoredLeaderboard(
             number: number, key: key, manifest: manifest, nextDue: nextDue, deadline: deadline,
-            size: countedSize)
+            size: countedSize, reviews: reviewSummary)
     }
 
     /// Pieces of an abandoned checkpoint. Some may already be stored, but nothing will refer to them.

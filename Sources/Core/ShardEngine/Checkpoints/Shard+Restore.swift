@@ -16,6 +16,7 @@ extension Shard {
         for stored in manifest.leaderboards {
             leaderboards[stored.number] = .stored(stored)
             numbers[stored.key] = stored.number
+            if stored.reviews != nil { listAsReviewed(stored.key) }
             deadlines[stored.number] = stored.deadline
             let account = usage.account(of: stored.key.project)
             if !stored.key.isPart { account.holdings.leaderboards += 1 }

@@ -4,7 +4,7 @@ package import ShardModel
 
 // A shard at a position of its log:
 //
-//   u8      layout version: 5 if leaderboards have moved, 4 if there are banned users, else 3
+//   u8      layout version: 6 with review summaries, 5 if leaderboards have moved, 4 if there are banned users, else 3
 //   u64     generation
 //   u64     position, u64 record number, u64 × 2 chain hash, u64 epoch of the last record included
 //   i64     the shard's time
@@ -12,13 +12,13 @@ package import ShardModel
 //   u64     next serial: pieces from here on are left over from an unfinished checkpoint
 //   varint  leaderboards, then for each: varint number, run project, run id, varint manifest serial, i64 next closing
 //           or Int64.max, deadline as in operation 10 (not in version 1), size: u8 1 if it is exact,
-//           varint entries, varint stored bytes (from version 3 on)
+//           varint entries, varint stored bytes (from version 3 on). If that u8 has 2 more, a ReviewSummary follows
 //   varint  pieces that only the previous checkpoint needs, then for each: u8 kind, varint serial
 //   run     remembered requests (RequestTable), uploads (UploadTable), usage (UsageTable; from version 3 on),
 //           banned users (BannedUsers; from version 4 on), moves (MoveState; from version 5 on)
 //   u64 × 2 hash of all bytes before
 package struct ShardManifest: Sendable {
-    static let layoutVersion: UInt8 = 5
+    static let layoutVersion: UInt8 = 6
 
     package var generation: UInt64
     /// The last record in the checkpoint.
@@ -122,9 +122,10 @@ extension StoredLeaderboard {
         writer.writeVarint(manifest)
         writer.write((nextDue ?? .never).milliseconds)
         writer.writeDeadline(deadline)
-        writer.write(UInt8(size.isExact ? 1 : 0))
+        writer.write(UInt8(size.isExact ? 1 : 0) | (reviews == nil ? 0 : 2))
         writer.writeVarint(UInt64(size.entries))
         writer.writeVarint(UInt64(size.storedBytes))
+        reviews?.write(to: &writer)
     }
 
     /// - Parameter version: of the manifest's layout
@@ -134,16 +135,13 @@ extension StoredLeaderboard {
             manifest: try reader.readVarint(),
             nextDue: Timestamp(milliseconds: try reader.read()).orNil,
             deadline: version < 2 ? nil : try reader.readDeadline(),
-            size: version < 3 ? LeaderboardSize(isExact: false) : try LeaderboardSize(from: &reader))
-    }
-}
-
-extension LeaderboardSize {
-    fileprivate init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        let isExact = try reader.read(UInt8.self) == 1
-        self.init(
+            size: LeaderboardSize(isExact: false))
+        guard version >= 3 else { return }
+        let flags: UInt8 = try reader.read()
+        size = LeaderboardSize(
             entries: try reader.readCount(atMost: 1 << 40), storedBytes: try reader.readCount(atMost: 1 << 50),
-            isExact: isExact)
+            isExact: flags & 1 != 0)
+        if flags & 2 != 0 { reviews = try ReviewSummary(from: &reader) }
     }
 }
 

@@ -117,6 +117,19 @@ package struct EventDecoder: Sendable {
             let mark = try MarkOperation(from: &reader)
             guard let board = try boards.board(mark.leaderboard) else { return }
             add(mark.mark == 0 ? .entryShown : .entryHidden, of: board, .mark(user: Array(mark.user)))
+        case .hiding:
+            let hiding = try HidingOperation(from: &reader)
+            guard hiding.isAnnounced, let board = try boards.board(hiding.leaderboard) else { return }
+            add(hiding.marks == 0 ? .entryShown : .entryHidden, of: board, .mark(user: hiding.user))
+        case .review:
+            let logged = try ReviewOperation(from: &reader)
+            guard logged.change == .open, let board = try boards.board(logged.leaderboard) else { return }
+            add(.reviewOpened, of: board, .review(logged.review))
+        case .leader:
+            let logged = try LeaderOperation(from: &reader)
+            guard let board = try boards.board(logged.leaderboard) else { return }
+            let ranking = logged.lead.window.map { place(of: $0, in: board) } ?? 0
+            add(.leaderChanged, board: ranking, of: board, .leader(logged.lead))
         case .dropSnapshot, .dropSeason:
             let drop = try DropSeasonOperation(from: &reader, tag)
             guard let board = try boards.board(drop.leaderboard) else { return }
@@ -158,6 +171,7 @@ package struct EventDecoder: Sendable {
             _ = try reader.readVarint()
         case .changeValue: _ = try ValueOperation(from: &reader)
         case .rename: boards.learn(try RenameOperation(from: &reader).newNumber, nil)
+        case .reviewRules: _ = try ReviewRulesOperation(from: &reader)
         case .derive: _ = try DeriveOperation(from: &reader)
         case .rewrite: _ = try RewriteOperation(from: &reader)
         case .trim: _ = try TrimOperation(from: &reader)

@@ -239,6 +239,7 @@ extension Shard {
         leaderboard.followBans()
         leaderboards[number] = .resident(leaderboard)
         numbers[leaderboard.key] = number
+        if leaderboard.reviewSummary != nil { listAsReviewed(leaderboard.key) }
         deadlines[number] = leaderboard.deadline
         if leaderboard.hasNotes { mayHaveNotes = true }
         changed(leaderboard)

@@ -11,6 +11,9 @@ extension Note {
         }.get()
         switch letter {
         case "p", "u": _ = try Seat.decode(value)
+        case "A": _ = try [ReviewRule].decode(value)
+        case "B": _ = try ScoreReview.decode(value)
+        case "E": _ = try ReviewNote.Count.decode(value)
         case "t": _ = try Promise.decode(value)
         case "h", "f": _ = try Transaction.decode(value)
         case "n", "X": _ = try Field.decode(value)

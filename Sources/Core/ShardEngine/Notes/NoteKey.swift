@@ -2,6 +2,7 @@ import Leaderboards
 import ShardModel
 
 /// The key of a note: a letter and runs. Stored, so never reuse a letter. `Note.validate` lists them too.
+/// `ReviewNote` has the letters A to E.
 struct NoteKey<Value: ByteCoded> {
     let bytes: [UInt8]
 

@@ -13,6 +13,9 @@ extension Shard {
         let leaderboard = residentLeaderboard(operation.leaderboard)
         operation.apply(to: leaderboard)
         mayHaveNotes = true
+        if type(of: operation).tag == .reviewRules || type(of: operation).tag == .review {
+            listAsReviewed(leaderboard.key)
+        }
         changed(leaderboard)
         leaderboard.enlist()
     }
@@ -28,6 +31,7 @@ extension Shard {
     func eraseNotes(of user: [UInt8], in leaderboard: Leaderboard, _ record: inout RecordBuilder) -> Bool {
         guard leaderboard.hasNotes else { return false }
         let count = record.operationCount
+        eraseReviews(of: user, in: leaderboard, &record)
         note(Note.seat(of: user), nil, in: leaderboard, &record)
         note(Note.uncountedSeat(of: user), nil, in: leaderboard, &record)
         for slot in leaderboard.seasons { note(slot.note.claim(of: user), nil, in: leaderboard, &record) }
@@ -58,5 +62,7 @@ extension Leaderboard {
     func takeNotes(of other: Leaderboard) {
         changeNotes { own in other.changeNotes { swap(&own, &$0) } }
         for leaderboard in [self, other] { leaderboard.findNextSettling() }
+        other.indexReviews()
+        adoptReviews()
     }
 }

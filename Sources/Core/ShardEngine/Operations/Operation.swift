@@ -43,6 +43,10 @@ enum OperationTag: UInt8 {
     case openBackfill = 36
     case sealBackfill = 37
     case reschedule = 38
+    case reviewRules = 39
+    case review = 40
+    case hiding = 41
+    case leader = 42
     case rewrite = 52
 }
 

@@ -19,7 +19,9 @@ extension Shard {
         if isBanned, banned?.count ?? 0 >= Self.bannedCountMax {
             throw .limitReached(what: "hidden users of a project", limit: Self.bannedCountMax)
         }
+        let before = leaders(ofProject: project, watching: user)
         write(isBanned ? .ban : .pardon, project, user, isTold, into: &record)
+        for leaders in before { announceLeaders(since: leaders, into: &record) }
     }
 
     /// The users whom a project hides everywhere after a name, in the order of their bytes.

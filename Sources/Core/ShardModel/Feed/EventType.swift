@@ -28,6 +28,8 @@ package enum EventType: Character, CaseIterable, Sendable {
     case rewardClaimed = "w"
     /// A user joined or left a group without a score.
     case groupChanged = "m"
+    /// A score broke a review rule.
+    case reviewOpened = "v"
 
     package var name: String {
         switch self {
@@ -50,14 +52,18 @@ package enum EventType: Character, CaseIterable, Sendable {
         case .leaderboardDeleted: "leaderboard.deleted"
         case .rewardClaimed: "reward.claimed"
         case .groupChanged: "group.changed"
+        case .reviewOpened: "review.opened"
         }
     }
+
+    /// The types in event lists. Reviews go only to webhooks, because reading them needs the `admin` scope.
+    package static let listed = allCases.filter { $0 != .reviewOpened }
 
     /// There are far more of these than of all others.
     package var isScore: Bool { self == .scoreChanged || self == .scoreKept }
 
     package init?(name: some StringProtocol) {
-        guard let type = Self.allCases.first(where: { $0.name == name }) else { return nil }
+        guard let type = Self.listed.first(where: { $0.name == name }) else { return nil }
         self = type
     }
 }

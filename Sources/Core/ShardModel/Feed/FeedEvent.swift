@@ -24,6 +24,7 @@ package struct FeedEvent: Hashable, Sendable {
     package enum Content: Hashable, Sendable {
         case score(Run)
         case leader(Lead)
+        case review(ScoreReview)
         case removal(Removal)
         /// A member who was hidden or shown.
         case mark(user: [UInt8])
@@ -139,6 +140,7 @@ package struct FeedEvent: Hashable, Sendable {
         switch content {
         case .score(let run): run.user
         case .leader(let lead): lead.user
+        case .review(let review): review.user
         case .removal(let removal): removal.user
         case .mark(let user), .claim(let user, _, _): user
         case .membership(let membership): membership.user

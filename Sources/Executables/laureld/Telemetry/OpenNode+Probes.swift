@@ -20,6 +20,7 @@ extension OpenNode {
         let (settings, isResponsible) = (context.settings, isResponsible)
         let inspector = ClusterInspector(node, routed: peers?.service, clusterName: settings.cluster.name)
         let disk = peers == nil ? context.directory.logPath : context.directory.path
+        let region: any LeaderboardService = if let peers { peers.service } else { node }
         return [
             { await node.metrics() + [MetricFamily(.watchers, Double(boards.watcherCount))] },
             {
@@ -32,10 +33,13 @@ extension OpenNode {
             {
                 guard let history, await isResponsible() else { return [] }
                 let waiting = await node.feedStatus()?.waitingRecords.map { Double($0) }
-                return [
-                    MetricFamily(.readerRecords, by: "reader", [("history", waiting)]),
-                    MetricFamily(.reviews, Double(try await history.openReviewCount())),
-                ]
+                return [MetricFamily(.readerRecords, by: "reader", [("history", waiting)])]
+            },
+            {
+                guard await isResponsible() else { return [] }
+                let unmigrated = try await history?.openReviewCount() ?? 0
+                let count = try await ReviewQueue(region, legacy: nil).openCount()
+                return [MetricFamily(.reviews, Double(unmigrated + count))]
             },
         ]
     }

@@ -5,7 +5,8 @@ package enum LeaderboardCalls {
     /// A new call is added here.
     package static let all: [any LeaderboardCall.Type] = [
         CreationRequest.self, UpdateRequest.self, DeletionRequest.self, VersionDeletionRequest.self,
-        RemovalRequest.self,
+        RemovalRequest.self, ReviewRulesQuestion.self, ReviewRulesRequest.self, ReviewsQuestion.self,
+        ReviewDecisionRequest.self, ReviewImportRequest.self, ReviewedBoardsQuestion.self,
         DescriptionQuestion.self, SeasonsQuestion.self, PageQuestion.self, EntriesQuestion.self,
         DistributionQuestion.self, HidingRequest.self, ReportedHidingRequest.self, HiddenQuestion.self,
         UserRequest.self, BannedQuestion.self, ErasureRequest.self, SeasonEndRequest.self,

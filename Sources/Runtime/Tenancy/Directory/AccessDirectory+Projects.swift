@@ -26,6 +26,11 @@ extension AccessDirectory {
         ProjectID(project).flatMap { self.project($0) }?.zone ?? .utc
     }
 
+    /// Whether a leaderboard has a public page.
+    package func publishes(_ id: String, in project: ProjectID) -> Bool {
+        self.project(project)?.project.settings.publicBoards.contains { $0.leaderboard == id } ?? false
+    }
+
     /// The leaderboard that everybody may look at under a slug, and its project.
     package func publicBoard(_ slug: String) -> (project: Project, board: PublicBoard)? {
         let generation = generation

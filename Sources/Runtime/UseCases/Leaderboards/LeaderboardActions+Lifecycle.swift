@@ -38,6 +38,7 @@ extension LeaderboardActions {
 
     package func delete(_ id: String, ifVersion version: UInt32? = nil, by principal: Principal) async throws {
         let key = try principal.authorize(id)
+        try await unpublish(key, ifVersion: version, by: principal)
         try await audited("leaderboard.delete", id, by: principal) { try await service.delete(key, ifVersion: version) }
     }
 

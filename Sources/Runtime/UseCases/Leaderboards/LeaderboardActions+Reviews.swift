@@ -1,9 +1,9 @@
 import ControlPlane
-package import EventDocuments
+import EventDocuments
 package import Feeds
 import Leaderboards
 import NodeCalls
-import ShardModel
+package import ShardModel
 
 extension LeaderboardActions {
     /// The checks that `setReviewRules` makes, for a trial of the rules.
@@ -22,9 +22,11 @@ extension LeaderboardActions {
     ) async throws -> [ReviewRule] {
         let key = try principal.authorize(id)
         try await check(rules, of: id, by: principal)
-        let previous = try await history().reviewRules(of: key.project)[key] ?? []
-        try await history().setReviewRules(rules, of: key)
-        if Set(rules) != Set(previous) { await record("review.rules", id, by: principal) }
+        let previous = try await reviewQueue.rules(of: key)
+        if rules == previous { return previous }
+        try await audited("review.rules", id, by: principal, if: { _ in Set(rules) != Set(previous) }) {
+            try await reviewQueue.setRules(rules, of: key)
+        }
         return previous
     }
 
@@ -36,22 +38,24 @@ extension LeaderboardActions {
         try principal.authorize()
         var query = ReviewQuery(project: principal.project.text)
         query.id = id
-        guard !id.utf8.contains(0), let review = try await history().reviews(query).first else {
+        guard !id.utf8.contains(0), let review = try await reviewQueue.reviews(query).first else {
             // A restricted key must not learn which reviews other leaderboards have.
             try principal.authorizeAllLeaderboards()
             throw ActionError.unknownReview(id)
         }
         let key = try principal.authorize(review.key.id)
         let decision = Review.Decision(at: clock.now(), by: principal.name, note: note)
-        guard let decided = try await service.decide(review, state, decision, in: history()) else {
-            throw ActionError.decidedConcurrently
+        let action = state == .open ? "review.reopen" : state == .kept ? "review.keep" : "review.hide"
+        func isChange(_ decided: Review) -> Bool {
+            if state != review.state || decided.hides != review.hides { return true }
+            return decided.decision?.by != review.decision?.by || decided.decision?.note != review.decision?.note
         }
-        if state != review.state || decided.decision?.by != review.decision?.by
-            || decided.decision?.note != review.decision?.note
-        {
-            let action = state == .open ? "review.reopen" : state == .kept ? "review.keep" : "review.hide"
-            await record(action, key.id, player: EventDocument.name(of: review.finding.user), by: principal)
+        let player = EventDocument.name(of: review.finding.user)
+        return try await audited(action, key.id, player: player, by: principal, if: isChange) {
+            guard let decided = try await reviewQueue.decide(review, state, decision) else {
+                throw ActionError.decidedConcurrently
+            }
+            return decided
         }
-        return decided
     }
 }

@@ -14,15 +14,19 @@ package struct LeaderboardActions: Sendable {
     let service: any LeaderboardService
     let gatekeeper: Gatekeeper
     let audit: AuditWriter?
+    let publications: Publications?
     let clock: any NodeClock = SystemClock()
     private let store: (any ReviewStore & ReplayStore)?
 
     package init(
         service: any LeaderboardService, history: (any ReviewStore & ReplayStore)?, gatekeeper: Gatekeeper,
-        audit: AuditWriter?
+        audit: AuditWriter?, publications: Publications? = nil
     ) {
+        self.publications = publications
         (self.service, store, self.gatekeeper, self.audit) = (service, history, gatekeeper, audit)
     }
+
+    package var reviewQueue: ReviewQueue { ReviewQueue(service, legacy: store) }
 
     func history() throws -> any ReviewStore & ReplayStore {
         guard let store else { throw ActionError.noHistory }

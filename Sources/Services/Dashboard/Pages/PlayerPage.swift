@@ -250,6 +250,7 @@ extension EventType {
         case .scoreKept: "a score that changed nothing"
         case .leaderChanged: "took the lead"
         case .entryRemoved: "removed"
+        case .reviewOpened: "flagged for review"
         case .entryExpired: "left after a long time"
         case .entryHidden, .userHidden: "hidden"
         case .entryShown, .userShown: "shown again"

@@ -26,7 +26,6 @@ struct ReviewPage: DashboardPage {
     }
 
     private static let caseCountMax = 20
-    static let withoutHistory = "Checking scores takes a history, and this service keeps none."
 
     static func load(_ context: RequestContext) async throws -> any View {
         let checksScores = try await hasReviewRules(context)
@@ -57,8 +56,7 @@ struct ReviewPage: DashboardPage {
             ? "<h2>All clear</h2><p>When a score looks too good to be true, it waits here until you decide. You’ll see it on Today.</p><p><a href=\"\(reviewRulesAddress)\">Rules</a> say what is too good. A leaderboard without a rule isn’t checked.</p>"
             : "<h2>No score is checked</h2><p>\(whyUnchecked)</p>"
         let empty: HTML? = openReviews.isEmpty ? "<section class=\"empty\">\(clear)</section>" : nil
-        let rules: HTML? =
-            !state.hasHistory ? nil : " · <a href=\"\(reviewRulesAddress)\">Which scores come here?</a>"
+        let rules: HTML = " · <a href=\"\(reviewRulesAddress)\">Which scores come here?</a>"
         return frame(
             "Review", in: "Review", scripts: ["review.js"],
             """
@@ -68,19 +66,9 @@ struct ReviewPage: DashboardPage {
             """)
     }
 
-    /// Whether a leaderboard of the project has a rule. The rules of a deleted one don't count.
+    /// Whether a leaderboard of the project has a rule.
     static func hasReviewRules(_ context: RequestContext) async throws -> Bool {
-        let all = try await context.history?.reviewRules(of: context.project.id.text) ?? [:]
-        for (board, rules) in all where !rules.isEmpty {
-            do throws(ServiceError) {
-                _ = try await context.service.describe(board)
-                return true
-            } catch {
-                // A leaderboard that can't be asked now still exists.
-                guard case .refused = error else { return true }
-            }
-        }
-        return false
+        try await !context.actions.reviewQueue.leaderboardsWithRules(in: context.project.id.text).isEmpty
     }
 
     private func article(_ review: Review, _ evidence: Evidence?) -> HTML {
@@ -112,7 +100,7 @@ struct ReviewPage: DashboardPage {
         guard review.finding.rule.kind != .pace, let score = Double(review.finding.score) else { return nil }
         let events = try await context.history?.latest(of: review.key.project, user: review.finding.user, limit: 100)
         let own = (events ?? []).filter {
-            $0.leaderboard == review.key.id && $0.type.isScore && $0.id != review.finding.event
+            $0.leaderboard == review.key.id && $0.type.isScore && $0.at != review.finding.at
         }
         let page: Page
         do throws(ServiceError) {
@@ -165,7 +153,7 @@ struct ReviewPage: DashboardPage {
     private static let decisions: [String: Review.State] = ["keep": .kept, "hide": .hidden, "reopen": .open]
 
     static func submit(_ context: RequestContext) async throws -> Response {
-        guard context.history != nil, let id = context.form["case"],
+        guard let id = context.form["case"],
             let action = context.form["do"], let state = decisions[action]
         else { throw AdminProblem.notFound }
         try await context.actions.decide(review: id, state, by: context.principal)

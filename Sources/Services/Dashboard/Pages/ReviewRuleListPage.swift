@@ -1,7 +1,7 @@
 import ControlPlane
-import EventDocuments
 import Feeds
 import Leaderboards
+import NodeCalls
 import PageParts
 import ShardModel
 import UseCases
@@ -16,8 +16,11 @@ struct ReviewRuleListPage: DashboardPage {
 
     /// The rules of each leaderboard. With `after`, the rest of the list.
     static func load(_ context: RequestContext) async throws -> any View {
-        let all = try await context.reviewStore().reviewRules(of: context.project.id.text)
         let listing = try await context.leaderboards(after: context.query["after"], limit: checkedBoardCountMax)
+        let queue = context.actions.reviewQueue
+        let checked = try await queue.leaderboardsWithRules(in: context.project.id.text)
+        var all: [LeaderboardKey: [ReviewRule]] = [:]
+        for key in checked.intersection(listing.items.map(\.key)) { all[key] = try await queue.rules(of: key) }
         return Self(state: context.state, all: all, listing: listing)
     }
 

@@ -1,9 +1,9 @@
 import ControlPlane
-import EventDocuments
 import Feeds
 import HTTPConventions
 import HummingbirdCore
 import Leaderboards
+import NodeCalls
 import PageParts
 import ShardModel
 import UseCases
@@ -16,7 +16,7 @@ struct ReviewRulesPage: DashboardPage {
 
     static func load(_ context: RequestContext) async throws -> any View {
         let definition = try await checkedDefinition(context)
-        let rules = try await context.reviewStore().reviewRules(of: context.project.id.text)[context.key] ?? []
+        let rules = try await context.actions.reviewQueue.rules(of: context.key)
         return Self(state: context.state, definition: definition, rules: rules)
     }
 
@@ -64,7 +64,7 @@ struct ReviewRulesPage: DashboardPage {
             rule(.pace, "Too often", "The most scores that a player can send", "Such as 20.", more: seconds),
             rule(
                 .outlier, "Far ahead", "Times better than it takes to be in the top 10%",
-                "Such as 3. It counts from \(ScoreJudge.entryCountMin) entries on."),
+                "Such as 3. It counts from \(ReviewRule.entryCountMin) entries on."),
         ]
         return """
             <section aria-labelledby="rules"><h2 id="rules">What comes to Review</h2>
@@ -77,7 +77,6 @@ struct ReviewRulesPage: DashboardPage {
     // MARK: Changing
 
     static func submit(_ context: RequestContext) async throws -> Response {
-        _ = try context.reviewStore()
         _ = try await checkedDefinition(context)
         let rules: [ReviewRule]
         do throws(WrongField) { rules = try ReviewRule.all(in: context.form) } catch {

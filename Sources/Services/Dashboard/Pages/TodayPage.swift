@@ -183,6 +183,7 @@ struct TodayPage: DashboardPage {
         case .seasonRemoved: return "An old season of \(board) was removed."
         case .entryRemoved: return "\(user) was removed from \(board)."
         case .entryExpired: return "\(user) left \(board) after a long time without a score."
+        case .reviewOpened: return "A score of \(user) on \(board) was flagged for review."
         case .entryHidden: return "\(user) was hidden on \(board)."
         case .entryShown: return "\(user) was shown again on \(board)."
         case .userHidden: return "\(user) was hidden on all boards."

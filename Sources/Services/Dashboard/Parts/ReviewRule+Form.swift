@@ -1,6 +1,6 @@
-import EventDocuments
 import Leaderboards
 import PageParts
+import ShardModel
 
 /// A field of the form of review rules whose text can't be used.
 struct WrongField: Error {

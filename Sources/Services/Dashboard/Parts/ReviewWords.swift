@@ -1,6 +1,6 @@
-import EventDocuments
 import Leaderboards
 import PageParts
+import ShardModel
 
 /// Text and links about reviews that several pages share.
 extension RequestScoped {
@@ -11,9 +11,7 @@ extension RequestScoped {
 
     /// Why no score is checked, and how to change that.
     var whyUnchecked: HTML {
-        if !state.hasHistory { return "\(ReviewPage.withoutHistory)" }
-        return
-            "No leaderboard has a rule that says which scores are too good to be true. \(mayChange ? "You" : "A developer") can <a href=\"\(reviewRulesAddress)\">set a rule</a>."
+        "No leaderboard has a rule that says which scores are too good to be true. \(mayChange ? "You" : "A developer") can <a href=\"\(reviewRulesAddress)\">set a rule</a>."
     }
 
     var reviewRulesAddress: String { "\(home)/review/rules" }

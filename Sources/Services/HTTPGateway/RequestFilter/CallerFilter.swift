@@ -40,9 +40,12 @@ struct CallerFilter: Sendable {
     }
 
     /// Throws if a value is refused. Cursors are made by the server, and have a checksum.
-    func check(_ query: Query) throws(Problem) {
+    ///
+    /// - Parameter sparingUser: for moderators, who must be able to look up any player
+    func check(_ query: Query, sparingUser: Bool) throws(Problem) {
         var verdict = FilterVerdict()
         for (index, (parameter, value)) in query.values.enumerated() where parameter != .cursor {
+            if sparingUser, parameter == .user { continue }
             filter.filter.inspect(value, as: .query, item: index, into: &verdict)
         }
         guard verdict.score > 0, gatekeeper.refuses(verdict, by: filter) else { return }
@@ -80,8 +83,8 @@ extension GatewayResponder {
         try filter.check(key, as: .idempotencyKey, at: "Idempotency-Key")
     }
 
-    func inspect(_ query: Query, of inquiry: Inquiry) throws(Problem) {
-        try CallerFilter(gatekeeper, inquiry.access.caller)?.check(query)
+    func inspect(_ query: Query, of inquiry: Inquiry, sparingUser: Bool) throws(Problem) {
+        try CallerFilter(gatekeeper, inquiry.access.caller)?.check(query, sparingUser: sparingUser)
     }
 }
 

@@ -1,7 +1,7 @@
-import EventDocuments
 import HTTPConventions
 import JSON
 import Leaderboards
+import ShardModel
 
 extension DefinitionReader {
     private static let kinds = ReviewRule.Kind.allCases.map { ($0.rawValue, $0) }

@@ -29,10 +29,12 @@ extension GatewayResponder {
     private static let triedEventsMax = 100_000
     private static let triedFindingsMax = 100
 
+    var reviewQueue: ReviewQueue { actions.reviewQueue }
+
     func rules(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
         let key = try inquiry.key(match)
         _ = try await service.describe(key)
-        return answer(try await history().reviewRules(of: key.project)[key] ?? [])
+        return answer(try await reviewQueue.rules(of: key))
     }
 
     func setRules(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
@@ -99,7 +101,7 @@ extension GatewayResponder {
             else { throw Problem(.invalidCursor, at: "cursor", "The cursor doesn't belong to this list.") }
             wanted.after = (Timestamp(milliseconds: at), String(place[place.index(after: space)...]))
         }
-        let found = try await history().reviews(wanted)
+        let found = try await reviewQueue.reviews(wanted)
         let page = found.prefix(limit)
         let next = found.count > limit ? page.last.map { "\($0.finding.at.milliseconds) \($0.id)" } : nil
         var writer = JSONWriter(capacity: 320 * page.count + 64)
@@ -167,7 +169,7 @@ extension JSONWriter {
         json(Array(finding.score.utf8))
     }
 
-    fileprivate mutating func review(_ review: Review) {
+    mutating func review(_ review: Review) {
         object {
             $0.member("id", review.id)
             $0.member("leaderboard", review.key.id)

@@ -133,7 +133,7 @@ extension Exchange {
 
 extension ObjectReader {
     private static let typeNames =
-        EventType.allCases.filter { !$0.isScore }.map(\.name) + [TopEntry.type] + Notice.Kind.allCases.map(\.rawValue)
+        EventType.listed.filter { !$0.isScore }.map(\.name) + [TopEntry.type] + Notice.Kind.allCases.map(\.rawValue)
 
     private var types: [String]? {
         let names = Self.typeNames

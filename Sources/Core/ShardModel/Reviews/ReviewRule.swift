@@ -1,7 +1,8 @@
-package import JSON
+package import Leaderboards
 
 /// A rule that finds suspicious scores. A leaderboard has at most one rule of each kind.
 package struct ReviewRule: Hashable, Sendable {
+    /// Stored by position, so add cases only at the end.
     package enum Kind: String, CaseIterable, Sendable {
         /// A score better than a value.
         case beyond
@@ -53,54 +54,49 @@ package struct ReviewRule: Hashable, Sendable {
 
     package static let secondsMax = 86_400
     package static let scoresMax = 10_000
-    /// Rules judge events, and plain sorted sets have none.
+    /// With fewer entries, the top 10% says nothing about an outlier.
+    package static let entryCountMin = 100
     package static let notForPlainSets =
         "Rules can't check a sorted set that was made over the Redis protocol, because it has no events."
 }
 
-// As JSON: in requests, in answers and in the database.
 extension ReviewRule {
-    package var json: JSONValue {
-        var members = [
-            JSONValue.Member("rule", .string(kind.rawValue)),
-            JSONValue.Member(kind.field, Int64(exactly: number).map(JSONValue.integer) ?? .decimal(number)),
-        ]
-        if kind == .pace { members.append(JSONValue.Member("seconds", .integer(seconds))) }
-        members.append(JSONValue.Member("then", .string(reaction.rawValue)))
-        return .object(members)
+    /// Whether the rule is meaningful for a leaderboard's first column.
+    package func applies(to column: Column) -> Bool {
+        switch kind {
+        case .pace: true
+        case .beyond: column.operator != .count
+        // One part of an ascending sum is always much "better" than a total.
+        case .jump, .outlier: column.operator != .count && !(column.operator == .sum && column.order == .ascending)
+        }
     }
 
-    /// Nil if it isn't the JSON of a rule.
-    package init?(_ json: JSONValue) {
-        guard case .string(let name)? = json["rule"], let kind = Kind(rawValue: name),
-            let number = json[kind.field]?.number, case .string(let then)? = json["then"],
-            let reaction = Reaction(rawValue: then)
-        else { return nil }
-        self.init(kind, number, reaction)
-        if case .integer(let seconds)? = json["seconds"] { self.seconds = Int(seconds) }
+    /// - Parameter reference: the player's previous score for `jump`, the top 10% cutoff for `outlier`, and the number of
+    ///   recent scores for `pace`
+    package func isBroken(by score: Double, reference: Double, isAscending: Bool) -> Bool {
+        switch kind {
+        case .beyond: isAscending ? score < number : score > number
+        case .pace: reference > number
+        case .jump, .outlier:
+            score > 0 && reference > 0 && (isAscending ? reference / score : score / reference) >= number
+        }
     }
 }
 
-extension [ReviewRule] {
-    /// As a JSON array.
-    package var text: String { JSONValue.array(map(\.json)).description }
-
-    /// Nil if the text isn't what `text` gives.
-    package init?(_ text: String) {
-        guard case .array(let elements)? = Array<UInt8>(text.utf8).withUnsafeBytes({ try? JSONValue($0) }) else {
-            return nil
-        }
-        self = elements.compactMap { ReviewRule($0) }
-        if count < elements.count { return nil }
+// A rule: varint kind, f64 number, varint seconds, u8 1 if it hides.
+extension ReviewRule: ByteCoded {
+    package func write(to writer: inout ByteWriter) {
+        writer.writeCount(Kind.allCases.firstIndex(of: kind)!)
+        writer.write(number.bitPattern)
+        writer.writeCount(seconds)
+        writer.write(flag: reaction == .hide)
     }
-}
 
-extension JSONValue {
-    package var number: Double? {
-        switch self {
-        case .integer(let number): Double(number)
-        case .decimal(let number): number
-        default: nil
-        }
+    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        kind = Kind.allCases[try reader.readCount(atMost: Kind.allCases.count - 1)]
+        number = Double(bitPattern: try reader.read())
+        seconds = try reader.readCount(atMost: Self.secondsMax)
+        reaction = try reader.readFlag() ? .hide : .note
+        guard kind.allows(number) else { throw .invalid("number of a review rule") }
     }
 }

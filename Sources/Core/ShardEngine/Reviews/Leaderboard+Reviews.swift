@@ -1,0 +1,106 @@
+import Leaderboards
+import RankTrees
+import ShardModel
+
+/// What scores and results need from a leaderboard's review notes, derived when they change or are loaded.
+final class ReviewIndex {
+    struct OpenReview {
+        let number: Int
+        let at: Timestamp
+        let hides: Bool
+    }
+
+    var checker: RuleChecker?
+    var hasRules = false
+    /// By player.
+    private(set) var open: [[UInt8]: [OpenReview]] = [:]
+    private(set) var openCount = 0
+
+    var memoryBytes: Int { 256 + open.count * 160 + (checker?.pace?.memoryBytes ?? 0) }
+
+    func update(_ user: [UInt8], _ reviews: [ScoreReview]) {
+        let own = reviews.filter { $0.state == .open }.map { OpenReview(number: $0.number, at: $0.at, hides: $0.hides) }
+        openCount += own.count - (open[user]?.count ?? 0)
+        open[user] = own.isEmpty ? nil : own
+    }
+}
+
+// Queries. None of them wakes a folded leaderboard, which has no reviews.
+extension Leaderboard {
+    private var reviewIndex: ReviewIndex? { hasNotes ? members.reviews : nil }
+
+    /// The number of the latest flagged score. It never decreases.
+    var reviewCount: Int { reviewIndex == nil ? 0 : members.notes.reviewCount }
+    var openReviewCount: Int { reviewIndex?.openCount ?? 0 }
+
+    /// The rules have the lowest key.
+    var hasNotesBesideRules: Bool { hasNotes && members.notes.firstKey(from: ReviewNote.reviews) != nil }
+
+    var reviewSummary: ReviewSummary? {
+        reviewIndex.map {
+            ReviewSummary(hasRules: $0.hasRules, hasReviews: members.notes.hasReviews, openCount: $0.openCount)
+        }
+    }
+
+    /// Whether deciding a review could change a ranking. Reviews of players who are banned anyway don't count.
+    ///
+    /// - Parameter number: an earlier `reviewCount`, to ignore later reviews
+    func hasOpenReviews(in board: Board, through number: Int = .max) -> Bool {
+        (reviewIndex?.open ?? [:]).contains { user, reviews in
+            guard reviews.contains(where: { $0.number <= number }),
+                let member = user.withUnsafeBytes({ members.table.find($0) }), board.slot(of: member) != nil
+            else { return false }
+            return members.marks[member, default: 0] & ~HidingReason.review.rawValue == 0
+        }
+    }
+
+    /// Each with the first review that hides them, ordered by member.
+    var membersHiddenOnlyByOpenReviews: [(member: UInt32, number: Int, since: Timestamp)] {
+        var found: [(member: UInt32, number: Int, since: Timestamp)] = []
+        for (user, reviews) in reviewIndex?.open ?? [:] {
+            guard let member = user.withUnsafeBytes({ members.table.find($0) }),
+                members.marks[member] == HidingReason.review.rawValue,
+                let first = reviews.filter(\.hides).min(by: { ($0.number, $0.at) < ($1.number, $1.at) })
+            else { continue }
+            found.append((member, first.number, first.at))
+        }
+        return found.sorted { $0.member < $1.member }
+    }
+
+    /// The marks that a player should have, given their reviews.
+    func marks(of user: [UInt8], isBanned: Bool? = nil) -> UInt8 {
+        let ban = HidingReason.leaderboard.rawValue
+        let own = isBanned.map { $0 ? ban : 0 } ?? localMarks(of: user) & ban
+        return members.notes.reviews(of: user).filter(\.hides).reduce(own) {
+            $0 | ($1.state == .open ? HidingReason.review : .verdict).rawValue
+        }
+    }
+}
+
+// Keeping the index current.
+extension Leaderboard {
+    /// Rebuilds the index after the notes were loaded or replaced.
+    func indexReviews() {
+        members.reviews = nil
+        guard !isPlainSet, members.notes.reviewRules != nil || members.notes.hasReviews else { return }
+        indexRules()
+        for (user, reviews) in Dictionary(grouping: members.notes.reviews(in: .open), by: \.user) {
+            members.reviews?.update(user, reviews)
+        }
+    }
+
+    func indexRules() {
+        let (index, stored) = (members.reviews ?? ReviewIndex(), members.notes.reviewRules ?? [])
+        index.checker = RuleChecker(stored, column: rules.first, replacing: index.checker)
+        index.hasRules = !stored.isEmpty
+        members.reviews = index
+    }
+
+    /// Hides exactly the players whom the reviews hide, after a draft has taken over the notes.
+    func adoptReviews() {
+        indexReviews()
+        guard members.reviews != nil else { return }
+        let reviews = members.notes.reviews(in: .open) + members.notes.reviews(in: .hidden)
+        for user in members.hiddenNames + reviews.filter(\.hides).map(\.user) { setMarks(marks(of: user), of: user) }
+    }
+}

@@ -1,0 +1,96 @@
+import Leaderboards
+import RankTrees
+import ShardModel
+
+/// A leaderboard's review rules, decoded once. Checking an honest score allocates nothing.
+final class RuleChecker {
+    struct Finding {
+        let rule: ReviewRule
+        let score: Column.Value
+        let reference: Column.Value
+    }
+
+    let pace: PaceWindow?
+    let canHide: Bool
+    /// The shard's `evictionCount` when all parts of the leaderboard were last found in memory.
+    var partsLoadedAt: Int?
+
+    private let rules: [ReviewRule]
+    private let column: Column
+    private var cutoff: (value: Column.Value, at: Timestamp)?
+
+    /// Nil if no rule applies. An unchanged pace rule keeps its counts.
+    init?(_ all: [ReviewRule], column: Column, replacing old: RuleChecker?) {
+        let rules = all.filter { $0.applies(to: column) }
+        if rules.isEmpty { return nil }
+        self.rules = rules
+        self.column = column
+        canHide = rules.contains { $0.reaction == .hide }
+        pace = rules.first { $0.kind == .pace }.flatMap {
+            old?.rules.contains($0) == true ? old?.pace : PaceWindow(seconds: $0.seconds)
+        }
+    }
+
+    /// The rules that a submission breaks. Call it before the score is entered.
+    ///
+    /// - Parameter board: the all-time board
+    func findings(for operation: SubmissionOperation, by member: UInt32?, in board: Board, at now: Timestamp)
+        -> [Finding]
+    {
+        var score = operation.score.value(0)
+        // Otherwise small increments could raise a best score to any value.
+        if !operation.terms.isEmpty, column.operator != .sum, operation.isIncrement {
+            score = .decimal(score.double + value(of: member, in: board).double)
+        }
+        let (number, isAscending) = (score.double, column.order == .ascending)
+        var findings: [Finding] = []
+        for rule in rules {
+            let reference: Column.Value =
+                switch rule.kind {
+                case .beyond: .integer(0)
+                case .jump: value(of: member, in: board)
+                case .pace: .integer(Int64(1 + (pace?.count(of: member, at: now) ?? 0)))
+                case .outlier: cutoff(in: board, for: number, rule, at: now)
+                }
+            if rule.isBroken(by: number, reference: reference.double, isAscending: isAscending) {
+                findings.append(Finding(rule: rule, score: score, reference: reference))
+            }
+        }
+        return findings
+    }
+
+    /// 0 without an entry.
+    private func value(of member: UInt32?, in board: Board) -> Column.Value {
+        guard let member, let key = board.ranking.forest.key(of: member) else { return .integer(0) }
+        let bits = column.bits(ofKey: key)
+        return column.type == .integer ? .integer(Int64(bitPattern: bits)) : .decimal(Double(bitPattern: bits))
+    }
+
+    /// The last score in the top 10%, or 0. It is looked up once a millisecond, and again before a score is flagged.
+    private func cutoff(in board: Board, for score: Double, _ rule: ReviewRule, at now: Timestamp) -> Column.Value {
+        if let cutoff, cutoff.at == now, cutoff.value.double > 0,
+            !rule.isBroken(by: score, reference: cutoff.value.double, isAscending: column.order == .ascending)
+        {
+            return cutoff.value
+        }
+        let count = board.visibleCount
+        guard count >= ReviewRule.entryCountMin else { return .integer(0) }
+        let found = value(of: board.ranking.entry(at: (count + 9) / 10 - 1, in: 0)?.slot, in: board)
+        cutoff = (found, now)
+        return found
+    }
+}
+
+extension SubmissionOperation {
+    /// Whether its terms name the operator `sum`. Skips the build instead of decoding it.
+    fileprivate var isIncrement: Bool {
+        var reader = ByteReader(terms)
+        do throws(ByteReader.Problem) {
+            if try reader.readFlag() { _ = try reader.readRun() }
+            guard try reader.readFlag() else { return false }
+            return try reader.readRun().elementsEqual("sum".utf8)
+        } catch {
+            preconditionFailure("terms are validated with their batch: \(error)")
+        }
+    }
+}

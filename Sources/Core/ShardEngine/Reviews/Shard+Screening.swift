@@ -1,0 +1,85 @@
+import Leaderboards
+import RankTrees
+import ShardModel
+
+// Checks each score before it is entered. The owner logs what it finds, so a log replay doesn't evaluate rules.
+extension Shard {
+    /// How many reviews a player can have for one rule.
+    static let reviewCountMax = 8
+
+    /// Enters a score, after opening its reviews and hiding its player if it breaks rules.
+    func enter(
+        _ operation: SubmissionOperation, checkedBy checker: RuleChecker, into leaderboard: Leaderboard, known: UInt32?,
+        _ record: inout RecordBuilder
+    ) throws(Refusal) -> SubmissionOutcome {
+        let member = known ?? leaderboard.members.table.find(operation.user)
+        let findings = checker.findings(for: operation, by: member, in: leaderboard.allTime, at: record.time)
+        if !findings.isEmpty {
+            do { try leaderboard.check(operation) } catch { throw .score(error) }
+            flag(Array(operation.user), findings, in: leaderboard, &record)
+        }
+        let outcome = try enter(operation, into: leaderboard, known: member, &record)
+        if let pace = checker.pace, let member = member ?? leaderboard.members.table.find(operation.user) {
+            pace.add(member, at: record.time)
+        }
+        return outcome
+    }
+
+    /// Refuses a score that would have to hide one more player. Precondition: the leaderboard has no room for that.
+    func requireNoHiding(for operation: SubmissionOperation, in leaderboard: Leaderboard, at now: Timestamp)
+        throws(Refusal)
+    {
+        let member = leaderboard.members.table.find(operation.user)
+        if let member, leaderboard.members.isHidden(member) { return }
+        let checker = leaderboard.members.reviews?.checker
+        let findings = checker?.findings(for: operation, by: member, in: leaderboard.allTime, at: now) ?? []
+        if findings.contains(where: { $0.rule.reaction == .hide }) { throw Self.tooManyHidden }
+    }
+
+    /// The parts to load before a score, because a rule may hide its player in all of them.
+    func missingForRules(of leaderboard: Leaderboard) -> [MissingPiece] {
+        guard hasStored, leaderboard.hasNotes, let checker = leaderboard.members.reviews?.checker, checker.canHide,
+            checker.partsLoadedAt != evictionCount
+        else { return [] }
+        let missing = leaderboard.form.definition.runDimensions.isEmpty ? [] : missingParts(of: leaderboard)
+        if missing.isEmpty { checker.partsLoadedAt = evictionCount }
+        return missing
+    }
+
+    private func flag(
+        _ user: [UInt8], _ findings: [RuleChecker.Finding], in leaderboard: Leaderboard, _ record: inout RecordBuilder
+    ) {
+        let (all, count) = (leaderboard.members.notes.reviews(of: user), record.operationCount)
+        let origin = ScoreReview.Origin.shard(number: leaderboard.reviewCount + 1, tag: leaderboard.key.reviewTag)
+        for finding in findings {
+            if finding.rule.reaction == .note, leaderboard.openReviewCount >= Self.hiddenCountMax { continue }
+            let earlier = all.filter { $0.rule.kind == finding.rule.kind }
+            if earlier.contains(where: { $0.covers(finding, in: leaderboard.rules.first) }) { continue }
+            var review = ScoreReview(origin, user: user, at: record.time, rule: finding.rule, score: finding.score)
+            review.reference = finding.reference
+            // A banned cheater who plays on doesn't return to the queue.
+            if let verdict = earlier.last(where: { $0.state == .hidden && $0.hides }) {
+                (review.state, review.decision) = (.hidden, verdict.decision)
+            }
+            if earlier.count >= Self.reviewCountMax,
+                let old = earlier.first(where: { $0.state == .kept }) ?? earlier.last
+            {
+                if old.hides { review.rule.reaction = .hide }
+                log(.remove, old, in: leaderboard, &record)
+            }
+            log(review.state == .open ? .open : .store, review, in: leaderboard, &record)
+        }
+        if record.operationCount > count { updateHiding(of: user, in: leaderboard, &record) }
+    }
+}
+
+extension ScoreReview {
+    /// Whether a later finding for the same player and kind of rule needs no review of its own.
+    fileprivate func covers(_ finding: RuleChecker.Finding, in column: Column) -> Bool {
+        let (old, new) = (score.double, finding.score.double)
+        if rule.kind != .pace, column.order == .ascending ? new < old : new > old { return false }
+        if hides || (state == .open && finding.rule.reaction == .note) { return true }
+        // Repeating an accepted score gains nothing, unless scores add up.
+        return (state == .kept || isLifted) && rule.kind != .pace && column.operator != .sum
+    }
+}

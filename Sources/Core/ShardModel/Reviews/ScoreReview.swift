@@ -1,0 +1,138 @@
+package import Leaderboards
+
+/// A score that broke a rule, and a moderator's decision about it, as its leaderboard stores them.
+package struct ScoreReview: Hashable, Sendable {
+    /// Stored by position, so add cases only at the end.
+    package enum State: String, CaseIterable, Sendable {
+        case open, kept, hidden
+
+        package var index: Int { Self.allCases.firstIndex(of: self)! }
+    }
+
+    package struct Decision: Hashable, Sendable {
+        package var at: Timestamp
+        /// The key or member who decided.
+        package var by: String
+        package var note: String
+
+        package init(at: Timestamp, by: String, note: String) { (self.at, self.by, self.note) = (at, by, note) }
+    }
+
+    package enum Origin: Hashable, Sendable {
+        /// `number` counts the leaderboard's flagged scores from 1, and `tag` is its `reviewTag`.
+        case shard(number: Int, tag: UInt32)
+        /// Migrated from the history database.
+        case history(event: String, reason: String)
+    }
+
+    package var origin: Origin
+    package var user: [UInt8]
+    /// When the score arrived, in real time.
+    package var at: Timestamp
+    package var rule: ReviewRule
+    package var score: Column.Value
+    /// As for `ReviewRule.isBroken`.
+    package var reference = Column.Value.integer(0)
+    package var state = State.open
+    package var decision: Decision?
+    /// A moderator has unhidden the player without deciding the review.
+    package var isLifted = false
+
+    package init(_ origin: Origin, user: [UInt8], at: Timestamp, rule: ReviewRule, score: Column.Value) {
+        (self.origin, self.user, self.at, self.rule, self.score) = (origin, user, at, rule, score)
+    }
+
+    package var hides: Bool { !isLifted && (state == .hidden || state == .open && rule.reaction == .hide) }
+
+    /// 0 for a migrated review.
+    package var number: Int { if case .shard(let number, _) = origin { number } else { 0 } }
+
+    /// Identifies the score, which can break several rules. Ids of one millisecond sort in the order of arrival.
+    package var scoreID: String {
+        switch origin {
+        case .history(let event, _): return event
+        case .shard(let number, let tag):
+            let digits = String(number, radix: 36)
+            return "evt_r\(String(tag, radix: 36))_\(String(at.milliseconds, radix: 36))_\(digits.count)\(digits)"
+        }
+    }
+
+    package static func isMadeByShard(_ id: String) -> Bool { id.hasPrefix("evt_r") }
+
+    package var id: String { "\(scoreID).\(rule.kind.rawValue)" }
+}
+
+extension LeaderboardKey {
+    /// FNV-1a of the id. Review ids contain it, so that a decision needn't search every leaderboard.
+    package var reviewTag: UInt32 { id.utf8.reduce(0x811C_9DC5) { ($0 ^ UInt32($1)) &* 0x0100_0193 } }
+
+    package func mayHave(review id: String) -> Bool {
+        !ScoreReview.isMadeByShard(id) || id.hasPrefix("evt_r\(String(reviewTag, radix: 36))_")
+    }
+}
+
+// A review:
+//
+//   varint  number, then u32 tag; or 0, then run event, run reason
+//   run     user
+//   i64     time
+//   the rule, then score and reference as a score with two columns
+//   varint  state
+//   u8      1 and the decision (i64 time, run moderator, run note), or 0
+//   u8      1 if its hiding was lifted
+extension ScoreReview: ByteCoded {
+    package func write(to writer: inout ByteWriter) {
+        writer.writeCount(number)
+        switch origin {
+        case .shard(_, let tag): writer.write(tag)
+        case .history(let event, let reason): for text in [event, reason] { writer.writeRun(text) }
+        }
+        writer.writeRun(user)
+        writer.write(at.milliseconds)
+        rule.write(to: &writer)
+        Score([score, reference]).write(to: &writer)
+        state.write(to: &writer)
+        writer.writeOptional(value: decision)
+        writer.write(flag: isLifted)
+    }
+
+    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        let number = try reader.readCount()
+        if number == 0 {
+            origin = .history(event: try reader.readString(), reason: try reader.readString())
+        } else {
+            origin = .shard(number: number, tag: try reader.read())
+        }
+        user = try reader.readArray()
+        at = try reader.readTime()
+        rule = try reader.readValue()
+        let values = try Score(from: &reader)
+        guard values.count == 2, 1...LeaderboardDefinition.userByteCountMax ~= user.count else {
+            throw .invalid("review")
+        }
+        score = values.value(0)
+        reference = values.value(1)
+        state = try reader.readValue()
+        decision = try reader.readOptionalValue()
+        isLifted = try reader.readFlag()
+    }
+}
+
+extension ScoreReview.State: ByteCoded {
+    package func write(to writer: inout ByteWriter) { writer.writeCount(index) }
+
+    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        self = Self.allCases[try reader.readCount(atMost: Self.allCases.count - 1)]
+    }
+}
+
+extension ScoreReview.Decision: ByteCoded {
+    package func write(to writer: inout ByteWriter) {
+        writer.write(at.milliseconds)
+        for text in [by, note] { writer.writeRun(text) }
+    }
+
+    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        self.init(at: try reader.readTime(), by: try reader.readString(), note: try reader.readString())
+    }
+}

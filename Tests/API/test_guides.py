@@ -11,9 +11,9 @@ END = "-- end of a step --"
 
 
 class Guides(NodeTest):
-    def follow(self, guide: str, count: int) -> None:
+    def follow(self, guide: str, count: int, folder: str = "build") -> None:
         """All steps run in one shell, as a reader's do."""
-        text = (REPOSITORY / f"docs/build/{guide}.md").read_text().replace("127.0.0.1:8080", f"127.0.0.1:{self.node.port}")
+        text = (REPOSITORY / f"docs/{folder}/{guide}.md").read_text().replace("127.0.0.1:8080", f"127.0.0.1:{self.node.port}")
         steps = re.findall(r"```sh\n(.*?)```\n+(?:```(?:text|json)\n(.*?)```)?", text, re.DOTALL)
         self.assertEqual(len(steps), count)
         script = "".join(f"{commands}echo '{END}'\n" for commands, _ in steps).replace("curl ", "curl --silent --show-error ")
@@ -24,6 +24,9 @@ class Guides(NodeTest):
 
     def test_tournaments(self) -> None:
         self.follow("tournaments", 9)
+
+    def test_strikes(self) -> None:
+        self.follow("strikes", 4, "run")
 
     def test_clans(self) -> None:
         self.follow("clans", 6)

@@ -5,6 +5,7 @@ extension EventType {
     package var isForPlayers: Bool {
         switch self {
         case .scoreChanged, .scoreKept, .entryRemoved, .entryExpired, .rewardClaimed, .groupChanged: true
+        case .scoreStruck, .scoreRestored: false
         // A hidden player never becomes the leader, and would notice that the event is missing.
         case .leaderChanged: false
         case .reviewOpened: false

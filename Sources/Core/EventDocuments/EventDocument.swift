@@ -114,6 +114,11 @@ extension JSONWriter {
     fileprivate mutating func details(of event: FeedEvent) {
         switch event.content {
         case .score(let run): details(of: run, at: event.at)
+        case .strike(let result):
+            member("score_id", result.subject.score.id)
+            score(result.subject.score.score)
+            member("reached_at", result.subject.score.at)
+            member("exact", result.warnings.isEmpty)
         case .leader(let lead):
             if let window = lead.window, let season = lead.season {
                 member("window", window)
@@ -201,13 +206,14 @@ extension JSONWriter {
             name("dimensions")
             object { for dimension in run.dimensions { $0.dimension(dimension) } }
         }
+        runDimensions(run.runDimensions)
         if !run.metadata.isEmpty {
             name("metadata")
             json(run.metadata)
         }
     }
 
-    private mutating func dimension(_ dimension: FeedEvent.Dimension) {
+    mutating func dimension(_ dimension: FeedEvent.Dimension) {
         name(escaping: dimension.name)
         string(dimension.value)
     }

@@ -187,7 +187,7 @@ extension Leaderboard {
         return parts
     }
 
-    fileprivate var allParts: [LeaderboardPart] {
+    var allParts: [LeaderboardPart] {
         definition.dimensions.enumerated().flatMap { index, dimension in
             guard definition.runDimensions.contains(dimension) else { return [LeaderboardPart]() }
             return members.valueNames(dimension: index).map {

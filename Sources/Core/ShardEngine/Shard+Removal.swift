@@ -94,6 +94,7 @@ extension Shard {
     /// Removes a member from the open boards only, for the Redis protocol and for records of older versions.
     func apply(_ operation: RemovalOperation) -> Bool {
         let leaderboard = residentLeaderboard(operation.leaderboard)
+        noteRemovalInStrikes(of: operation.user, from: leaderboard, includingSealed: false)
         let wasThere = leaderboard.remove(operation.user, at: time)
         if wasThere, leaderboard.isPlainSet { leaderboard.account?.counters.setEntriesChanged &+= 1 }
         changed(leaderboard)
@@ -106,6 +107,7 @@ extension Shard {
         guard let member = leaderboard.members.table.find(operation.user),
             leaderboard.loss(of: member) == operation.loss
         else { return false }
+        noteRemovalInStrikes(of: operation.user, from: leaderboard, includingSealed: operation.reach != .expired)
         let wasThere =
             operation.reach == .expired
             ? leaderboard.remove(operation.user, at: time)

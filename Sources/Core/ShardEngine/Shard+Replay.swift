@@ -143,6 +143,8 @@ extension Shard {
             try require(operation.leaderboard, load)
             guard apply(operation) else { throw ReplayError.outOfOrder("renaming of set \(operation.leaderboard)") }
         case .derive: try replay(try DeriveOperation(from: &reader), load)
+        case .strike: try replay(try StrikeOperation(from: &reader), load)
+        case .feedBarrier: break
         case .rewrite:
             let operation = try RewriteOperation(from: &reader)
             try require(operation.leaderboard, load)

@@ -99,6 +99,9 @@ extension Shard {
                 return outcome
             }
         }
+        if mayHaveNotes, submission.at != nil, passage.isChecked, leaderboard.isStruck(operation) {
+            throw .objection(.scoreStruck)
+        }
         if usesCurrentLog { operation.lateSeasons = bytes[submission.lateSeasons] }
         let mayBeLate = (offlineSecondsMax != nil && operation.at < now) || !operation.lateSeasons.isEmpty
         guard mayBeLate, usesCurrentLog, !leaderboard.isPlainSet else {
@@ -268,6 +271,7 @@ extension Shard {
         }
         changed(leaderboard)
         write(outcome)
+        if !scoreWatches.isEmpty { addToWatches(operation, outcome, of: leaderboard) }
         if !operation.requestKey.isEmpty {
             var writer = ByteWriter(capacity: 128)
             outcome.write(to: &writer, windows: leaderboard.definition.windows)

@@ -32,6 +32,7 @@ package final class Shard {
     package internal(set) var isDirty = false
     var deletions = DeletionMemory()
     var watches = ValueWatches()
+    var scoreWatches: [ScoreWatch] = []
     var deadlines = Deadlines()
     /// The leaderboards that `doDueWork` is working on, the next one last.
     var dueNumbers: [UInt32] = []

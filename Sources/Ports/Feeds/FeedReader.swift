@@ -42,6 +42,8 @@ package struct FeedPart: Sendable {
     package var after: ShardPoint?
     package var place: ShardPoint
     package var events: [FeedEvent] = []
+    /// Scores that aren't events, kept for strikes to fall back to.
+    package var reserve: [FeedEvent] = []
     package var plays = PlayTally()
     package var boards: [FeedBoards.Change] = []
     /// People whose stored events go. Those in `events` came later.

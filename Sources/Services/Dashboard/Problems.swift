@@ -23,6 +23,8 @@ extension AdminProblem {
     private init(action error: ActionError) {
         switch error {
         case .blocked: self.init(.invalidFields, "The project’s request filter blocks this name. Choose another one.")
+        case .unknownScore: self.init(.notFound, "The history doesn’t have this score.")
+        case .foreignHistory(let region): self.init(.notPossible, "Use the dashboard of region \(region) for this.")
         case .liveProject: self.init(.forbidden, "This is for test projects only.")
         case .noHistory: self.init(.notPossible, "This server keeps no history.")
         case .unknownReview, .unknownReplay: self = .notFound
@@ -59,6 +61,7 @@ extension AdminProblem {
             self.init(.forbidden, "At most \(Words.number(limit)) \(what) are possible.")
         case .objection(.tournamentClosed), .objection(.notJoined), .objection(.joiningClosed):
             self.init(.notPossible, "The tournament takes no scores now.")
+        case .objection(.historyIncomplete): self.init(.notPossible, StrikeWarning.missingScores.message)
         case .objection(.tournamentFull): self.init(.notPossible, "The tournament is full.")
         case .objection(.noAttemptsLeft): self.init(.notPossible, "These players have used all their attempts.")
         case .objection(.plainSet): self.init(.invalidFields, "This is a sorted set of Redis, which has no rules.")

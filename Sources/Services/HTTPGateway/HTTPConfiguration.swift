@@ -8,7 +8,7 @@ package import Watching
 
 /// How the gateway listens, and its limits. The nodes of a cluster may differ in all of it.
 package struct HTTPConfiguration: Sendable {
-    package typealias History = EventHistory & ReviewStore & ReplayStore
+    package typealias History = EventHistory & ReviewStore & ReplayStore & PlayerScoreStore
 
     /// The address to listen on. Default: this machine only.
     package var host = "127.0.0.1"

@@ -145,7 +145,7 @@ extension SQLConnection {
 
 extension EventDocument {
     /// - Parameter row: has the columns of `EventStatements.event`
-    fileprivate init(_ row: SQLRow) throws(SQLError) {
+    init(_ row: SQLRow) throws(SQLError) {
         var row = row
         let id = try row.text()
         guard let type = EventType(rawValue: Character(try row.text())) else {

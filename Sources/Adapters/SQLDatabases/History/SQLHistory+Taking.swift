@@ -22,7 +22,7 @@ extension SQLHistory {
                 taken.insert(part.shard)
                 for change in part.boards { try connection.change(change, of: part.shard) }
                 if let gap = part.gap { try connection.note(gap, of: part.shard, turn, now) }
-                for event in part.events { rows.append(event) }
+                part.forEachStored { rows.append($0, isReserve: $1) }
                 plays.add(part.plays)
             }
             let erased = Set(parts.filter { taken.contains($0.shard) }.flatMap(\.erased))
@@ -162,8 +162,9 @@ extension SQLConnection {
             let volume = try row.integer()
             for user in users {
                 try run(
-                    "DELETE FROM history_events_\(volume) WHERE project = $1 AND member = $2",
-                    .text(user.project), .text(EventDocument.text(of: user.name)))
+                    "DELETE FROM history_events_\(volume) WHERE project IN ($1, $2) AND member = $3",
+                    .text(user.project), .text(EventQuery.reserve(of: user.project)),
+                    .text(EventDocument.text(of: user.name)))
                 try forget(user, in: volume)
             }
         }
@@ -270,11 +271,12 @@ private struct EventRows {
 
     var isEmpty: Bool { rows.isEmpty }
 
-    mutating func append(_ event: FeedEvent) {
+    mutating func append(_ event: FeedEvent, isReserve: Bool = false) {
         let document = EventDocument(event)
-        lastNumbers[event.key.project] = Int64(rows.count + 1)
+        let project = isReserve ? EventQuery.reserve(of: event.key.project) : event.key.project
+        if !isReserve { lastNumbers[project] = Int64(rows.count + 1) }
         rows.append([
-            .text(event.key.project), .integer(turn), .integer(Int64(rows.count + 1)), .text(document.id),
+            .text(project), .integer(turn), .integer(Int64(rows.count + 1)), .text(document.id),
             .text(String(document.type.rawValue)), .integer(document.at.milliseconds), .text(document.leaderboard),
             SQLValue(document.user), .text(document.details),
         ])

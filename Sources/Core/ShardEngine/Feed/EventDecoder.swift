@@ -16,6 +16,10 @@ package struct EventDecoder: Sendable {
     private var operation = 0
     package private(set) var events: [FeedEvent] = []
     package private(set) var plays: [Play] = []
+    /// Scores that changed nothing and aren't events, but that a strike may fall back to.
+    package private(set) var reserve: [FeedEvent] = []
+    /// A strike waits for the history to reach this record.
+    package private(set) var isAwaited = false
     /// People whose earlier events must be removed.
     package private(set) var erased: [ErasedUser] = []
     /// The step of a division that the record has.
@@ -154,6 +158,13 @@ package struct EventDecoder: Sendable {
             let claimed = try ClaimOperation(from: &reader)
             guard let board = try boards.board(claimed.leaderboard) else { return }
             add(.rewardClaimed, of: board, .claim(user: claimed.user, season: claimed.season, claimed.claim))
+        case .strike:
+            let strike = try StrikeOperation(from: &reader)
+            guard let board = try boards.board(strike.leaderboard) else { return }
+            add(
+                strike.result.subject.struckAt == nil ? .scoreRestored : .scoreStruck, of: board, .strike(strike.result)
+            )
+        case .feedBarrier: isAwaited = true
         case .membership:
             let change = try MembershipOperation(from: &reader)
             guard let board = try boards.board(change.leaderboard) else { return }
@@ -209,6 +220,7 @@ package struct EventDecoder: Sendable {
         if operation.kind == .erase {
             erased.append(ErasedUser(project: operation.project, name: user))
             events.forget(erased.last!)
+            reserve.forget(erased.last!)
         }
         guard operation.isTold else { return }
         let key = LeaderboardKey(project: operation.project, id: "")
@@ -278,7 +290,8 @@ extension EventDecoder {
             Play(
                 board.key, user: user, arrivedAt: at, reachedAt: submission.at, isChange: isChange,
                 isFirst: outcome.status == .accepted && outcome.previousScore == nil))
-        guard isChange || choice == .all else { return }
+        let (isEvent, runDimensions) = (isChange || choice == .all, submission.runDimensions(of: board.definition))
+        guard isEvent || outcome.isReserveScore || runDimensions?.isEmpty == false else { return }
         let dimensions = zip(board.definition.dimensions, values).compactMap { name, value in
             value.isEmpty ? nil : FeedEvent.Dimension(name: name, value: String(decoding: value, as: UTF8.self))
         }
@@ -287,8 +300,10 @@ extension EventDecoder {
             metadata: Array(submission.metadata), dimensions: dimensions)
         let terms = SubmissionTerms(checked: submission.terms)
         (run.build, run.override) = (terms.build, terms.override)
-        run.deviceAt = submission.deviceTime
+        (run.deviceAt, run.runDimensions) = (submission.deviceTime, runDimensions)
+        let countBefore = events.count
         add(isChange ? .scoreChanged : .scoreKept, of: board, .score(run))
+        if !isEvent, events.count > countBefore { reserve.append(events.removeLast()) }
         // Nobody else sees the place of a hidden member.
         if isChange, !outcome.isHidden { addLeads(of: run, on: board) }
     }

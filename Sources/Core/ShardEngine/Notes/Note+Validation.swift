@@ -14,6 +14,8 @@ extension Note {
         case "A": _ = try [ReviewRule].decode(value)
         case "B": _ = try ScoreReview.decode(value)
         case "E": _ = try ReviewNote.Count.decode(value)
+        case "P": _ = try StrikeResult.decode(value)
+        case "Q": _ = try PlayerScore.decode(value)
         case "t": _ = try Promise.decode(value)
         case "h", "f": _ = try Transaction.decode(value)
         case "n", "X": _ = try Field.decode(value)

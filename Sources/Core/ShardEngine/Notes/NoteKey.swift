@@ -23,6 +23,12 @@ enum Note {
     /// A copy of the last seat that a user took while banned, which `Field` doesn't count.
     static func uncountedSeat(of user: [UInt8]) -> NoteKey<Seat> { NoteKey("u", user) }
 
+    // Prefixes, which the id of a struck score follows.
+    static let struckScores = NoteKey<PlayerScore>("Q")
+    static func strikes(of user: [UInt8]) -> NoteKey<StrikeResult> { NoteKey("P", user) }
+    /// Empty notes, with the score and its time before the id.
+    static func struckSubmissions(of user: [UInt8]) -> [UInt8] { NoteKey<Field>("R", user).bytes }
+
     static func promise(_ transaction: Transaction) -> NoteKey<Promise> { NoteKey("t", transaction.encoded) }
     static let promises = NoteKey<Promise>("t")
     /// The transaction that a user's entries wait for.

@@ -33,6 +33,7 @@ extension Shard {
         let count = record.operationCount
         eraseReviews(of: user, in: leaderboard, &record)
         note(Note.seat(of: user), nil, in: leaderboard, &record)
+        eraseStrikes(of: user, in: leaderboard, &record)
         note(Note.uncountedSeat(of: user), nil, in: leaderboard, &record)
         for slot in leaderboard.seasons { note(slot.note.claim(of: user), nil, in: leaderboard, &record) }
         return record.operationCount > count

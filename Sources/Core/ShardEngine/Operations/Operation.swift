@@ -48,6 +48,8 @@ enum OperationTag: UInt8 {
     case hiding = 41
     case leader = 42
     case rewrite = 52
+    case strike = 53
+    case feedBarrier = 54
 }
 
 /// The start of a data record's payload.

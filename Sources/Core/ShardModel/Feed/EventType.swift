@@ -30,11 +30,16 @@ package enum EventType: Character, CaseIterable, Sendable {
     case groupChanged = "m"
     /// A score broke a review rule.
     case reviewOpened = "v"
+    /// A moderator took a score out of all rankings, or put it back.
+    case scoreStruck = "t"
+    case scoreRestored = "z"
 
     package var name: String {
         switch self {
         case .scoreChanged: "score.changed"
         case .scoreKept: "score.kept"
+        case .scoreStruck: "score.struck"
+        case .scoreRestored: "score.restored"
         case .leaderChanged: "leader.changed"
         case .entryRemoved: "entry.removed"
         case .entryExpired: "entry.expired"

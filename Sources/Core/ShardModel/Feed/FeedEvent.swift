@@ -23,6 +23,7 @@ package struct FeedEvent: Hashable, Sendable {
 
     package enum Content: Hashable, Sendable {
         case score(Run)
+        indirect case strike(StrikeResult)
         case leader(Lead)
         case review(ScoreReview)
         case removal(Removal)
@@ -53,6 +54,8 @@ package struct FeedEvent: Hashable, Sendable {
         package var metadata: [UInt8]
         /// The dimensions of which the member has a value. Unknown in older records.
         package var dimensions: [Dimension]
+        /// The values of run dimensions. Nil if the leaderboard has none.
+        package var runDimensions: [Dimension]?
         package var build: String?
         package var override: SubmissionTerms.Override?
 
@@ -139,6 +142,7 @@ package struct FeedEvent: Hashable, Sendable {
     package var user: [UInt8]? {
         switch content {
         case .score(let run): run.user
+        case .strike(let result): result.subject.user
         case .leader(let lead): lead.user
         case .review(let review): review.user
         case .removal(let removal): removal.user

@@ -3,7 +3,8 @@ package import ShardEngine
 package import ShardModel
 
 /// Asks whether a submission may be sent again: the leaderboard's name, run the request key, u32 the seconds since it was first
-/// sent, and u8 1 only if it has an operator of its own. The answer is 1, or 0 if it might count twice.
+/// sent, and u8 1 only if it has an operator of its own. The answer is 1, or 0 if it might count twice. It is 2 if it
+/// can't count twice, but might bring back a struck score.
 package struct RepetitionQuestion: LeaderboardQuestion, Hashable {
     package typealias Answer = PeerNumber
     package static let operation: PeerOperation = "may-repeat"
@@ -20,9 +21,12 @@ package struct RepetitionQuestion: LeaderboardQuestion, Hashable {
     }
 
     package func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> PeerNumber {
-        PeerNumber(
-            try shard.mayRepeat(
-                requestKey, sentAgo: .seconds(ageSeconds), isOverriding: isOverriding, to: key, now: now) ? 1 : 0)
+        func mayRepeat(onlyIfRemembered isStrict: Bool) throws(Refusal) -> Bool {
+            try shard.mayRepeat(requestKey, sentAgo: .seconds(ageSeconds), isOverriding: isStrict, to: key, now: now)
+        }
+        guard try mayRepeat(onlyIfRemembered: isOverriding) else { return PeerNumber(0) }
+        guard try shard.hasStrikes(on: key, now: now) else { return PeerNumber(1) }
+        return PeerNumber(try mayRepeat(onlyIfRemembered: true) ? 1 : 2)
     }
 
     package func write(to writer: inout ByteWriter) {

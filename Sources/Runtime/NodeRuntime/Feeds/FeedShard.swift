@@ -16,6 +16,7 @@ struct FeedShard {
     private(set) var latest: ShardPoint
     private var boards = FeedBoards()
     private var events: [FeedEvent] = []
+    private var reserve: [FeedEvent] = []
     private var plays = PlayTally()
     private var erased: [ErasedUser] = []
     /// The records that can't be read any more between `place` and `latest`.
@@ -25,7 +26,7 @@ struct FeedShard {
 
     /// The record of another shard whose events must be stored first.
     var parent: (id: ShardID, number: UInt64)?
-    /// Whether children wait for this shard's place.
+    /// Whether children or a strike wait for this shard's place.
     private var isAwaited = false
 
     init(place: ShardPoint) {
@@ -95,9 +96,12 @@ struct FeedShard {
         guard record.number > toldThrough else { return 0 }
         for user in decoder.erased {
             events.forget(user)
+            reserve.forget(user)
             erased.append(user)
         }
         events += decoder.events
+        reserve += decoder.reserve
+        if decoder.isAwaited { isAwaited = true }
         plays.add(decoder.plays, at: entry.position, zone: feed.zone)
         return max(decoder.events.count, decoder.plays.count)
     }
@@ -119,6 +123,7 @@ struct FeedShard {
     mutating func takePart(of id: ShardID) -> FeedPart {
         var part = FeedPart(shard: id, after: place, place: latest)
         part.events = events
+        swap(&part.reserve, &reserve)
         part.plays = plays
         part.erased = erased
         part.boards = boards.takeChanges()

@@ -16,11 +16,11 @@ package struct LeaderboardActions: Sendable {
     let audit: AuditWriter?
     let publications: Publications?
     let clock: any NodeClock = SystemClock()
-    private let store: (any ReviewStore & ReplayStore)?
+    private let store: (any ReviewStore & ReplayStore & PlayerScoreStore)?
 
     package init(
-        service: any LeaderboardService, history: (any ReviewStore & ReplayStore)?, gatekeeper: Gatekeeper,
-        audit: AuditWriter?, publications: Publications? = nil
+        service: any LeaderboardService, history: (any ReviewStore & ReplayStore & PlayerScoreStore)?,
+        gatekeeper: Gatekeeper, audit: AuditWriter?, publications: Publications? = nil
     ) {
         self.publications = publications
         (self.service, store, self.gatekeeper, self.audit) = (service, history, gatekeeper, audit)
@@ -28,7 +28,7 @@ package struct LeaderboardActions: Sendable {
 
     package var reviewQueue: ReviewQueue { ReviewQueue(service, legacy: store) }
 
-    func history() throws -> any ReviewStore & ReplayStore {
+    func history() throws -> any ReviewStore & ReplayStore & PlayerScoreStore {
         guard let store else { throw ActionError.noHistory }
         return store
     }
@@ -36,15 +36,16 @@ package struct LeaderboardActions: Sendable {
     /// Makes a change, and audits it if it had an effect or may have had one: a retry would find nothing left to do.
     @discardableResult
     func audited<Value>(
-        _ action: String, _ target: String?, player: [UInt8]? = nil, by principal: Principal,
+        _ action: String, _ target: String?, player: [UInt8]? = nil, by principal: Principal, detail: String = "",
         if isChange: (Value) -> Bool = { _ in true }, change: () async throws -> Value
     ) async throws -> Value {
         do {
             let value = try await change()
-            if isChange(value) { await record(action, target, player: player, by: principal) }
+            if isChange(value) { await record(action, target, player: player, by: principal, detail: detail) }
             return value
         } catch ServiceError.outcomeUnknown(let reason) {
-            await record(action, target, player: player, by: principal, detail: "outcome unknown")
+            let detail = detail.isEmpty ? "outcome unknown" : "\(detail), outcome unknown"
+            await record(action, target, player: player, by: principal, detail: detail)
             throw ServiceError.outcomeUnknown(reason)
         }
     }
@@ -68,6 +69,9 @@ package enum ActionError: Error {
     case blocked(FilterVerdict)
     /// The action is for test projects only.
     case liveProject
+    case unknownScore
+    /// The leaderboard's scores are in another region's history.
+    case foreignHistory(region: String)
     case noHistory
     case unknownReview(String)
     case decidedConcurrently

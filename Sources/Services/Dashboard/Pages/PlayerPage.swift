@@ -20,6 +20,7 @@ struct PlayerPage: DashboardPage {
     let standings: [Standing]
     let isBanned: Bool
     let hiddenOn: [LeaderboardDescription]
+    let scoreList: ScoreList?
 
     struct Standing: Sendable {
         var board: LeaderboardDescription
@@ -42,12 +43,17 @@ struct PlayerPage: DashboardPage {
         let isPartial = boards.next != nil || context.query["after"] != nil
         let recent = isPartial ? try await leaderboards(context, in: events, besides: boards.items) : []
         let standings = try await standings(context, of: bytes, on: boards.items + recent)
-        if standings.isEmpty, events.isEmpty, !isPartial { return FindPlayerPage(state: context.state, name: name) }
+        let defined = Set((boards.items + recent).filter { !$0.definition.isPlainSet }.map(\.key.id))
+        let played = (events.map(\.leaderboard) + standings.map(\.board.key.id)).filter(defined.contains)
+        let scoreList = try await scoreList(context, of: bytes, on: played)
+        if standings.isEmpty, events.isEmpty, scoreList?.scores.isEmpty ?? true, !isPartial {
+            return FindPlayerPage(state: context.state, name: name)
+        }
         let isBanned = try await context.service.isBanned(bytes, in: context.project.id.text)
         let hiddenOn = try await leaderboards(context, hiding: bytes, among: standings)
         return Self(
             state: context.state, name: name, events: events, boards: boards, isPartial: isPartial,
-            standings: standings, isBanned: isBanned, hiddenOn: hiddenOn)
+            standings: standings, isBanned: isBanned, hiddenOn: hiddenOn, scoreList: scoreList)
     }
 
     func render() -> HTML {
@@ -72,6 +78,7 @@ struct PlayerPage: DashboardPage {
             <div class="wide page split">
               <section aria-labelledby="places"><h2 id="places">Where they stand</h2>\(table(standings))\(partial)</section>
               <section aria-labelledby="scores"><h2 id="scores">What they did</h2>\(table(events))\(events.count < Self.eventCountMax ? nil : earlierEvents)</section>
+              \(scoreList.map(section))
               <div class="beside">\(mayChange ? actions(name, isBanned, hiddenOn) : nil)</div>
             </div>
             \(done(name))
@@ -196,6 +203,7 @@ struct PlayerPage: DashboardPage {
             : "\(button("Hide on all boards", to: address, [("user", name), ("do", "hide")]))<p class=\"small soft\">Everybody else stops seeing them at once. You can undo it.</p>"
         return """
             <section><h2>If something is wrong</h2><div class="stack">\(showing)\(hiding)</div>
+            <div class="stack"><a class="button" href="\(address)/export?user=\(Form.encoded(name))" download>Export their data</a><p class="small soft">Everything that is stored about them, as JSON.</p></div>
             <div class="stack"><a class="button danger" href="#forget">Forget this player…</a><p class="small soft">For when they ask you to. You can’t undo it.</p></div></section>
             <dialog id="forget" class="dialog" aria-labelledby="forget-title">
               <form method="post" action="\(address)#forget"><input type="hidden" name="do" value="forget"><input type="hidden" name="user" value="\(name)">
@@ -208,7 +216,9 @@ struct PlayerPage: DashboardPage {
             """
     }
 
-    static func query(afterRefusing form: Form) -> Form { Form("user=" + Form.encoded(form["user"] ?? "")) }
+    static func query(afterRefusing form: Form) -> Form {
+        Form("user=" + Form.encoded(form["user"] ?? "") + (form["board"].map { "&board=" + Form.encoded($0) } ?? ""))
+    }
 
     static func submit(_ context: RequestContext) async throws -> Response {
         let (text, name) = try context.player(context.form)
@@ -216,6 +226,7 @@ struct PlayerPage: DashboardPage {
         switch action {
         case "hide", "show":
             try await context.actions.setBanned(action == "hide", user: name, by: context.principal)
+        case "strike", "restore": return try await submitStrike(context, action: action)
         case "forget":
             guard context.form["sure"] == text else {
                 throw AdminProblem(.invalidFields, "The name that you typed isn’t theirs, so nothing was erased.")
@@ -237,6 +248,7 @@ struct PlayerPage: DashboardPage {
             return toast(
                 "<bdi>\(name)</bdi> is hidden on all boards. Only they can still see themselves.",
                 undo: button("Undo", to: address, [("user", name), ("do", "show")]))
+        case "strike", "restore": return strikeToast(isStruck: query["done"] == "strike")
         case "show": return toast("<bdi>\(name)</bdi> is shown again on all boards.")
         default: return nil
         }
@@ -248,6 +260,8 @@ extension EventType {
         switch self {
         case .scoreChanged: "a new score"
         case .scoreKept: "a score that changed nothing"
+        case .scoreStruck: "a score was struck"
+        case .scoreRestored: "a score was restored"
         case .leaderChanged: "took the lead"
         case .entryRemoved: "removed"
         case .reviewOpened: "flagged for review"

@@ -93,7 +93,13 @@ struct ReviewPage: DashboardPage {
         <form class="acts even" method="post" action="\(home)/review"><input type="hidden" name="case" value="\(review.id)">
           <button class="button" name="do" value="keep" aria-keyshortcuts="k">Keep the score <kbd>K</kbd></button>
           <button class="button" name="do" value="hide" aria-keyshortcuts="h">Hide it <kbd>H</kbd></button></form>
+        \(state.hasHistory ? strikeButton(review) : nil)
         """
+    }
+
+    private func strikeButton(_ review: Review) -> HTML {
+        let fields = [("user", review.finding.user), ("board", review.key.id), ("score", review.id), ("do", "strike")]
+        return button("Strike the score", to: "\(home)/player", fields, kind: "quiet")
     }
 
     private static func evidence(_ context: RequestContext, for review: Review) async throws -> Evidence? {

@@ -181,6 +181,8 @@ struct TodayPage: DashboardPage {
             return "\(board)\(details.of("season")) has ended. \(link(to: winner)) won."
         case .seasonOpened: return "A new season of \(board) has started."
         case .seasonRemoved: return "An old season of \(board) was removed."
+        case .scoreStruck: return "A score of \(user) was struck from \(board)."
+        case .scoreRestored: return "A score of \(user) was restored on \(board)."
         case .entryRemoved: return "\(user) was removed from \(board)."
         case .entryExpired: return "\(user) left \(board) after a long time without a score."
         case .reviewOpened: return "A score of \(user) on \(board) was flagged for review."

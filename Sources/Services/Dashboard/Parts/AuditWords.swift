@@ -51,6 +51,8 @@ enum AuditWords {
         "review.keep": "kept the score of",
         "review.reopen": "reopened the review of",
         "review.rules": "set the rules of reviews on",
+        "score.restore": "restored a score of",
+        "score.strike": "struck a score of",
         "season.end": "ended the season",
         "shard.accept-loss": "accepted a loss of records in the shard",
         "shard.divide": "began to divide",

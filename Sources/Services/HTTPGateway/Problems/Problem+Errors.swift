@@ -22,6 +22,11 @@ extension Problem {
     init(_ error: ActionError) {
         switch error {
         case .blocked(let verdict): self.init(verdict) { _ in "id" }
+        case .unknownScore:
+            self.init(
+                .unknownScore, "The history has no such score on this leaderboard. To find an old one, add its user.")
+        case .foreignHistory(let region):
+            self.init(.noHistory, "The leaderboard's scores are in the history of region \(region). Ask a node there.")
         case .liveProject: self.init(.liveProject, "Use a key of a project whose environment is test.")
         case .noHistory: self.init(.noHistory, "This server keeps no history: its operator sets `history`.")
         case .unknownReview(let id): self.init(.unknownReview, "Nothing has this id: \(id).")

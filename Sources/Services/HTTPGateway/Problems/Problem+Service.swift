@@ -83,6 +83,12 @@ extension Problem {
             self.init(
                 .unknownReceipt,
                 "The score hasn't arrived, was refused, or is forgotten: keys are kept for a day at most.")
+        case .historyIncomplete:
+            self.init(
+                .historyIncomplete,
+                StrikeWarning.missingScores.message + " Force the change to use those that are known.")
+        case .scoreStruck:
+            self.init(.scoreStruck, "A moderator has struck this user's score with the same value and time.")
         case .noTournament: self.init(.noTournament, "Add tournament to the leaderboard's definition.")
         case .notJoined: self.init(.notJoined, "The user has to join this season of the tournament first.")
         case .joiningClosed: self.init(.joiningClosed, "The time for joining this season is over.")

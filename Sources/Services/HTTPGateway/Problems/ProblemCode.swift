@@ -51,6 +51,9 @@ package enum ProblemCode: String, CaseIterable, ErrorCode {
     // Commands that were understood and refused.
     case unknownLeaderboard = "unknown_leaderboard"
     case unknownUser = "unknown_user"
+    case unknownScore = "unknown_score"
+    case historyIncomplete = "history_incomplete"
+    case scoreStruck = "score_struck"
     case unknownReview = "unknown_review"
     case unknownReplay = "unknown_replay"
     case replayFailed = "replay_failed"
@@ -113,14 +116,14 @@ extension ProblemCode {
         case .notFound, .unknownReceipt, .noTournament, .noReward, .unknownGroup, .unknownLeaderboard, .unknownUser,
             .unknownReview, .unknownReplay, .unknownWindow,
             .unknownSeason, .unknownDimension,
-            .noHistory:
+            .noHistory, .unknownScore:
             404
         case .methodNotAllowed: 405
         case .slowBody: 408
         case .leaderboardExists, .conditionFailed, .notJoined, .joiningClosed, .tournamentClosed, .tournamentFull,
             .noAttemptsLeft, .seasonNotFinal, .alreadyClaimed, .clockGoesBack, .versionConflict, .limitReached,
             .alreadyUploaded, .replayFailed,
-            .idempotencyKeyForgotten:
+            .idempotencyKeyForgotten, .historyIncomplete, .scoreStruck:
             409
         case .preconditionFailed: 412
         case .bodyTooLarge: 413
@@ -183,6 +186,9 @@ extension ProblemCode {
         case .lineTooLong: "A line is too long"
         case .unknownLeaderboard: "There is no such leaderboard"
         case .unknownUser: "The user has no entry"
+        case .unknownScore: "There is no such score"
+        case .historyIncomplete: "The remaining scores are unknown"
+        case .scoreStruck: "The score was struck"
         case .unknownReview: "There is no such review"
         case .unknownReplay: "There is no such replay"
         case .replayFailed: "The replay has failed"

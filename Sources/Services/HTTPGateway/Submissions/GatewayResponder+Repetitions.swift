@@ -43,7 +43,13 @@ extension GatewayResponder {
             question.isOverriding = batch.terms(of: submission).override != nil
             var mayRepeat = Duration.seconds(age) < ShardSettings().requestHorizon
             do throws(ServiceError) {
-                if !hasOlderNodes { mayRepeat = try await service.answer(question).value.number == 1 }
+                if !hasOlderNodes {
+                    let verdict = try await service.answer(question).value.number
+                    mayRepeat = verdict == 1
+                    if verdict == 2 {
+                        mayRepeat = try await !hasStrike(of: Array(batch.text(submission.user)), on: key, inLast: age)
+                    }
+                }
             } catch {
                 // The submission gets the same refusal.
                 if case .refused = error { continue }

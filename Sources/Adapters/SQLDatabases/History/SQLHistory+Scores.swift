@@ -1,0 +1,71 @@
+package import EventDocuments
+package import Feeds
+package import Leaderboards
+internal import ShardModel
+
+extension SQLHistory: PlayerScoreStore {
+    private static let columns = "id, type, at, leaderboard, member, details"
+    private static let searchedCountMax = 100_000
+    private static let types = [
+        EventType.scoreChanged, .scoreKept, .scoreStruck, .scoreRestored, .entryRemoved, .entryExpired,
+    ]
+    .map { "'\($0.rawValue)'" }.joined(separator: ", ")
+
+    package func scoreEvents(of user: String, on key: LeaderboardKey, before place: EventPlace?, limit: Int)
+        async throws(FeedError) -> [(place: EventPlace, event: EventDocument)]
+    {
+        let end = place ?? EventPlace(turn: .max, number: .max)
+        return try await read { (connection) throws(SQLError) in
+            var found: [(place: EventPlace, event: EventDocument)] = []
+            for volume in try connection.volumes(from: .start, through: end.turn).reversed() where found.count < limit {
+                for project in [key.project, EventQuery.reserve(of: key.project)] {
+                    let rows = try connection.run(
+                        "SELECT turn, number, \(Self.columns) FROM history_events_\(volume)"
+                            + " WHERE project = $1 AND member = $2 AND (turn, number) < ($3, $4) AND leaderboard = $5"
+                            + " AND type IN (\(Self.types)) ORDER BY turn DESC, number DESC LIMIT $6",
+                        [
+                            .text(project), .text(user), .integer(end.turn), .integer(end.number), .text(key.id),
+                            .count(limit),
+                        ])
+                    for var row in rows {
+                        let place = EventPlace(turn: try row.integer(), number: try row.integer())
+                        found.append((place, try EventDocument(row)))
+                    }
+                }
+            }
+            return Array(found.sorted { $0.place > $1.place }.prefix(limit))
+        }
+    }
+
+    package func scoreEvent(_ id: String, of user: String?, on key: LeaderboardKey) async throws(FeedError)
+        -> EventDocument?
+    {
+        try await read { (connection) throws(SQLError) in
+            let volumes = try connection.volumes(from: .start).reversed()
+            for project in [key.project, EventQuery.reserve(of: key.project)] {
+                var left = Self.searchedCountMax
+                for volume in volumes where left > 0 {
+                    var member = user
+                    if user == nil {
+                        // Ids have no index, which every score would pay for.
+                        for var row in try connection.run(
+                            "SELECT COUNT(*), MAX(CASE WHEN id = $1 THEN member END) FROM (SELECT id, member"
+                                + " FROM history_events_\(volume) WHERE project = $2 ORDER BY turn DESC, number DESC"
+                                + " LIMIT $3) AS latest", .text(id), .text(project), .count(left))
+                        {
+                            left -= Int(try row.integer())
+                            member = try row.optionalText()
+                        }
+                    }
+                    guard let member else { continue }
+                    let rows = try connection.run(
+                        "SELECT \(Self.columns) FROM history_events_\(volume)"
+                            + " WHERE project = $1 AND member = $2 AND leaderboard = $3 AND id = $4 LIMIT 1",
+                        .text(project), .text(member), .text(key.id), .text(id))
+                    if let row = rows.first { return try EventDocument(row) }
+                }
+            }
+            return nil
+        }
+    }
+}

@@ -1,0 +1,71 @@
+import Leaderboards
+import ShardModel
+
+/// A ranking that a score may have counted in. Slices and groups follow their ranking's entries.
+struct AffectedRanking {
+    /// A strike is one step of its shard, and must fit into one record.
+    static let countMax = 2000
+
+    /// The whole leaderboard, or the part of a run dimension's value.
+    let leaderboard: Leaderboard
+    let part: FeedEvent.Dimension?
+    /// Nil for all-time.
+    let slot: Leaderboard.SeasonSlot?
+
+    var isSnapshot: Bool { slot.map { leaderboard.showsAllTime($0.window) } ?? false }
+
+    /// The ranking's season, unless it is all-time or a snapshot of that.
+    var ownSeason: SeasonName? { isSnapshot ? nil : slot?.name }
+
+    func matches(_ change: StrikeResult.Change) -> Bool { change.season == slot?.name && change.part == part }
+
+    /// Whether the player's entries were removed after the score, this one included.
+    func hasLost(_ score: RecordedScore) -> Bool {
+        guard let removedAt = score.removedAt else { return false }
+        return slot.map { !$0.isClosed || removedAt < $0.closesAt } ?? true
+    }
+
+    /// Whether the score's event says that it counted in the season.
+    func isNamed(by score: RecordedScore) -> Bool {
+        score.seasons.contains { $0.name == slot?.name && $0.result != nil }
+    }
+
+    /// Whether the score belongs to the season by its time, as in a window that a replay has filled.
+    func spans(_ score: RecordedScore) -> Bool {
+        slot?.season.contains(score.at) == true && !score.seasons.contains { $0.name == slot?.name && $0.result == nil }
+    }
+
+    /// Whether the score arrived before the season was sealed. The past of a test clock is only known from scores' times.
+    func wasOpen(for score: RecordedScore) -> Bool {
+        (leaderboard.form.definition.clockOffsetMilliseconds == 0 ? score.receivedAt : score.at) < slot?.closesAt
+            ?? .never
+    }
+}
+
+extension Shard {
+    /// Each leaderboard's all-time ranking comes before its seasons. Precondition: the score's parts are in memory.
+    func rankings(affectedBy score: RecordedScore, of whole: Leaderboard) -> [AffectedRanking] {
+        var owners: [(Leaderboard, FeedEvent.Dimension?)] = [(whole, nil)]
+        for (number, part) in parts(of: score, in: whole) { owners.append((residentLeaderboard(number), part)) }
+        return owners.flatMap { leaderboard, part in
+            let seasons = leaderboard.seasons.filter { whole.form.windowNames.contains($0.window) }
+                .map { AffectedRanking(leaderboard: leaderboard, part: part, slot: $0) }
+                .filter {
+                    $0.isSnapshot
+                        ? $0.slot?.isClosed == true && $0.wasOpen(for: score) : $0.isNamed(by: score) || $0.spans(score)
+                }
+            return ([AffectedRanking(leaderboard: leaderboard, part: part, slot: nil)] + seasons)
+                .filter { !$0.hasLost(score) }
+        }
+    }
+
+    /// All parts, if the score's event is too old to name its own.
+    func parts(of score: RecordedScore, in whole: Leaderboard) -> [(number: UInt32, value: FeedEvent.Dimension)] {
+        let values =
+            score.runDimensions ?? whole.allParts.map { FeedEvent.Dimension(name: $0.dimension, value: $0.value) }
+        return values.compactMap { value in
+            number(of: LeaderboardPart(whole: whole.key, dimension: value.name, value: value.value), in: whole)
+                .map { ($0, value) }
+        }
+    }
+}

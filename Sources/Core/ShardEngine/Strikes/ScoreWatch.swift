@@ -1,0 +1,93 @@
+package import Leaderboards
+package import ShardModel
+
+/// The scores that a player sends while a strike reads their earlier ones from the history.
+///
+/// Only the shard's owner has it, in memory. A strike whose watch is gone starts again.
+struct ScoreWatch {
+    static let lifetime = Duration.seconds(60)
+    /// For one project in one shard. Another one replaces the oldest.
+    static let countMax = 64
+
+    let mark: LogMark
+    let project: String
+    let leaderboard: UInt32
+    let user: [UInt8]
+    var scores: [RecordedScore] = []
+}
+
+extension Shard {
+    /// Collects a player's scores from here on, for `strike`.
+    ///
+    /// Logs operation 54, which has no body: it has the feed store its place at once.
+    package func watchScores(of user: [UInt8], on key: LeaderboardKey, into record: inout RecordBuilder)
+        throws(Refusal) -> LogMark
+    {
+        let leaderboard = try defined(key, at: record.time)
+        guard usesCurrentLog else { throw .objection(.olderNodes) }
+        let mark = LogMark(shard: id, record: recordInTheMaking, operation: record.operationCount, time: record.time)
+        begin(.feedBarrier, in: &record)
+        let own = scoreWatches.indices.filter { scoreWatches[$0].project == key.project }
+        if own.count >= ScoreWatch.countMax { scoreWatches.remove(at: own[0]) }
+        scoreWatches.append(ScoreWatch(mark: mark, project: key.project, leaderboard: leaderboard.number, user: user))
+        return mark
+    }
+
+    @inline(never)
+    func addToWatches(_ operation: SubmissionOperation, _ outcome: SubmissionOutcome, of leaderboard: Leaderboard) {
+        let oldest = time.advanced(by: .zero - ScoreWatch.lifetime)
+        for index in scoreWatches.indices.reversed() {
+            if scoreWatches[index].mark.time < oldest || scoreWatches[index].scores.count >= StrikeCommand.scoreCountMax
+            {
+                scoreWatches.remove(at: index)
+            } else if scoreWatches[index].leaderboard == leaderboard.number,
+                scoreWatches[index].user.elementsEqual(operation.user)
+            {
+                var score = RecordedScore(operation, outcome, leaderboard.definition, receivedAt: time)
+                // Another strike may have come before any of them.
+                score.generation = -1 - scoreWatches[index].scores.count
+                scoreWatches[index].scores.append(score)
+            }
+        }
+    }
+}
+
+extension RecordedScore {
+    fileprivate init(
+        _ operation: SubmissionOperation, _ outcome: SubmissionOutcome, _ definition: LeaderboardDefinition,
+        receivedAt: Timestamp
+    ) {
+        self.init(id: "", receivedAt: receivedAt, at: operation.at, score: operation.score)
+        let terms = SubmissionTerms(checked: operation.terms)
+        (metadata, build, self.override) = (Array(operation.metadata), terms.build, terms.override)
+        (previous, result) = (outcome.previousScore, outcome.score)
+        runDimensions = operation.runDimensions(of: definition)
+        seasons = outcome.windows.map {
+            SeasonEffect(
+                SeasonName(window: $0.window, id: $0.season), result: $0.isLate ? nil : $0.score,
+                isFirst: $0.previousRank == nil)
+        }
+    }
+}
+
+extension SubmissionOperation {
+    /// Nil if the leaderboard has none.
+    func runDimensions(of definition: LeaderboardDefinition) -> [FeedEvent.Dimension]? {
+        if definition.runDimensions.isEmpty { return nil }
+        var found: [FeedEvent.Dimension] = []
+        _ = forEachAttribute(in: attributes) { name, value in
+            let name = String(decoding: name, as: UTF8.self)
+            guard definition.runDimensions.contains(name), !value.isEmpty else { return }
+            found.append(FeedEvent.Dimension(name: name, value: String(decoding: value, as: UTF8.self)))
+        }
+        return found
+    }
+}
+
+extension SubmissionOutcome {
+    /// Whether a score that changed nothing is worth storing, because the entry that beat it may be struck.
+    var isReserveScore: Bool {
+        let rankMax = 100
+        return isHidden || rank?.number ?? .max <= rankMax || windows.contains { $0.rank?.number ?? .max <= rankMax }
+    }
+}

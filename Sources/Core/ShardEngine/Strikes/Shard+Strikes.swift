@@ -1,0 +1,122 @@
+package import Leaderboards
+import RankTrees
+package import ShardModel
+
+// Struck scores (docs/decisions/0055-strikes.md).
+extension Shard {
+    /// The pieces to load for a strike.
+    package func missing(for command: StrikeCommand, on key: LeaderboardKey) -> [MissingPiece] {
+        guard let number = numbers[key], case .resident(let whole)? = leaderboards[number] else {
+            return missing(for: key, withParts: false)
+        }
+        let target = whole.struckScore(command.target.id)?.score ?? command.target
+        let stored = parts(of: target, in: whole).compactMap {
+            leaderboards[$0.number].flatMap { missingWhole($0.key) }
+        }
+        guard stored.isEmpty else { return stored }
+        let rankings = rankings(affectedBy: target, of: whole)
+        return rankings.compactMap { ranking in
+            guard let slot = ranking.slot, slot.board == nil else { return nil }
+            return .season(leaderboard: ranking.leaderboard.number, window: slot.window, season: slot.season.id)
+        }
+    }
+
+    /// Strikes or restores a score, and rewrites the player's entries in all its rankings.
+    ///
+    /// Throws `.busy` if the caller must start again with `watchScores`.
+    package func strike(_ command: StrikeCommand, on key: LeaderboardKey, into record: inout RecordBuilder)
+        throws(Refusal) -> StrikeResult
+    {
+        let (whole, user) = (try defined(key, at: record.time), command.user)
+        guard usesCurrentLog else { throw .objection(.olderNodes) }
+        guard let index = scoreWatches.firstIndex(where: { $0.mark == command.mark }) else { throw .objection(.busy) }
+        let watch = scoreWatches.remove(at: index)
+        guard watch.leaderboard == whole.number, watch.user == user, !whole.isHeld(user) else {
+            throw .objection(.busy)
+        }
+
+        let stored = whole.struckScore(command.target.id)
+        var result = StrikeResult(PlayerScore(user: user, score: stored?.score ?? command.target))
+        let target = result.subject.score
+        if command.isStriking == (stored != nil) {
+            result = whole.strikeResults(of: user).first { $0.subject.score.id == target.id } ?? result
+            result.isChange = false
+            return result
+        }
+        if command.isStriking { try requireRoom(forStrikeOf: user, in: whole) }
+        whole.lastUse = record.time
+        for number in [whole.number] + parts(of: target, in: whole).map(\.number) {
+            takeDueSnapshots(of: residentLeaderboard(number), into: &record)
+        }
+        let rankings = rankings(affectedBy: target, of: whole)
+        guard rankings.count <= AffectedRanking.countMax else {
+            throw .limitReached(what: "rankings for one strike", limit: AffectedRanking.countMax)
+        }
+        let evidence = StrikeEvidence(command, target, later: watch.scores, in: whole, rankingCount: rankings.count)
+        let planned = try changes(in: rankings, evidence, warnings: &result.warnings)
+        if result.warnings.contains(.missingScores), !command.isForced { throw .objection(.historyIncomplete) }
+        (result.isChange, result.changes) = (true, planned.filter { $0.before != $0.after })
+        result.subject.struckAt = command.isStriking ? record.time : nil
+        if command.isDryRun { return result }
+
+        carryOut(StrikeOperation(leaderboard: whole.number, result: result), into: &record)
+        for (ranking, change) in zip(rankings, planned) where change.before != change.after {
+            rewriteEntry(of: user, in: change.season, of: ranking.leaderboard, to: change.after, into: &record)
+        }
+        return result
+    }
+
+    private func requireRoom(forStrikeOf user: [UInt8], in leaderboard: Leaderboard) throws(Refusal) {
+        // The history may still have the scores of a player who is being erased.
+        guard user.withUnsafeBytes({ leaderboard.members.table.find($0) }) != nil else { throw .unknownUser }
+        guard leaderboard.strikes(of: user).count < PlayerScore.strikeCountMax else {
+            throw .limitReached(what: "struck scores of a player", limit: PlayerScore.strikeCountMax)
+        }
+    }
+
+    /// One for each ranking.
+    private func changes(in rankings: [AffectedRanking], _ evidence: StrikeEvidence, warnings: inout Set<StrikeWarning>)
+        throws(Refusal) -> [StrikeResult.Change]
+    {
+        var changes: [StrikeResult.Change] = []
+        for ranking in rankings {
+            let before = ranking.leaderboard.storedEntry(of: evidence.user, in: ranking.slot?.name)
+            let after: StoredEntry?
+            do { after = try evidence.entry(in: ranking, replacing: before, warnings: &warnings) } catch {
+                throw .score(error)
+            }
+            changes.append(
+                StrikeResult.Change(season: ranking.slot?.name, part: ranking.part, before: before, after: after))
+        }
+        // An entry in an open season proves a remaining score, and needs an all-time entry.
+        for (index, ranking) in rankings.enumerated() where ranking.slot == nil && changes[index].after == nil {
+            let leaderboard = ranking.leaderboard
+            for slot in leaderboard.seasons where !slot.isClosed && leaderboard.form.windowNames.contains(slot.window) {
+                var entry = leaderboard.storedEntry(of: evidence.user, in: slot.name)
+                if let change = changes.first(where: { $0.season == slot.name && $0.part == ranking.part }) {
+                    entry = change.after
+                }
+                guard var entry else { continue }
+                entry.values = changes[index].before?.values ?? []
+                changes[index].after = entry
+                warnings.insert(.missingScores)
+            }
+        }
+        return changes
+    }
+
+    /// A page of struck scores, or the one with an id.
+    package func strikes(
+        on key: LeaderboardKey, id: String?, user: [UInt8]?, after last: String?, limit: Int, now: Timestamp
+    )
+        throws(Refusal) -> [PlayerScore]
+    {
+        let leaderboard = try resident(key, at: now)
+        guard let id else { return leaderboard.strikes(of: user, after: last, limit: limit) }
+        return leaderboard.struckScore(id).map { [$0] } ?? []
+    }
+
+    package func hasStrikes(on key: LeaderboardKey, now: Timestamp) throws(Refusal) -> Bool {
+        try resident(key, at: now).hasStrikes
+    }
+}

@@ -1,0 +1,149 @@
+import Leaderboards
+import ShardModel
+
+/// A player's known scores, from which `Fallback` gets those of each ranking.
+///
+/// Each event has the all-time entry before and after its score, so a score that is missing between two shows as a gap.
+struct StrikeEvidence {
+    /// Limits scores × rankings, and so the time for which a strike occupies its shard.
+    private static let workMax = 100_000
+
+    let user: [UInt8]
+    let target: RecordedScore
+    /// In order of arrival, including the target.
+    private var scores: [RecordedScore]
+    private var completeSince: Timestamp?
+    private let strikes: [PlayerScore]
+    private let struck: Set<String>
+    private let results: [StrikeResult]
+    /// The indices of scores that don't continue from the one before.
+    private var gaps: [Int] = []
+
+    init(
+        _ command: StrikeCommand, _ target: RecordedScore, later: [RecordedScore], in whole: Leaderboard,
+        rankingCount: Int
+    ) {
+        (user, self.target) = (command.user, target)
+        (strikes, results) = (whole.strikes(of: command.user), whole.strikeResults(of: command.user))
+        struck = Set(strikes.map(\.score.id))
+        scores = (command.scores + later).suffix(Self.workMax / max(rankingCount, 1))
+        if scores.count == command.scores.count + later.count { completeSince = command.completeSince }
+        if !scores.contains(where: { $0.id == target.id }) {
+            scores.insert(target, at: scores.firstIndex { $0.receivedAt >= target.receivedAt } ?? scores.count)
+            completeSince = nil
+        }
+        gaps = scores.indices.dropFirst().filter {
+            scores[$0].generation == scores[$0 - 1].generation && scores[$0].previous != nil
+                && scores[$0].previous != scores[$0 - 1].result
+        }
+    }
+
+    /// The player's new entry in a ranking, which must be in memory.
+    func entry(in ranking: AffectedRanking, replacing current: StoredEntry?, warnings: inout Set<StrikeWarning>)
+        throws(ScoreError) -> StoredEntry?
+    {
+        var definition = ranking.leaderboard.definition
+        definition.columns = ranking.slot?.board?.rules.columns ?? definition.columns
+        let fallback = Fallback(definition: definition, current: current, target: target, struck: struck)
+        let outcome = try outcome(in: ranking, fallback)
+        if let warning = outcome.warning { warnings.insert(warning) }
+        var entry = outcome.entry
+        entry?.values = current?.values ?? formerValues(in: ranking)
+        if ranking.isSnapshot { entry?.metadata = [] }
+
+        // Where every score changes the entry, even the default history has them all.
+        let operators = definition.columns.map(\.operator)
+        let mayIgnoreScores = !operators.contains(.count) && operators.contains { $0 != .sum }
+        let first = scores.first { ranking.ownSeason == nil || ranking.spans($0) } ?? target
+        if entry != current, mayIgnoreScores, struck != [target.id], completeSince ?? .never > first.receivedAt {
+            warnings.insert(.unrecordedScores)
+        }
+        return entry
+    }
+
+    private func outcome(in ranking: AffectedRanking, _ fallback: Fallback) throws(ScoreError) -> Fallback.Outcome {
+        let current = fallback.current
+        let result = results.first { $0.subject.score.id == target.id }
+        let former = result?.changes.first(where: ranking.matches)
+        // A forced strike may have dropped what no score in the history accounts for.
+        if let former, former.after == current, results.count == 1, result?.warnings.contains(.missingScores) == true {
+            return Fallback.Outcome(entry: former.before)
+        }
+        if current == nil, result == nil { return Fallback.Outcome() }
+        if ranking.part != nil, target.runDimensions == nil, former == nil {
+            // Only an entry's time can show that the score had this value.
+            if result != nil { return Fallback.Outcome(entry: current) }
+            if current?.at != target.at { return Fallback.Outcome(entry: current, warning: .missingScores) }
+        }
+
+        let end = ranking.isSnapshot ? scores.firstIndex { !ranking.wasOpen(for: $0) } : nil
+        let kept = (0..<(end ?? scores.count)).filter { !ranking.hasLost(scores[$0]) }
+        let season = ranking.ownSeason
+        let named = season == nil ? kept : kept.filter { ranking.isNamed(by: scores[$0]) }
+        let isNamed = named.contains { scores[$0].id == target.id }
+        if isNamed || former == nil, let outcome = try recompute(named, in: ranking, fallback) { return outcome }
+
+        let spanned = season == nil ? kept : kept.filter { ranking.spans(scores[$0]) }
+        if spanned != named, isUnbroken(kept, in: nil), let outcome = try fallback.recompute(own(spanned, ranking)) {
+            return outcome
+        }
+        var outcome = try fallback.adjust(knowing: own(isNamed ? named : spanned, ranking))
+        // Nothing explains the difference, so it isn't even certain that the score counts.
+        if result == nil, !isNamed || isUnbroken(named, in: season) { outcome.warning = .missingScores }
+        return outcome
+    }
+
+    /// Combines the scores from the entry's creation or, failing that, from the last gap.
+    private func recompute(_ indices: [Int], in ranking: AffectedRanking, _ fallback: Fallback) throws(ScoreError)
+        -> Fallback.Outcome?
+    {
+        let season = ranking.ownSeason
+        let isEachPartKnown = ranking.part == nil || indices.allSatisfy { scores[$0].runDimensions != nil }
+        if isUnbroken(indices, in: season), isEachPartKnown { return try fallback.recompute(own(indices, ranking)) }
+        guard ranking.part == nil, let last = indices.last else { return nil }
+        let start = gaps.last { $0 <= last } ?? 0
+        var rest = own(indices.filter { $0 >= start }, ranking)[...]
+        guard let first = rest.first else { return nil }
+        // An event has the previous score only of the all-time entry.
+        let score = season == nil ? first.previous : rest.removeFirst().seasons.first { $0.name == season }?.result
+        let ids = Set(rest.map(\.id))
+        let hasStruckScore = strikes.contains {
+            !ids.contains($0.score.id) && $0.struckAt ?? .never >= first.receivedAt
+        }
+        guard let score, ids.contains(target.id), !hasStruckScore else { return nil }
+        let base = StoredEntry(
+            score: score, at: first.at, metadata: season != nil && score == first.score ? first.metadata : [])
+        return try fallback.recompute(rest, from: base)
+    }
+
+    /// Whether the scores begin with the one that created the entry, and have no gap.
+    private func isUnbroken(_ indices: [Int], in season: SeasonName?) -> Bool {
+        guard let first = indices.first, let last = indices.last else { return true }
+        let begins =
+            season == nil
+            ? scores[first].previous == nil : scores[first].seasons.contains { $0.name == season && $0.isFirst }
+        return begins && !gaps.contains { first < $0 && $0 <= last }
+    }
+
+    /// Those of the scores that belong to the ranking's part.
+    private func own(_ indices: [Int], _ ranking: AffectedRanking) -> [RecordedScore] {
+        indices.map { scores[$0] }.filter { score in
+            ranking.part.map { score.id == target.id || score.runDimensions?.contains($0) == true } ?? true
+        }
+    }
+
+    /// The slices for an entry that a strike had removed: the player's present ones, unless the season keeps its own.
+    private func formerValues(in ranking: AffectedRanking) -> [[UInt8]] {
+        let latestFirst = results.sorted { $0.subject.struckAt ?? .never > $1.subject.struckAt ?? .never }
+        let removal = latestFirst.lazy.flatMap(\.changes).first { ranking.matches($0) && $0.after == nil }
+        guard let slot = ranking.slot, let former = removal?.before?.values else { return [] }
+        let (leaderboard, definition) = (ranking.leaderboard, ranking.leaderboard.definition)
+        let now = leaderboard.time(at: leaderboard.lastUse)
+        return former.indices.map { index in
+            let name = definition.dimensions[index]
+            let stays = definition.staysInSeason(name) && !former[index].isEmpty
+            return slot.isClosed || stays || leaderboard.isLocked(slot, dimension: index, at: now)
+                ? former[index] : leaderboard.value(of: user, dimension: name)
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package import Leaderboards
+
+/// Strikes or restores a score, with the history's evidence. Sent in the order of its properties.
+package struct StrikeCommand: Hashable, Sendable {
+    /// How many of a player's latest scores are used.
+    package static let scoreCountMax = 5000
+
+    package var isStriking: Bool
+    package var user: [UInt8]
+    package var target: RecordedScore
+    /// The player's scores before `mark`, in order of arrival. The shard has the later ones.
+    package var scores: [RecordedScore]
+    package var mark: LogMark
+    /// Since when the history has every score, even those that changed nothing. Nil if it doesn't.
+    package var completeSince: Timestamp?
+    package var isForced = false
+    package var isDryRun = false
+
+    package init(
+        striking: Bool, _ target: RecordedScore, of user: [UInt8], scores: [RecordedScore], before mark: LogMark
+    ) {
+        (isStriking, self.user, self.target, self.scores, self.mark) = (striking, user, target, scores, mark)
+    }
+}
+
+extension StrikeCommand: ByteCoded {
+    package func write(to writer: inout ByteWriter) {
+        writer.write(flag: isStriking)
+        writer.writeRun(user)
+        target.write(to: &writer)
+        scores.write(to: &writer)
+        mark.write(to: &writer)
+        writer.writeOptional(completeSince)
+        writer.write(flag: isForced)
+        writer.write(flag: isDryRun)
+    }
+
+    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        isStriking = try reader.readFlag()
+        user = try reader.readArray()
+        target = try reader.readValue()
+        scores = try reader.readValue()
+        mark = try reader.readValue()
+        completeSince = try reader.readOptionalTime()
+        isForced = try reader.readFlag()
+        isDryRun = try reader.readFlag()
+    }
+}
+
+/// The place of an operation in the log: u16 shard, u64 record, varint operation, i64 the record's time.
+package struct LogMark: Hashable, ByteCoded {
+    package let shard: ShardID
+    package let record: UInt64
+    package let operation: Int
+    package let time: Timestamp
+
+    package init(shard: ShardID, record: UInt64, operation: Int, time: Timestamp) {
+        (self.shard, self.record, self.operation, self.time) = (shard, record, operation, time)
+    }
+
+    /// The operation that made an event. Nil if the text isn't an `EventID`.
+    package init?(event id: String, at time: Timestamp) {
+        let parts = id.split(separator: "_")
+        guard parts.count == 6, let shard = UInt16(parts[1]), let record = UInt64(parts[2]),
+            let operation = Int(parts[3])
+        else { return nil }
+        self.init(shard: ShardID(shard), record: record, operation: operation, time: time)
+    }
+
+    /// Time comes first, because record numbers start again when a leaderboard moves to another shard.
+    package func precedes(_ other: LogMark) -> Bool {
+        (time, record, operation) < (other.time, other.record, other.operation)
+    }
+
+    package func write(to writer: inout ByteWriter) {
+        writer.write(UInt16(shard.number))
+        writer.write(record)
+        writer.writeCount(operation)
+        writer.write(time.milliseconds)
+    }
+
+    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        shard = ShardID(try reader.read(UInt16.self))
+        record = try reader.read()
+        operation = try reader.readCount()
+        time = try reader.readTime()
+    }
+}

@@ -1,0 +1,81 @@
+import ArgumentParser
+import JSON
+
+struct Strikes: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        abstract: "Take single scores out of a leaderboard: scores, add, undo, list.",
+        subcommands: [Scores.self, Add.self, Undo.self, List.self])
+
+    struct Scores: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "List a user's scores with their ids, the latest first.")
+        @OptionGroup var board: BoardOptions
+        @Argument(help: "The user.") var user: String
+
+        func run() async throws { try await board.showScores("scores", at: "scores/\(escaped(user))") }
+    }
+
+    struct Add: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Strike a score. Each ranking falls back to the user's remaining scores.")
+        @OptionGroup var change: Change
+
+        func run() async throws { try await change.send(.put) }
+    }
+
+    struct Undo: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(abstract: "Restore a struck score.")
+        @OptionGroup var change: Change
+
+        func run() async throws { try await change.send(.delete) }
+    }
+
+    struct List: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(abstract: "List the struck scores.")
+        @OptionGroup var board: BoardOptions
+        @Option(help: "Only this user's.") var user: String?
+
+        func run() async throws { try await board.showScores("strikes", at: "strikes", user: user) }
+    }
+
+    struct Change: ParsableArguments {
+        @OptionGroup var board: BoardOptions
+        @Argument(help: "The id of the score, or of its review.") var score: String
+        @Option(help: "The score's user. Needed to find an old score.") var user: String?
+        @Flag(help: "Go ahead even if the user's remaining scores are unknown.") var force = false
+        @Flag(help: "Show the changes without making them.") var dryRun = false
+
+        func send(_ method: Method) async throws {
+            let query = [("user", user), ("force", String(force)), ("dry_run", String(dryRun))]
+            let result = try await board.ask(method, "strikes/\(escaped(score))", query)
+            let rows = result[field: "rankings"].elements.map {
+                $0.setting("before", to: $0[field: "before"].anyScore).setting("after", to: $0[field: "after"].anyScore)
+            }
+            let shown = board.json ? result : result.setting("rankings", to: .array(rows))
+            try board.show("rankings", of: shown, "window", "season", "dimension", "before", "after")
+            for case .string(let message) in result[field: "warnings"].elements.map({ $0[field: "message"] }) {
+                Output.remark("Warning: \(message)\n")
+            }
+            if dryRun || result[field: "changed"] == .boolean(false) { Output.remark("Nothing was changed.\n") }
+        }
+    }
+}
+
+extension BoardOptions {
+    fileprivate func showScores(_ list: String, at path: String, user: String? = nil) async throws {
+        var (page, scores) = (JSONValue.null, [JSONValue]())
+        repeat {
+            let cursor: String? = if case .string(let next) = page[field: "next"] { next } else { nil }
+            page = try await patiently {
+                try await ask(.get, path, [("user", user), ("cursor", cursor), ("limit", "1000")])
+            }
+            scores += page[field: list].elements.map { json ? $0 : $0.setting("score", to: $0.anyScore) }
+        } while page[field: "next"] != .null
+        try show(list, of: page.setting(list, to: .array(scores)), "id", "user", "score", "reached_at", "struck_at")
+    }
+}
+
+extension JSONValue {
+    /// The score of one column or of several.
+    fileprivate var anyScore: JSONValue { self["score"] ?? self[field: "scores"] }
+}

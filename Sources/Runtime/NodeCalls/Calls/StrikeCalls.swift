@@ -1,0 +1,112 @@
+package import Leaderboards
+package import ShardEngine
+package import ShardModel
+
+/// Asks for struck scores: the one with an id, or a page of one player's or of all.
+package struct StrikesQuestion: LeaderboardQuestion, Hashable {
+    package typealias Answer = [PlayerScore]
+    package static let operation: PeerOperation = "strikes"
+
+    package var key: LeaderboardKey
+    package var id: String?
+    package var user: [UInt8]?
+    package var after: String?
+    package var limit = PlayerScore.strikeCountMax
+
+    package init(_ key: LeaderboardKey, id: String? = nil, user: [UInt8]? = nil) {
+        (self.key, self.id, self.user) = (key, id, user)
+    }
+
+    package var cost: Int { id == nil && user == nil ? 1 + limit / 4 : 1 }
+
+    package func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> [PlayerScore] {
+        try shard.strikes(on: key, id: id, user: user, after: after, limit: limit, now: now)
+    }
+
+    package func write(to writer: inout ByteWriter) {
+        key.write(to: &writer)
+        writer.writeOptional(id)
+        writer.writeOptional(user)
+        writer.writeOptional(after)
+        writer.writeCount(limit)
+    }
+
+    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        key = try reader.readValue()
+        id = try reader.readOptionalString()
+        user = try reader.readOptionalArray()
+        after = try reader.readOptionalString()
+        limit = try reader.readCount()
+    }
+}
+
+/// The first step of a strike: the shard collects a player's scores from the returned mark on.
+package struct ScoreWatchRequest: LeaderboardChange, Hashable {
+    package static let operation: PeerOperation = "watch-scores"
+
+    package var key: LeaderboardKey
+    package var user: [UInt8]
+
+    package init(_ key: LeaderboardKey, user: [UInt8]) { (self.key, self.user) = (key, user) }
+
+    package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] {
+        shard.missing(for: key, withParts: false)
+    }
+
+    package typealias Answer = LogMark
+
+    package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
+        -> LogMark
+    {
+        try shard.watchScores(of: user, on: key, into: &record)
+    }
+
+    package func write(to writer: inout ByteWriter) {
+        key.write(to: &writer)
+        writer.writeRun(user)
+    }
+
+    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        key = try reader.readValue()
+        user = try reader.readArray()
+    }
+}
+
+/// Strikes or restores a score.
+package struct StrikeRequest: LeaderboardChange, Hashable {
+    package typealias Answer = StrikeResult
+    package static let operation: PeerOperation = "strike"
+
+    package var key: LeaderboardKey
+    package var command: StrikeCommand
+
+    package init(_ key: LeaderboardKey, _ command: StrikeCommand) { (self.key, self.command) = (key, command) }
+
+    package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] { shard.missing(for: command, on: key) }
+
+    package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
+        -> StrikeResult
+    {
+        try shard.strike(command, on: key, into: &record)
+    }
+
+    package func write(to writer: inout ByteWriter) {
+        key.write(to: &writer)
+        command.write(to: &writer)
+    }
+
+    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        key = try reader.readValue()
+        command = try reader.readValue()
+    }
+}
+
+extension LeaderboardService {
+    /// There are none while an older node, which doesn't know the question, owns the shard.
+    package func strikes(_ question: StrikesQuestion) async throws(ServiceError) -> [PlayerScore] {
+        do throws(ServiceError) { return try await answer(question).value } catch {
+            guard error == .unknownOperation else { throw error }
+            return []
+        }
+    }
+}

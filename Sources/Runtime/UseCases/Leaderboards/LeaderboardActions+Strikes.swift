@@ -1,0 +1,122 @@
+import ControlPlane
+import EventDocuments
+import Feeds
+import Leaderboards
+import LogRecords
+import NodeCalls
+package import ShardModel
+import Tenancy
+
+/// A moderator's request to strike or restore a score.
+package struct StrikeOrder: Sendable {
+    package var isStriking: Bool
+    /// The id of the score's event, or of a review of it.
+    package var score: String
+    /// Needed to find an old score.
+    package var user: [UInt8]?
+    package var isForced = false
+    package var isDryRun = false
+
+    package init(striking: Bool, _ score: String, of user: [UInt8]?) {
+        (isStriking, self.score, self.user) = (striking, score, user)
+    }
+}
+
+extension LeaderboardActions {
+    private static let historyWaitMax = Duration.seconds(20)
+    private static let attemptCountMax = 3
+
+    package func carryOut(_ order: StrikeOrder, on id: String, by principal: Principal) async throws -> StrikeResult {
+        let key = try principal.authorize(id)
+        let board = try await service.describe(key).value
+        if board.definition.isPlainSet { throw ServiceError.refused(.objection(.plainSet)) }
+        if let home = service.foreignHome(of: key) { throw ActionError.foreignHistory(region: "\(home)") }
+        for _ in 0..<Self.attemptCountMax {
+            var command = try await command(for: order, on: board, in: principal.project)
+            (command.isForced, command.isDryRun) = (order.isForced, order.isDryRun)
+            do {
+                return try await audited(
+                    order.isStriking ? "score.strike" : "score.restore", id, player: command.user, by: principal,
+                    detail: command.target.id + (order.isForced ? ", forced" : ""),
+                    if: { $0.isChange && !order.isDryRun },
+                    change: { try await service.apply(StrikeRequest(key, command)).value })
+            } catch ServiceError.refused(.objection(.busy)) {
+                try await clock.sleep(for: .milliseconds(100))
+            }
+        }
+        throw ServiceError.unavailable("the player's entries keep changing", retryAfter: 1)
+    }
+
+    /// Has the shard collect the player's new scores, and reads the earlier ones from the history.
+    private func command(for order: StrikeOrder, on board: LeaderboardDescription, in project: ProjectID) async throws
+        -> StrikeCommand
+    {
+        let key = board.key
+        guard order.score.hasPrefix("evt_"), !order.score.utf8.contains(0) else { throw ActionError.unknownScore }
+        let review = try await review(order.score, on: key)
+        let struck = try await service.strikes(StrikesQuestion(key, id: order.score)).first
+        var user = struck?.user ?? review.flatMap { EventDocument.name(of: $0.finding.user) } ?? order.user
+        if user == nil {
+            user = try await history().scoreEvent(order.score, of: nil, on: key)?.user.flatMap(EventDocument.name(of:))
+        }
+        guard let user, user == order.user ?? user else { throw ActionError.unknownScore }
+
+        let mark = try await watch(user, on: key)
+        try await waitForHistory(toReach: mark)
+        let (scores, isCut) = try await PlayerScores(of: user, on: board, in: history())
+            .evidence(before: mark, including: review == nil ? order.score : nil)
+        var target = struck?.score ?? scores.first { $0.id == order.score }
+        if let review {
+            let strikes = try await service.strikes(StrikesQuestion(key, user: user))
+            target = review.score(among: scores + strikes.map(\.score))
+        }
+        guard let target else { throw ActionError.unknownScore }
+        var command = StrikeCommand(striking: order.isStriking, target, of: user, scores: scores, before: mark)
+        if !isCut, let since = gatekeeper.keepsAllScores(of: project) {
+            command.completeSince = try await history().gaps().map(\.at).reduce(since, max)
+        }
+        return command
+    }
+
+    private func review(_ id: String, on key: LeaderboardKey) async throws -> Review? {
+        guard id.contains(".") else { return nil }
+        var query = ReviewQuery(project: key.project)
+        query.id = id
+        guard let review = try await history().reviews(query).first, review.key == key else {
+            throw ActionError.unknownScore
+        }
+        return review
+    }
+
+    private func watch(_ user: [UInt8], on key: LeaderboardKey) async throws(ServiceError) -> LogMark {
+        do throws(ServiceError) { return try await service.apply(ScoreWatchRequest(key, user: user)).value } catch {
+            throw error == .unknownOperation ? .refused(.objection(.olderNodes)) : error
+        }
+    }
+
+    private func waitForHistory(toReach mark: LogMark) async throws {
+        let deadline = clock.uptime() + Self.historyWaitMax
+        while try await history().places().shards[mark.shard]?.number ?? 0 < mark.record {
+            guard clock.uptime() < deadline else {
+                throw ServiceError.unavailable("the history hasn't caught up with this leaderboard", retryAfter: 10)
+            }
+            try await clock.sleep(for: .milliseconds(25))
+        }
+    }
+}
+
+extension Review {
+    /// The score that opened the review. Its event has the same time, which the scores of one batch share.
+    fileprivate func score(among scores: [RecordedScore]) -> RecordedScore? {
+        func isReviewed(_ score: Score) -> Bool {
+            switch score.value(0) {
+            case .integer(let value):
+                Int64(finding.score).map { $0 == value } ?? (Double(finding.score) == Double(value))
+            case .decimal(let value): Double(finding.score) == value
+            }
+        }
+        let batch = scores.filter { $0.receivedAt == finding.at }
+        return batch.first { $0.id == finding.event } ?? batch.first { isReviewed($0.score) }
+            ?? batch.first { isReviewed($0.result) }
+    }
+}

@@ -1,0 +1,62 @@
+import EventDocuments
+package import Feeds
+import Leaderboards
+package import NodeCalls
+package import ShardModel
+
+/// Reads one player's scores on one leaderboard from the history.
+package struct PlayerScores: Sendable {
+    private let user: [UInt8]
+    private let board: LeaderboardDescription
+    private let history: any PlayerScoreStore
+
+    package init(of user: [UInt8], on board: LeaderboardDescription, in history: any PlayerScoreStore) {
+        (self.user, self.board, self.history) = (user, board, history)
+    }
+
+    /// The latest first, and where the next page begins.
+    package func page(before place: EventPlace? = nil, limit: Int, strikesFrom service: any LeaderboardService)
+        async throws -> (scores: [PlayerScore], next: EventPlace?)
+    {
+        if board.definition.isPlainSet { return ([], nil) }
+        var (rows, end) = ([(place: EventPlace, event: EventDocument)](), place)
+        while rows.count <= limit {
+            let found = try await self.rows(before: end, limit: limit + 100)
+            rows += found.filter(\.event.type.isScore)
+            guard found.count == limit + 100 else { break }
+            end = found.last?.place
+        }
+        let strikes = try await service.strikes(StrikesQuestion(board.key, user: user))
+        let times = Dictionary(strikes.map { ($0.score.id, $0.struckAt) }) { first, _ in first }
+        let scores = RecordedScore.list(rows.prefix(limit).map(\.event), board.definition)
+        return (
+            scores.map { PlayerScore(user: user, score: $0, struckAt: times[$0.id] ?? nil) },
+            rows.count > limit ? rows[limit - 1].place : nil
+        )
+    }
+
+    /// The latest scores before a mark in order of arrival, and the one with an id even if it is older.
+    func evidence(before mark: LogMark, including id: String?) async throws -> (scores: [RecordedScore], isCut: Bool) {
+        var events = try await rows(before: nil, limit: StrikeCommand.scoreCountMax).map(\.event)
+        let isCut = events.count == StrikeCommand.scoreCountMax
+        if isCut, let id, let event = try await history.scoreEvent(id, of: EventDocument.text(of: user), on: board.key),
+            event.at >= board.createdAt
+        {
+            events.append(event)
+        }
+        // A history that was refilled has events out of order, and may have some twice.
+        var seen: Set<String> = []
+        let marked = events.compactMap { event in
+            LogMark(event: event.id, at: event.at).map { (mark: $0, event: event) }
+        }
+        .filter { $0.mark.precedes(mark) && seen.insert($0.event.id).inserted }
+        return (RecordedScore.list(marked.sorted { $0.mark.precedes($1.mark) }.map(\.event), board.definition), isCut)
+    }
+
+    /// Without those of an earlier leaderboard with the same id.
+    private func rows(before place: EventPlace?, limit: Int) async throws -> [(place: EventPlace, event: EventDocument)]
+    {
+        try await history.scoreEvents(of: EventDocument.text(of: user), on: board.key, before: place, limit: limit)
+            .filter { $0.event.at >= board.createdAt }
+    }
+}

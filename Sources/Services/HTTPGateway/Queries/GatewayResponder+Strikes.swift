@@ -1,0 +1,88 @@
+import ControlPlane
+import EventDocuments
+import Feeds
+import HTTPConventions
+import HTTPTypes
+import JSON
+import Leaderboards
+import NodeCalls
+import ShardModel
+import UseCases
+
+/// A player's single scores, and striking them.
+extension GatewayResponder {
+    static let strikeRoutes = [
+        Route(.get, "/v1/leaderboards/{id}/scores/{user}", scope: .admin, query: [.limit, .cursor]) {
+            try await $0.playerScores($1, $2, $3)
+        },
+        Route(.get, "/v1/leaderboards/{id}/strikes", scope: .admin, query: [.user, .limit, .cursor]) {
+            try await $0.strikes($1, $2, $3)
+        },
+        Route(.put, "/v1/leaderboards/{id}/strikes/{score}", scope: .admin, query: [.user, .force, .dryRun]) {
+            try await $0.setStruck(true, $1, $2, $3)
+        },
+        Route(.delete, "/v1/leaderboards/{id}/strikes/{score}", scope: .admin, query: [.user, .force, .dryRun]) {
+            try await $0.setStruck(false, $1, $2, $3)
+        },
+    ]
+
+    private func playerScores(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
+        let (key, user, limit) = try (inquiry.key(match), match.userName(), query.scoreLimit())
+        let list = "\(key.project)\n\(key.id)\nscores\n\(EventDocument.text(of: user))"
+        let place = try query.name(behind: list).map { text in
+            guard let place = EventPlace(text) else {
+                throw Problem(.invalidCursor, at: "cursor", "The cursor is malformed.")
+            }
+            return place
+        }
+        let board = try await service.describe(key).value
+        guard let history = configuration.history else { throw ActionError.noHistory }
+        if let home = service.foreignHome(of: key) { throw ActionError.foreignHistory(region: "\(home)") }
+        let page = try await PlayerScores(of: user, on: board, in: history).page(
+            before: place, limit: limit, strikesFrom: service)
+        return answer("scores", page.scores, next: page.next?.description, of: list)
+    }
+
+    private func strikes(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
+        let (key, limit) = try (inquiry.key(match), query.scoreLimit())
+        let list = "\(key.project)\n\(key.id)\nstrikes"
+        var question = StrikesQuestion(key, user: try query.user())
+        (question.after, question.limit) = (try query.name(behind: list), limit + 1)
+        let found = try await service.strikes(question)
+        let next = found.count > limit ? found[limit - 1].score.id : nil
+        return answer("strikes", Array(found.prefix(limit)), next: next, of: list)
+    }
+
+    private func setStruck(_ isStruck: Bool, _ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws
+        -> Response
+    {
+        var order = StrikeOrder(striking: isStruck, try percentDecoded(match[.score]), of: try query.user())
+        (order.isForced, order.isDryRun) = try (query.flag(.force), query.flag(.dryRun))
+        let result = try await actions.carryOut(order, on: match.leaderboardID(), by: inquiry.principal)
+        var writer = JSONWriter()
+        writer.object { $0.members(of: result) }
+        return answer(writer)
+    }
+
+    private func answer(_ name: StaticString, _ scores: [PlayerScore], next: String?, of list: String) -> Response {
+        var writer = JSONWriter()
+        writer.object {
+            $0.name(name)
+            $0.array(scores) { writer, score in writer.object { $0.members(of: score) } }
+            $0.member("next", next.map { Cursor(.after($0)).encoded(for: list) })
+        }
+        return answer(writer)
+    }
+
+    /// Whether a score of the user that arrived since a submission was first sent has been struck: it may be the same.
+    func hasStrike(of user: [UInt8], on key: LeaderboardKey, inLast seconds: UInt32) async throws(ServiceError) -> Bool
+    {
+        // The margin is for the age's rounding and for different clocks.
+        let sent = SystemClock().now().advanced(by: .seconds(-Int(seconds) - 5))
+        return try await service.strikes(StrikesQuestion(key, user: user)).contains { $0.score.receivedAt >= sent }
+    }
+}
+
+extension Query {
+    fileprivate func scoreLimit() throws(Problem) -> Int { try integer(.limit, in: 1...1000) ?? 100 }
+}

@@ -59,10 +59,12 @@ extension Shard {
         result.subject.struckAt = command.isStriking ? record.time : nil
         if command.isDryRun { return result }
 
+        let leaders = leaders(of: whole, watching: user)
         carryOut(StrikeOperation(leaderboard: whole.number, result: result), into: &record)
         for (ranking, change) in zip(rankings, planned) where change.before != change.after {
             rewriteEntry(of: user, in: change.season, of: ranking.leaderboard, to: change.after, into: &record)
         }
+        announceLeaders(since: leaders, into: &record)
         return result
     }
 

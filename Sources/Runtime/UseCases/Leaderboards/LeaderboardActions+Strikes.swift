@@ -82,7 +82,7 @@ extension LeaderboardActions {
         guard id.contains(".") else { return nil }
         var query = ReviewQuery(project: key.project)
         query.id = id
-        guard let review = try await history().reviews(query).first, review.key == key else {
+        guard let review = try await reviewQueue.reviews(query).first, review.key == key else {
             throw ActionError.unknownScore
         }
         return review

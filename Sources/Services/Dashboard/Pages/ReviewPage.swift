@@ -17,6 +17,7 @@ struct ReviewPage: DashboardPage {
     let evidence: [Evidence?]
     let decided: [Review]
     let names: [String: String]
+    let hasHistory: Bool
 
     /// A suspicious score, with the player's other scores and the leaderboard's best.
     struct Evidence {
@@ -36,7 +37,8 @@ struct ReviewPage: DashboardPage {
         decided.sort { $0.decision?.at ?? $0.finding.at > $1.decision?.at ?? $1.finding.at }
         let names = await context.names(of: decided.prefix(caseCountMax).compactMap { $0.decision?.by })
         return Self(
-            state: context.state, checksScores: checksScores, evidence: evidence, decided: decided, names: names)
+            state: context.state, checksScores: checksScores, evidence: evidence, decided: decided, names: names,
+            hasHistory: context.history != nil)
     }
 
     func render() -> HTML {
@@ -93,7 +95,7 @@ struct ReviewPage: DashboardPage {
         <form class="acts even" method="post" action="\(home)/review"><input type="hidden" name="case" value="\(review.id)">
           <button class="button" name="do" value="keep" aria-keyshortcuts="k">Keep the score <kbd>K</kbd></button>
           <button class="button" name="do" value="hide" aria-keyshortcuts="h">Hide it <kbd>H</kbd></button></form>
-        \(state.hasHistory ? strikeButton(review) : nil)
+        \(hasHistory ? strikeButton(review) : nil)
         """
     }
 

@@ -1,6 +1,7 @@
 import AccessSupport
 import ControlPlane
 import HTTPTypes
+import InMemoryPorts
 import Leaderboards
 import Logging
 import LoggingSupport
@@ -39,6 +40,7 @@ struct AuditTests {
         let writer = AuditWriter(store: store, capacity: capacity, logger: log.logger)
         var gateway = Gateway()
         gateway.configuration.audit = writer
+        gateway.configuration.history = InMemoryHistory()
         try await gateway.run { client in
             let ban = try await client.send(.put, "/v1/hidden/zoe")
             let erasure = try await client.send(.delete, "/v1/users/zoe")

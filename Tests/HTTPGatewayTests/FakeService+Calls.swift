@@ -84,6 +84,7 @@ extension FakeService {
         case is ReportedHidingRequest, is ReviewRulesRequest, is ReviewImportRequest: throw .unknownOperation
         case let change as HidingRequest:
             answer = Positioned(PeerNothing(), at: try setHidden(change))
+        case is PlayerDataRequest: answer = try read { _ in PlayerData() }
         case let change as UserRequest:
             answer = try read { state in
                 if change.change == .ban { state.banned.insert(change.user) } else { state.banned.remove(change.user) }

@@ -14,6 +14,8 @@ package struct BackupTaking {
         package var isFull = false
         package var bytesPerSecond: Int?
         package var hasControl = true
+        /// Whether the first run removes the data of erased players, for which it must decode what it has fetched.
+        package var removesErased = false
 
         package init() {}
     }
@@ -72,6 +74,9 @@ package struct BackupTaking {
         }
         if outline.source.cluster != nil, try await origin.outline().shardCount != outline.shardCount {
             throw BackupError.unavailable("the shards were divided meanwhile; begin a backup in a new directory")
+        }
+        if before == nil, options.removesErased {
+            for shard in shards { try await shard.removeErased() }
         }
         manifest.shards = shards.map(\.backup).filter { $0.end != nil }
         manifest.ended = now().description

@@ -69,6 +69,10 @@ final class ShardCollection {
         guard let manifest = try? newest.withUnsafeBytes({ try ShardManifest($0) }) else {
             throw BackupError.damaged("the manifest of shard \(shard) can't be read")
         }
+        // One from before the backup's beginning could bring erased players back.
+        if let first = backup.checkpoints.first, manifest.number < min(first.number, backup.logs.first?.first ?? .max) {
+            return try Disk.remove(file.temporary)
+        }
         if let known = backup.checkpoints.first(where: { $0.number == manifest.number }) {
             guard known.hash == manifest.hash.description else {
                 throw BackupError.damaged("record \(known.number) of shard \(shard) isn't the one that the backup has")
@@ -79,6 +83,20 @@ final class ShardCollection {
         let path = BackupDirectory.folder(of: shard) + "/checkpoint-\(manifest.number)"
         let (byteCount, sha256) = try file.finish(as: directory.path + "/" + path)
         add(manifest, FileSeal(path: path, bytes: byteCount, sha256: sha256))
+    }
+
+    /// Replaces all files by one checkpoint if they may have data of erased players. Precondition: no manifest lists them.
+    func removeErased() async throws {
+        guard backup.end != nil else { return }
+        do {
+            let compaction = try ShardCompaction(backup, in: directory)
+            guard try compaction.isNeeded() else { return }
+            backup = ShardBackup(shard: shard.number)
+            try await takeCheckpoint { try await compaction.send($0) }
+        } catch {
+            throw error as? BackupError ?? .damaged("shard \(shard): \(error)")
+        }
+        try tidy()
     }
 
     /// Continues from the newest checkpoint, without the records before it. Returns false if that isn't further on.

@@ -249,8 +249,22 @@ extension CheckpointStore {
     package func pieces(ofCheckpoint key: CheckpointKey) throws -> [CheckpointKey]? {
         guard let bytes = try piece(key) else { return nil }
         let manifest = try bytes.withUnsafeBytes { try ShardManifest($0) }
-        let loader = LeaderboardLoader(reading: { piece, body throws(LoadError) in
-            let key = CheckpointKey(piece, of: key.shard)
+        let loader = loader(of: key.shard)
+        var keys = [key]
+        for leaderboard in manifest.leaderboards {
+            do throws(LoadError) {
+                keys += try loader.pieces(of: leaderboard).all.map { CheckpointKey($0, of: key.shard) }
+            } catch {
+                if case .missing = error { return nil }
+                throw error
+            }
+        }
+        return keys
+    }
+
+    func loader(of shard: ShardID) -> LeaderboardLoader {
+        LeaderboardLoader(reading: { piece, body throws(LoadError) in
+            let key = CheckpointKey(piece, of: shard)
             let bytes: [UInt8]?
             do throws(CheckpointStoreError) { bytes = try self.piece(key) } catch {
                 throw .unreadable(piece, "\(error)")
@@ -266,15 +280,5 @@ extension CheckpointStore {
             }
             if let problem { throw problem }
         })
-        var keys = [key]
-        for leaderboard in manifest.leaderboards {
-            do throws(LoadError) {
-                keys += try loader.pieces(of: leaderboard).all.map { CheckpointKey($0, of: key.shard) }
-            } catch {
-                if case .missing = error { return nil }
-                throw error
-            }
-        }
-        return keys
     }
 }

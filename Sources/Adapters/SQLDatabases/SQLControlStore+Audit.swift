@@ -2,6 +2,12 @@ package import ControlPlane
 package import Leaderboards
 
 extension SQLControlStore: AuditStore {
+    /// Selects the audit entries whose target ends with a player's id.
+    static let namesPlayer = """
+        (action LIKE 'player.%' OR action LIKE 'score.%' OR action LIKE 'reward.%'
+        OR action IN ('review.keep', 'review.hide', 'review.reopen'))
+        """
+
     package func append(_ entries: [(note: AuditNote, at: Timestamp)]) async throws(ControlError) {
         try await write { (connection) throws(SQLError) in
             for (note, time) in entries {
@@ -14,7 +20,7 @@ extension SQLControlStore: AuditStore {
     package func redact(player: String, in project: ProjectID, of tenant: TenantID) async throws(ControlError) {
         let statement = """
             UPDATE audit_log SET target = substr(target, 1, length(target) - length($1)) || $2
-            WHERE tenant = $3 AND (action LIKE 'player.%' OR action IN ('review.keep', 'review.hide', 'review.reopen'))
+            WHERE tenant = $3 AND \(Self.namesPlayer)
             AND substr(target, 1, length($4)) = $4 AND substr(target, length(target) - length($1) + 1) = $1
             """
         let values = ["/\(player)", "/\(AuditNote.erasedPlayer)", tenant.text, "\(project)/"].map(SQLValue.text)

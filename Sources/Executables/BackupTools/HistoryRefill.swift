@@ -5,7 +5,6 @@ import ControlPlane
 import Cryptography
 import EventDocuments
 import Feeds
-import JSON
 package import LaureldSettings
 import Leaderboards
 import LogRecords
@@ -150,22 +149,9 @@ package struct HistoryRefill {
 
     /// Of the projects that have any.
     private mutating func erasures(inAll projects: Set<String>) async throws -> [String: [String: Timestamp]] {
-        for project in projects where erasures[project] == nil { erasures[project] = try await erasures(in: project) }
-        return erasures.filter { !$0.value.isEmpty }
-    }
-
-    private func erasures(in project: String) async throws -> [String: Timestamp] {
-        var query = EventQuery(project: project)
-        (query.types, query.limit) = ([.userErased], 1000)
-        var found: [String: Timestamp] = [:]
-        while true {
-            let page = try await history.events(query)
-            for event in page.events {
-                let details = try Array("{\(event.details)}".utf8).withUnsafeBytes { try JSONValue($0) }
-                if case .string(let digest)? = details["digest"] { found[digest] = event.at }
-            }
-            guard page.hasMore else { return found }
-            query.after = page.end
+        for project in projects where erasures[project] == nil {
+            erasures[project] = try await history.erasures(in: project, after: .start)
         }
+        return erasures.filter { !$0.value.isEmpty }
     }
 }

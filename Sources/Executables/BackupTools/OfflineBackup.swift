@@ -35,6 +35,7 @@ package enum OfflineBackup {
         var taking = BackupTaking.Options()
         taking.isFull = isFull
         taking.hasControl = hasControl
+        taking.removesErased = true
         try await target.whileLocked {
             let manifest = try await BackupTaking(
                 origin, to: target, taking, now: { SystemClock().now() }, say: say

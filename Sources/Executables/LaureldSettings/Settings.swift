@@ -55,6 +55,7 @@ package struct Settings: Sendable {
     /// Where events are kept: `sqlite`, `sqlite:path` or a URL of Postgres. Nil: nowhere.
     package var history: String? = "sqlite"
     package var historyDays = 90
+    package var purgeAfterSeconds = 7 * 86_400
     package var historyLogBytes = 8 << 30
     package var shardCount = 256
     package var memoryBytesMax = 4 << 30

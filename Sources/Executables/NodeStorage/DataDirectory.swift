@@ -157,6 +157,7 @@ package struct DataDirectory {
         configuration.memoryBytesMax = settings.memoryBytesMax
         configuration.checkpointBytes = settings.checkpointBytes
         configuration.checkpointAge = .seconds(settings.checkpointSeconds)
+        configuration.scrubInterval = configuration.checkpointAge
         configuration.hotReads = settings.cluster.hotReads
         configuration.node = identity.node
         configuration.incarnation = incarnation

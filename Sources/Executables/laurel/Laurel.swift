@@ -21,7 +21,7 @@ struct Laurel: AsyncParsableCommand {
             Cluster.self, Nodes.self, Shards.self, Regions.self, Log.self,
             Checkpoint.self, Feed.self, Boards.self, Replays.self, Seasons.self, Tournament.self, Rewards.self,
             Groups.self, Clock.self, Fill.self, Submit.self, Receipt.self, Import.self, CopyRedis.self, Export.self,
-            Strikes.self, Webhooks.self,
+            Strikes.self, Players.self, Webhooks.self,
             Backup.self, Restore.self,
             Migrate.self, Dashboard.self, OwnToken.self, Health.self, Size.self,
         ])

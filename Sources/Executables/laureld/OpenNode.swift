@@ -115,7 +115,7 @@ struct OpenNode {
             .init(service: control.usageReporter(to: service, context.logger)),
             .init(service: anomalies),
         ]
-        services += (historyJobs + [settler, crossingFinisher]).map(Self.configuration)
+        services += (historyJobs + retentionJobs + [settler, crossingFinisher]).map(Self.configuration)
         services.append(.init(service: liveBoards))
         if let demonstration = try await demonstrationService(isResponsible: isResponsible) {
             services.append(.init(service: demonstration))

@@ -12,4 +12,13 @@ package protocol AuditStore: Sendable {
 
 extension AuditNote {
     package static let erasedPlayer = "a player"
+
+    /// A player's id as part of a target, whose parts are separated by slashes.
+    package static func escaped(_ player: String) -> String {
+        player.replacing("%25", with: "%2525").replacing("%2F", with: "%252F").replacing("/", with: "%2F")
+    }
+
+    package static func unescaped(_ player: String) -> String {
+        player.replacing("%2F", with: "/").replacing("%25", with: "%")
+    }
 }

@@ -31,6 +31,9 @@ struct Housekeeping: Sendable {
                     await freed.giveBack(beyond: await keepMemoryBudget(), on: environment.threads)
                 }
             }
+            if let interval = environment.configuration.scrubInterval {
+                group.addTask { try await SeasonScrubber(environment: environment).run(every: interval) }
+            }
             if let ownership = environment.ownership { keep(ownership, &group) }
             try await group.waitForAll()
         }

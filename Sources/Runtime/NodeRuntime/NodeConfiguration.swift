@@ -30,6 +30,8 @@ package struct NodeConfiguration: Sendable {
     package var largeCheckpointBytes = 16 << 20
     /// …or when its last checkpoint is this old and something changed.
     package var checkpointAge: Duration = .seconds(60)
+    /// How often checkpoints are scanned for metadata of removed players. Nil for never.
+    package var scrubInterval: Duration?
     /// Memory for all leaderboards together; beyond it, the least recently used are removed from memory.
     package var memoryBytesMax = 4 << 30
     /// How much of a checkpoint an actor writes between two commands, in bytes.

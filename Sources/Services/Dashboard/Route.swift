@@ -36,6 +36,7 @@ struct Route: Sendable {
             actions: ["refuse-build", "allow-build", "advance", "fill", "move-event"]),
         Route(get: "/leaderboards/*", page: LeaderboardPage.self, post: "/leaderboards/*"),
         Route(get: "/player", page: PlayerPage.self, post: "/player"),
+        Route(get: "/player/export", page: PlayerDownload.self),
         Route(get: "/players", page: PlayersPage.self),
         Route(get: "/players/*", page: PlayersTable.self),
         Route(get: "/hidden", page: HiddenPage.self),

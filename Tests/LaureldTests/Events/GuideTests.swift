@@ -7,7 +7,7 @@ extension RealProcess {
     @Suite("Guides for games")
     struct GameGuideTests {
         @Test("The commands of the guide to deleting player data print what it says")
-        func erasing() async throws { try await check("docs/run/player-data.md", stepCount: 2) }
+        func erasing() async throws { try await check("docs/run/player-data.md", stepCount: 3) }
 
         @Test("The commands of the guide to live boards print what it says")
         func liveBoards() async throws { try await check("docs/build/live-boards.md", stepCount: 3) }

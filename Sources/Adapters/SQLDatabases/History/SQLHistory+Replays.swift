@@ -80,11 +80,21 @@ extension SQLConnection {
     func forgetInReplays(_ user: String, of project: String) throws(SQLError) {
         for var row in try run("SELECT leaderboard, progress FROM history_replays WHERE project = $1", .text(project)) {
             let leaderboard = try row.text()
-            var progress = try StoredDocument.value(Replay.Progress.self, try row.text())
+            let text = try row.text()
+            guard text.utf8.contains(StoredDocument.text(user).utf8.dropLast()) else { continue }
+            var progress: Replay.Progress
+            do { progress = try StoredDocument.value(Replay.Progress.self, text) } catch {
+                // A corrupt row must neither keep the name nor stop the feed.
+                try run(
+                    "DELETE FROM history_replays WHERE project = $1 AND leaderboard = $2", .text(project),
+                    .text(leaderboard))
+                continue
+            }
             guard progress.withoutUsers.contains(user) else { continue }
             progress.withoutUsers.removeAll { $0 == user }
+            // The new revision keeps a running replay from writing the name back.
             try run(
-                "UPDATE history_replays SET progress = $1 WHERE project = $2 AND leaderboard = $3",
+                "UPDATE history_replays SET progress = $1, revision = revision + 1 WHERE project = $2 AND leaderboard = $3",
                 .text(StoredDocument.text(progress)), .text(project), .text(leaderboard))
         }
     }

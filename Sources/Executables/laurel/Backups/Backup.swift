@@ -102,6 +102,7 @@ struct TakingOptions: ParsableArguments {
         taking.isFull = full
         taking.bytesPerSecond = rate
         taking.hasControl = !withoutControl
+        taking.removesErased = true
         return try await options.run { client in
             try await BackupTaking(
                 RemoteOrigin(client: client), to: directory, taking, now: { SystemClock().now() }, say: Progress.say

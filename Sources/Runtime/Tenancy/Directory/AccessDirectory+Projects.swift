@@ -82,3 +82,7 @@ extension AccessDirectory {
         }
     }
 }
+
+extension Gatekeeper {
+    package func keepsEvents(of project: ProjectID) -> Bool { directory.historyChoice(of: project) != .nothing }
+}

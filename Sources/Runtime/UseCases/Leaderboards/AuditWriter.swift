@@ -56,6 +56,10 @@ package final class AuditWriter: Service {
         state.withLock { $0.redactions.count < capacity ? $0.redactions.append(redaction) : log(redaction) }
     }
 
+    func isRedactionPending(for player: String) -> Bool {
+        state.withLock { $0.redactions.contains { $0.player == player } || $0.redactions.count >= capacity }
+    }
+
     /// Waits until what is queued now is stored, for 2 s at most. Doesn't wait while writes fail or hang.
     package func flush() async {
         let deadline = ContinuousClock.now + .seconds(2)
@@ -99,7 +103,7 @@ package final class AuditWriter: Service {
             for start in stride(from: 0, to: queued.entries.count, by: Self.batchCount) {
                 let batch = queued.entries[start...].prefix(Self.batchCount).map { entry in
                     var note = entry.note
-                    if let player = entry.player { note.target += "/\(Self.escaped(player))" }
+                    if let player = entry.player { note.target += "/\(AuditNote.escaped(player))" }
                     return (note: note, at: entry.at)
                 }
                 try await store.append(batch)
@@ -125,14 +129,9 @@ package final class AuditWriter: Service {
     private func apply(_ redaction: Redaction) async throws(ControlError) {
         let principal = redaction.principal
         // Entries of earlier versions have the id unescaped.
-        for player in Set([Self.escaped(redaction.player), redaction.player]) {
+        for player in Set([AuditNote.escaped(redaction.player), redaction.player]) {
             try await store.redact(player: player, in: principal.project, of: principal.tenant)
         }
-    }
-
-    /// Slashes separate the parts of a target.
-    private static func escaped(_ player: String) -> String {
-        player.replacing("%25", with: "%2525").replacing("%2F", with: "%252F").replacing("/", with: "%2F")
     }
 
     private func log(_ entry: Entry) {

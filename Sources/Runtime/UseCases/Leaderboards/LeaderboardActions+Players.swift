@@ -2,6 +2,7 @@ import ControlPlane
 import EventDocuments
 package import NodeCalls
 package import ShardModel
+import Tenancy
 
 /// Moderation and erasure. Player ids aren't filtered here, so that a player whose id is refused can still be removed.
 extension LeaderboardActions {
@@ -47,12 +48,19 @@ extension LeaderboardActions {
     package func erase(_ user: [UInt8], after last: String?, by principal: Principal) async throws -> Erasure {
         try principal.authorizeAllLeaderboards()
         let isChange = { (erasure: Erasure) in erasure.last == nil || erasure.leaderboardCount > 0 }
-        return try await audited("player.forget", AuditNote.erasedPlayer, by: principal, if: isChange) {
+        let result = try await audited("player.forget", AuditNote.erasedPlayer, by: principal, if: isChange) {
             let erasure = try await service.erase(project: principal.project.text, user: user, after: last)
             guard erasure.last == nil else { return erasure }
             try await service.forget(project: principal.project.text, user: user)
             audit?.enqueue(AuditWriter.Redaction(player: EventDocument.text(of: user), principal: principal))
             return erasure
         }
+        // Without a `user.erased` event, nothing would repeat the redaction after a crash.
+        if result.last == nil, store == nil || !gatekeeper.keepsEvents(of: principal.project),
+            audit?.isRedactionPending(for: EventDocument.text(of: user)) == true
+        {
+            throw ServiceError.unavailable("the audit log may still name the player; repeat the erasure", retryAfter: 5)
+        }
+        return result
     }
 }

@@ -16,7 +16,7 @@ package struct LeaderboardActions: Sendable {
     let audit: AuditWriter?
     let publications: Publications?
     let clock: any NodeClock = SystemClock()
-    private let store: (any ReviewStore & ReplayStore & PlayerScoreStore)?
+    let store: (any ReviewStore & ReplayStore & PlayerScoreStore)?
 
     package init(
         service: any LeaderboardService, history: (any ReviewStore & ReplayStore & PlayerScoreStore)?,

@@ -83,6 +83,6 @@ extension GatewayResponder {
     static let routes: [Route] = [
         rankingRoutes, [updateRoute], healthRoutes, uploadRoutes, leaderboardRoutes, seasonRoutes, distributionRoutes,
         searchRoutes, liveRoutes, siteRoutes, eventRoutes, moderationRoutes, reviewRoutes, replayRoutes, atomicRoutes,
-        receiptRoutes, tournamentRoutes, rewardRoutes, groupRoutes, strikeRoutes, testingRoutes,
+        receiptRoutes, tournamentRoutes, rewardRoutes, groupRoutes, strikeRoutes, playerExportRoutes, testingRoutes,
     ].flatMap { $0 }
 }

@@ -1,0 +1,96 @@
+internal import Analytics
+internal import EventDocuments
+package import Feeds
+package import Leaderboards
+internal import ShardModel
+
+extension SQLHistory: PurgeableHistory {
+    /// The tables besides volumes, with their primary keys. The feed itself removes the rows of `history_boards`.
+    private static let purgedTables: KeyValuePairs = [
+        "history_replays": "project, leaderboard", "history_rules": "project, leaderboard",
+        "history_review_places": "project", "history_reviews": "project, id", "history_endpoints": "project, id",
+        "history_deliveries": "project, endpoint, event", "history_attempts": "project, endpoint, event, at",
+        "history_days": "project, day", "history_spans": "step, start, project, leaderboard",
+        "history_counted": "project", "history_spreads": "project, leaderboard, day",
+    ]
+    private static let purgedRowCountMax = 2000
+
+    package func lastEventPlaces() async throws(FeedError) -> [String: EventPlace] {
+        try await read { (connection) throws(SQLError) in
+            var places: [String: EventPlace] = [:]
+            for var row in try connection.run("SELECT project, turn, number FROM history_projects") {
+                let project = try row.text()
+                places[project] = EventPlace(turn: try row.integer(), number: try row.integer())
+            }
+            return places
+        }
+    }
+
+    package func erasures(in project: String, after place: EventPlace) async throws(FeedError) -> [String: Timestamp] {
+        struct Details: Decodable { let digest: String }
+        return try await read { (connection) throws(SQLError) in
+            var erasures: [String: Timestamp] = [:]
+            for volume in try connection.volumes(from: place) {
+                let statement = """
+                    SELECT details, at FROM history_events_\(volume) WHERE project = $1 AND (turn, number) > ($2, $3)
+                    AND type = '\(EventType.userErased.rawValue)' AND \(HistorySchema.isNews)
+                    """
+                let values: [SQLValue] = [.text(project), .integer(place.turn), .integer(place.number)]
+                for var row in try connection.run(statement, values) {
+                    let digest = try StoredDocument.value(Details.self, "{\(try row.text())}").digest
+                    let time = Timestamp(milliseconds: try row.integer())
+                    erasures[digest] = max(time, erasures[digest] ?? time)
+                }
+            }
+            return erasures
+        }
+    }
+
+    package func removeActivity(of users: [[UInt8]], in project: String) async throws(FeedError) {
+        try await write { (connection) throws(SQLError) in try connection.removeActivity(of: users, in: project) }
+    }
+
+    package func purge(project: String) async throws(FeedError) {
+        let last = try await lastEventPlaces()[project]
+        let volumes = try await read { (connection) throws(SQLError) in try connection.volumes(from: .start) }
+        for volume in volumes {
+            try await removeRows(of: project, from: "history_events_\(volume)", "project, turn, number", user: "member")
+        }
+        for (table, key) in Self.purgedTables { try await removeRows(of: project, from: table, key) }
+        // If the feed has added events meanwhile, the project stays listed.
+        _ = try await write { (connection) throws(SQLError) in
+            try connection.run(
+                "DELETE FROM history_projects WHERE project = $1 AND turn = $2", .text(project),
+                .integer(last?.turn ?? 0))
+        }
+    }
+
+    /// - Parameter user: the column with a player's id
+    private func removeRows(
+        of project: String, from table: String, _ key: String, user: String = "CAST(NULL AS TEXT)"
+    ) async throws(FeedError) {
+        let statement = """
+            DELETE FROM \(table) WHERE (\(key)) IN
+            (SELECT \(key) FROM \(table) WHERE project = $1 LIMIT \(Self.purgedRowCountMax)) RETURNING \(user)
+            """
+        var count: Int
+        repeat {
+            if Task.isCancelled { throw .unavailable("the purge was interrupted") }
+            count = try await write { (connection) throws(SQLError) in
+                let rows = try connection.run(statement, .text(project))
+                var users: Set<String> = []
+                for var row in rows { if let user = try row.optionalText() { users.insert(user) } }
+                try connection.removeActivity(of: users.compactMap(EventDocument.name(of:)), in: project)
+                return rows.count
+            }
+        } while count > 0
+    }
+}
+
+extension SQLConnection {
+    fileprivate func removeActivity(of users: [[UInt8]], in project: String) throws(SQLError) {
+        try run(each: users.map { [.text(PlayerDigest(of: $0, in: project).text)] }) {
+            "DELETE FROM history_players WHERE player IN (\($0))"
+        }
+    }
+}

@@ -1,0 +1,103 @@
+internal import Leaderboards
+import RankTrees
+import ShardModel
+
+/// A sealed season whose stored chunks still have metadata of withdrawn members.
+///
+/// *Scrubbing* loads the season and has the next checkpoint store it without that metadata. No response, size or state
+/// hash changes, so it needs no record, and every store does it in its own time.
+package struct UnscrubbedSeason: Hashable, Sendable {
+    /// A checkpoint is due after scrubbing this many entries, because they can't be evicted until then.
+    package static let batchEntryCount = 1_000_000
+
+    let leaderboard: UInt32
+    let window: String
+    let season: String
+    package let entryCount: Int
+}
+
+extension LeaderboardLoader {
+    /// Reads a leaderboard's manifest and, if it has withdrawn members, its sealed seasons one chunk at a time. Blocks.
+    package func unscrubbedSeasons(inManifest serial: UInt64) throws(LoadError) -> [UnscrubbedSeason] {
+        let manifest = try decode(.leaderboardManifest, serial) { bytes throws(ByteReader.Problem) in
+            try LeaderboardManifest(bytes)
+        }
+        if manifest.withdrawn.isEmpty { return [] }
+        let rules = LeaderboardForm(manifest.definition, limits: .full).rules
+        var found: [UnscrubbedSeason] = []
+        for stored in manifest.sealedSeasons {
+            for serial in stored.board.chunks {
+                let members = try decode(.entryChunk, serial) { bytes throws(ByteReader.Problem) in
+                    try EntryChunk.membersWithMetadata(in: bytes, rules: rules)
+                }
+                guard members.contains(where: { manifest.withdrawn[$0] != nil }) else { continue }
+                found.append(
+                    UnscrubbedSeason(
+                        leaderboard: manifest.number, window: stored.window, season: stored.season.id,
+                        entryCount: stored.board.entryCount))
+                break
+            }
+        }
+        return found
+    }
+
+    private func decode<Value>(
+        _ kind: StoredPiece.Kind, _ serial: UInt64,
+        _ body: (UnsafeRawBufferPointer) throws(ByteReader.Problem) -> Value
+    ) throws(LoadError) -> Value {
+        let piece = StoredPiece(kind: kind, serial: serial)
+        let result = try bytes(of: piece).withUnsafeBytes { bytes in
+            Result { () throws(ByteReader.Problem) in try body(bytes) }
+        }
+        return try result.mapError { LoadError.malformed(piece, $0) }.get()
+    }
+}
+
+extension EntryChunk {
+    fileprivate static func membersWithMetadata(
+        in bytes: UnsafeRawBufferPointer, rules: BoardRules
+    ) throws(ByteReader.Problem) -> [UInt32] {
+        var chunk = try View(bytes, rules: rules)
+        var members: [UInt32] = []
+        for _ in 0..<(try chunk.metadata.read(UInt32.self)) {
+            let index = Int(try chunk.metadata.read(UInt32.self))
+            guard index < chunk.count else { throw .invalid("metadata of no entry") }
+            _ = try chunk.metadata.readRun()
+            members.append(chunk.member(index))
+        }
+        return members
+    }
+}
+
+extension Shard {
+    /// The serials of the current manifests that may have withdrawn members, ascending.
+    package func manifestsToScrub(from first: UInt64 = 0) -> [UInt64] {
+        let serials = leaderboards.values.compactMap { residency -> UInt64? in
+            switch residency {
+            case .stored(let stored): stored.deadline == nil ? stored.manifest : nil
+            case .resident(let leaderboard):
+                leaderboard.isResting || leaderboard.members.withdrawn.isEmpty ? nil : leaderboard.stored?.manifest
+            }
+        }
+        return serials.filter { $0 >= first }.sorted()
+    }
+
+    /// The next piece to load for `scrub`.
+    package func missing(toScrub season: UnscrubbedSeason) -> MissingPiece? {
+        if case .stored(let stored)? = leaderboards[season.leaderboard] { return .leaderboard(stored) }
+        let piece = MissingPiece.season(leaderboard: season.leaderboard, window: season.window, season: season.season)
+        return isMissing(piece) ? piece : nil
+    }
+
+    /// Does nothing during a checkpoint, or if the season isn't in memory. The next scan then finds it again.
+    package func scrub(_ season: UnscrubbedSeason) {
+        guard snapshot == nil, case .resident(let leaderboard)? = leaderboards[season.leaderboard],
+            let index = leaderboard.index(ofSeason: season.season, window: season.window),
+            leaderboard.seasons[index].board != nil
+        else { return }
+        // `leaveOut` has already removed the metadata from the board in memory.
+        leaderboard.seasonSlots[index].markRewritten()
+        leaderboard.isClean = false
+        isDirty = true
+    }
+}

@@ -1,0 +1,82 @@
+package import Leaderboards
+import RankTrees
+package import ShardModel
+
+// Reads everything that `erase` removes.
+extension Shard {
+    package func missing(toExport source: PlayerData.Source) -> [MissingPiece] {
+        if let whole = missingWhole(source.key) { return [whole] }
+        guard let number = numbers[source.key], let window = source.board.window, let season = source.board.season
+        else { return [] }
+        return [.season(leaderboard: number, window: window, season: season)].filter(isMissing)
+    }
+
+    /// Precondition: the pieces returned by `missing(toExport:)` are loaded.
+    package func data(of user: [UInt8], in source: PlayerData.Source, at now: Timestamp) throws(Refusal) -> PlayerData {
+        let leaderboard = try resident(source.key, at: now)
+        var data = source.board.window == nil ? leaderboard.notes(about: user) : PlayerData()
+        if let member = user.withUnsafeBytes({ leaderboard.members.table.find($0) }) {
+            leaderboard.add(member, in: source.board, to: &data)
+        }
+        if source.board.window == nil {
+            data.unread += partNumbers(of: leaderboard).map { PlayerData.Source(leaderboards[$0]!.key) }
+        }
+        return data
+    }
+}
+
+extension Leaderboard {
+    fileprivate func notes(about user: [UInt8]) -> PlayerData {
+        var data = PlayerData()
+        if let seat = self[Note.seat(of: user)] {
+            var copy = PlayerData.Seat(season: seat.season, joinedAt: seat.joinedAt)
+            (copy.league, copy.cohort) = (ladder?.name(of: seat.league), seat.cohort)
+            (copy.usedAttempts, copy.extraAttempts) = (seat.usedAttempts, seat.extraAttempts)
+            data.seat = copy
+        }
+        for slot in seasons {
+            let claims = [slot.note.claim(of: user)].compactMap { self[$0] }
+            data.claims += claims.map { PlayerData.SeasonClaim(season: slot.season.id, $0) }
+        }
+        return data
+    }
+
+    fileprivate func add(_ member: UInt32, in wanted: BoardSelector, to data: inout PlayerData) {
+        if let window = wanted.window {
+            let slots = seasons.filter { $0.window == window && $0.season.id == wanted.season }
+            data.rows = slots.compactMap { row(of: member, in: $0) }
+            return
+        }
+        data.isHidden = members.isHiddenHere(member)
+        data.dimensions = dimensions { members.value(of: member, dimension: $0) }
+        data.rows = ([nil] + seasons.filter { !$0.isClosed }).compactMap { row(of: member, in: $0) }
+        data.unread = seasons.filter(\.isClosed).map {
+            PlayerData.Source(key, BoardSelector(window: $0.window, season: $0.season.id))
+        }
+    }
+
+    /// - Parameter season: nil for all-time
+    private func row(of member: UInt32, in season: SeasonSlot?) -> PlayerData.Row? {
+        guard let board = season == nil ? allTime : season?.board, let slot = board.slot(of: member) else { return nil }
+        var row = PlayerData.Row(
+            BoardSelector(window: season?.window, season: season?.season.id),
+            BoardView.entry(slot, rank: board.rank(of: slot), true, in: board))
+        (row.isClosed, row.isDraft) = (season?.isClosed ?? false, isDraft)
+        row.dimensions = dimensions { board.slices[$0].forest.tree(of: slot) ?? 0 }
+        if isPart, !isDraft {
+            // The key of a `LeaderboardPart`.
+            let names = key.id.utf8.split(separator: 1, maxSplits: 2).map { String(decoding: $0, as: UTF8.self) }
+            (row.board.dimension, row.board.value) = (names.dropFirst().first, names.last)
+        }
+        return row
+    }
+
+    /// - Parameter value: the number of a dimension's value, or 0
+    private func dimensions(_ value: (Int) -> UInt32) -> [String: String] {
+        var values: [String: String] = [:]
+        for (index, name) in definition.dimensions.enumerated() where value(index) != 0 {
+            values[name] = String(decoding: members.valueName(value(index), dimension: index), as: UTF8.self)
+        }
+        return values
+    }
+}

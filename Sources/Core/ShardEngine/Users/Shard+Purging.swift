@@ -1,0 +1,52 @@
+internal import Leaderboards
+package import ShardModel
+
+// Removes the leaderboards, Redis keys and bans of a deleted project, a batch at a time. Its counters stay for billing.
+extension Shard {
+    private static let purgedLeaderboardCountMax = 256
+    private static let purgedByteCountMax = 16 << 20
+    private static let purgedBanCountMax = 64
+
+    /// The pieces to load for the next call of `purge`.
+    package func missing(toPurge project: String) -> [MissingPiece] {
+        nextPurged(of: project).compactMap { number in
+            guard case .stored(let stored)? = leaderboards[number] else { return nil }
+            return .leaderboard(stored)
+        }
+    }
+
+    /// Removes the next batch. Returns true if there was nothing left to remove.
+    package func purge(_ project: String, into record: inout RecordBuilder) throws(Refusal) -> Bool {
+        // The copy on its way to another region would survive.
+        if moves.leaving.contains(where: { $0.key.project == project }) { throw .objection(.busy) }
+        let batch = nextPurged(of: project)
+        for number in batch {
+            guard case .resident? = leaderboards[number] else { break }
+            begin(.deleteLeaderboard, in: &record)
+            record.writer.writeVarint(UInt64(number))
+            applyDeletion(of: number)
+        }
+        guard batch.isEmpty else { return false }
+        let banned = bannedUsers(of: project, after: nil, limit: Self.purgedBanCountMax)
+        for user in banned { try setBanned(false, project: project, user: user, isTold: false, into: &record) }
+        return banned.isEmpty
+    }
+
+    /// Parts and drafts come first, so that none outlives its leaderboard.
+    private func nextPurged(of project: String) -> [UInt32] {
+        var candidates = leaderboards.compactMap { $1.key.project == project && $1.key.isPart ? $0 : nil }.sorted()
+        numbers.forEach(of: project, from: .behind(id: nil)) { _, number in
+            candidates.append(number)
+            return candidates.count < Self.purgedLeaderboardCountMax
+        }
+        var (batch, byteCount) = ([UInt32](), 0)
+        for number in candidates.prefix(Self.purgedLeaderboardCountMax) where byteCount < Self.purgedByteCountMax {
+            batch.append(number)
+            switch leaderboards[number]! {
+            case .resident(let leaderboard): byteCount += leaderboard.countedSize.storedBytes
+            case .stored(let stored): byteCount += stored.size.storedBytes
+            }
+        }
+        return batch
+    }
+}

@@ -1,0 +1,69 @@
+import ArgumentParser
+import AsyncHTTPClient
+import Foundation
+import JSON
+import NIOCore
+import NIOHTTP1
+
+struct Players: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        abstract: "A player's personal data: export, erase.", subcommands: [Export.self, Erase.self])
+
+    struct Export: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Print everything that the project stores about a player, as JSON.")
+        @Argument(help: "The player's id.") var user: String
+        @OptionGroup var project: ProjectOptions
+
+        func run() async throws {
+            try await project.run { try await $0.download("users/\(escaped(user))/export", to: Output.write) }
+        }
+    }
+
+    struct Erase: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(abstract: "Erase a player from the whole project.")
+        @Argument(help: "The player's id.") var user: String
+        @OptionGroup var confirmation: Confirmation
+        @OptionGroup var project: ProjectOptions
+
+        private struct Step: Decodable {
+            let leaderboards: Int
+            let next: String?
+        }
+
+        func run() async throws {
+            try confirmation.check("This erases all scores and events of \(Output.printable(user)).")
+            try await project.run { client in
+                var (count, cursor) = (0, String?.none)
+                repeat {
+                    let step: Answer<Step> = try await patiently {
+                        try await client.send(
+                            .delete, "users/\(escaped(user))", query: [("cursor", cursor)], within: 300)
+                    }
+                    count += step.content.leaderboards
+                    cursor = step.content.next
+                } while cursor != nil
+                Output.say("Erased the player from \(count) \(count == 1 ? "leaderboard" : "leaderboards").")
+            }
+        }
+    }
+}
+
+extension AdminClient {
+    /// Passes on a response of any length as it arrives.
+    fileprivate func download(_ path: String, to write: ([UInt8]) -> Void) async throws {
+        var request = HTTPClientRequest(url: address + root + path)
+        request.headers.add(name: "Authorization", value: "Bearer \(token)")
+        do {
+            let response = try await client.execute(request, timeout: .hours(1))
+            guard response.status == .ok, response.headers.contains(name: "Content-Disposition") else {
+                let bytes = Data(try await response.body.collect(upTo: 1 << 20).readableBytesView)
+                throw failure(status: Int(response.status.code), bytes)
+            }
+            for try await part in response.body { write(Array(part.readableBytesView)) }
+        } catch {
+            throw error as? Failure
+                ?? Failure(.unavailable, "The download from \(address) failed: \(Self.reason(error, isAdmin: false))")
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package import ControlPlane
+import Cryptography
+import EventDocuments
+package import Feeds
+package import Leaderboards
+package import Logging
+
+/// Follows `user.erased` events, and removes those players from the audit entries before them.
+///
+/// The node that erases a player does so at once, but can crash while the control database is down. This job stores no
+/// cursor: it begins with the oldest event, which also covers a restored control database.
+package struct AuditRedactor: Sendable {
+    package struct Progress: Sendable {
+        fileprivate var places: [String: EventPlace] = [:]
+        /// By project.
+        fileprivate var repeats: [String: (erasures: [String: Timestamp], due: Timestamp)] = [:]
+
+        package init() {}
+    }
+
+    /// A redaction is repeated after this time, for entries that other nodes still had queued.
+    private static let repeatDelay = Duration.seconds(60)
+
+    private let store: any RetentionStore
+    private let history: any PurgeableHistory
+    private let bulkhead: Bulkhead
+
+    package init(_ store: any RetentionStore, following history: any PurgeableHistory, logger: Logger) {
+        (self.store, self.history) = (store, history)
+        bulkhead = Bulkhead("redacting the audit log", logger: logger)
+    }
+
+    package func redact(_ progress: inout Progress, at now: Timestamp) async throws {
+        for (project, last) in try await history.lastEventPlaces() {
+            await bulkhead.run(for: "project \(project)") {
+                if let pending = progress.repeats[project] {
+                    // Further erasures wait too, which bounds how often the audit log is read.
+                    guard pending.due <= now else { return }
+                    try await redact(pending.erasures, in: project)
+                    progress.repeats[project] = nil
+                }
+                guard progress.places[project] != last else { return }
+                let erasures = try await history.erasures(in: project, after: progress.places[project] ?? .start)
+                if !erasures.isEmpty {
+                    try await redact(erasures, in: project)
+                    progress.repeats[project] = (erasures, now.advanced(by: Self.repeatDelay))
+                }
+                progress.places[project] = last
+            }
+        }
+    }
+
+    private func redact(_ erasures: [String: Timestamp], in project: String) async throws {
+        guard let id = ProjectID(project), let project = try await store.project(id) else { return }
+        try await store.redactPlayers(in: project) { player, time in
+            Set([player, AuditNote.unescaped(player)]).compactMap(EventDocument.name(of:)).contains { name in
+                erasures[SHA256.digest(of: name).bytes.hexadecimal].map { time <= $0 } ?? false
+            }
+        }
+    }
+}

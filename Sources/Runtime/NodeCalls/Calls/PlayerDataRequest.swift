@@ -1,0 +1,72 @@
+package import Leaderboards
+package import ShardEngine
+package import ShardModel
+import TaskGroups
+
+/// Reads a player's data in one source of a leaderboard: the leaderboard's name, run user, the source.
+///
+/// It logs nothing. It is a change only because a question can't load seasons that no selector reaches, such as those
+/// of a removed window.
+package struct PlayerDataRequest: LeaderboardChange, Hashable {
+    package typealias Answer = PlayerData
+    package static let operation: PeerOperation = "player-data"
+
+    package var key: LeaderboardKey
+    package var user: [UInt8]
+    package var source: PlayerData.Source
+
+    package init(_ key: LeaderboardKey, user: [UInt8], in source: PlayerData.Source) {
+        (self.key, self.user, self.source) = (key, user, source)
+    }
+
+    package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] { shard.missing(toExport: source) }
+
+    package func apply(
+        to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64
+    ) throws(Refusal) -> PlayerData {
+        try shard.data(of: user, in: source, at: record.time)
+    }
+
+    package func write(to writer: inout ByteWriter) {
+        key.write(to: &writer)
+        writer.writeRun(user)
+        source.write(to: &writer)
+    }
+
+    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        self.init(try reader.readValue(), user: try reader.readArray(), in: try reader.readValue())
+    }
+}
+
+extension LeaderboardService {
+    /// A player's data in each leaderboard and sorted set of a project that has any, in the order of their ids.
+    package func data(of user: [UInt8], in project: String) async throws -> [(id: String, data: PlayerData)] {
+        var found: [(id: String, data: PlayerData)] = []
+        var last: String?
+        repeat {
+            let keys = try await keys(ofProject: project, after: last, countMax: 1000)
+            for start in stride(from: 0, to: keys.count, by: 16) {
+                try Task.checkCancellation()
+                let batch = keys[start...].prefix(16)
+                let answers = try await batch.concurrentMap { try await self.data(of: user, in: .init($0), of: $0) }
+                for (key, data) in zip(batch, answers) where data != PlayerData() { found.append((key.id, data)) }
+            }
+            last = keys.last?.id
+        } while last != nil
+        return found
+    }
+
+    private func data(of user: [UInt8], in source: PlayerData.Source, of key: LeaderboardKey) async throws -> PlayerData
+    {
+        var found: PlayerData
+        do {
+            found = try await apply(PlayerDataRequest(key, user: user, in: source)).value
+        } catch ServiceError.refused(.unknownLeaderboard) {
+            // It was deleted in the meantime, or is a Redis string, hash or set.
+            return PlayerData()
+        }
+        for source in found.unread { found.rows += try await data(of: user, in: source, of: key).rows }
+        found.unread = []
+        return found
+    }
+}

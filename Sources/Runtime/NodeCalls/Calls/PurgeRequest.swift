@@ -1,0 +1,41 @@
+package import Leaderboards
+package import ShardEngine
+package import ShardModel
+
+/// Removes a batch of a deleted project's data from one shard: a name in that shard. Returns whether nothing was left.
+package struct PurgeRequest: LeaderboardChange, Hashable {
+    package typealias Answer = PeerFlag
+    package static let operation: PeerOperation = "purge-project"
+
+    /// No leaderboard has this name.
+    package var key: LeaderboardKey
+
+    package init(_ key: LeaderboardKey) { self.key = key }
+
+    package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] { shard.missing(toPurge: key.project) }
+
+    package func apply(
+        to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64
+    ) throws(Refusal) -> PeerFlag {
+        PeerFlag(try shard.purge(key.project, into: &record))
+    }
+
+    package func write(to writer: inout ByteWriter) { key.write(to: &writer) }
+    package init(from reader: inout ByteReader) throws(ByteReader.Problem) { key = try LeaderboardKey(from: &reader) }
+}
+
+extension LeaderboardService {
+    /// Removes a project's leaderboards, Redis keys and bans from every shard of every region. Idempotent.
+    package func purge(project: String) async throws(ServiceError) {
+        var purged: [LeaderboardKey] = []
+        // Repeated if shards were divided meanwhile.
+        while case let keys = try await keysOfShards(of: project), keys != purged {
+            for key in keys {
+                repeat {
+                    if Task.isCancelled { throw .stopping }
+                } while try await !apply(PurgeRequest(key)).value.value
+            }
+            purged = keys
+        }
+    }
+}

@@ -1,0 +1,167 @@
+import ControlPlane
+import EventDocuments
+package import Feeds
+import HTTPConventions
+import JSON
+import Leaderboards
+import NodeCalls
+import ShardModel
+
+/// Everything that a project stores about a player, as one JSON document.
+///
+/// A player can have any number of events, so all but their first page are read while the document is sent.
+package struct PlayerExport: Sendable {
+    private let project: String
+    private let user: String
+    private let time: Timestamp
+    private let history: (any EventHistory)?
+    fileprivate var isBanned = false
+    fileprivate var leaderboards: [(id: String, data: PlayerData)] = []
+    fileprivate var reviews: [Review] = []
+    /// The lists that are left to send.
+    private var lists: [EventList] = []
+    private var hasBegun = false
+
+    private struct EventList {
+        let name: String
+        var query: EventQuery
+        var page: EventPage?
+        var hasBegun = false
+        var separator = ""
+    }
+
+    fileprivate init(project: String, user: String, time: Timestamp, history: (any EventHistory)?) {
+        (self.project, self.user, self.time, self.history) = (project, user, time, history)
+    }
+
+    fileprivate var isEmpty: Bool {
+        !isBanned && leaderboards.isEmpty && reviews.isEmpty && lists.allSatisfy { $0.page?.events.isEmpty != false }
+    }
+
+    /// The next part of the document. Nil after the last.
+    package mutating func nextPart() async throws -> String? {
+        guard var list = lists.first else { return nil }
+        var text = (hasBegun ? "" : head) + (list.hasBegun ? "" : ",\"\(list.name)\":[")
+        (hasBegun, list.hasBegun) = (true, true)
+        if let events = list.page?.events, !events.isEmpty {
+            text += list.separator + Self.text(of: events)
+            list.separator = ","
+        }
+        guard let page = list.page, page.hasMore else {
+            lists.removeFirst()
+            return text + (lists.isEmpty ? "]}\n" : "]")
+        }
+        list.query.after = page.end
+        list.page = try await history?.events(list.query)
+        lists[0] = list
+        return text
+    }
+
+    fileprivate mutating func addList(_ name: String, ofEventsIn project: String) async throws {
+        var query = EventQuery(project: project)
+        (query.user, query.limit) = (user, 1000)
+        let page = try await history?.events(query)
+        lists.append(EventList(name: name, query: query, page: page))
+    }
+
+    /// The opening brace and the members before the events.
+    private var head: String {
+        var writer = JSONWriter()
+        writer.object {
+            $0.member("user", user)
+            $0.member("project", project)
+            $0.member("exported_at", time)
+            $0.member("banned", isBanned)
+            $0.name("leaderboards")
+            $0.array(leaderboards) { $0.leaderboard($1.id, $1.data) }
+        }
+        return String(writer.text.dropLast())
+    }
+
+    private static func text(of events: [EventDocument]) -> String {
+        var writer = JSONWriter(capacity: 320 * events.count)
+        for event in events { writer.event(event) }
+        return writer.text
+    }
+}
+
+extension LeaderboardActions {
+    package func export(
+        _ user: [UInt8], withEventsFrom history: (any EventHistory)?, by principal: Principal
+    ) async throws -> PlayerExport {
+        try principal.authorizeAllLeaderboards()
+        let project = principal.project.text
+        var export = PlayerExport(
+            project: project, user: EventDocument.text(of: user), time: clock.now(), history: history)
+        export.isBanned = try await service.isBanned(user, in: project)
+        export.leaderboards = try await service.data(of: user, in: project)
+        try await export.addList("events", ofEventsIn: project)
+        // An export that verifies an erasure must not bring the id back into the audit log.
+        let player = export.isEmpty ? Array(AuditNote.erasedPlayer.utf8) : user
+        await record("player.export", nil, player: player, by: principal)
+        return export
+    }
+}
+
+extension JSONWriter {
+    fileprivate mutating func leaderboard(_ id: String, _ data: PlayerData) {
+        object {
+            $0.member("id", id)
+            $0.member("hidden", data.isHidden)
+            $0.dimensions(data.dimensions)
+            $0.name("entries")
+            $0.array(data.rows) { $0.row($1) }
+            $0.name("seat")
+            if let seat = data.seat { $0.seat(seat) } else { $0.null() }
+            $0.name("claims")
+            $0.array(data.claims) { writer, claimed in
+                writer.object {
+                    $0.member("window", claimed.claim.reward.window)
+                    $0.member("season", claimed.season)
+                    $0.members(of: claimed.claim)
+                }
+            }
+        }
+    }
+
+    private mutating func row(_ row: PlayerData.Row) {
+        object {
+            $0.member("window", row.board.window)
+            $0.member("season", row.board.season)
+            $0.member("closed", row.isClosed)
+            if let dimension = row.board.dimension {
+                $0.member("dimension", dimension)
+                $0.member("value", row.board.value)
+            }
+            if row.isDraft { $0.member("replay", true) }
+            $0.member("rank", row.entry.rank)
+            $0.score(row.entry.score)
+            $0.member("updated_at", row.entry.updatedAt)
+            $0.dimensions(row.dimensions)
+            $0.name("metadata")
+            if let metadata = row.entry.metadata { $0.json(metadata) } else { $0.null() }
+        }
+    }
+
+    private mutating func seat(_ seat: PlayerData.Seat) {
+        object {
+            $0.member("season", seat.season)
+            $0.member("joined_at", seat.joinedAt)
+            $0.member("league", seat.league)
+            $0.name("cohort")
+            if let cohort = seat.cohort { $0.integer(Int64(cohort)) } else { $0.null() }
+            $0.member("attempts_used", seat.usedAttempts)
+            $0.member("extra_attempts", seat.extraAttempts)
+        }
+    }
+
+    private mutating func dimensions(_ values: [String: String]) {
+        name("dimensions")
+        object { writer in
+            for (name, value) in values.sorted(by: { $0.key < $1.key }) {
+                writer.name(escaping: name)
+                writer.string(value)
+            }
+        }
+    }
+}

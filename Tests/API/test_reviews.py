@@ -90,7 +90,8 @@ class Reviews(PlayerTest):
 
     def test_jumps_and_outliers_follow_the_order(self) -> None:
         self.checked("laps", {"rule": "jump", "factor": 5}, {"rule": "outlier", "factor": 4}, columns=[{"name": "time", "order": "asc"}])
-        self.node.ask("POST", "/v1/scores/update", {"updates": [{"leaderboard": "laps", "user": f"u{n}", "score": n} for n in range(51, 150)]})
+        updates = [{"leaderboard": "laps", "user": f"u{n}", "score": n} for n in range(51, 150)]
+        self.node.ask("POST", "/v1/scores/update", {"updates": updates})
         self.submit("laps", "ann", 10)
         self.assertEqual([review["reason"] for review in self.reviews("leaderboard=laps")], [
             "10 is 5.9 times better than what it takes to be in the best tenth, 59.",

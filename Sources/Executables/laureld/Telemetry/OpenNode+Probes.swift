@@ -31,7 +31,7 @@ extension OpenNode {
             { Self.metrics(of: await inspector.logGroups()) },
             { await isResponsible() ? Self.metrics(of: try await service.usageOfAll().value) : [] },
             {
-                guard let history, await isResponsible() else { return [] }
+                guard history != nil, await isResponsible() else { return [] }
                 let waiting = await node.feedStatus()?.waitingRecords.map { Double($0) }
                 return [MetricFamily(.readerRecords, by: "reader", [("history", waiting)])]
             },

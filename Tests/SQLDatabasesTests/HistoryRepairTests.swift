@@ -66,6 +66,26 @@ struct HistoryRepairTests {
         withExtendedLifetime(place) {}
     }
 
+    @Test(arguments: Engine.allCases)
+    func `A season's closing is a duplicate only if its time is the same too`(_ engine: Engine) async throws {
+        try await with(engine) { history in
+            let (shard, later) = (ShardID(1), noon.advanced(by: .seconds(5)))
+            var id = EventID(shard: shard, record: 1, operation: 0, type: .seasonClosed, board: 1, chain: 0)
+            id.seasonIdentity = "5c1f"
+            let end = FeedEvent.End(window: "day", season: "1", entryCount: 0, content: .zero)
+            for (reading, at) in [noon, noon, later].enumerated() {
+                var part = FeedPart(
+                    shard: shard, after: try await history.places().shards[shard],
+                    place: ShardPoint(position: .start, number: UInt64(reading + 1), hash: .zero, epoch: 1))
+                if reading > 0 { part.gap = FeedGap(records: 0...UInt64(reading), reason: .otherHistory) }
+                part.events = [FeedEvent(id: id, at: at, key: race, content: .seasonClosed(end))]
+                _ = try await history.take([part], upTo: nil, at: noon)
+            }
+            #expect(try await history.repair().removedCount == 1)
+            #expect(try await history.all().events.map(\.at) == [noon, later])
+        }
+    }
+
     @Test(arguments: Engine.allCases, [true, false])
     func `Duplicates are never read, and go with their counts and gaps`(_ engine: Engine, hasMinutes: Bool) async throws
     {

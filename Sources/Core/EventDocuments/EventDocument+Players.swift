@@ -6,6 +6,8 @@ extension EventType {
         switch self {
         case .scoreChanged, .scoreKept, .entryRemoved, .entryExpired, .rewardClaimed, .groupChanged: true
         case .scoreStruck, .scoreRestored: false
+        case .rewardUpgraded: true
+        case .seasonSettled: false
         // A hidden player never becomes the leader, and would notice that the event is missing.
         case .leaderChanged: false
         case .reviewOpened: false

@@ -155,6 +155,11 @@ extension JSONWriter {
                     }
                 }
             }
+        case .seasonSettled(let settled): members(of: settled)
+        case .upgrade(_, let season, let upgrade):
+            member("window", upgrade.claim.reward.window)
+            member("season", season)
+            members(of: upgrade)
         case .seasonRemoved(let window, let season):
             member("window", window)
             member("season", season)

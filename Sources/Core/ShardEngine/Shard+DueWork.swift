@@ -28,8 +28,11 @@ extension Shard {
     package func missingForDueWork(at now: Timestamp) -> [MissingPiece] {
         findDueWork(at: now)
         return dueNumbers.suffix(Self.dueCountMax).reversed().compactMap { number in
-            guard case .stored(let stored)? = leaderboards[number] else { return nil }
-            return .leaderboard(stored)
+            switch leaderboards[number] {
+            case .stored(let stored): .leaderboard(stored)
+            case .resident(let leaderboard): leaderboard.missingSeasonToCheck
+            case nil: nil
+            }
         }
     }
 
@@ -60,7 +63,10 @@ extension Shard {
 
     func doDueWork(in leaderboard: Leaderboard, into record: inout RecordBuilder) -> Int {
         var count = findOverdue(in: leaderboard, into: &record)
-        for slot in leaderboard.seasons where !slot.isClosed && slot.closesAt <= leaderboard.time(at: record.time) {
+        count += settleResults(of: leaderboard, into: &record)
+        for slot in leaderboard.seasons where !slot.isClosed {
+            let closing = usesCurrentLog ? leaderboard.closing(of: slot) : slot.closesAt
+            guard closing <= leaderboard.time(at: record.time) else { continue }
             if record.byteCount >= RecordBuilder.closingByteCountMax { return count }
             close(slot, of: leaderboard, into: &record)
             count += 1

@@ -93,13 +93,12 @@ extension Shard {
             let operation = try RemovalOperation(from: &reader)
             try require(operation.leaderboard, load)
             guard apply(operation) else { throw ReplayError.outcomeDiffers("removal of an unknown member") }
-        case .closeSeason, .sealSeason, .sealBackfill:
+        case .closeSeason, .sealSeason, .sealBackfill, .sealWithIdentity:
             var operation = try CloseSeasonOperation(from: &reader)
             try require(operation.leaderboard, load)
-            operation.isBackfill = tag == .sealBackfill
             if tag != .closeSeason {
                 let columns = residentLeaderboard(operation.leaderboard).definition.columns
-                try operation.readFirst(from: &reader, columns.map(\.type))
+                try operation.readRest(of: tag, from: &reader, columns.map(\.type))
             }
             try checkClosing(operation)
             apply(operation)
@@ -161,6 +160,8 @@ extension Shard {
             }
             apply(operation)
         case .note: try replay(try NoteOperation(from: &reader), load)
+        case .settle: try replay(try SettleOperation(from: &reader), load)
+        case .upgradeClaim: try replay(try UpgradeOperation(from: &reader), load)
         case .claim: try replay(try ClaimOperation(from: &reader), load)
         case .membership: try replay(try MembershipOperation(from: &reader), load)
         case .user: apply(try UserOperation(from: &reader))

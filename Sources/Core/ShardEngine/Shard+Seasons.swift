@@ -15,11 +15,15 @@ extension Shard {
         // Nobody is told of parts.
         if mayUseNewOperations, !leaderboard.isPart { operation.first = board.map(leaderboard.firstEntries) ?? [] }
         let isBackfill = leaderboard.isBackfill(slot)
-        operation.isBackfill = isBackfill && usesCurrentLog && operation.first != nil
+        if usesCurrentLog, operation.first != nil {
+            (operation.isBackfill, operation.identity) = (isBackfill, leaderboard.identity(of: slot))
+        }
         begin(operation.tag, in: &record)
         operation.write(to: &record.writer)
         apply(operation)
-        if !isBackfill { fixRewards(of: slot, in: leaderboard, into: &record) }
+        if !isBackfill, let index = leaderboard.index(ofSeason: slot.season.id, window: slot.window) {
+            storeResult(ofSeasonAt: index, in: leaderboard, into: &record)
+        }
         fixGroupRules(of: slot, in: leaderboard, into: &record)
         dropSeasons(of: slot.window, leaderboard, into: &record)
     }
@@ -37,13 +41,18 @@ extension Shard {
         }
     }
 
-    /// Removes the sealed seasons of a window that are too many, the oldest first.
+    /// Removes the sealed seasons of a window that are too many, the oldest first. One whose claims are held stays.
     private func dropSeasons(
         of window: String, _ leaderboard: Leaderboard, into record: inout RecordBuilder
     ) {
         guard let kept = leaderboard.seasonsKept(of: window) else { return }
         let slots = leaderboard.seasons.filter { $0.window == window && $0.isClosed }
-        for slot in slots.sorted(by: { $0.season.start < $1.season.start }).dropLast(kept) {
+        for slot in slots.sorted(by: { $0.season.start < $1.season.start }).dropLast(kept)
+        where !leaderboard.isHeld(slot) {
+            let (key, end) = (Note.lastDropped(of: window), slot.season.end ?? .never)
+            if usesCurrentLog, leaderboard.hasResult(slot), leaderboard[key].map({ $0.at < end }) ?? true {
+                note(key, Milestone(reviewCount: leaderboard.reviewCount, at: end), in: leaderboard, &record)
+            }
             var operation = DropSeasonOperation(
                 leaderboard: leaderboard.number, window: slot.window, season: slot.season.id)
             if !leaderboard.showsAllTime(window),
@@ -93,6 +102,12 @@ extension Shard {
         else {
             return nil
         }
+        // A dropped season has lost its claims, so it must not get a second result, even if `grace` has grown.
+        if let dropped = leaderboard[Note.lastDropped(of: window.name)], at < dropped.at,
+            !window.isFinal(season, at: now)
+        {
+            return nil
+        }
         // Only backfills are limited, so that they never keep the running season from opening.
         if window.isFinal(season, at: now), leaderboard.openSeasonCount(of: window.name) >= settings.openSeasonCountMax
         {
@@ -132,6 +147,9 @@ extension Shard {
         let leaderboard = residentLeaderboard(operation.leaderboard)
         guard let index = leaderboard.index(ofSeason: operation.season, window: operation.window) else { return }
         leaderboard.closeSeason(at: index)
+        if operation.identity != nil {
+            leaderboard.setClosing(leaderboard.closing(of: leaderboard.seasons[index]), at: index)
+        }
         if operation.isBackfill {
             let key = leaderboard.seasons[index].note.backfill
             leaderboard.changeNotes { $0.removeAll(withPrefix: key) }

@@ -20,6 +20,7 @@ struct Laurel: AsyncParsableCommand {
             Analytics.self, Usage.self, Prices.self, Statements.self, Budgets.self, Audit.self, Anomalies.self,
             Cluster.self, Nodes.self, Shards.self, Regions.self, Log.self,
             Checkpoint.self, Feed.self, Boards.self, Replays.self, Seasons.self, Tournament.self, Rewards.self,
+            Results.self,
             Groups.self, Clock.self, Fill.self, Submit.self, Receipt.self, Import.self, CopyRedis.self, Export.self,
             Strikes.self, Players.self, Webhooks.self,
             Backup.self, Restore.self,

@@ -62,6 +62,7 @@ extension AdminProblem {
         case .objection(.tournamentClosed), .objection(.notJoined), .objection(.joiningClosed):
             self.init(.notPossible, "The tournament takes no scores now.")
         case .objection(.historyIncomplete): self.init(.notPossible, StrikeWarning.missingScores.message)
+        case .objection(.seasonNotFinal): self.init(.notPossible, "The season hasn’t closed yet.")
         case .objection(.tournamentFull): self.init(.notPossible, "The tournament is full.")
         case .objection(.noAttemptsLeft): self.init(.notPossible, "These players have used all their attempts.")
         case .objection(.plainSet): self.init(.invalidFields, "This is a sorted set of Redis, which has no rules.")

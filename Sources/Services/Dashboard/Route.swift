@@ -25,6 +25,9 @@ struct Route: Sendable {
         Route(get: "/new", page: NewLeaderboardPage.self, post: "/leaderboards"),
         Route(get: "/leaderboards", page: LeaderboardsPage.self),
         Route(get: "/leaderboards/*/table.csv", page: RankingTable.self),
+        Route(
+            get: "/leaderboards/*/result", page: SeasonResultPage.self, post: "/leaderboards/*",
+            actions: ["confirm-result"]),
         Route(get: "/leaderboards/*/end", page: SeasonEndPage.self, post: "/leaderboards/*", actions: ["end"]),
         Route(
             get: "/leaderboards/*/rules", page: RulesPage.self, post: "/leaderboards/*", actions: ["change", "delete"]),

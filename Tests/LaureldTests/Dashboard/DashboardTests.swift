@@ -122,7 +122,7 @@ extension RealProcess {
             try """
             {"leaderboards":[{"id":"cup","columns":[{"type":"integer"}],"windows":[{"name":"weekly","every":"week"}],
             "dimensions":["clan"],"groups":[{"dimension":"clan"}],"tournament":{"cohort_size":50},
-            "rewards":[{"name":"gold","percent":50}],"builds":{"refused":["<b>1.0"]}}]}
+            "rewards":[{"name":"gold","percent":50}],"hold_claims":"confirmation","builds":{"refused":["<b>1.0"]}}]}
             """.write(toFile: rules, atomically: true, encoding: .utf8)
             try node.run(
                 "projects", "create", "--tenant", "default", "--name", "Trial", "--id", "trial", "--environment", "test"
@@ -168,6 +168,12 @@ extension RealProcess {
                 for form in ["do=advance&seconds=604800", "do=fill", "do=refuse-build&build=1.4.2"] {
                     #expect(try visitor.ask("POST", cup, form).status == 303)
                 }
+                let held = try visitor.ask("GET", cup + "/contest").text
+                let id = try #require(held.firstMatch(of: /weekly ([^<]+)<.a> <strong>on hold/)).1
+                let season = "window=weekly&season=\(id)"
+                #expect(try visitor.ask("GET", cup + "/result?" + season).text.contains("Confirm the result"))
+                #expect(try visitor.ask("POST", cup, "do=confirm-result&" + season).status == 303)
+                #expect(try visitor.ask("GET", cup + "/result?" + season).text.contains("A moderator confirmed"))
                 let after = try visitor.ask("GET", cup + "/contest").text
                 for words in ["Rewards of", "not yet", "<bdi>1.4.2</bdi>"] {
                     #expect(after.contains(words) && !before.contains(words))
@@ -225,8 +231,10 @@ extension RealProcess {
                 let names = Self.names.map {
                     "/p/default/player?user=" + $0.addingPercentEncoding(withAllowedCharacters: .alphanumerics)!
                 }
+                let cupPath = try cup(node)
                 try look(
-                    ["pages.py", link] + paths + ["/service", "/p", try cup(node) + "/contest"] + names.prefix(3))
+                    ["pages.py", link] + paths + ["/service", "/p", cupPath + "/contest", cupPath + "/result"]
+                        + names.prefix(3))
             }
         }
 

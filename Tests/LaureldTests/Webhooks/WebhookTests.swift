@@ -230,7 +230,7 @@ extension RealProcess {
             try await TemporaryDirectory.with { directory in
                 let path = "docs/build/rewards.md"
                 var steps = try Guide(path: path).steps
-                #expect(steps.count == 8)
+                #expect(steps.count == 10)
                 let text = try String(contentsOfFile: Repository.path + "/" + path, encoding: .utf8)
                 let program = try #require(text.firstMatch(of: /(?ms)^```python\n(.*?)^```$/)).output.1
                 let port = String(try freePort())

@@ -37,6 +37,7 @@ struct FeedFold {
         case .score(let run):
             if run.outcome.status == .accepted { boards[event.key]!.entries[run.user] = run.outcome.score }
         case .removal(let removal): boards[event.key]!.entries[removal.user] = nil
+        case .seasonSettled, .upgrade: break
         case .seasonClosed(let end): boards[event.key]!.closed["\(end.window) \(end.season)"] = end.entryCount
         case .seasonRemoved(let window, let season): boards[event.key]!.closed["\(window) \(season)"] = nil
         case .definition: if event.type == .leaderboardCreated { boards[event.key] = Board() }

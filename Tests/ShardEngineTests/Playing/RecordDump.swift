@@ -74,7 +74,7 @@ struct RecordDump {
             return "\(try reader.read(UInt8.self) == 0 ? "show" : "hide") \(user) on \(names[number]!)"
         case 21: return "order \(names[number]!) by time"
         case 6: return "remove \(text(try reader.readRun())) from \(names[number]!)"
-        case 7, 24, 37:
+        case 7, 24, 37, 43:
             let place = "\(try reader.readString()) \(try reader.readString())"
             let count = try reader.readVarint()
             _ = try (reader.read(UInt64.self), reader.read(UInt64.self))
@@ -84,6 +84,7 @@ struct RecordDump {
                 let user = text(try reader.readRun())
                 return "\(try rank(&reader)) \(user) \(try score(definitions[number]!, &reader))"
             }
+            if tag == 43 { _ = try (reader.readFlag(), reader.readRun()) }
             return first.isEmpty ? line : line + "\n    " + first.joined(separator: "\n    ")
         case 26:
             let place = "\(try reader.readString()) \(try reader.readString())"

@@ -175,7 +175,7 @@ extension SQLConnection {
         let name = EventDocument.text(of: user.name)
         let rows = try run(
             "SELECT turn, number, details FROM history_events_\(volume)"
-                + " WHERE project = $1 AND type = 'e' AND \(HistorySchema.isNews) AND details LIKE $2 ESCAPE '\\'",
+                + " WHERE project = $1 AND type IN ('e', 'f') AND \(HistorySchema.isNews) AND details LIKE $2 ESCAPE '\\'",
             .text(user.project), .text(user.mentionPattern))
         for var row in rows {
             let place: [SQLValue] = [.integer(try row.integer()), .integer(try row.integer())]

@@ -78,7 +78,7 @@ extension Leaderboard {
     /// Forgets members who have lost their open entries, once no sealed season can have one.
     private func forgetDeparted() {
         guard members.hasDays else { return }
-        let oldest = seasons.lazy.filter(\.isClosed).map { $0.season.end ?? .never }.min()
+        let oldest = seasons.lazy.filter(\.isClosed).map { min($0.season.end ?? .never, $0.closesAt) }.min()
         for member in 0..<UInt32(members.table.slotCapacity)
         where members.table.contains(member) && allTime.slot(of: member) == nil {
             // A season that ended later was open on that day, and has lost the entry as well.

@@ -55,6 +55,7 @@ extension Board {
     /// it, stay.
     func leaveOut(_ member: UInt32) {
         guard let slot = slot(of: member) else { return }
+        if members.keepsPlaces(member) { return keepPlace(at: slot) }
         edgeVersion &+= 1
         content -= hash(of: slot)
         ranking.forest.touch(slot)

@@ -241,11 +241,12 @@ final class Leaderboard {
 
     /// When the next season may be sealed.
     var nextClosing: Timestamp? {
-        seasonSlots.lazy.filter { !$0.isClosed }.map(\.closesAt).min().flatMap { $0 == .never ? nil : $0 }
+        seasonSlots.lazy.filter { !$0.isClosed }.map { self.closing(of: $0) }.min().flatMap { $0 == .never ? nil : $0 }
     }
 
-    /// The real time at which a season may be sealed, an entry expires, or a promise is overdue.
+    /// The real time at which a season may be sealed, an entry expires, a promise is overdue or a result may settle.
     var nextDue: Timestamp? {
+        if !seasonsToCheck.isEmpty { return createdAt }
         let own = min(nextClosing ?? .never, nextExpiry ?? .never).orNil
         let real = own.map { form.definition.realTime(of: $0) }
         return min(real ?? .never, awakeMembers?.nextSettling ?? .never).orNil

@@ -15,6 +15,8 @@ final class Members {
     var size = LeaderboardSize()
     /// Withdrawn members who may still have entries in stored sealed seasons: the hash of their former name by slot.
     private(set) var withdrawn: [UInt32: UInt64] = [:]
+    /// The notes of erased members that have been read, by slot.
+    var erasedCache: [UInt32: ErasedMember] = [:]
     /// Why members are hidden, by slot: the bits of `HidingReason`. Those who aren't hidden are missing.
     private(set) var marks: [UInt32: UInt8] = [:]
     /// Whether anyone is hidden. A stored property, since every change of an entry asks for it.
@@ -100,19 +102,19 @@ final class Members {
 
     /// Removes the name of a member but keeps the slot, which entries of sealed seasons refer to.
     func withdraw(_ member: UInt32) {
+        let placeholder = nextPlaceholder
         withdrawn[member] = nameHash(of: member)
         forget(member)
-        // The most recently freed slot is reused first. Skips names in use.
-        var number = UInt64(withdrawn.count)
-        while true {
-            let placeholder = placeholder(number)
-            if placeholder.withUnsafeBytes({ table.find($0) }) == nil {
-                let slot = placeholder.withUnsafeBytes { self.member(named: $0) }
-                precondition(slot == member, "the slot of a withdrawn member was given to another one")
-                return
-            }
-            number += 1 << 32
-        }
+        // The most recently freed slot is reused first.
+        let slot = placeholder.withUnsafeBytes { self.member(named: $0) }
+        precondition(slot == member, "the slot of a withdrawn member was given to another one")
+    }
+
+    /// The name that the next withdrawn member gets.
+    var nextPlaceholder: [UInt8] {
+        var number = UInt64(withdrawn.count + 1)
+        while placeholder(number).withUnsafeBytes({ table.find($0) }) != nil { number += 1 << 32 }
+        return placeholder(number)
     }
 
     /// A name that keeps a slot in use. It depends on the table's secret seed, because a player with the same name
@@ -124,6 +126,7 @@ final class Members {
 
     /// Gives the slot of a withdrawn member free. Precondition: no board has an entry of theirs any more.
     func forgetWithdrawn(_ member: UInt32) {
+        forgetPlaces(of: member)
         withdrawn[member] = nil
         forget(member)
     }

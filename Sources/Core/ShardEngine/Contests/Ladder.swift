@@ -78,7 +78,9 @@ extension Shard {
         }
         note(Note.ladder, ladder, in: leaderboard, &record)
         let now = leaderboard.time(at: record.time)
-        let ended = leaderboard.seasons.last { $0.window == old?.window && $0.season.end ?? .never <= now }
+        let ended = leaderboard.seasons.last {
+            $0.window == old?.window && ($0.isClosed || $0.season.end ?? .never <= now)
+        }
         if let key = ended?.note.ladder, leaderboard[key] == nil { note(key, ladder, in: leaderboard, &record) }
     }
 }

@@ -1,5 +1,4 @@
 import Leaderboards
-import RankTrees
 import ShardModel
 
 /// Decides who plays in the present season of a tournament, and with whom. It changes nothing.
@@ -24,16 +23,21 @@ struct Round {
     ///
     /// - Parameter now: by the leaderboard's clock
     init(of leaderboard: Leaderboard, at now: Timestamp) throws(Refusal) {
-        guard let rules = leaderboard.form.definition.contest.tournament,
+        guard var rules = leaderboard.form.definition.contest.tournament,
             let window = leaderboard.form.definition.windows.first(where: { $0.name == rules.window }),
             let season = leaderboard.latestSeason(of: window, at: now)
                 ?? window.upcoming(1, after: now).first.map({ leaderboard.asJoined($0, of: window) })
         else { throw .objection(.noTournament) }
         self.leaderboard = leaderboard
-        self.rules = rules
         self.window = window
         self.season = season
         self.now = now
+        // A longer duration doesn't reopen a season that closed after the former one.
+        if let index = leaderboard.index(ofSeasonAt: now, window: window.name), leaderboard.seasons[index].isClosed {
+            let played = leaderboard.seasons[index].closesAt.milliseconds - season.start.milliseconds
+            rules.durationSeconds = Int(played / 1000)
+        }
+        self.rules = rules
     }
 
     var note: SeasonNote { SeasonNote(window: rules.window, season: season.id) }
@@ -111,23 +115,15 @@ struct Round {
     private func nextLeague(of user: [UInt8]) -> Int {
         guard let ladder = leaderboard.ladder else { return 0 }
         guard let last = leaderboard[Note.seat(of: user)] else { return ladder.number(of: 0) }
-        let rung = ladder.rung(of: league(of: user, after: last, ladder))
+        let rung = ladder.rung(of: league(of: user, after: last))
         let lost = ladder.leagues.idleSeasons.map { missedSeasons(after: last, countMax: rung * $0) / $0 } ?? 0
         return ladder.number(of: rung - lost)
     }
 
-    /// Nobody moves after a season that had no scores or isn't kept. A hidden player counts as one without a score.
-    private func league(of user: [UInt8], after seat: Seat, _ present: Ladder) -> Int {
-        guard let index = leaderboard.index(ofSeason: seat.season, window: rules.window),
-            let board = leaderboard.seasons[index].board
-        else { return seat.league }
-        let ladder = leaderboard.formerLadder(ofSeasonAt: index) ?? present
-        let result = leaderboard.result(of: user, in: board)
-        let cohort = result?.cohort.flatMap { leaderboard[leaderboard.seasons[index].note.cohort(named: $0)] }
-        let total = max(
-            cohort.map { leaderboard.playerCount(of: $0, in: leaderboard.seasons[index]) } ?? 0, result?.total ?? 0)
-        let rung = ladder.leagues.league(after: ladder.rung(of: seat.league), ahead: result?.ahead, of: total)
-        return ladder.number(of: rung)
+    /// Nobody moves after a season that had no scores or isn't kept.
+    private func league(of user: [UInt8], after seat: Seat) -> Int {
+        guard let index = leaderboard.index(ofSeason: seat.season, window: rules.window) else { return seat.league }
+        return Standings(ofSeasonAt: index, in: leaderboard)?.league(of: user, after: seat.league) ?? seat.league
     }
 
     private func missedSeasons(after seat: Seat, countMax: Int) -> Int {
@@ -140,30 +136,6 @@ struct Round {
 }
 
 extension Leaderboard {
-    /// How a player did among their rivals: their cohort if there is one, or everybody.
-    struct SeasonResult {
-        let rank: Rank
-        let ahead: Int
-        let total: Int
-        let cohort: [UInt8]?
-    }
-
-    /// Nil without a visible entry.
-    func result(of user: [UInt8], in board: Board) -> SeasonResult? {
-        guard let member = user.withUnsafeBytes({ members.table.find($0) }), let slot = board.slot(of: member),
-            !board.ranking.isHidden(slot)
-        else { return nil }
-        let dimension =
-            board.window == form.definition.cohortWindow
-            ? form.definition.dimensions.firstIndex(of: Tournament.cohortDimension) : nil
-        let ranking = dimension.map { board.slices[$0] } ?? board.ranking
-        guard let tree = ranking.forest.tree(of: slot) else { return nil }
-        return SeasonResult(
-            rank: ranking.rank(of: slot, in: board), ahead: ranking.count(aheadOf: slot, in: board),
-            total: ranking.count(in: tree),
-            cohort: dimension.map { members.valueName(tree, dimension: $0) })
-    }
-
     /// The season that decides a user's next league, if it is only on disk.
     func missingLastSeason(of user: some Sequence<UInt8>) -> MissingPiece? {
         guard form.isTournament, let rules = form.definition.contest.tournament, rules.leagues != nil,

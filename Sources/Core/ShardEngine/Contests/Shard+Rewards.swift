@@ -1,36 +1,26 @@
 package import Leaderboards
 package import ShardModel
 
-// Rewards are read from a season's ranking, so hiding a cheater after its end moves the others up. Only claims are stored.
+// Rewards follow from a season's `Standings`, and claims are stored.
 // Precondition: the pieces returned by `missing(for:_:now:)` are loaded.
 extension Shard {
     /// The winners among some places of a season, or the one user.
     package func rewards(
         _ key: LeaderboardKey, _ selector: BoardSelector, of user: [UInt8]?, at places: Range<Int>, now: Timestamp
     ) throws(Refusal) -> RewardPage {
-        let leaderboard = try resident(key, at: now)
-        leaderboard.lastUse = max(now, time)
-        guard let window = selector.window else { throw .unknownWindow }
-        let view = try view(of: leaderboard, selector, now: now)
+        let selected = try select(key, selector, now: now)
+        let leaderboard = selected.leaderboard
         var page = RewardPage()
-        page.season = view.season?.id
-        guard let season = view.season, let index = leaderboard.index(ofSeason: season.id, window: window) else {
-            // A late score can still open it.
-            let rules = leaderboard.definition.windows.first { $0.name == window }
-            page.isFinal = view.season.flatMap { rules?.closing(of: $0) } ?? .never <= leaderboard.time(at: now)
-            return page
-        }
-        let slot = leaderboard.seasons[index]
-        // A backfill was final before it had scores, and never gets rewards.
-        page.isFinal = slot.isClosed || leaderboard.isBackfill(slot)
-        let rewards = page.isFinal ? leaderboard[slot.note.rewards] ?? [] : leaderboard.rewards(of: window)
-        let users = user.map { [$0] } ?? view.entries(places.clamped(to: 0..<view.total), metadata: false).map(\.user)
+        (page.season, page.isFinal) = (selected.season?.id, selected.state == .settled)
+        guard let slot = selected.slot, let standings = selected.standings else { return page }
+        let users = user.map { [$0] } ?? standings.users(at: places)
         page.winners = users.compactMap { user in
-            leaderboard.claim(of: user, among: rewards, in: slot).map { RewardPage.Winner(user: user, claim: $0) }
+            let claim = leaderboard.claim(of: user, in: slot) ?? standings.place(of: user)?.earnedClaim
+            return claim.map { RewardPage.Winner(user: user, claim: $0) }
         }
         // Without cohorts, nobody wins after somebody who doesn't.
-        let mayGoOn = page.winners.last?.user == users.last || window == leaderboard.definition.cohortWindow
-        if user == nil, places.upperBound < view.total, mayGoOn { page.next = places.upperBound }
+        let mayGoOn = page.winners.last?.user == users.last || slot.window == leaderboard.definition.cohortWindow
+        if user == nil, places.upperBound < standings.visibleCount, mayGoOn { page.next = places.upperBound }
         return page
     }
 
@@ -39,38 +29,76 @@ extension Shard {
         _ key: LeaderboardKey, _ selector: BoardSelector, for user: [UInt8], requestKey: [UInt8]?,
         into record: inout RecordBuilder
     ) throws(Refusal) -> RewardPage {
-        var page = try rewards(key, selector, of: user, at: 0..<0, now: record.time)
-        guard page.isFinal, let season = page.season else { throw .objection(.seasonNotFinal) }
-        guard var claim = page.winners.first?.claim else { throw .objection(.noReward) }
-        if claim.claimedAt != nil {
+        let selected = try select(key, selector, now: record.time)
+        let slot = try selected.settledSlot()
+        var page = RewardPage()
+        (page.season, page.isFinal) = (slot.season.id, true)
+        if let claim = selected.leaderboard[slot.note.claim(of: user)] {
             guard requestKey != nil, claim.requestKey == requestKey else { throw .objection(.alreadyClaimed) }
+            page.winners = [RewardPage.Winner(user: user, claim: claim)]
             return page
         }
+        guard var claim = selected.standings?.place(of: user)?.earnedClaim else { throw .objection(.noReward) }
         let leaderboard = try defined(key, at: record.time)
-        (claim.claimedAt, claim.requestKey) = (leaderboard.time(at: record.time), requestKey)
+        (claim.claimedAt, claim.requestKey) = (selected.now, requestKey)
         carryOut(
-            ClaimOperation(leaderboard: leaderboard.number, season: season, user: user, claim: claim), into: &record)
-        page.winners[0].claim = claim
+            ClaimOperation(leaderboard: leaderboard.number, season: slot.season.id, user: user, claim: claim),
+            into: &record)
+        page.winners = [RewardPage.Winner(user: user, claim: claim)]
         return page
     }
 
-    /// Keeps the rewards of a season that is sealed from later changes of the definition.
-    func fixRewards(of slot: Leaderboard.SeasonSlot, in leaderboard: Leaderboard, into record: inout RecordBuilder) {
-        let rewards = leaderboard.rewards(of: slot.window)
-        if !rewards.isEmpty, !leaderboard.isPart { note(slot.note.rewards, rewards, in: leaderboard, &record) }
+    /// Replaces a claim with the better reward that the player's place earns now. Returns the same upgrade again for the
+    /// same request key.
+    package func upgradeClaim(
+        _ key: LeaderboardKey, _ selector: BoardSelector, for user: [UInt8], requestKey: [UInt8]?,
+        into record: inout RecordBuilder
+    ) throws(Refusal) -> (upgrade: ClaimUpgrade, isNew: Bool) {
+        let selected = try select(key, selector, now: record.time)
+        let (leaderboard, slot) = (selected.leaderboard, try selected.settledSlot())
+        if let requestKey,
+            let earlier = leaderboard[slot.note.upgrades(of: user)]?.first(where: { $0.claim.requestKey == requestKey })
+        {
+            return (earlier, false)
+        }
+        guard let place = selected.standings?.place(of: user), let replaced = place.claim, var claim = place.earnedClaim
+        else { throw .objection(.noReward) }
+        guard place.isUpgradable else { throw .objection(.alreadyClaimed) }
+        guard usesCurrentLog else { throw .objection(.olderNodes) }
+        (claim.claimedAt, claim.requestKey) = (selected.now, requestKey)
+        let upgrade = ClaimUpgrade(claim, replacing: replaced)
+        carryOut(
+            UpgradeOperation(leaderboard: leaderboard.number, season: slot.season.id, user: user, upgrade: upgrade),
+            into: &record)
+        return (upgrade, true)
     }
 }
 
 extension Leaderboard {
-    fileprivate func rewards(of window: String) -> [Reward] {
-        form.definition.contest.rewards.filter { $0.window == window }
+    /// By the present definition.
+    func rewards(of window: String) -> [Reward] { form.definition.contest.rewards.filter { $0.window == window } }
+
+    /// A closed season keeps the rewards of its closing, and a backfill has none.
+    func rewards(of slot: SeasonSlot) -> [Reward] {
+        slot.isClosed || isBackfill(slot) ? self[slot.note.rewards] ?? [] : rewards(of: slot.window)
     }
 
-    fileprivate func claim(of user: [UInt8], among rewards: [Reward], in slot: SeasonSlot) -> Claim? {
-        if let claim = self[slot.note.claim(of: user)] { return claim }
-        guard let board = slot.board, let result = result(of: user, in: board) else { return nil }
-        let league = result.cohort.flatMap { self[slot.note.cohort(named: $0)]?.league }
-        let reward = rewards.first { $0.reaches(result.rank, ahead: result.ahead, of: result.total, league: league) }
-        return reward.map { Claim(reward: $0, rank: result.rank.number) }
+    /// The player's claim, after any upgrades.
+    func claim(of user: [UInt8], in slot: SeasonSlot) -> Claim? {
+        self[slot.note.claim(of: user)].map { self[slot.note.upgrades(of: user)]?.last?.claim ?? $0 }
     }
+}
+
+extension SelectedSeason {
+    fileprivate func settledSlot() throws(Refusal) -> Leaderboard.SeasonSlot {
+        switch state {
+        case .open: throw .objection(.seasonNotFinal)
+        case .held: throw .objection(.claimsHeld)
+        case .settled: if let slot { return slot } else { throw .objection(.noReward) }
+        }
+    }
+}
+
+extension SeasonResult.Place {
+    fileprivate var earnedClaim: Claim? { reward.map { Claim(reward: $0, rank: rank) } }
 }

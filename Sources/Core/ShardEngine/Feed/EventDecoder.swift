@@ -101,7 +101,7 @@ package struct EventDecoder: Sendable {
             boards.change(number, to: nil)
             add(.leaderboardDeleted, of: board, .deletion)
         case .openSeason, .openBackfill: try openSeason(try OpenSeasonOperation(from: &reader, tag), boards)
-        case .closeSeason, .sealSeason, .sealBackfill: try closeSeason(tag, from: &reader, boards)
+        case .closeSeason, .sealSeason, .sealBackfill, .sealWithIdentity: try closeSeason(tag, from: &reader, boards)
         case .submit: try readSubmission(from: &reader, boards, goesByTime: false)
         case .submitByTime, .submitLate: try readSubmission(from: &reader, boards, goesByTime: true)
         case .removeEntry:
@@ -154,6 +154,14 @@ package struct EventDecoder: Sendable {
         case .move:
             if case .divide(let division) = try MoveOperation(from: &reader) { self.division = division }
             try ArrivedBoards.read(try reader.readRun(), into: &boards)
+        case .settle:
+            let settling = try SettleOperation(from: &reader)
+            guard let board = try boards.board(settling.leaderboard) else { return }
+            add(.seasonSettled, of: board, .seasonSettled(settling.settled), identity: settling.identity)
+        case .upgradeClaim:
+            let change = try UpgradeOperation(from: &reader)
+            guard let board = try boards.board(change.leaderboard) else { return }
+            add(.rewardUpgraded, of: board, .upgrade(user: change.user, season: change.season, change.upgrade))
         case .claim:
             let claimed = try ClaimOperation(from: &reader)
             guard let board = try boards.board(claimed.leaderboard) else { return }
@@ -200,17 +208,20 @@ package struct EventDecoder: Sendable {
     }
 
     private mutating func add(
-        _ type: EventType, board place: Int = 0, of board: FeedBoard, _ content: FeedEvent.Content
+        _ type: EventType, board place: Int = 0, of board: FeedBoard, _ content: FeedEvent.Content,
+        identity: String? = nil
     ) {
-        if board.hasEvents { add(type, board: place, of: board.key, content) }
+        if board.hasEvents { add(type, board: place, of: board.key, content, identity: identity) }
     }
 
     private mutating func add(
-        _ type: EventType, board place: Int = 0, of key: LeaderboardKey, _ content: FeedEvent.Content
+        _ type: EventType, board place: Int = 0, of key: LeaderboardKey, _ content: FeedEvent.Content,
+        identity: String? = nil
     ) {
         guard let at, choice(key.project) != .nothing else { return }
-        let id = EventID(
+        var id = EventID(
             shard: record.shard, record: record.number, operation: operation, type: type, board: place, chain: chain)
+        id.seasonIdentity = identity
         events.append(FeedEvent(id: id, at: at, key: key, content: content))
     }
 
@@ -247,13 +258,14 @@ extension EventDecoder {
     ) throws {
         var closing = try CloseSeasonOperation(from: &reader)
         guard let board = try boards.board(closing.leaderboard) else { return }
-        if tag != .closeSeason { try closing.readFirst(from: &reader, board.types) }
+        if tag != .closeSeason { try closing.readRest(of: tag, from: &reader, board.types) }
         add(
             .seasonClosed, board: place(of: closing.window, in: board), of: board,
             .seasonClosed(
                 FeedEvent.End(
                     window: closing.window, season: closing.season, entryCount: closing.entryCount,
-                    content: closing.content, first: closing.first, isBackfill: tag == .sealBackfill)))
+                    content: closing.content, first: closing.first, isBackfill: closing.isBackfill)),
+            identity: closing.identity)
     }
 
     /// A window that was removed from the definition still has seasons to be closed.

@@ -22,6 +22,11 @@ extension Note {
         case "W": _ = try [GroupScoring].decode(value)
         case "o", "k": _ = try Cohort.decode(value)
         case "l": _ = try Ladder.decode(value)
+        case "F": _ = try StoredResult.decode(value)
+        case "G": _ = try Milestone.decode(value)
+        case "H": _ = try ErasedMember.decode(value)
+        case "I": _ = try [ClaimUpgrade].decode(value)
+        case "J": _ = try ReviewWait.decode(value)
         case "r": _ = try [Reward].decode(value)
         case "c": _ = try Claim.decode(value)
         // Written by a newer version, and never read by this one.

@@ -28,6 +28,11 @@ enum Note {
     static func strikes(of user: [UInt8]) -> NoteKey<StrikeResult> { NoteKey("P", user) }
     /// Empty notes, with the score and its time before the id.
     static func struckSubmissions(of user: [UInt8]) -> [UInt8] { NoteKey<Field>("R", user).bytes }
+    static func erasedMember(named placeholder: [UInt8]) -> NoteKey<ErasedMember> { NoteKey("H", placeholder) }
+    static func reviewWait(of season: SeasonNote) -> NoteKey<ReviewWait> { NoteKey("J", season.prefix) }
+    static let reviewWaits = NoteKey<ReviewWait>("J").bytes
+    /// The end of the window's latest season that had a result and isn't kept any longer.
+    static func lastDropped(of window: String) -> NoteKey<Milestone> { NoteKey("G", Array(window.utf8)) }
 
     static func promise(_ transaction: Transaction) -> NoteKey<Promise> { NoteKey("t", transaction.encoded) }
     static let promises = NoteKey<Promise>("t")
@@ -66,6 +71,10 @@ struct SeasonNote {
     /// The rewards as they were when the season was sealed.
     var rewards: NoteKey<[Reward]> { NoteKey(in: prefix, "r") }
     func claim(of user: [UInt8]) -> NoteKey<Claim> { NoteKey(in: prefix, "c", user) }
+    func upgrades(of user: [UInt8]) -> NoteKey<[ClaimUpgrade]> { NoteKey(in: prefix, "I", user) }
+    var result: NoteKey<StoredResult> { NoteKey(in: prefix, "F") }
+    /// Missing if the leaderboard had never had a review when the season closed.
+    var closing: NoteKey<Milestone> { NoteKey(in: prefix, "G") }
     /// The leagues that applied to this season, and to earlier ones without such a note.
     var ladder: NoteKey<Ladder> { NoteKey(in: prefix, "l") }
 }

@@ -35,7 +35,10 @@ extension Shard {
         note(Note.seat(of: user), nil, in: leaderboard, &record)
         eraseStrikes(of: user, in: leaderboard, &record)
         note(Note.uncountedSeat(of: user), nil, in: leaderboard, &record)
-        for slot in leaderboard.seasons { note(slot.note.claim(of: user), nil, in: leaderboard, &record) }
+        for slot in leaderboard.seasons {
+            note(slot.note.claim(of: user), nil, in: leaderboard, &record)
+            note(slot.note.upgrades(of: user), nil, in: leaderboard, &record)
+        }
         return record.operationCount > count
     }
 

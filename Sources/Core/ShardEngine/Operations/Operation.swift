@@ -47,6 +47,9 @@ enum OperationTag: UInt8 {
     case review = 40
     case hiding = 41
     case leader = 42
+    case sealWithIdentity = 43
+    case settle = 44
+    case upgradeClaim = 45
     case rewrite = 52
     case strike = 53
     case feedBarrier = 54

@@ -10,7 +10,7 @@ import ShardModel
 //   closing: varint entries at the end, u64 × 2 content hash of the board
 //   only 24: varint rows, then the first ones that others see: run user, varint rank, 8 bytes for each column
 //
-// Operations 36 and 37 are 4 and 24 for a backfill.
+// Operations 36 and 37 are 4 and 24 for a backfill. Operation 43 is 24, then u8 1 for a backfill and run the season's identity.
 //
 // Operations 23 and 25 remove a sealed season, with the first three of these. 23 is for snapshots. 25 also has
 //
@@ -65,8 +65,12 @@ struct CloseSeasonOperation: Hashable {
     /// The first entries, as others see them. Nil in the older form.
     var first: [Entry]?
     var isBackfill = false
+    /// See `Leaderboard.identity(of:)`. Nil in the older forms.
+    var identity: String?
 
-    var tag: OperationTag { first == nil ? .closeSeason : isBackfill ? .sealBackfill : .sealSeason }
+    var tag: OperationTag {
+        first == nil ? .closeSeason : identity != nil ? .sealWithIdentity : isBackfill ? .sealBackfill : .sealSeason
+    }
 
     func write(to writer: inout ByteWriter) {
         writer.writeVarint(UInt64(leaderboard))
@@ -81,6 +85,9 @@ struct CloseSeasonOperation: Hashable {
             writer.writeVarint(UInt64(entry.rank.number))
             for column in 0..<entry.score.count { writer.write(entry.score[column]) }
         }
+        guard let identity else { return }
+        writer.write(flag: isBackfill)
+        writer.writeRun(identity)
     }
 }
 
@@ -93,8 +100,10 @@ extension CloseSeasonOperation {
         content = try ContentHash(from: &reader)
     }
 
-    /// Reads the first entries, which operation 7 lacks.
-    mutating func readFirst(from reader: inout ByteReader, _ types: [Column.ValueType]) throws(ByteReader.Problem) {
+    /// Reads the fields that operation 7 lacks.
+    mutating func readRest(of tag: OperationTag, from reader: inout ByteReader, _ types: [Column.ValueType])
+        throws(ByteReader.Problem)
+    {
         var first: [Entry] = []
         for _ in 0..<(try reader.readCount(atMost: FeedEvent.End.firstCountMax)) {
             let user = Array(try reader.readRun())
@@ -104,6 +113,10 @@ extension CloseSeasonOperation {
             first.append(Entry(rank: rank, user: user, score: score, updatedAt: nil, metadata: nil))
         }
         self.first = first
+        isBackfill = tag == .sealBackfill
+        guard tag == .sealWithIdentity else { return }
+        isBackfill = try reader.readFlag()
+        identity = try reader.readString()
     }
 }
 

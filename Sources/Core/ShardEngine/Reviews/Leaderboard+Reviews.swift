@@ -42,31 +42,6 @@ extension Leaderboard {
         }
     }
 
-    /// Whether deciding a review could change a ranking. Reviews of players who are banned anyway don't count.
-    ///
-    /// - Parameter number: an earlier `reviewCount`, to ignore later reviews
-    func hasOpenReviews(in board: Board, through number: Int = .max) -> Bool {
-        (reviewIndex?.open ?? [:]).contains { user, reviews in
-            guard reviews.contains(where: { $0.number <= number }),
-                let member = user.withUnsafeBytes({ members.table.find($0) }), board.slot(of: member) != nil
-            else { return false }
-            return members.marks[member, default: 0] & ~HidingReason.review.rawValue == 0
-        }
-    }
-
-    /// Each with the first review that hides them, ordered by member.
-    var membersHiddenOnlyByOpenReviews: [(member: UInt32, number: Int, since: Timestamp)] {
-        var found: [(member: UInt32, number: Int, since: Timestamp)] = []
-        for (user, reviews) in reviewIndex?.open ?? [:] {
-            guard let member = user.withUnsafeBytes({ members.table.find($0) }),
-                members.marks[member] == HidingReason.review.rawValue,
-                let first = reviews.filter(\.hides).min(by: { ($0.number, $0.at) < ($1.number, $1.at) })
-            else { continue }
-            found.append((member, first.number, first.at))
-        }
-        return found.sorted { $0.member < $1.member }
-    }
-
     /// The marks that a player should have, given their reviews.
     func marks(of user: [UInt8], isBanned: Bool? = nil) -> UInt8 {
         let ban = HidingReason.leaderboard.rawValue

@@ -57,6 +57,7 @@ extension Shard {
         if review.rule.kind == .pace, let member = review.user.withUnsafeBytes({ members.table.find($0) }) {
             members.reviews?.checker?.pace?.reset(member)
         }
+        settleResults(of: leaderboard, into: &record)
         return review
     }
 

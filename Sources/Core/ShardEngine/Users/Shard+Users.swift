@@ -45,6 +45,7 @@ extension Shard {
         }
         try requireNewOperations()
         leaderboard.tail = nil
+        keepPlaces(of: user, in: leaderboard, &record)
         let hadNotes = eraseNotes(of: user, in: leaderboard, &record)
         return user.withUnsafeBytes { user in
             let numbers = [leaderboard.number] + partNumbers(of: leaderboard)

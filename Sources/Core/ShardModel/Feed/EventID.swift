@@ -14,6 +14,8 @@ package struct EventID: Hashable, Sendable, CustomStringConvertible {
     /// The ranking: 0 for all-time, else the window's place in the definition, from 1.
     package var board: Int
     package var chain: UInt32
+    /// Replaces the record in the ids of a season's closing and settlement, which a restore can repeat: `evt_e_5c1f…`.
+    package var seasonIdentity: String?
 
     package init(shard: ShardID, record: UInt64, operation: Int, type: EventType, board: Int, chain: UInt32) {
         self.shard = shard
@@ -25,6 +27,7 @@ package struct EventID: Hashable, Sendable, CustomStringConvertible {
     }
 
     package var description: String {
+        if let seasonIdentity { return "evt_\(type.rawValue)_\(seasonIdentity)" }
         let digits = String(chain, radix: 16)
         let zeros = String(repeating: "0", count: 8 - digits.count)
         return "evt_\(shard)_\(record)_\(operation)_\(type.rawValue)\(board)_\(zeros)\(digits)"

@@ -18,6 +18,8 @@ package enum EventType: Character, CaseIterable, Sendable {
     case userErased = "x"
     case seasonOpened = "o"
     case seasonClosed = "e"
+    /// The rewards of a closed season became payable.
+    case seasonSettled = "f"
     /// A season that isn't kept any longer.
     case seasonRemoved = "g"
     case leaderboardCreated = "n"
@@ -26,6 +28,7 @@ package enum EventType: Character, CaseIterable, Sendable {
     case leaderboardReplaced = "a"
     case leaderboardDeleted = "d"
     case rewardClaimed = "w"
+    case rewardUpgraded = "j"
     /// A user joined or left a group without a score.
     case groupChanged = "m"
     /// A score broke a review rule.
@@ -50,12 +53,14 @@ package enum EventType: Character, CaseIterable, Sendable {
         case .userErased: "user.erased"
         case .seasonOpened: "season.opened"
         case .seasonClosed: "season.closed"
+        case .seasonSettled: "season.settled"
         case .seasonRemoved: "season.removed"
         case .leaderboardCreated: "leaderboard.created"
         case .leaderboardChanged: "leaderboard.changed"
         case .leaderboardReplaced: "leaderboard.replaced"
         case .leaderboardDeleted: "leaderboard.deleted"
         case .rewardClaimed: "reward.claimed"
+        case .rewardUpgraded: "reward.upgraded"
         case .groupChanged: "group.changed"
         case .reviewOpened: "review.opened"
         }

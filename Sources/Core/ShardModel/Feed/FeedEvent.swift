@@ -31,6 +31,8 @@ package struct FeedEvent: Hashable, Sendable {
         case mark(user: [UInt8])
         case seasonOpened(window: String, Season, isBackfill: Bool)
         case seasonClosed(End)
+        case seasonSettled(SettledSeason)
+        case upgrade(user: [UInt8], season: String, ClaimUpgrade)
         case seasonRemoved(window: String, season: String)
         /// The version of the definition from now on.
         case definition(version: UInt32)
@@ -143,6 +145,8 @@ package struct FeedEvent: Hashable, Sendable {
         switch content {
         case .score(let run): run.user
         case .strike(let result): result.subject.user
+        case .upgrade(let user, _, _): user
+        case .seasonSettled: nil
         case .leader(let lead): lead.user
         case .review(let review): review.user
         case .removal(let removal): removal.user
@@ -157,6 +161,7 @@ extension FeedEvent {
     /// Everybody whose name it has.
     package var people: [[UInt8]] {
         if case .seasonClosed(let end) = content { return (end.first ?? []).map(\.user) }
+        if case .seasonSettled(let settled) = content { return settled.first.map(\.user) }
         return user.map { [$0] } ?? []
     }
 
@@ -165,6 +170,10 @@ extension FeedEvent {
         if case .seasonClosed(var end) = content {
             end.first?.removeAll { $0.user == name }
             content = .seasonClosed(end)
+        }
+        if case .seasonSettled(var settled) = content {
+            settled.first.removeAll { $0.user == name }
+            content = .seasonSettled(settled)
         }
         return user == name
     }

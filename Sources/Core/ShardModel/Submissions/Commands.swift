@@ -167,6 +167,7 @@ package enum Objection: UInt8, Sendable {
     /// A tournament can't promise to take a score later, so it must be the leaderboard that decides a transaction.
     case mustDecide
     case plainSet, olderNodes
+    case claimsHeld = 23
     case historyIncomplete = 33
     case scoreStruck = 34
 }

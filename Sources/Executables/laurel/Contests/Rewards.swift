@@ -3,7 +3,7 @@ import JSON
 
 struct Rewards: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "The rewards of a season: list, claim.", subcommands: [List.self, Claim.self])
+        abstract: "The rewards of a season: list, claim, upgrade.", subcommands: [List.self, Claim.self, Upgrade.self])
 
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(abstract: "List all winners, and who has claimed.")
@@ -42,6 +42,23 @@ struct Rewards: ParsableCommand {
                 .post, "rewards/\(escaped(user))/claim", [("window", window), ("season", season)],
                 requestKey: idempotencyKey)
             try board.show(claim, "season", "user", "rank", "reward", "prize", "claimed_at")
+        }
+    }
+
+    struct Upgrade: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Replace a user's claim with the better reward that their place earns now.")
+        @OptionGroup var board: BoardOptions
+        @Argument(help: "The user.") var user: String
+        @Option(help: "The window's name.") var window: String
+        @Option(help: "The season's id, such as 2026-W47.") var season: String
+        @Option(help: "With the same key, a retry gets the first response again.") var idempotencyKey: String?
+
+        func run() async throws {
+            let claim = try await board.ask(
+                .post, "rewards/\(escaped(user))/upgrade", [("window", window), ("season", season)],
+                requestKey: idempotencyKey)
+            try board.show(claim, "season", "user", "rank", "reward", "prize", "claimed_at", "replaces")
         }
     }
 }

@@ -11,6 +11,7 @@ struct ContestPage: DashboardPage {
     /// One for each group rule.
     let groups: [GroupPage]
     let rewards: [RewardPage]
+    let results: [ResultLinks]
 
     private static let contestRowCount = 10
 
@@ -36,7 +37,10 @@ struct ContestPage: DashboardPage {
                 }
             }
         }
-        return Self(state: context.state, definition: definition, standing: standing, groups: groups, rewards: rewards)
+        let results = try await ResultLinks.load(context, definition)
+        return Self(
+            state: context.state, definition: definition, standing: standing, groups: groups, rewards: rewards,
+            results: results)
     }
 
     func render() -> HTML {
@@ -51,7 +55,7 @@ struct ContestPage: DashboardPage {
             <header class="field"><div class="wide">
               <p class="when"><a href="\(home)/leaderboards">Leaderboards</a> / <a href="\(boardPath)">\(id)</a></p>
               <h1 class="say">\(title)</h1><p class="also">\(terms(of: definition, standing))</p></div></header>
-            <div class="wide page split">\(sections)\(resets(of: definition))
+            <div class="wide page split">\(ResultLinks.section(results, boardPath: boardPath))\(sections)\(resets(of: definition))
               <div class="beside">\(prizeRules)\(eventForms)\(testing(definition))\(builds(definition.contest.builds))</div></div>
             \(contestDone(on: id))
             """)
@@ -100,15 +104,17 @@ struct ContestPage: DashboardPage {
 
     private func winners(_ page: RewardPage) -> HTML? {
         guard let season = page.season, !page.winners.isEmpty else { return nil }
+        let isHeld = results.contains { $0.window == page.winners[0].claim.reward.window && $0.held.contains(season) }
         let rows: [HTML] = page.winners.map { winner in
-            let claimed = winner.claim.claimedAt.map(Words.shortDay) ?? (page.isFinal ? "not yet" : "")
+            let claimed =
+                winner.claim.claimedAt.map(Words.shortDay) ?? (page.isFinal ? "not yet" : isHeld ? "on hold" : "")
             return """
                 <tr><td class="place">\(winner.claim.rank)</td><th scope="row">\(link(to: text(of: winner.user)))</th>\
                 <td>\(winner.claim.reward.name)</td><td class="num soft">\(claimed)</td></tr>
                 """
         }
         return """
-            <section><h2>\(page.isFinal ? "Rewards of \(season)" : "Rewards if \(season) ended now")</h2>
+            <section><h2>\(page.isFinal || isHeld ? "Rewards of \(season)" : "Rewards if \(season) ended now")</h2>
             <table class="ranking"><thead><tr><th scope="col" class="place">Place</th><th scope="col">Player</th><th scope="col">Reward</th><th scope="col" class="num">Claimed</th></tr></thead>
             <tbody>\(rows)</tbody></table>\(page.next == nil ? nil : "<p class=\"small\"><code>laurel rewards list</code> prints all winners.</p>")</section>
             """

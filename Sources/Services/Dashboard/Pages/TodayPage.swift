@@ -179,6 +179,8 @@ struct TodayPage: DashboardPage {
         case .seasonClosed:
             guard let winner = details.winner else { return "\(board)\(details.of("season")) has ended." }
             return "\(board)\(details.of("season")) has ended. \(link(to: winner)) won."
+        case .seasonSettled: return "The result of \(board)\(details.of("season")) is settled."
+        case .rewardUpgraded: return "\(user) got a better reward of \(board)."
         case .seasonOpened: return "A new season of \(board) has started."
         case .seasonRemoved: return "An old season of \(board) was removed."
         case .scoreStruck: return "A score of \(user) was struck from \(board)."

@@ -32,7 +32,7 @@ extension Tournament {
 }
 
 extension Leagues {
-    fileprivate var json: JSONValue {
+    var json: JSONValue {
         let json: JSONValue = [
             "names": .strings(names), "promote": .integer(promoted), "demote": .integer(demoted),
             "idle_seasons": .count(idleSeasons),
@@ -42,7 +42,7 @@ extension Leagues {
 }
 
 extension Reward {
-    fileprivate var json: JSONValue {
+    var json: JSONValue {
         let json: JSONValue = [
             "name": .string(name), "window": .string(window), "rank": .count(rank),
             "percent": millionths.map { .decimal(Double($0) / 10_000) } ?? .null, "league": .optional(league),

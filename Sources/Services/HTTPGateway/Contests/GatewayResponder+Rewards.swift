@@ -19,11 +19,12 @@ extension GatewayResponder {
         },
     ]
 
-    func rewards(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
-        let key = try inquiry.key(match)
+    /// Reads which places of which season a request asks for, and the name of the list for its cursors.
+    func seasonPage(of key: LeaderboardKey, _ query: Query, named name: String) throws -> (RewardQuestion, list: String)
+    {
         var board = BoardSelector(
             window: try query.required(.window), season: query[.season] ?? BoardSelector.previousSeason)
-        let list = listName(key, board, query) + "\nrewards"
+        let list = listName(key, board, query) + "\n" + name
         var offset = 0
         if let text = query[.cursor] {
             let cursor = try Cursor(text, for: list)
@@ -33,7 +34,12 @@ extension GatewayResponder {
             (offset, board.season) = (min(place, Int(UInt32.max)), cursor.season)
         }
         let limit = try query.integer(.limit, in: 1...Self.limitMax) ?? 100
-        let question = try RewardQuestion(key, board, user: query.user(), offset: offset, limit: limit)
+        return (try RewardQuestion(key, board, user: query.user(), offset: offset, limit: limit), list)
+    }
+
+    func rewards(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
+        let key = try inquiry.key(match)
+        let (question, list) = try seasonPage(of: key, query, named: "rewards")
         var found = try await service.answer(question)
         // A hidden player is among the provisional winners, but is never promised a prize that they can't claim.
         if !found.value.isFinal, let player = inquiry.access.caller.userName {
@@ -52,11 +58,7 @@ extension GatewayResponder {
     }
 
     func claim(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
-        let board = try BoardSelector(window: query.required(.window), season: query.required(.season))
-        if [BoardSelector.currentSeason, BoardSelector.previousSeason].contains(board.season) {
-            throw Problem(
-                .invalidParameter, at: "season", "Give the season's id, so that a retry means the same season.")
-        }
+        let board = try BoardSelector(window: query.required(.window), season: query.seasonID())
         let requestKey = try idempotencyKey(inquiry.request.headers).map { Array($0.utf8) }
         let found = try await service.apply(
             ClaimRequest(inquiry.key(match), board, user: player(inquiry, match), requestKey: requestKey))
@@ -64,6 +66,18 @@ extension GatewayResponder {
             $0.member("season", found.value.season)
             if let winner = found.value.winners.first { $0.members(of: winner) }
         }
+    }
+}
+
+extension Query {
+    /// The season of a request that changes something.
+    func seasonID() throws -> String {
+        let season = try required(.season)
+        if [BoardSelector.currentSeason, BoardSelector.previousSeason].contains(season) {
+            throw Problem(
+                .invalidParameter, at: "season", "Give the season's id, so that a retry means the same season.")
+        }
+        return season
     }
 }
 

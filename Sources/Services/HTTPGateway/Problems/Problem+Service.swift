@@ -97,8 +97,10 @@ extension Problem {
         case .tournamentFull: self.init(.tournamentFull, "This season has as many players as its capacity allows.")
         case .noAttemptsLeft: self.init(.noAttemptsLeft, "The user has used all their attempts of this season.")
         case .noReward: self.init(.noReward, "The user's place in this season has no reward.")
+        case .claimsHeld:
+            self.init(.claimsHeld, "Rewards can be claimed once the season's result is settled. Try again later.")
         case .seasonNotFinal:
-            self.init(.seasonNotFinal, "Rewards can be claimed after the season's end and its grace period.")
+            self.init(.seasonNotFinal, "The season or its grace period hasn't ended.")
         case .alreadyClaimed:
             self.init(
                 .alreadyClaimed, "Only a request with the Idempotency-Key of the first claim gets its answer again.")

@@ -89,6 +89,7 @@ package enum ProblemCode: String, CaseIterable, ErrorCode {
     case noAttemptsLeft = "no_attempts_left"
     case noReward = "no_reward"
     case seasonNotFinal = "season_not_final"
+    case claimsHeld = "claims_held"
     case alreadyClaimed = "already_claimed"
     case unknownGroup = "unknown_group"
     case clockGoesBack = "clock_goes_back"
@@ -121,7 +122,8 @@ extension ProblemCode {
         case .methodNotAllowed: 405
         case .slowBody: 408
         case .leaderboardExists, .conditionFailed, .notJoined, .joiningClosed, .tournamentClosed, .tournamentFull,
-            .noAttemptsLeft, .seasonNotFinal, .alreadyClaimed, .clockGoesBack, .versionConflict, .limitReached,
+            .noAttemptsLeft, .seasonNotFinal, .claimsHeld, .alreadyClaimed, .clockGoesBack, .versionConflict,
+            .limitReached,
             .alreadyUploaded, .replayFailed,
             .idempotencyKeyForgotten, .historyIncomplete, .scoreStruck:
             409
@@ -221,6 +223,7 @@ extension ProblemCode {
         case .tournamentFull: "The tournament is full"
         case .noAttemptsLeft: "The user has no attempts left"
         case .noReward: "The user has no reward"
+        case .claimsHeld: "Claims are on hold"
         case .seasonNotFinal: "The season isn't final yet"
         case .alreadyClaimed: "The reward was claimed before"
         case .unknownGroup: "There is no such group"

@@ -83,6 +83,7 @@ extension GatewayResponder {
     static let routes: [Route] = [
         rankingRoutes, [updateRoute], healthRoutes, uploadRoutes, leaderboardRoutes, seasonRoutes, distributionRoutes,
         searchRoutes, liveRoutes, siteRoutes, eventRoutes, moderationRoutes, reviewRoutes, replayRoutes, atomicRoutes,
-        receiptRoutes, tournamentRoutes, rewardRoutes, groupRoutes, strikeRoutes, playerExportRoutes, testingRoutes,
+        receiptRoutes, tournamentRoutes, rewardRoutes, resultRoutes, groupRoutes,
+        strikeRoutes, playerExportRoutes, testingRoutes,
     ].flatMap { $0 }
 }

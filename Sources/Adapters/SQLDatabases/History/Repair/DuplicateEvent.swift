@@ -8,7 +8,7 @@ internal import Leaderboards
 /// turn out to be the same yield their events again. So duplicates only occur after such a gap, up to its last record.
 struct DuplicateEvent: Sendable {
     var event: EventDocument
-    var origin: EventOrigin
+    var origin: EventOrigin?
     var place: EventPlace
     var original: EventPlace
 }
@@ -18,9 +18,12 @@ struct EventOrigin: Sendable {
     var shard: Int64
     var record: Int64
 
+    /// Nil for an id that identifies a season instead of a record.
+    ///
     /// - Parameter id: as `EventID` writes it
-    init(_ id: String) throws(SQLError) {
+    init?(_ id: String) throws(SQLError) {
         let parts = id.split(separator: "_", maxSplits: 3)
+        if parts.count == 3, parts[1].allSatisfy(\.isLetter) { return nil }
         guard parts.count == 4, let shard = Int64(parts[1]), let record = Int64(parts[2]) else {
             throw .failed("the event id \(id) in the history is damaged")
         }
@@ -46,7 +49,8 @@ extension SQLConnection {
         query.since = earliest.advanced(by: .seconds(-600))
         let from = try start(of: query)
         let volumes = try volumes(from: from, through: page.end.turn)
-        var firsts: [String: EventPlace] = [:]
+        // By id and time: a season that closes again after a restore has the same id, but may have other winners.
+        var firsts: [String: [Int64: EventPlace]] = [:]
         // Ids have no index. Members have one, and events without a member are among the news.
         for (user, own) in Dictionary(grouping: suspects, by: \.event.user) {
             var values: [SQLValue] = [.text(project), .integer(from.turn), .integer(page.end.turn)]
@@ -54,18 +58,20 @@ extension SQLConnection {
             let indexed = user == nil ? HistorySchema.isNews : "member = $4"
             for volume in volumes {
                 let rows = try run(values, each: own.map { [.text($0.event.id)] }) {
-                    "SELECT id, turn, number FROM history_events_\(volume)"
+                    "SELECT id, at, turn, number FROM history_events_\(volume)"
                         + " WHERE project = $1 AND turn >= $2 AND turn <= $3 AND \(indexed) AND id IN (\($0))"
                 }
                 for var row in rows {
-                    let id = try row.text()
+                    let (id, at) = (try row.text(), try row.integer())
                     let place = EventPlace(turn: try row.integer(), number: try row.integer())
-                    firsts[id] = min(firsts[id] ?? place, place)
+                    firsts[id, default: [:]][at] = min(firsts[id]?[at] ?? place, place)
                 }
             }
         }
         return suspects.compactMap { suspect in
-            guard let first = firsts[suspect.event.id], first < suspect.place else { return nil }
+            guard let first = firsts[suspect.event.id]?[suspect.event.at.milliseconds], first < suspect.place else {
+                return nil
+            }
             return DuplicateEvent(event: suspect.event, origin: suspect.origin, place: suspect.place, original: first)
         }
     }
@@ -73,7 +79,7 @@ extension SQLConnection {
     /// The events of records that were read more than once.
     private func suspects(
         in page: EventPage
-    ) throws(SQLError) -> [(event: EventDocument, origin: EventOrigin, place: EventPlace)] {
+    ) throws(SQLError) -> [(event: EventDocument, origin: EventOrigin?, place: EventPlace)] {
         guard let end = page.places.last else { return [] }
         var lastRecords: [Int64: Int64] = [:]
         for var row in try run(
@@ -84,10 +90,12 @@ extension SQLConnection {
             lastRecords[shard] = try row.integer()
         }
         if lastRecords.isEmpty { return [] }
-        var suspects: [(event: EventDocument, origin: EventOrigin, place: EventPlace)] = []
+        var suspects: [(event: EventDocument, origin: EventOrigin?, place: EventPlace)] = []
         for (event, place) in zip(page.events, page.places) {
             let origin = try EventOrigin(event.id)
-            if origin.record <= lastRecords[origin.shard] ?? -1 { suspects.append((event, origin, place)) }
+            if origin.map({ $0.record <= lastRecords[$0.shard] ?? -1 }) ?? true {
+                suspects.append((event, origin, place))
+            }
         }
         return suspects
     }

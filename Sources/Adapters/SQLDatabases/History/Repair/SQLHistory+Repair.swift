@@ -44,7 +44,9 @@ extension SQLHistory: RepairableHistory {
         }
         let removed = Set(duplicates.map(\.place))
         for (event, place) in zip(page.events, page.places) where !removed.contains(place) {
-            do throws(SQLError) { repair.note(try EventOrigin(event.id), at: place) } catch { throw error.forReaders }
+            do throws(SQLError) {
+                if let origin = try EventOrigin(event.id) { repair.note(origin, at: place) }
+            } catch { throw error.forReaders }
             if event.type.isScore { scan.minutes[Int(event.at.milliseconds / 60_000), default: 0] += 1 }
         }
         scan.place = page.end
@@ -120,12 +122,12 @@ extension SQLConnection {
 
     /// An id has the hash of all records up to its own. So a duplicate proves that both readings agree up to there.
     private func narrowGaps(by duplicates: [DuplicateEvent]) throws(SQLError) {
-        let lasts = Dictionary(duplicates.map { ([$0.origin.shard, $0.place.turn], $0) }) { $1 }
-        for last in lasts.values {
+        let proofs = duplicates.compactMap { event in event.origin.map { ([$0.shard, event.place.turn], ($0, event)) } }
+        for (origin, last) in Dictionary(proofs, uniquingKeysWith: { $1 }).values {
             try run(
                 "UPDATE history_gaps SET first_record = $1 WHERE shard = $2 AND turn >= $3 AND turn <= $4"
                     + " AND first_record < $1 AND \(HistorySchema.isUncheckedGap)",
-                [last.origin.record + 1, last.origin.shard, last.original.turn, last.place.turn].map(SQLValue.integer))
+                [origin.record + 1, origin.shard, last.original.turn, last.place.turn].map(SQLValue.integer))
         }
     }
 

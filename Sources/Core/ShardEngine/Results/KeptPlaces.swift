@@ -1,0 +1,85 @@
+import Leaderboards
+import RankTrees
+import ShardModel
+
+// Only a moderator frees a place in a closed season. A player who is erased, or hidden by a rule after the closing,
+// disappears from its ranking but keeps their place in its result, so that nobody else wins the same prize.
+extension Shard {
+    /// Call this before erasing a member and their reviews. It loads no season.
+    func keepPlaces(of user: [UInt8], in leaderboard: Leaderboard, _ record: inout RecordBuilder) {
+        let members = leaderboard.members
+        guard usesCurrentLog, let member = user.withUnsafeBytes({ members.table.find($0) }),
+            leaderboard.seasons.contains(where: leaderboard.keepsPlaces)
+        else { return }
+        let erased = ErasedMember(hiddenSince: leaderboard.hidingByOpenReviews(of: member))
+        if members.isHidden(member), erased.hiddenSince == nil { return }
+        note(Note.erasedMember(named: members.nextPlaceholder), erased, in: leaderboard, &record)
+    }
+}
+
+extension Leaderboard {
+    func keepsPlaces(in slot: SeasonSlot) -> Bool {
+        slot.isClosed && (hasResult(slot) || groupScoring(by: nil, in: slot) != nil)
+    }
+
+    /// The hidden rows of one tree that keep their places, in order. O(hidden rows of the tree).
+    func keptSlots(in tree: UInt32, of ranking: Ranking, _ season: SeasonSlot) -> [UInt32] {
+        guard season.isClosed, let board = season.board, let hidden = ranking.hidden, hidden.forest.count(in: tree) > 0
+        else { return [] }
+        let closing = self[season.note.closing]
+        func isAfterClosing(_ hiding: Milestone) -> Bool {
+            closing.map { hiding.reviewCount > $0.reviewCount } ?? (time(at: hiding.at) >= season.closesAt)
+        }
+        var kept: [UInt32] = []
+        hidden.forest.forEach(in: tree) { entry in
+            let member = board.member(of: entry.slot)
+            let isKept =
+                if let erased = members.erased(member) {
+                    erased.hiddenSince.map(isAfterClosing) ?? true
+                } else {
+                    hidingByOpenReviews(of: member).map(isAfterClosing) ?? false
+                }
+            if isKept { kept.append(entry.slot) }
+            return true
+        }
+        return kept
+    }
+}
+
+extension Members {
+    /// Whether the rows of a withdrawn member stay in sealed seasons.
+    func keepsPlaces(_ member: UInt32) -> Bool { erased(member) != nil }
+
+    fileprivate func erased(_ member: UInt32) -> ErasedMember? {
+        if let known = erasedCache[member] { return known }
+        guard withdrawn[member] != nil, let bytes = notes[Note.erasedMember(named: name(of: member)).bytes] else {
+            return nil
+        }
+        let erased: ErasedMember = Note.value(validated: bytes)
+        erasedCache[member] = erased
+        return erased
+    }
+
+    /// Call this before the slot of a withdrawn member is freed.
+    func forgetPlaces(of member: UInt32) {
+        guard keepsPlaces(member) else { return }
+        let key = Note.erasedMember(named: name(of: member)).bytes
+        erasedCache[member] = nil
+        size.storedBytes -= notes.byteCount
+        notes[key] = nil
+        size.storedBytes += notes.byteCount
+    }
+}
+
+extension Board {
+    /// Hides the row of an erased member, and removes its metadata.
+    func keepPlace(at slot: UInt32) {
+        setHidden(true, member(of: slot))
+        guard metadata[slot] != nil else { return }
+        content -= hash(of: slot)
+        ranking.forest.touch(slot)
+        drain()
+        setMetadata(nil, of: slot)
+        content += hash(of: slot)
+    }
+}

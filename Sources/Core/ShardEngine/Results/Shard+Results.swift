@@ -1,0 +1,136 @@
+import Cryptography
+package import Leaderboards
+package import ShardModel
+
+// A result is the sealed ranking plus the rules stored at the closing. See docs/decisions/0053.
+// Precondition of queries: the pieces returned by `missing(for:_:now:)` are loaded.
+extension Shard {
+    /// The result of a season, with the places at some offsets or that of one user.
+    package func result(
+        _ key: LeaderboardKey, _ selector: BoardSelector, of user: [UInt8]?, at offsets: Range<Int>, now: Timestamp
+    ) throws(Refusal) -> SeasonResult {
+        let selected = try select(key, selector, now: now)
+        let (leaderboard, contest) = (selected.leaderboard, selected.leaderboard.definition.contest)
+        var result = SeasonResult()
+        (result.season, result.state) = (selected.season?.id, selected.state)
+        result.heldSeasons = leaderboard.seasons.filter { $0.window == selected.window && leaderboard.isHeld($0) }
+            .map(\.season.id)
+        if result.state == .open {
+            result.hold = leaderboard.claimHold(of: selected.window)
+            result.rewards = leaderboard.rewards(of: selected.window)
+            result.leagues = contest.tournament?.window == selected.window ? contest.tournament?.leagues : nil
+        }
+        guard let slot = selected.slot, let standings = selected.standings else { return result }
+        if let stored = leaderboard[slot.note.result] {
+            (result.closedAt, result.hold, result.settlement) = (stored.closedAt, stored.hold, stored.settlement)
+        }
+        (result.rewards, result.leagues) = (standings.rewards, standings.ladder?.leagues)
+        result.playerCount = standings.playerCount
+        result.openReviewCount = leaderboard.countOpenReviews(of: slot)
+        result.places = (user.map { [$0] } ?? standings.users(at: offsets)).compactMap(standings.place)
+        if user == nil, offsets.upperBound < standings.visibleCount { result.next = offsets.upperBound }
+        return result
+    }
+
+    /// Stores the rules of a season that has just closed, and settles its result unless claims are held.
+    func storeResult(ofSeasonAt index: Int, in leaderboard: Leaderboard, into record: inout RecordBuilder) {
+        let slot = leaderboard.seasons[index]
+        guard !leaderboard.isPart, leaderboard.definition.windows.contains(where: { $0.name == slot.window }) else {
+            return
+        }
+        let (rewards, hold) = (leaderboard.rewards(of: slot.window), leaderboard.claimHold(of: slot.window))
+        if !rewards.isEmpty { note(slot.note.rewards, rewards, in: leaderboard, &record) }
+        // A hold applies even while the versions of the other nodes are unknown.
+        guard usesCurrentLog || hold != nil else { return }
+        let now = leaderboard.time(at: record.time)
+        if leaderboard.reviewCount > 0 {
+            note(slot.note.closing, Milestone(reviewCount: leaderboard.reviewCount, at: now), in: leaderboard, &record)
+        }
+        let closesEarly = leaderboard.earlyClosing(of: slot.season, window: slot.window) != nil
+        guard hold != nil || closesEarly || leaderboard.hasResult(slot) else { return }
+        note(slot.note.result, StoredResult(closedAt: now, hold: hold), in: leaderboard, &record)
+        switch hold {
+        case nil: settleResult(ofSeasonAt: index, by: .closing, in: leaderboard, into: &record)
+        case .reviews?: settleUnlessReviewsAreOpen(seasonAt: index, by: .closing, in: leaderboard, into: &record)
+        case .confirmation?: break
+        }
+    }
+
+    func select(_ key: LeaderboardKey, _ selector: BoardSelector, now: Timestamp) throws(Refusal) -> SelectedSeason {
+        let leaderboard = try resident(key, at: now)
+        leaderboard.lastUse = max(now, time)
+        guard let window = selector.window else { throw .unknownWindow }
+        let season = try view(of: leaderboard, selector, now: now).season
+        return SelectedSeason(
+            leaderboard: leaderboard, window: window, season: season,
+            index: season.flatMap { leaderboard.index(ofSeason: $0.id, window: window) }, now: leaderboard.time(at: now)
+        )
+    }
+}
+
+/// The season that a request for rewards or a result names.
+struct SelectedSeason {
+    let leaderboard: Leaderboard
+    let window: String
+    let season: Season?
+    /// Nil if the season has no scores.
+    let index: Int?
+    /// By the leaderboard's clock.
+    let now: Timestamp
+
+    var slot: Leaderboard.SeasonSlot? { index.map { leaderboard.seasons[$0] } }
+    var standings: Standings? { index.flatMap { Standings(ofSeasonAt: $0, in: leaderboard) } }
+
+    var state: SeasonResult.State {
+        if let slot {
+            // A backfill was final before it had scores.
+            return leaderboard.isHeld(slot) ? .held : slot.isClosed || leaderboard.isBackfill(slot) ? .settled : .open
+        }
+        guard let season, let rules = leaderboard.definition.windows.first(where: { $0.name == window }) else {
+            return .open
+        }
+        // Until then, a late score can still open it.
+        let closing = leaderboard.earlyClosing(of: season, window: window) ?? rules.closing(of: season)
+        return closing ?? .never <= now ? .settled : .open
+    }
+}
+
+extension Leaderboard {
+    /// Whether a season is closed, and prizes or promotions depend on it.
+    func hasResult(_ slot: SeasonSlot) -> Bool {
+        guard slot.isClosed else { return false }
+        let tournament = form.definition.contest.tournament
+        return members.notes[slot.note.result.bytes] != nil || members.notes[slot.note.rewards.bytes] != nil
+            || (tournament?.window == slot.window && tournament?.leagues != nil)
+    }
+
+    func isHeld(_ slot: SeasonSlot) -> Bool { self[slot.note.result].map { $0.settlement == nil } ?? false }
+
+    /// Identifies a season in its events' ids. It survives a restore, and differs for a recreated leaderboard.
+    func identity(of slot: SeasonSlot) -> String {
+        var writer = ByteWriter()
+        writer.write(seed)
+        writer.write(createdAt.milliseconds)
+        writer.writeRuns([key.project, key.id, slot.window, slot.season.id])
+        // A season that was dropped can return as a backfill, even more than once.
+        writer.writeOptional(isBackfill(slot) ? slot.closesAt : nil)
+        return Array(SHA256.digest(of: writer.bytes).bytes.prefix(16)).hexadecimal
+    }
+
+    /// When a season closes because its tournament's duration is over. Nil if the window's schedule decides.
+    func earlyClosing(of season: Season, window: String) -> Timestamp? {
+        guard form.isTournament, !isPart, let rules = form.definition.contest.tournament, rules.closesAfterDuration,
+            rules.window == window
+        else { return nil }
+        return rules.endOfPlay(in: season)
+    }
+
+    /// When an open season is due to close.
+    func closing(of slot: SeasonSlot) -> Timestamp {
+        min(slot.closesAt, earlyClosing(of: slot.season, window: slot.window) ?? .never)
+    }
+
+    fileprivate func claimHold(of window: String) -> ClaimHold? {
+        showsAllTime(window) && rewards(of: window).isEmpty ? nil : form.definition.contest.claimHold
+    }
+}

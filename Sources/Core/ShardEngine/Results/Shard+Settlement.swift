@@ -1,0 +1,92 @@
+package import Leaderboards
+package import ShardModel
+
+// A result settles once: at the closing, when its last open review is decided, or when a moderator confirms it.
+extension Shard {
+    /// Settles a held result, even if reviews are open. False if it was settled already.
+    ///
+    /// Precondition: the pieces returned by `missing(for:_:now:)` are loaded.
+    package func confirmResult(_ key: LeaderboardKey, _ selector: BoardSelector, into record: inout RecordBuilder)
+        throws(Refusal) -> Bool
+    {
+        let selected = try select(key, selector, now: record.time)
+        if selected.state == .open { throw .objection(.seasonNotFinal) }
+        guard selected.state == .held, let index = selected.index else { return false }
+        guard usesCurrentLog else { throw .objection(.olderNodes) }
+        settleResult(ofSeasonAt: index, by: .moderator, in: selected.leaderboard, into: &record)
+        return true
+    }
+
+    /// Checks the results whose reviews may have been decided. Returns the number of logged operations.
+    /// Leaves seasons on disk, and those that don't fit in the record, to `doDueWork`.
+    @discardableResult
+    func settleResults(of leaderboard: Leaderboard, into record: inout RecordBuilder) -> Int {
+        let count = record.operationCount
+        for index in leaderboard.seasonsToCheck where record.byteCount < RecordBuilder.closingByteCountMax {
+            settleUnlessReviewsAreOpen(seasonAt: index, by: .reviews, in: leaderboard, into: &record)
+        }
+        return record.operationCount - count
+    }
+
+    func settleUnlessReviewsAreOpen(
+        seasonAt index: Int, by cause: Settlement.Cause, in leaderboard: Leaderboard, into record: inout RecordBuilder
+    ) {
+        let slot = leaderboard.seasons[index]
+        var wait = ReviewWait(window: slot.window, season: slot.season.id)
+        if slot.board != nil, usesCurrentLog {
+            if leaderboard.countOpenReviews(of: slot, atMost: 1) == 0 {
+                return settleResult(ofSeasonAt: index, by: cause, in: leaderboard, into: &record)
+            }
+            wait.progress = leaderboard.reviewProgress(of: slot)
+        }
+        let key = Note.reviewWait(of: slot.note)
+        if leaderboard[key] != wait { note(key, wait, in: leaderboard, &record) }
+    }
+
+    /// Precondition: the season is in memory.
+    func settleResult(
+        ofSeasonAt index: Int, by cause: Settlement.Cause, in leaderboard: Leaderboard, into record: inout RecordBuilder
+    ) {
+        let slot = leaderboard.seasons[index]
+        guard let standings = Standings(ofSeasonAt: index, in: leaderboard) else {
+            preconditionFailure("the season must be loaded first")
+        }
+        let settled = SettledSeason(
+            window: slot.window, season: slot.season.id,
+            Settlement(at: leaderboard.time(at: record.time), cause: cause),
+            playerCount: standings.playerCount,
+            first: standings.users(at: 0..<FeedEvent.End.firstCountMax).compactMap(standings.place))
+        carryOut(
+            SettleOperation(
+                leaderboard: leaderboard.number, identity: leaderboard.identity(of: slot), settled: settled),
+            into: &record)
+        note(Note.reviewWait(of: slot.note), nil, in: leaderboard, &record)
+    }
+}
+
+extension Leaderboard {
+    /// The indices of the seasons that wait for reviews, where something has changed since the last check.
+    var seasonsToCheck: [Int] {
+        guard hasNotes, !isShelf else { return [] }
+        return members.notes.values(withPrefix: Note.reviewWaits).compactMap { bytes in
+            let wait: ReviewWait = Note.value(validated: bytes)
+            guard let index = index(ofSeason: wait.season, window: wait.window) else { return nil }
+            return wait.progress == reviewProgress(of: seasons[index]) ? nil : index
+        }
+    }
+
+    /// The next season that `settleResults` needs from disk.
+    var missingSeasonToCheck: MissingPiece? {
+        seasonsToCheck.map { seasons[$0] }.first { $0.board == nil }
+            .map { .season(leaderboard: number, window: $0.window, season: $0.season.id) }
+    }
+
+    /// Changes when a review stops being open or a player leaves the season. O(1), and needs no board.
+    fileprivate func reviewProgress(of slot: SeasonSlot) -> [UInt8] {
+        var writer = ByteWriter()
+        for count in [reviewCount - openReviewCount, members.withdrawn.count, slot.entryCount] {
+            writer.writeCount(count)
+        }
+        return writer.bytes
+    }
+}

@@ -1,0 +1,141 @@
+import Leaderboards
+import RankTrees
+import ShardModel
+
+/// Computes the places of a season's result, with their rewards and promotions. Valid for one step of the shard.
+///
+/// A player's rivals are their cohort if there is one, or everybody. Visible entries and kept places count.
+final class Standings {
+    struct Position {
+        let rank: Int
+        /// How many rivals have a better rank.
+        let ahead: Int
+        let total: Int
+        let score: Score
+        let cohort: Cohort?
+    }
+
+    /// The kept places of one tree, in order.
+    private struct Kept {
+        let slots: [UInt32]
+        /// Those that take up a rank. With dense ranks, that is one for each score that no visible entry has.
+        let ranked: [UInt32]
+    }
+
+    private let leaderboard: Leaderboard
+    private let index: Int
+    private let season: Leaderboard.SeasonSlot
+    private let board: Board
+    private let cohortDimension: Int?
+    private let ranking: Ranking
+    private var keptByTree: [UInt32: Kept] = [:]
+
+    private(set) lazy var rewards = leaderboard.rewards(of: season)
+    private(set) lazy var ladder =
+        cohortDimension == nil ? nil : leaderboard.formerLadder(ofSeasonAt: index) ?? leaderboard.ladder
+
+    /// Nil unless the season is in memory.
+    init?(ofSeasonAt index: Int, in leaderboard: Leaderboard) {
+        guard let board = leaderboard.seasons[index].board else { return nil }
+        (self.leaderboard, self.index, self.board) = (leaderboard, index, board)
+        season = leaderboard.seasons[index]
+        cohortDimension =
+            season.window == leaderboard.form.definition.cohortWindow
+            ? leaderboard.form.definition.dimensions.firstIndex(of: Tournament.cohortDimension) : nil
+        ranking = cohortDimension.map { board.slices[$0] } ?? board.ranking
+    }
+
+    var visibleCount: Int { board.visibleCount }
+    var playerCount: Int { visibleCount + leaderboard.keptSlots(in: 0, of: board.ranking, season).count }
+
+    /// The visible players at some offsets of the whole ranking.
+    func users(at offsets: Range<Int>) -> [[UInt8]] {
+        let view = BoardView(board: board, season: nil, sharesRanks: false)
+        return view.entries(offsets.clamped(to: 0..<visibleCount), metadata: false).map(\.user)
+    }
+
+    /// Nil without a visible entry.
+    func place(of user: [UInt8]) -> SeasonResult.Place? {
+        guard let slot = slot(of: user), !ranking.isHidden(slot), let position = position(of: slot) else { return nil }
+        var place = SeasonResult.Place(user: user, rank: position.rank, score: position.score)
+        (place.cohort, place.league) = (position.cohort?.number, position.cohort?.league)
+        if let leagues = ladder?.leagues, let rung = place.league.flatMap(leagues.names.firstIndex) {
+            place.nextLeague = leagues.name(of: self.rung(after: rung, at: position, leagues))
+        }
+        place.claim = leaderboard.claim(of: user, in: season)
+        let earned = rewards.firstIndex {
+            $0.reaches(Rank(position.rank), ahead: position.ahead, of: position.total, league: place.league)
+                && reaches($0.minimumScore, position)
+        }
+        guard let earned else { return place }
+        place.reward = rewards[earned]
+        if let claim = place.claim { place.isUpgradable = earned < rewards.firstIndex(of: claim.reward) ?? 0 }
+        return place
+    }
+
+    /// The number of a player's next league. A player without a place counts as the last.
+    func league(of user: [UInt8], after league: Int) -> Int {
+        guard let ladder else { return league }
+        let position = slot(of: user).flatMap(position)
+        return ladder.number(of: rung(after: ladder.rung(of: league), at: position, ladder.leagues))
+    }
+
+    private func rung(after rung: Int, at position: Position?, _ leagues: Leagues) -> Int {
+        guard let position else { return leagues.league(after: rung, ahead: nil, of: 0) }
+        var leagues = leagues
+        if !reaches(leagues.minimumScore, position) { leagues.promoted = 0 }
+        let joined = position.cohort.map { leaderboard.playerCount(of: $0, in: season) } ?? 0
+        return leagues.league(after: rung, ahead: position.ahead, of: max(joined, position.total))
+    }
+
+    private func reaches(_ minimum: Column.Value?, _ position: Position) -> Bool {
+        board.rules.first.value(position.score.value(0), reaches: minimum)
+    }
+
+    // MARK: Counting kept places
+
+    private func slot(of user: [UInt8]) -> UInt32? {
+        user.withUnsafeBytes { board.members.table.find($0) }.flatMap(board.slot)
+    }
+
+    private func position(of slot: UInt32) -> Position? {
+        guard let tree = ranking.forest.tree(of: slot) else { return nil }
+        let kept = kept(in: tree)
+        if ranking.isHidden(slot), !kept.slots.contains(slot) { return nil }
+        return Position(
+            rank: ranking.rank(of: slot, in: board).number + count(of: kept.ranked, aheadOf: slot),
+            ahead: ranking.count(aheadOf: slot, in: board) + count(of: kept.slots, aheadOf: slot),
+            total: ranking.count(in: tree) + kept.slots.count, score: board.score(of: slot),
+            cohort: cohortDimension.flatMap {
+                leaderboard[season.note.cohort(named: board.members.valueName(tree, dimension: $0))]
+            })
+    }
+
+    private func kept(in tree: UInt32) -> Kept {
+        if let kept = keptByTree[tree] { return kept }
+        let slots = leaderboard.keptSlots(in: tree, of: ranking, season)
+        var ranked = slots
+        if board.rules.tie == .sharedDense {
+            ranked = slots.indices.filter { $0 == 0 || !shareRank(slots[$0 - 1], slots[$0]) }.map { slots[$0] }
+            ranked.removeAll { ranking.hasVisibleEqual(of: $0, in: board) }
+        }
+        let kept = Kept(slots: slots, ranked: ranked)
+        keptByTree[tree] = kept
+        return kept
+    }
+
+    private func count(of slots: [UInt32], aheadOf slot: UInt32) -> Int {
+        var (low, high) = (0, slots.count)
+        while low < high {
+            let middle = (low + high) / 2
+            let isBefore = ranking.forest.rank(of: slots[middle])! < ranking.forest.rank(of: slot)!
+            if isBefore, !shareRank(slots[middle], slot) { low = middle + 1 } else { high = middle }
+        }
+        return low
+    }
+
+    private func shareRank(_ one: UInt32, _ other: UInt32) -> Bool {
+        !board.rules.ranksAreUnique && ranking.forest.key(of: one) == ranking.forest.key(of: other)
+            && board.compareFurther(one, other) == 0
+    }
+}

@@ -1,0 +1,53 @@
+import ArgumentParser
+import JSON
+
+struct Results: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        abstract: "The result of a season: show, confirm.", subcommands: [Show.self, Confirm.self])
+
+    struct Show: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Show a season's state, and its top places with their rewards and promotions.")
+        @OptionGroup var board: BoardOptions
+        @Option(help: "The window's name.") var window: String
+        @Option(help: "Such as 2026-W47, or current.") var season = "previous"
+        @Option(help: "Only this user.") var user: String?
+        @Option(help: "The maximum number of places.") var limit = 100
+
+        func validate() throws {
+            if limit < 1 { throw ValidationError("--limit must be at least 1.") }
+        }
+
+        func run() async throws {
+            var (page, places) = (JSONValue.null, [JSONValue]())
+            repeat {
+                let cursor: String? = if case .string(let next) = page[field: "next"] { next } else { nil }
+                let count = String(min(limit - places.count, 1000))
+                let query = [("window", window), ("season", season), ("user", user), ("cursor", cursor)]
+                page = try await patiently { try await board.ask(.get, "result", query + [("limit", count)]) }
+                places += page[field: "places"].elements
+            } while page[field: "next"] != .null && places.count < limit
+            if board.json { return try Output.json(page.setting("places", to: .array(places))) }
+            try board.show(page, "season", "state", "closed_at", "settled_at", "settled_by", "open_reviews", "players")
+            let rows = places.map { $0.setting("claimed", to: $0[field: "claimed"][field: "reward"]) }
+            let optional = ["cohort", "league", "next_league", "reward", "claimed"]
+            let names =
+                ["rank", "user", "score"] + optional.filter { name in rows.contains { $0[field: name] != .null } }
+            Output.say("\n" + Table(columns: names.map(Column.init(member:)), items: rows).text)
+            if page[field: "next"] != .null { Output.remark("There are more places: raise --limit.\n") }
+        }
+    }
+
+    struct Confirm: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Settle a held result and release its claims, even if reviews are open. This can't be undone.")
+        @OptionGroup var board: BoardOptions
+        @Option(help: "The window's name.") var window: String
+        @Option(help: "The season's id, such as 2026-W47.") var season: String
+
+        func run() async throws {
+            let result = try await board.ask(.post, "result/confirm", [("window", window), ("season", season)])
+            try board.show(result, "season", "state", "settled_at", "settled_by", "open_reviews", "players")
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package import Leaderboards
+package import ShardEngine
+package import ShardModel
+
+/// Asks for the result of a season, with some of its places or that of one user.
+package struct ResultQuestion: LeaderboardQuestion, Hashable {
+    package typealias Answer = SeasonResult
+    package static let operation: PeerOperation = "season-result"
+
+    private let page: RewardQuestion
+
+    package init(_ key: LeaderboardKey, _ board: BoardSelector, user: [UInt8]? = nil, offset: Int, limit: Int) {
+        page = RewardQuestion(key, board, user: user, offset: offset, limit: limit)
+    }
+
+    package var key: LeaderboardKey { page.key }
+    package var board: BoardSelector { page.board }
+    package var cost: Int { page.cost }
+
+    package func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> SeasonResult {
+        try shard.result(key, board, of: page.user, at: page.offset..<page.offset + page.limit, now: now)
+    }
+
+    package func write(to writer: inout ByteWriter) { page.write(to: &writer) }
+    package init(from reader: inout ByteReader) throws(ByteReader.Problem) { page = try reader.readValue() }
+}
+
+/// Settles a held result. Returns it without places.
+package struct ConfirmationRequest: LeaderboardChange, Hashable {
+    package typealias Answer = IdempotentAnswer<SeasonResult>
+    package static let operation: PeerOperation = "confirm-result"
+
+    package var key: LeaderboardKey
+    package var board: BoardSelector
+
+    package init(_ key: LeaderboardKey, _ board: BoardSelector) { (self.key, self.board) = (key, board) }
+
+    package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] {
+        shard.missing(for: key, board, now: now)
+    }
+
+    package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
+        -> Answer
+    {
+        let isNew = try shard.confirmResult(key, board, into: &record)
+        return Answer(value: try shard.result(key, board, of: nil, at: 0..<0, now: record.time), isNew: isNew)
+    }
+
+    package func write(to writer: inout ByteWriter) {
+        key.write(to: &writer)
+        board.write(to: &writer)
+    }
+
+    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        key = try reader.readValue()
+        board = try reader.readValue()
+    }
+}
+
+/// Replaces a user's claim with the better reward that their place earns now.
+package struct ClaimUpgradeRequest: LeaderboardChange, Hashable {
+    package typealias Answer = IdempotentAnswer<ClaimUpgrade>
+    package static let operation: PeerOperation = "upgrade-claim"
+
+    private let claim: ClaimRequest
+
+    package init(_ claim: ClaimRequest) { self.claim = claim }
+
+    package var key: LeaderboardKey { claim.key }
+
+    package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] { claim.missing(in: shard, at: now) }
+
+    package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
+        -> Answer
+    {
+        let (upgrade, isNew) = try shard.upgradeClaim(
+            key, claim.board, for: claim.user, requestKey: claim.requestKey, into: &record)
+        return Answer(value: upgrade, isNew: isNew)
+    }
+
+    package func write(to writer: inout ByteWriter) { claim.write(to: &writer) }
+    package init(from reader: inout ByteReader) throws(ByteReader.Problem) { claim = try reader.readValue() }
+}
+
+/// The answer to a change that may have been made before.
+package struct IdempotentAnswer<Value: PeerMessage>: Sendable {
+    package let value: Value
+    package let isNew: Bool
+}
+
+extension IdempotentAnswer: PeerMessage {
+    package func write(to writer: inout ByteWriter) {
+        value.write(to: &writer)
+        writer.write(flag: isNew)
+    }
+
+    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        value = try reader.readValue()
+        isNew = try reader.readFlag()
+    }
+}

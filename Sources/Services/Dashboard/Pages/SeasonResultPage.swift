@@ -1,0 +1,185 @@
+import HummingbirdCore
+import Leaderboards
+import NodeCalls
+import PageParts
+import ShardModel
+import UseCases
+
+/// Shows a season's result, and lets a moderator confirm it.
+struct SeasonResultPage: DashboardPage {
+    let state: PageState
+    let window: String
+    let offset: Int
+    let result: SeasonResult
+
+    private static let rowCount = 50
+
+    static func load(_ context: RequestContext) async throws -> any View {
+        let definition = try await context.leaderboard().definition
+        guard let window = context.query["window"] ?? context.form["window"] ?? definition.windows.first?.name else {
+            throw AdminProblem.notFound
+        }
+        let board = BoardSelector(window: window, season: context.query["season"] ?? context.form["season"])
+        let offset = context.query.integer("offset", in: 0...Int(UInt32.max)) ?? 0
+        let found = try await context.service.answer(
+            ResultQuestion(context.key, board, offset: offset, limit: rowCount))
+        return Self(state: context.state, window: window, offset: offset, result: found.value)
+    }
+
+    static func submit(_ context: RequestContext) async throws -> Response {
+        guard let window = context.form["window"], let season = context.form["season"] else {
+            throw AdminProblem.notFound
+        }
+        try await context.actions.confirmResult(of: season, window: window, on: context.id, by: context.principal)
+        return .redirect(to: address(context.boardPath, window: window, season: season) + "&done=confirm-result")
+    }
+
+    static func address(_ boardPath: String, window: String, season: String) -> String {
+        "\(boardPath)/result?window=\(Form.encoded(window))&season=\(Form.encoded(season))"
+    }
+
+    private var season: String { result.season ?? window }
+
+    func render() -> HTML {
+        let mayConfirm = mayChange && result.state == .held
+        let action: HTML? =
+            mayConfirm ? "<p><a class=\"button\" href=\"#confirm\">Confirm the result…</a></p>" : nil
+        let isDone = query["done"] == "confirm-result" && result.state == .settled
+        return frame(
+            "The result of \(id)", in: "Leaderboards",
+            """
+            <header class="field"><div class="wide">
+              <p class="when"><a href="\(home)/leaderboards">Leaderboards</a> / <a href="\(boardPath)">\(id)</a></p>
+              <h1 class="say">The result of \(season) is <strong>\(result.state.inWords)</strong>.</h1><p class="also">\(status)</p></div></header>
+            <div class="wide page split"><section><h2>\(Words.count(result.playerCount, "player"))</h2>\(action)\(table)\(remarks)</section>
+              <div class="beside">\(rules)</div></div>
+            \(mayConfirm ? confirmation : nil)\(isDone ? toast("The result is confirmed.") : nil)
+            """)
+    }
+
+    private var status: HTML {
+        switch result.state {
+        case .open: return "These would be the places if it closed now."
+        case .held:
+            let reviews: HTML = "<a href=\"\(home)/review\">\(Words.count(result.openReviewCount, "open review"))</a>"
+            return result.hold == .reviews
+                ? "Claims are waiting for \(reviews)." : "Claims are waiting for confirmation. It has \(reviews)."
+        case .settled:
+            guard let settlement = result.settlement else { return "Only a moderator can change it." }
+            let verb = settlement.cause == .moderator ? "A moderator confirmed it" : "It settled"
+            return "\(verb) on \(Words.date(settlement.at)) at \(Words.clock(settlement.at)) UTC."
+        }
+    }
+
+    private var table: HTML? {
+        if result.places.isEmpty { return nil }
+        let format = ScoreFormat(result.places.map(\.score))
+        let rows: [HTML] = result.places.map { place in
+            let cohort: HTML? = place.cohort.map { " <span class=\"small soft\">cohort \($0)</span>" }
+            return """
+                <tr><td class="place">\(place.rank)</td><th scope="row">\(link(to: text(of: place.user)))\(cohort)</th>\
+                <td>\(outcome(of: place))</td><td class="num score">\(format.text(place.score))</td></tr>
+                """
+        }
+        return """
+            <table class="ranking"><thead><tr><th scope="col" class="place">Place</th><th scope="col">Player</th><th scope="col">Outcome</th><th scope="col" class="num">Score</th></tr></thead>
+            <tbody>\(rows)</tbody></table>
+            """
+    }
+
+    private func outcome(of place: SeasonResult.Place) -> String {
+        let claim = place.claim.map { $0.reward == place.reward ? "claimed" : "claimed \($0.reward.name)" }
+        let move = place.nextLeague.flatMap { $0 == place.league ? nil : "moves to \($0)" }
+        return [place.reward?.name, claim, move].compactMap { $0 }.joined(separator: ", ")
+    }
+
+    private var remarks: HTML {
+        let upgrade: HTML? =
+            result.places.contains(where: \.isUpgradable)
+            ? "<p class=\"small\">A player moved up after claiming. <code>laurel rewards upgrade</code> gives them the better reward.</p>"
+            : nil
+        let path = Self.address(boardPath, window: window, season: season)
+        let pages = [("Previous", offset > 0 ? max(offset - Self.rowCount, 0) : nil), ("Next", result.next)]
+        let links: [HTML] = pages.compactMap { label, offset in
+            offset.map { "<a href=\"\(path + "&offset=" + String($0))\">\(label)</a> " }
+        }
+        return "\(upgrade)\(links.isEmpty ? nil : "<p class=\"links\">\(links)</p>")"
+    }
+
+    private var rules: HTML {
+        func minimum(_ score: Column.Value?) -> String { score.map { ", minimum score \(Words.plain($0))" } ?? "" }
+        var lines = result.rewards.map { reward in
+            let share = Words.plain(.decimal(Double(reward.millionths ?? 0) / 10_000)) + "%"
+            let league = reward.league.map { " of \($0)" } ?? ""
+            return (
+                reward.name,
+                "top \(reward.rank.map { Words.number($0) } ?? share)\(league)\(minimum(reward.minimumScore))"
+            )
+        }
+        if let leagues = result.leagues {
+            lines.append(("Promotion", "top \(leagues.promoted)\(minimum(leagues.minimumScore))"))
+            lines.append(("Demotion", "bottom \(leagues.demoted)"))
+        }
+        let items: [HTML] = lines.map { "<li>\($0) <strong>\($1)</strong></li>" }
+        let list: HTML = items.isEmpty ? "<p>It has no rewards or leagues.</p>" : "<ul class=\"marks\">\(items)</ul>"
+        return """
+            <section><h2>Rules of this season</h2>\(list)
+            <p class="small">A player who is erased, or hidden by a rule after the closing, <a href="/docs/build/rewards">keeps their place</a>.</p></section>
+            """
+    }
+
+    private var confirmation: HTML {
+        let warning: HTML? =
+            result.openReviewCount == 0
+            ? nil
+            : "<p>It has \(Words.count(result.openReviewCount, "open review")). Deciding one later can award a prize twice.</p>"
+        return """
+            <dialog id="confirm" class="dialog" aria-labelledby="confirm-title">
+              <form method="post" action="\(boardPath)"><input type="hidden" name="do" value="confirm-result"><input type="hidden" name="window" value="\(window)"><input type="hidden" name="season" value="\(season)">
+                <h2 id="confirm-title">Confirm the result of \(season)?</h2>
+                <p>Winners can then claim, and your webhooks get <code>season.settled</code>. This can’t be undone.</p>\(warning)
+                <p class="acts"><button class="button first">Confirm</button> <a class="button" href="#main" data-close>Cancel</a></p></form>
+            </dialog>
+            """
+    }
+}
+
+extension SeasonResult.State {
+    fileprivate var inWords: String {
+        switch self {
+        case .open: "still open"
+        case .held: "on hold"
+        case .settled: "settled"
+        }
+    }
+}
+
+/// Links to the results of one window: the held seasons and the latest closed ones.
+struct ResultLinks {
+    let window: String
+    let held: [String]
+    let settled: [String]
+
+    static func load(_ context: RequestContext, _ definition: LeaderboardDefinition) async throws -> [Self] {
+        var links: [Self] = []
+        for window in definition.windows.map(\.name) {
+            let question = ResultQuestion(context.key, BoardSelector(window: window), offset: 0, limit: 0)
+            let held = try await context.service.answer(question).value.heldSeasons
+            let seasons = try await context.service.answer(SeasonsQuestion(context.key, window: window)).value
+            let settled = seasons.elements.filter { $0.isClosed && !held.contains($0.season.id) }.prefix(3)
+            links.append(Self(window: window, held: Array(held.prefix(20)), settled: settled.map(\.season.id)))
+        }
+        return links
+    }
+
+    static func section(_ all: [Self], boardPath: String) -> HTML? {
+        let items: [HTML] = all.flatMap { links in
+            (links.held + links.settled).map { season -> HTML in
+                let address = SeasonResultPage.address(boardPath, window: links.window, season: season)
+                let state: SeasonResult.State = links.held.contains(season) ? .held : .settled
+                return "<li><a href=\"\(address)\">\(links.window) \(season)</a> <strong>\(state.inWords)</strong></li>"
+            }
+        }
+        return items.isEmpty ? nil : "<section><h2>Results</h2><ul class=\"marks\">\(items)</ul></section>"
+    }
+}

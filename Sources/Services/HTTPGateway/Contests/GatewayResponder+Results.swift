@@ -1,0 +1,96 @@
+import ControlPlane
+import EventDocuments
+import HTTPConventions
+import HTTPTypes
+import JSON
+import Leaderboards
+import NodeCalls
+import ShardModel
+import UseCases
+
+extension GatewayResponder {
+    static let resultRoutes = [
+        Route(.get, "/v1/leaderboards/{id}/result", scope: .admin, query: [.window, .season, .user, .limit, .cursor]) {
+            try await $0.result($1, $2, $3)
+        },
+        Route(.post, "/v1/leaderboards/{id}/result/confirm", scope: .admin, query: [.window, .season]) {
+            try await $0.confirmResult($1, $2, $3)
+        },
+        Route(.post, "/v1/leaderboards/{id}/rewards/{user}/upgrade", scope: .admin, query: [.window, .season]) {
+            try await $0.upgradeClaim($1, $2, $3)
+        },
+    ]
+
+    func result(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
+        let (page, list) = try seasonPage(of: inquiry.key(match), query, named: "result")
+        let found = try await service.answer(
+            ResultQuestion(page.key, page.board, user: page.user, offset: page.offset, limit: page.limit))
+        let result = found.value
+        return answer(at: found.position) {
+            $0.summary(of: result, window: page.board.window)
+            $0.name("places")
+            $0.array(result.places) { writer, place in writer.object { $0.members(of: place) } }
+            $0.member(
+                "next", result.next.map { Cursor(.forward(offset: $0), season: result.season).encoded(for: list) })
+        }
+    }
+
+    func confirmResult(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
+        let (window, season) = (try query.required(.window), try query.seasonID())
+        let found = try await actions.confirmResult(
+            of: season, window: window, on: inquiry.key(match).id, by: inquiry.principal)
+        return answer(at: found.position) { $0.summary(of: found.value, window: window) }
+    }
+
+    func upgradeClaim(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
+        let board = try BoardSelector(window: query.required(.window), season: query.seasonID())
+        let (user, requestKey) = (try match.userName(), try idempotencyKey(inquiry.request.headers))
+        let found = try await actions.upgradeClaim(
+            of: user, in: board, on: inquiry.key(match).id, requestKey: requestKey.map { Array($0.utf8) },
+            by: inquiry.principal)
+        return answer(at: found.position) {
+            $0.member("season", board.season)
+            $0.name("user")
+            $0.user(user[...])
+            $0.members(of: found.value)
+        }
+    }
+}
+
+extension JSONWriter {
+    fileprivate mutating func summary(of result: SeasonResult, window: String?) {
+        member("window", window)
+        member("season", result.season)
+        member("state", result.state == .open ? "open" : result.state == .held ? "held" : "settled")
+        member("closed_at", result.closedAt)
+        member("settled_at", result.settlement?.at)
+        member("settled_by", result.settlement?.cause.name)
+        member("open_reviews", result.openReviewCount)
+        member("players", result.playerCount)
+        name("held_seasons")
+        array(result.heldSeasons) { $0.string($1) }
+        let rules: JSONValue = [
+            "hold_claims": result.hold.map { word($0, DefinitionReader.claimHolds) } ?? .null,
+            "rewards": .array(result.rewards.map(\.json)), "leagues": result.leagues?.json ?? .null,
+        ]
+        name("rules")
+        json(Array(rules.description.utf8))
+    }
+
+    fileprivate mutating func members(of place: SeasonResult.Place) {
+        member("rank", place.rank)
+        name("user")
+        user(place.user[...])
+        score(place.score)
+        name("cohort")
+        if let cohort = place.cohort { integer(Int64(cohort)) } else { null() }
+        member("league", place.league)
+        member("next_league", place.nextLeague)
+        member("reward", place.reward?.name)
+        name("prize")
+        if let prize = place.reward?.prize { json(prize) } else { null() }
+        name("claimed")
+        if let claim = place.claim { object { $0.members(of: claim) } } else { null() }
+        member("upgradable", place.isUpgradable)
+    }
+}

@@ -1,0 +1,250 @@
+"""Results of closed seasons: kept places, holds, upgrades, minimum scores and stable event ids."""
+
+import json
+import random
+import shutil
+import subprocess
+from typing import Any
+
+from restartable import NodeTest
+from stage import PATIENCE, PROGRAMS, Document, eventually
+
+DAYS: Document = {"now": "2031-03-03T12:00:00Z", "windows": [{"name": "day", "every": "day"}]}
+DAY: dict[str, Any] = {"window": "day", "season": "2031-03-03"}
+MEDALS = [{"name": "gold", "rank": 1, "prize": {"coins": 9}}, {"name": "silver", "rank": 2}]
+LEAGUES = {"names": ["tin", "iron", "steel"], "promote": 1, "demote": 1}
+
+
+class Results(NodeTest):
+    def start(self, board: str, **definition: Any) -> None:
+        self.board = board
+        self.create(board, **{**DAYS, "rewards": MEDALS, **definition})
+
+    def do(self, request: str, body: object = None, **query: Any) -> Document:
+        answer = self.node.on(self.board, request, body, **query)
+        self.assertNotIn("code", answer)
+        return answer
+
+    def play(self, **scores: int) -> None:
+        for user, score in scores.items():
+            self.assertNotIn("code", self.submit(self.board, user, score))
+
+    def next_day(self) -> None:
+        self.do("POST /clock", seconds=86400)
+
+    def erase(self, user: str) -> None:
+        self.assertNotIn("code", self.node.ask("DELETE", f"/v1/users/{user}"))
+
+    def claim(self, user: str, verb: str = "claim", once: str | None = None) -> str:
+        answer = self.node.on(self.board, f"POST /rewards/{user}/{verb}", once=once, **DAY)
+        return str(answer.get("reward") or answer["code"])
+
+    def league(self, user: str) -> str:
+        return str(self.do("GET /tournament", user=user)["me"]["league"])
+
+    def hide_beyond(self, score: int) -> None:
+        self.do("PUT /rules", {"rules": [{"rule": "beyond", "score": score, "then": "hide"}]})
+
+    def decide(self, user: str, decision: str) -> None:
+        (review,) = self.node.ask("GET", f"/v1/reviews?leaderboard={self.board}&user={user}")["reviews"]
+        self.assertNotIn("code", self.node.ask("POST", f"/v1/reviews/{review['id']}", {"decision": decision}))
+
+    def events(self, kind: str, count: int = 1) -> list[Document]:
+        def read() -> list[Document]:
+            return list(self.node.ask("GET", f"/v1/events?leaderboard={self.board}&type={kind}")["events"])
+
+        eventually(lambda: len(read()) >= count)
+        return read()
+
+    def announced(self) -> tuple[str, list[tuple[str, str | None]]]:
+        (event,) = self.events("season.settled")
+        return event["data"]["settled_by"], [(place["user"], place["reward"]) for place in event["data"]["first"]]
+
+    def audit(self, action: str) -> list[str]:
+        entries = self.node.administer("GET", "/audit?limit=500", {})["items"]
+        return [entry["target"] for entry in entries if entry["action"] == action and f"/{self.board}/" in entry["target"]]
+
+    def laurel(self, command: str) -> str:
+        (self.node.folder / "play.key").write_text(self.node.key)
+        options = f"--window day --season {DAY['season']} --http http://127.0.0.1:{self.node.port} --key @play.key"
+        return subprocess.check_output([PROGRAMS / "laurel", *f"{command} {options}".split()], cwd=self.node.folder, text=True, timeout=PATIENCE)
+
+    def test_an_erased_winner_keeps_the_place_unless_banned(self) -> None:
+        self.start("erased")
+        self.play(eve=90, ann=50, bob=40, cid=30)
+        self.next_day()
+        self.do("PUT /hidden/eve")
+        self.assertEqual(self.claim("ann"), "gold")
+        self.erase("eve")
+        self.erase("ann")
+        self.submit("erased", "ann", 99, at="2031-03-03T13:00:00Z")
+        self.assertEqual([self.claim(user) for user in ("ann", "bob", "cid")], ["no_reward", "silver", "no_reward"])
+        self.assertEqual(self.scores("erased", **DAY), {"bob": 40, "cid": 30})
+        eventually(lambda: self.announced() == ("closing", [("bob", None), ("cid", None)]))
+
+    def test_erasures_change_no_other_place_under_any_tie_rule(self) -> None:
+        """Each leaderboard has a control, where the same players are removed but nobody is erased."""
+        chance, ties = random.Random(52), ("first", "last", "member", "shared_with_gap", "shared_dense")
+        scores = {f"p{number:02}": chance.randrange(6) for number in chance.sample(range(16), 16)}
+        erased, removed = list(scores)[::3], list(scores)[1::6]
+        for tie in ties:
+            for suffix in ("", "-control"):
+                self.start(tie + suffix, tie=tie, rewards=[*MEDALS, {"name": "half", "percent": 50}])
+                updates = [{"leaderboard": self.board, "user": user + suffix, "score": score, "metadata": {"n": 1}} for user, score in scores.items()]
+                self.node.ask("POST", "/v1/scores/update", {"updates": updates})
+                self.next_day()
+        for half in (erased[:3], erased[3:]):
+            for user in half:
+                self.erase(user)
+            self.node.restart(orderly=half == erased[:3])
+        for tie in ties:
+            found = []
+            for suffix in ("", "-control"):
+                self.board = tie + suffix
+                for user in removed:
+                    self.do(f"DELETE /entries/{user}{suffix}")
+                found.append([(place["user"][:3], place["rank"], place["reward"]) for place in self.do("GET /result", **DAY)["places"]])
+            self.assertEqual(len(found[1]), 13)
+            self.assertEqual(found[0], [place for place in found[1] if place[0] not in erased], tie)
+
+    def test_an_erasure_neither_promotes_nor_saves_anybody(self) -> None:
+        self.start("tiers", tournament={"cohort_size": 3, "leagues": {**LEAGUES, "promote": 3}})
+        self.play(ann=3, bob=2, cid=1)
+        self.next_day()
+        self.do("PATCH ", {"tournament": {"leagues": {"promote": 1}}})
+        self.play(ann=3, bob=2, cid=1)
+        self.next_day()
+        self.erase("ann")
+        self.assertEqual([self.league("bob"), self.league("cid")], ["iron", "tin"])
+        places = self.do("GET /result", window="day")["places"]
+        self.assertEqual([(place["rank"], place["league"], place["next_league"]) for place in places], [(2, "iron", "iron"), (3, "iron", "tin")])
+        self.assertEqual(self.do("GET /result", **DAY)["rules"]["leagues"]["promote"], 3)
+
+    def test_a_later_rule_frees_no_place_until_a_moderator_decides(self) -> None:
+        self.start("later")
+        self.hide_beyond(500)
+        self.play(eve=900, ann=50, bob=40, cid=30)
+        self.next_day()
+        self.assertEqual(self.claim("ann"), "gold")
+        self.play(ann=999)
+        self.erase("eve")
+        self.assertEqual([self.claim("bob", once="a"), self.claim("cid"), self.claim("bob", "upgrade")], ["silver", "no_reward", "already_claimed"])
+
+        self.decide("ann", "hide")
+        (place,) = self.do("GET /result", user="bob", **DAY)["places"]
+        self.assertEqual((place["reward"], place["claimed"]["reward"], place["upgradable"]), ("gold", "silver", True))
+        self.assertEqual([self.claim("bob"), self.claim("cid", "upgrade")], ["already_claimed", "no_reward"])
+        self.assertRegex(self.laurel("rewards upgrade later bob --idempotency-key b"), r"reward: +gold")
+        self.node.restart(orderly=False)
+        self.assertEqual([self.claim("bob", "upgrade", "b"), self.claim("bob", "upgrade", "c")], ["gold", "already_claimed"])
+        self.assertEqual(self.claim("bob", once="a"), "silver")
+        self.assertEqual([winner["reward"] for winner in self.do("GET /rewards", **DAY)["winners"]], ["gold", "silver"])
+        self.assertEqual([event["data"]["replaces"]["reward"] for event in self.events("reward.upgraded")], ["silver"])
+        self.assertEqual(self.audit("player.upgrade-reward"), ["play/later/bob"])
+        self.erase("bob")
+        self.assertEqual(self.claim("bob", "upgrade", "b"), "no_reward")
+
+    def test_claims_wait_for_the_reviews_of_their_season(self) -> None:
+        self.start("reviewed", hold_claims="reviews")
+        self.hide_beyond(500)
+        self.play(eve=9999, ann=600, bob=40, cid=30)
+        self.next_day()
+        self.play(cid=700)
+        self.assertEqual(self.do("GET /result", **DAY)["open_reviews"], 2)
+        self.decide("eve", "hide")
+        self.assertEqual((self.claim("bob"), self.do("GET /rewards", **DAY)["final"]), ("claims_held", False))
+        # The season is on disk, and nobody asks for it.
+        self.node.restart(orderly=True)
+        self.decide("ann", "keep")
+        self.assertEqual(self.announced(), ("reviews", [("ann", "gold"), ("bob", "silver")]))
+        self.assertEqual([self.claim("ann"), self.claim("bob")], ["gold", "silver"])
+
+    def test_a_hold_ends_when_the_reviewed_player_is_gone(self) -> None:
+        for board, leave in [("gone", lambda: self.erase("eve")), ("removed", lambda: self.do("DELETE /entries/eve"))]:
+            self.start(board, hold_claims="reviews")
+            self.hide_beyond(500)
+            self.play(eve=900, ann=50)
+            self.next_day()
+            leave()
+            self.assertEqual(self.announced(), ("reviews", [("ann", "gold")]))
+
+    def test_a_held_result_outlasts_new_rules_and_expiry_until_it_is_confirmed(self) -> None:
+        self.start("held", hold_claims="confirmation", expire={"seasons_kept": 1})
+        self.play(ann=50, bob=40)
+        self.assertEqual(self.node.on("held", "POST /result/confirm", **DAY)["code"], "season_not_final")
+        self.next_day()
+        self.do("PATCH ", {"hold_claims": None, "rewards": None})
+        self.play(bob=1)
+        self.next_day()
+        self.assertEqual((self.claim("ann"), self.do("GET /result", window="day")["held_seasons"]), ("claims_held", [DAY["season"]]))
+        self.assertEqual(self.node.on("held", "POST /result/confirm", window="day", season="previous")["code"], "invalid_parameter")
+        self.assertRegex(self.laurel("results show held"), r"(?s)state: +held.*ann +50 +gold")
+        first = json.loads(self.laurel("results confirm held --json"))
+        self.assertEqual(self.do("POST /result/confirm", **DAY)["settled_at"], first["settled_at"])
+        self.assertEqual(self.audit("season.confirm"), ["play/held/day/2031-03-03"])
+        self.assertEqual(self.announced(), ("moderator", [("ann", "gold"), ("bob", "silver")]))
+        cursor = self.do("GET /result", limit=1, **DAY)["next"]
+        self.assertEqual([place["user"] for place in self.do("GET /result", cursor=cursor, **DAY)["places"]], ["bob"])
+        self.assertEqual(self.claim("ann"), "gold")
+
+    def test_a_dropped_season_never_pays_again(self) -> None:
+        self.start("dropped", expire={"seasons_kept": 1})
+        self.play(ann=50)
+        self.next_day()
+        self.assertEqual(self.claim("ann"), "gold")
+        self.play(ann=1)
+        self.next_day()
+        self.do("PATCH ", {"expire": None, "windows": [{"name": "day", "every": "day", "grace": 172800}]})
+        self.assertNotIn("code", self.submit("dropped", "ann", 60, at="2031-03-03T13:00:00Z"))
+        self.next_day()
+        self.assertEqual(self.claim("ann"), "no_reward")
+
+    def test_prizes_and_promotion_need_the_minimum_score(self) -> None:
+        rewards = [{"name": "gold", "rank": 1, "min_score": 10}, {"name": "silver", "rank": 3, "min_score": 20}]
+        self.start("least", columns=[{"name": "time", "type": "integer", "order": "asc"}], rewards=rewards,
+                   tournament={"cohort_size": 3, "leagues": {**LEAGUES, "promote": 3, "min_score": 20}})
+        self.play(ann=11, bob=20, cid=21)
+        self.next_day()
+        self.do("PATCH ", {"rewards": MEDALS, "tournament": {"leagues": {"min_score": None}}})
+        self.assertEqual([(self.claim(user), self.league(user)) for user in ("ann", "bob", "cid")],
+                         [("silver", "iron"), ("silver", "iron"), ("no_reward", "tin")])
+
+    def test_a_tournament_pays_once_when_its_duration_ends(self) -> None:
+        self.start("short", tournament={"duration_seconds": 13 * 3600, "close_after_duration": True, "cohort_size": 3, "leagues": LEAGUES})
+        self.play(ann=50)
+        self.do("PATCH ", {"tournament": {"duration_seconds": 14 * 3600}})
+        self.do("POST /clock", to="2031-03-03T13:30:00Z")
+        self.assertEqual(self.claim("ann"), "season_not_final")
+        self.do("POST /clock", to="2031-03-03T13:59:59.700Z")
+        self.assertEqual(self.announced(), ("closing", [("ann", "gold")]))
+        self.assertEqual(self.claim("ann"), "gold")
+        self.do("PATCH ", {"tournament": {"duration_seconds": 20 * 3600, "leagues": {"promote": 0}}})
+        self.assertEqual(self.node.on("short", "POST /seasons/end", window="day")["code"], "unknown_season")
+        self.assertEqual(self.submit("short", "bob", 90)["code"], "tournament_closed")
+        self.assertEqual(self.node.on("short", "PUT /tournament/players/bob")["code"], "joining_closed")
+        self.next_day()
+        self.play(ann=1)
+        self.assertEqual(self.league("ann"), "iron")
+
+    def test_a_season_has_the_same_event_ids_after_a_restore(self) -> None:
+        def close(count: int = 1) -> list[str]:
+            self.next_day()
+            return [self.events(kind, count)[-1]["id"] for kind in ("season.closed", "season.settled")]
+
+        data, backup = self.node.folder / "laurel-data", self.node.folder / "backup"
+        self.start("restored")
+        self.play(ann=50)
+        self.node.running.close()
+        shutil.copytree(data, backup)
+        self.node.start()
+        self.play(bob=70)
+        ids = close()
+        self.node.running.close()
+        shutil.rmtree(data)
+        backup.rename(data)
+        self.node.start()
+        self.assertEqual(close(), ids)
+        self.do("DELETE ")
+        self.start("restored")
+        self.play(ann=50)
+        self.assertEqual(len({*ids, *close(2)}), 4)

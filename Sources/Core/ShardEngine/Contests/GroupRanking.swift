@@ -5,7 +5,7 @@ import RankTrees
 ///
 /// It is derived and never stored: the first read makes it, scores keep the sums current, and each later read moves the groups
 /// that have changed.
-/// Invariant: a group that isn't in `changed` is in `order` with its score, if it has a visible member.
+/// Invariant: a group that isn't in `changed` is in `order` with its score, if it has a visible or kept entry.
 final class GroupRanking {
     let scoring: GroupScoring
     /// If set, sums are in its units.
@@ -16,13 +16,15 @@ final class GroupRanking {
     /// Where the lowest sum leads, a missing member would be an advantage. So tree n has the groups that are n members short of
     /// `top`, and ranks behind tree n - 1. Otherwise all groups are in tree 0.
     private(set) var order: RankForest
-    /// Only if all members count.
+    /// Of the visible entries. Only if all members count.
     private var sums: [UInt32: ExactSum] = [:]
     private var changed: Set<UInt32>
+    /// By group, in order: the hidden entries of a closed season that still count, such as those of erased players.
+    private var kept: [UInt32: [UInt32]] = [:]
 
     init(_ scoring: GroupScoring, of ranking: Ranking, _ rules: BoardRules) {
         self.scoring = scoring
-        fixed = scoring.decimals.map { FixedPoint(decimals: $0) }
+        fixed = rules.first.fixedPoint
         ofMembers = rules.first
         column = Column(
             name: "score", type: scoring.rule.isAverage ? .decimal : rules.first.type, order: rules.first.order,
@@ -38,18 +40,25 @@ final class GroupRanking {
 
     /// Call this before an entry leaves its group or is hidden, and after the opposite.
     func count(_ slot: UInt32, isLeaving: Bool, in ranking: Ranking) {
-        guard !ranking.isHidden(slot), let group = ranking.forest.tree(of: slot), let key = ranking.forest.key(of: slot)
+        guard let group = ranking.forest.tree(of: slot), let key = ranking.forest.key(of: slot)
         else { return }
         changed.insert(group)
-        if rule.top == nil { sums[group, default: ExactSum()].add(score(ofKey: key), isNegated: isLeaving) }
+        if rule.top == nil, !ranking.isHidden(slot) {
+            sums[group, default: ExactSum()].add(score(ofKey: key), isNegated: isLeaving)
+        }
     }
 
     /// Brings `order` up to date. Equal groups are listed by name.
-    func settle(in ranking: Ranking, name: (_ group: UInt32) -> [UInt8]) {
+    func settle(in ranking: Ranking, kept new: [UInt32: [UInt32]], name: (_ group: UInt32) -> [UInt8]) {
+        changed.formUnion(Set(kept.keys).union(new.keys).filter { kept[$0] != new[$0] })
+        kept = new
         for group in changed {
             _ = order.remove(group)
-            let count = countedCount(of: group, in: ranking)
-            let score = (sums[group] ?? sum(of: group, in: ranking)).value(
+            let keptKeys = countedKeptKeys(of: group, in: ranking)
+            let count = countedCount(of: group, in: ranking) + keptKeys.count
+            var total = sums[group] ?? sum(of: group, in: ranking)
+            for key in keptKeys { total.add(self.score(ofKey: key)) }
+            let score = total.value(
                 as: column.type, dividedBy: (rule.isAverage ? max(count, 1) : 1) * Int(fixed?.scale ?? 1))
             guard count > 0, let bits = column.bits(of: score) else { continue }
             let needsAll = scoring.ranksIncompleteLast && column.order == .ascending && !rule.isAverage
@@ -75,8 +84,16 @@ final class GroupRanking {
         (0..<tree).reduce(order.count(below: key, in: tree) + 1) { $0 + order.count(in: $1) }
     }
 
-    /// How many of a group's members count.
-    func countedCount(of group: UInt32, in ranking: Ranking) -> Int { min(ranking.count(in: group), rule.top ?? .max) }
+    /// How many of a group's visible members count.
+    func countedCount(of group: UInt32, in ranking: Ranking) -> Int {
+        min(ranking.count(in: group), rule.top.map { $0 - countedKeptKeys(of: group, in: ranking).count } ?? .max)
+    }
+
+    private func countedKeptKeys(of group: UInt32, in ranking: Ranking) -> [UInt64] {
+        kept[group, default: []].enumerated()
+            .prefix { keptBefore, slot in keptBefore + (ranking.index(of: slot) ?? 0) < rule.top ?? .max }
+            .compactMap { ranking.forest.key(of: $0.element) }
+    }
 
     private func sum(of group: UInt32, in ranking: Ranking) -> ExactSum {
         var sum = ExactSum()

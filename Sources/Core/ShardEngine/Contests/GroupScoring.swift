@@ -1,13 +1,11 @@
 import Leaderboards
 import ShardModel
 
-/// Everything in a definition that decides one ranking of groups. A season keeps what applied when it closed.
+/// How the groups of one dimension are ranked. A season keeps what applied when it closed.
 ///
 /// Stored as its properties in order.
 struct GroupScoring: Equatable {
     var rule: GroupRule
-    /// Of the first column.
-    var decimals: Int?
     /// False for seasons that closed under an older log revision.
     var ranksIncompleteLast = true
 }
@@ -15,15 +13,12 @@ struct GroupScoring: Equatable {
 extension GroupScoring: ByteCoded {
     func write(to writer: inout ByteWriter) {
         rule.write(to: &writer)
-        writer.writeOptional(count: decimals)
         writer.write(flag: ranksIncompleteLast)
     }
 
     init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         rule = try reader.readValue()
-        decimals = try reader.readOptionalCount()
         ranksIncompleteLast = try reader.readFlag()
-        if decimals ?? 0 > Column.decimalsMax { throw .invalid("decimals") }
     }
 }
 
@@ -40,7 +35,7 @@ extension Leaderboard {
     }
 
     fileprivate var presentScorings: [GroupScoring] {
-        form.definition.contest.groups.map { GroupScoring(rule: $0, decimals: rules.first.decimals) }
+        form.definition.contest.groups.map { GroupScoring(rule: $0) }
     }
 
     /// For closed seasons without their own.

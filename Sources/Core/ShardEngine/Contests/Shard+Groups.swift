@@ -18,10 +18,14 @@ extension Shard {
         let view = try view(of: leaderboard, selector, now: now)
         var page = GroupPage()
         (page.dimension, page.season) = (scoring.rule.dimension, view.season?.id)
-        if selector.value != nil, view.total == 0 { throw .objection(.unknownGroup) }
-        guard let board = view.board, let dimension = view.dimension else { return page }
+        guard let board = view.board, let dimension = view.dimension else {
+            if selector.value != nil { throw .objection(.unknownGroup) }
+            return page
+        }
+        let kept = leaderboard.keptSlotsByGroup(of: board.slices[dimension], slot)
+        if selector.value != nil, view.total == 0, kept[view.tree] == nil { throw .objection(.unknownGroup) }
 
-        let groups = board.groups(by: scoring, dimension: dimension)
+        let groups = board.groups(by: scoring, dimension: dimension, kept: kept)
         page.total = groups.order.totalCount
         var numbers = [view.tree]
         if selector.value == nil {
@@ -71,8 +75,8 @@ extension Shard {
 
     /// Keeps a backdated score from taking an entry of an ended season to another group.
     ///
-    /// The change is logged before the score as a change of membership at the present time. A replay of the history then
-    /// repeats it, although a draft doesn't know when a score arrived.
+    /// The change is logged before the score as a change of membership at the present time. So a submission
+    /// keeps the meaning that it has in older logs.
     func changeGroups(
         before operation: SubmissionOperation, in leaderboard: Leaderboard, into record: inout RecordBuilder
     )
@@ -134,6 +138,16 @@ extension Leaderboard {
         return changes
     }
 
+    fileprivate func keptSlotsByGroup(of slice: Ranking, _ slot: SeasonSlot?) -> [UInt32: [UInt32]] {
+        guard let slot, slot.isClosed, let hidden = slice.hidden else { return [:] }
+        var kept: [UInt32: [UInt32]] = [:]
+        for group in 0..<UInt32(hidden.forest.treeCount) where hidden.forest.count(in: group) > 0 {
+            let slots = keptSlots(in: group, of: slice, slot)
+            if !slots.isEmpty { kept[group] = slots }
+        }
+        return kept
+    }
+
     /// Empty for none.
     func value(of user: [UInt8], dimension: String) -> [UInt8] {
         guard let member = user.withUnsafeBytes({ members.table.find($0) }),
@@ -144,12 +158,12 @@ extension Leaderboard {
 }
 
 extension Board {
-    fileprivate func groups(by scoring: GroupScoring, dimension: Int) -> GroupRanking {
+    fileprivate func groups(by scoring: GroupScoring, dimension: Int, kept: [UInt32: [UInt32]]) -> GroupRanking {
         let slice = slices[dimension]
         let groups =
             slice.groups.flatMap { $0.scoring == scoring ? $0 : nil } ?? GroupRanking(scoring, of: slice, rules)
         slice.groups = groups
-        groups.settle(in: slice) { members.valueName($0, dimension: dimension) }
+        groups.settle(in: slice, kept: kept) { members.valueName($0, dimension: dimension) }
         return groups
     }
 

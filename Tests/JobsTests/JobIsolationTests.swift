@@ -74,11 +74,11 @@ struct JobIsolationTests {
         stage.fail(writes: error)
         try await replayer.advance()
         #expect(try await history.replay(of: stage.keys[0])?.progress.stage == .new)
-        #expect(try await history.replay(of: stage.keys[1])?.progress.stage == .filling)
+        #expect(try await history.replay(of: stage.keys[1])?.progress.stage == .ready)
         #expect(log.lines.count == 1 && log.text.contains("leaderboard race of project a"))
         stage.fail()
         try await replayer.advance()
-        #expect(try await history.replay(of: stage.keys[0])?.progress.stage == .filling)
+        #expect(try await history.replay(of: stage.keys[0])?.progress.stage == .ready)
     }
 
     @Test func `A draft that may have duplicates is rebuilt once before it is adopted`() async throws {
@@ -91,7 +91,7 @@ struct JobIsolationTests {
         try await history.start(Replay(stage.keys[0], id: "r", by: stage.definition, progress))
         try await replayer.advance()
         progress = try #require(try await history.replay(of: stage.keys[0])).progress
-        #expect(progress.stage == .filling && progress.attempt == 1 && progress.isExchanging)
+        #expect(progress.hasSharedDraft == true && progress.skipsDuplicates == true && progress.isAdopted)
     }
 
     @Test func `Sampling continues with other projects, and catches up`() async throws {

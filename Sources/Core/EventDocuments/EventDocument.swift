@@ -54,17 +54,6 @@ package struct EventDocument: Hashable, Sendable {
 }
 
 extension EventDocument {
-    /// The content of an event of the type `groupChanged`.
-    package var membership: GroupMembership? {
-        let fields = Array("{\(details)}".utf8).withUnsafeBytes { try? JSONValue($0) }
-        guard let user = user.flatMap(Self.name(of:)), case .string(let dimension)? = fields?["dimension"] else {
-            return nil
-        }
-        let group = if case .string(let name)? = fields?["group"] { name } else { "" }
-        let at = if case .string(let text)? = fields?["reached_at"] { Timestamp(rfc3339: text) } else { self.at }
-        return GroupMembership(user: user, dimension: dimension, group: Array(group.utf8), at: at)
-    }
-
     /// The member whom `text(of:)` writes so.
     package static func name(of text: String) -> [UInt8]? { UserName.decoded(Array(text.utf8)) }
 }

@@ -28,20 +28,19 @@ extension RecordedScore {
     }
 
     private init?(_ event: EventDocument, _ columns: [Column]) {
-        var batch = SubmissionBatch()
         // Metadata comes last, and may be more than a `JSONValue` can hold.
         let details = Array(event.details.utf8)
         let end = details.firstRange(of: #","metadata":{"#.utf8)?.lowerBound ?? details.count
         let document = (Array("{".utf8) + details[..<end] + "}".utf8).withUnsafeBytes { try? JSONValue($0) }
-        guard batch.append(event, line: 0), let document, let result = document.score("score", columns) else {
+        guard event.type.isScore, let sent = ReplayedEvent(event, order: 0), let document,
+            let result = document.score("score", columns)
+        else {
             return nil
         }
-        let (submission, submitted) = (batch.submissions[0], document["submitted"]?.score("score", columns))
-        self.init(id: event.id, receivedAt: event.at, at: submission.at ?? event.at, score: submitted ?? result)
-        let terms = batch.terms(of: submission)
-        (metadata, build, self.override) = (Array(batch.text(submission.metadata)), terms.build, terms.override)
+        let submitted = document["submitted"]?.score("score", columns)
+        self.init(id: event.id, receivedAt: event.at, at: sent.at, score: submitted ?? result)
+        (metadata, build, self.override, deviceAt) = (sent.metadata, sent.build, sent.override, sent.deviceAt)
         (previous, self.result) = (document.score("previous_score", columns), result)
-        if case .string(let time)? = document["device_at"] { deviceAt = Timestamp(rfc3339: time) }
         if case .object(let members)? = document["run_dimensions"] {
             runDimensions = members.compactMap {
                 guard case .string(let value) = $0.value else { return nil }

@@ -74,7 +74,7 @@ extension RankForest {
     }
 
     @inline(never)
-    private func noteInsertion(of slot: UInt32, key: UInt64, in tree: UInt32) {
+    func noteInsertion(of slot: UInt32, key: UInt64, in tree: UInt32) {
         if entry(before: slot)?.key != key && entry(after: slot)?.key != key { distinctKeys?.insert(key, in: tree) }
     }
 
@@ -95,7 +95,7 @@ extension RankForest {
     ///
     /// A full leaf isn't just split in two: entries go to a neighbour first, and when five neighbours are full they
     /// become six. So leaves stay more than 80% full, whatever the order of the updates.
-    private mutating func makeRoom(for key: UInt64, _ slot: UInt32, at place: Place) -> Bool {
+    mutating func makeRoom(for key: UInt64, _ slot: UInt32, at place: Place) -> Bool {
         let full = leaf(place.leaf)
         let twigNode = full.twig
         let twig = twig(twigNode)

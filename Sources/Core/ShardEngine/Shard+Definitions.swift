@@ -39,7 +39,6 @@ extension Shard {
         let leaderboard = try resident(key, at: record.time)
         let current = leaderboard.definition
         if current.version != version { throw .versionConflict(current: current.version) }
-        leaderboard.tail = nil
         // A plain set doesn't store enough about its entries.
         if current.isPlainSet { throw .immutable(field: "definition of a plain sorted set") }
         let problems = definition.problems()

@@ -20,7 +20,6 @@ extension Shard {
         guard let index = leaderboard.index(ofSeasonAt: leaderboard.time(at: record.time), window: name),
             !leaderboard.seasons[index].isClosed, id.map({ $0 == leaderboard.seasons[index].season.id }) ?? true
         else { throw .unknownSeason }
-        leaderboard.tail = nil
         let slot = leaderboard.seasons[index]
         // Scores of this millisecond are in the season already, so it ends after them.
         let end = leaderboard.time(at: record.time).advanced(by: .milliseconds(1))

@@ -22,7 +22,6 @@ extension Shard {
         guard user.withUnsafeBytes({ leaderboard.members.table.find($0) }) != nil else { throw .unknownUser }
         let (marks, ban) = (leaderboard.localMarks(of: user), HidingReason.leaderboard.rawValue)
         if isHidden, marks == 0, leaderboard.members.marks.count >= Self.hiddenCountMax { throw Self.tooManyHidden }
-        leaderboard.tail = nil
         if marks & ~ban != 0, !leaderboard.isPart {
             if !isHidden, marks & ban == 0 { liftReviews(of: user, in: leaderboard, &record) }
             updateHiding(of: user, isBanned: isHidden, in: leaderboard, &record)

@@ -24,7 +24,7 @@ extension Shard {
         guard snapshot == nil else { return 0 }
         var candidates: [Leaderboard] = []
         for case .resident(let leaderboard) in leaderboards.values
-        where leaderboard.isClean && leaderboard.stored != nil {
+        where leaderboard.isClean && leaderboard.stored != nil && leaderboard.draft?.isInUse != true {
             candidates.append(leaderboard)
         }
         candidates.sort { ($0.lastUse, $0.number) < ($1.lastUse, $1.number) }
@@ -43,7 +43,8 @@ extension Shard {
     /// Evicts the boards of sealed seasons that are on disk. Folded leaderboards have none in memory.
     package func evictSealedSeasons() {
         guard snapshot == nil else { return }
-        for case .resident(let leaderboard) in leaderboards.values where !leaderboard.isResting {
+        for case .resident(let leaderboard) in leaderboards.values
+        where !leaderboard.isResting && leaderboard.draft?.isInUse != true {
             for (index, slot) in leaderboard.seasons.enumerated()
             where slot.isClosed && slot.chunks != nil && slot.board != nil {
                 leaderboard.setBoard(nil, at: index)

@@ -98,7 +98,7 @@ extension Shard {
             return BoardView(board: nil, season: try whole.season(of: selector, now: now), sharesRanks: sharesRanks)
         }
         let slot = owner.seasons[index]
-        return BoardView(board: slot.board, season: slot.season, sharesRanks: sharesRanks)
+        return BoardView(board: slot.board, season: slot.season, sharesRanks: slot.board?.rules.ranksAreUnique == false)
     }
 }
 
@@ -172,7 +172,7 @@ struct BoardView {
 extension Leaderboard {
     /// The first entries of a season that ends, as others see them, without times and metadata.
     func firstEntries(of board: Board) -> [Entry] {
-        let view = BoardView(board: board, season: nil, sharesRanks: form.definition.sharesRanks)
+        let view = BoardView(board: board, season: nil, sharesRanks: !board.rules.ranksAreUnique)
         return view.entries(0..<min(view.total, FeedEvent.End.firstCountMax), metadata: false).map {
             Entry(rank: $0.rank, user: $0.user, score: $0.score, updatedAt: nil, metadata: nil)
         }

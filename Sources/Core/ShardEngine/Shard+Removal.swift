@@ -8,7 +8,6 @@ extension Shard {
         _ key: LeaderboardKey, user: [UInt8], into record: inout RecordBuilder
     ) throws(Refusal) {
         let leaderboard = try resident(key, at: record.time)
-        leaderboard.tail = nil
         var wasThere = user.withUnsafeBytes { bytes in
             mayUseNewOperations && !leaderboard.isPlainSet
                 ? withdraw(bytes, from: leaderboard, into: &record)

@@ -128,6 +128,10 @@ extension Shard {
             let operation = try EndSeasonOperation(from: &reader)
             try require(operation.leaderboard, load)
             guard apply(operation) else { throw ReplayError.outcomeDiffers("end of season \(operation.season)") }
+        case .draft:
+            let operation = try DraftOperation(from: &reader)
+            try require(operation.leaderboard, load)
+            try replay(operation, reading: read)
         case .exchange:
             let operation = try ExchangeOperation(from: &reader)
             try require(operation.leaderboard, load)
@@ -252,7 +256,7 @@ extension Shard {
     /// Loads a leaderboard unless it's in memory.
     private func require(_ number: UInt32, _ load: Load) throws(ReplayError) {
         switch leaderboards[number] {
-        case .resident: break
+        case .resident(let leaderboard): leaderboard.draft?.abandonFill()
         case .stored(let stored):
             do { install(try load(stored)) } catch { throw .unreadableCheckpoint(error) }
         case nil: throw .unknownLeaderboard(number)

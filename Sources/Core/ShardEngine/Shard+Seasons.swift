@@ -8,6 +8,8 @@ extension Shard {
 
     /// Seals an open season.
     func close(_ slot: Leaderboard.SeasonSlot, of leaderboard: Leaderboard, into record: inout RecordBuilder) {
+        defer { closeInDraft(slot, of: leaderboard, into: &record) }
+        if slot.isDraft { return }
         let board = leaderboard.takeSnapshot(for: slot) ?? slot.board
         var operation = CloseSeasonOperation(
             leaderboard: leaderboard.number, window: slot.window, season: slot.season.id,
@@ -97,7 +99,7 @@ extension Shard {
             return nil
         }
         // Outside the dates of a fixed window, and in a season that isn't kept, the score counts only elsewhere.
-        guard let season = seasonForScore(of: window, at: at, in: leaderboard),
+        guard let season = leaderboard.season(of: window, at: at),
             !leaderboard.isTooOld(season, of: window.name)
         else {
             return nil
@@ -123,7 +125,6 @@ extension Shard {
         let now = leaderboard.time(at: record.time)
         let isFinal = window.isFinal(season, at: now)
         if isFinal { closesAt = now.advanced(by: settings.backfillGrace) }
-        if leaderboard.isDraft, closesAt != .never { closesAt = closesAt.advanced(by: Self.draftGrace) }
         let operation = OpenSeasonOperation(
             leaderboard: leaderboard.number, window: window.name, season: season.id, start: season.start,
             end: season.end ?? .never, closesAt: closesAt, isBackfill: isFinal && usesCurrentLog && !leaderboard.isPart)

@@ -102,17 +102,10 @@ extension Shard {
         if mayHaveNotes, submission.at != nil, passage.isChecked, leaderboard.isStruck(operation) {
             throw .objection(.scoreStruck)
         }
-        if usesCurrentLog { operation.lateSeasons = bytes[submission.lateSeasons] }
-        let mayBeLate = (offlineSecondsMax != nil && operation.at < now) || !operation.lateSeasons.isEmpty
-        guard mayBeLate, usesCurrentLog, !leaderboard.isPlainSet else {
+        guard let offlineSecondsMax, operation.at < now, usesCurrentLog, !leaderboard.isPlainSet else {
             return try submit(&operation, to: leaderboard, known: known, passage, into: &record)
         }
-        let late: [UInt8]
-        if let offlineSecondsMax {
-            late = leaderboard.limitTime(of: &operation, toSecondsAgo: offlineSecondsMax, now: now)
-        } else {
-            late = lateSeasons(ofReplayed: operation, in: leaderboard)
-        }
+        let late = leaderboard.limitTime(of: &operation, toSecondsAgo: offlineSecondsMax, now: now)
         return try late.withUnsafeBytes { late in
             var operation = operation
             operation.lateSeasons = late
@@ -130,7 +123,6 @@ extension Shard {
     ) throws(Refusal) -> SubmissionOutcome {
         if passage.isChecked { try requireLeave(for: operation, in: leaderboard, at: record.time) }
         if passage == .trial { return try rehearse(operation, in: leaderboard, at: leaderboard.time(at: record.time)) }
-        // The scores of a draft were admitted before, and name their cohorts.
         if leaderboard.form.isTournament, !leaderboard.isPart, passage != .promised {
             return try play(operation, in: leaderboard, into: &record)
         }
@@ -149,7 +141,6 @@ extension Shard {
         if !operation.terms.isEmpty || leaderboard.form.definition.contest.builds.isRequired {
             try defined(leaderboard.key, at: now).checkTerms(of: operation)
         }
-        // A draft is there for a while, and takes the place of what was counted.
         if !leaderboard.isPart { try requireBudget(for: operation, in: leaderboard) }
         if !leaderboard.form.definition.runDimensions.isEmpty { try requireParts(for: operation, of: leaderboard) }
     }
@@ -190,7 +181,7 @@ extension Shard {
         }
         if outcome.losesLead { announceLeaders(after: outcome, in: leaderboard, &record) }
         if hasParts { try submitToParts(operation, of: leaderboard, into: &record) }
-        if leaderboard.tail != nil { leaderboard.tail!.append(operation, outcome) }
+        if leaderboard.draft != nil { enterIntoDraft(operation, outcome, of: leaderboard, into: &record) }
         return outcome
     }
 

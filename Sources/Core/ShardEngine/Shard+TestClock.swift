@@ -18,7 +18,6 @@ extension Shard {
         if new < old, whole.allTime.count > 0 || !whole.seasons.isEmpty || whole.hasNotesBesideRules {
             throw .objection(.clockGoesBack)
         }
-        whole.tail = nil
         for leaderboard in [whole] + partNumbers(of: whole).map(residentLeaderboard) {
             var definition = leaderboard.definition
             definition.clockOffsetMilliseconds = new.milliseconds - record.time.milliseconds

@@ -30,6 +30,7 @@ extension OpenNode {
         let migration = ReviewMigration(history.store, to: service, logger: context.logger)
         let replayer = Replayer(
             history.store, of: service, choosing: { ProjectID($0).map(directory.historyChoice) ?? .changes },
+            since: { ProjectID($0).flatMap(directory.historyChangedAt) },
             now: { SystemClock().now() }, logger: context.logger)
         let repairer = HistoryRepairer(history.store, logger: context.logger) { directory.timeZone(of: $0) }
         var jobs: [any Service] = [

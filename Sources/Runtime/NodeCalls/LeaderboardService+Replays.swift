@@ -1,24 +1,57 @@
 package import Feeds
-package import Leaderboards
+import Leaderboards
 package import ShardModel
 
 extension LeaderboardService {
-    /// What a draft would change. Of a very large ranking only the first places are compared.
-    package func compareDraft(of key: LeaderboardKey) async throws(ServiceError) -> DraftComparison {
-        var whole = try await apply(DraftQuestion(key, from: 0)).value
-        while whole.count < min(whole.totalBefore, DraftComparison.comparedCountMax) {
-            let next = try await apply(DraftQuestion(key, from: whole.count)).value
-            if next.count == 0 { break }
-            whole.add(next)
+    /// Returns the draft's status afterwards. Nil if the leaderboard has no draft of this replay.
+    package func perform(_ step: DraftRequest.Step, of replay: Replay) async throws(ServiceError) -> DraftStatus? {
+        try await apply(DraftRequest(replay.key, id: replay.id, step)).value.status
+    }
+
+    /// What an exchange would change. Of very large rankings only the first places are compared.
+    ///
+    /// Nil unless the draft is ready. The shard knows that before the stored replay does, so `replay` is corrected.
+    package func preview(_ replay: inout Replay) async throws(ServiceError) -> DraftPreview? {
+        guard replay.progress.stage == .ready, !replay.progress.isExchanging else { return nil }
+        replay.progress.stage = .filling
+        let first = try await compare(nil, of: replay.key, rowCountMax: DraftComparison.comparedCountMax)
+        guard let usual = first.comparison else { return nil }
+        var preview = DraftPreview(usual: usual)
+        for ranking in first.rankings {
+            let share = DraftComparison.comparedCountMax / first.rankings.count
+            guard let comparison = try await compare(ranking, of: replay.key, rowCountMax: share).comparison else {
+                return nil
+            }
+            preview.rankings.append((ranking, comparison))
         }
-        return whole
+        replay.progress.stage = .ready
+        return preview
     }
 
     /// Forgets a replay with its draft. Throws errors of the service and of the store.
     package func dropReplay(_ replay: Replay, in store: any ReplayStore) async throws {
-        do throws(ServiceError) { _ = try await apply(DraftRequest(replay.key, .drop)) } catch {
+        try await dropDraft(of: replay, onlyOwn: false)
+        try await store.remove(replay)
+        // The job may have started it in the meantime.
+        if replay.progress.stage == .new { try await dropDraft(of: replay, onlyOwn: true) }
+    }
+
+    package func dropDraft(of replay: Replay, onlyOwn: Bool) async throws(ServiceError) {
+        do throws(ServiceError) { _ = try await perform(.drop(onlyOwn: onlyOwn), of: replay) } catch {
             guard error == .refused(.unknownLeaderboard) else { throw error }
         }
-        try await store.remove(replay)
+    }
+
+    private func compare(_ ranking: DraftRanking?, of key: LeaderboardKey, rowCountMax: Int) async throws(ServiceError)
+        -> DraftQuestion.Answer
+    {
+        var answer = try await apply(DraftQuestion(key, ranking, from: 0)).value
+        while let whole = answer.comparison, whole.count < min(whole.totalBefore, rowCountMax) {
+            let next = try await apply(DraftQuestion(key, ranking, from: whole.count)).value
+            guard let part = next.comparison else { return next }
+            if part.count == 0 { break }
+            answer.comparison?.add(part)
+        }
+        return answer
     }
 }

@@ -1,3 +1,4 @@
+import EventDocuments
 package import Feeds
 package import Leaderboards
 
@@ -7,6 +8,16 @@ extension InMemoryHistory: ReplayStore {
     }
 
     package func replay(of key: LeaderboardKey) async throws(FeedError) -> Replay? { try withReplays { $0[key] } }
+
+    package func events(of users: [String], in key: LeaderboardKey, countMax: Int) async throws(FeedError) -> EventPage?
+    {
+        var query = EventQuery(project: key.project)
+        (query.leaderboard, query.limit) = (key.id, 1 << 30)
+        let page = try await events(query)
+        let found = zip(page.events, page.places).filter { $0.0.user.map(users.contains) ?? false }
+        if found.count > countMax { return nil }
+        return EventPage(events: found.map(\.0), places: found.map(\.1), end: page.end, hasMore: false)
+    }
 
     package func start(_ replay: Replay) async throws(FeedError) {
         try withReplays { replays in replays[replay.key] = replay }

@@ -60,7 +60,7 @@ extension RealProcess {
                     }
                 }
                 try submit(400)
-                let replay = try begin(laureld.client(), "{}")
+                let replay = try begin(laureld.client(), #"{"until":"2099-01-01T00:00:00Z"}"#)
                 for round in 0..<6 {
                     try submit(random.below(60))
                     if round == 2 || round == 4 {
@@ -147,7 +147,7 @@ extension RealProcess {
                     let answer = try client.post(Self.path, patch)
                     #expect(answer.status == 422 && answer.text.contains(reason), "\(answer.text)")
                 }
-                let replay = try begin(client, "{}")
+                let replay = try begin(client, #"{"until":"2026-01-01T00:00:00Z"}"#)
                 try eventually("the replay says why it can't be") {
                     try client.get("\(Self.path)/\(replay.id)").text.contains("history is none") ? () : nil
                 }

@@ -27,12 +27,17 @@ struct ExampleMessage: Sendable, CustomTestStringConvertible {
             ExampleMessage("removal", RemovalRequest(key, user: Array("ann".utf8))),
             ExampleMessage("hiding", HidingRequest(key, user: Array("ann".utf8), isHidden: true)),
             ExampleMessage("season's end", SeasonEndRequest(key, window: "daily", season: "2026-10-26")),
-            ExampleMessage("draft", DraftRequest(key, .adopt(version: 300))),
+            ExampleMessage("draft", DraftRequest(key, id: "r", .setAdopted(true))),
+            ExampleMessage("draft's status", DraftRequest.Answer(DraftStatus(rules: definition.definition))),
             ExampleMessage(
-                "draft's filter", DraftRequest(key, .follow(DraftFilter(users: [[0x61]], until: Timestamp(seconds: 7))))
-            ),
-            ExampleMessage("drafted scores", DraftRequest(key, .fill(submission.batch, upload: "r1"))),
-            ExampleMessage("drafted rules", DraftRequest(key, .make(definition.definition))),
+                "drafted scores",
+                DraftRequest(
+                    key, id: "r",
+                    .fill(
+                        WantedScores(mark: 2, markedAt: Timestamp(seconds: 7), users: [[0x61]]),
+                        [ReplayedEvent(user: [0x61], order: 3, arrivedAt: Timestamp(seconds: 7))], isComplete: true))),
+            ExampleMessage(
+                "drafted rules", DraftRequest(key, id: "r", .start(DraftPlan(rules: definition.definition)))),
             ExampleMessage("draft's question", DraftQuestion(key, from: 3000)),
             ExampleMessage(
                 "comparison",
@@ -214,7 +219,7 @@ struct MessageTests {
                 "entries",
                 "distribution", "hide-user", "hide-user-reported", "hidden-users", "project-user", "banned-users",
                 "erase-user",
-                "end-season", "draft", "compare-draft", "modulus", "depart", "may-repeat", "search-score",
+                "end-season", "replay-step", "replay-preview", "modulus", "depart", "may-repeat", "search-score",
                 "search-range", "search-histogram", "search-tiers", "groups", "set-group", "rewards", "claim",
                 "tournament", "set-clock", "receipt",
                 "transaction-step", "transaction-decision", "hidden-among", "player-describe", "player-seasons",

@@ -154,7 +154,7 @@ struct ContestTests {
     }
 
     @Test(
-        "An event moves only when all nodes can read that, and no draft has its dates", arguments: [false, true],
+        "An event moves only when all nodes can read that, with or without a draft", arguments: [false, true],
         [false, true])
     func movedEvent(areNodesNew: Bool, hasDraft: Bool) throws {
         func event(hours: Int) -> LeaderboardDefinition {
@@ -163,16 +163,15 @@ struct ContestTests {
             return LeaderboardDefinition(columns: Self.definition.columns, windows: [window])
         }
         let harness = Examples.harness(event(hours: 1))
-        harness.shard.areNodesCurrent = areNodesNew
         try harness.enter("ann", 1)
         let result = harness.command { shard, record throws(Refusal) in
-            if hasDraft { _ = try shard.makeDraft(of: Self.key, event(hours: 1), into: &record) }
-            _ = try shard.update(Self.key, event(hours: 2), replacing: 1, into: &record)
+            if hasDraft { try shard.startDraft("r", of: Self.key, DraftPlan(rules: event(hours: 1)), into: &record) }
+            shard.areNodesCurrent = areNodesNew
+            _ = try shard.update(Self.key, event(hours: 2), replacing: hasDraft ? 2 : 1, into: &record)
         }
         harness.commit()
-        let moves = areNodesNew && !hasDraft
-        #expect((result.refusal == nil) == moves)
-        #expect(harness.shard.nextDeadline == Examples.start.advanced(by: .seconds(moves ? 7200 : 3600)))
+        #expect((result.refusal == nil) == areNodesNew)
+        #expect(harness.shard.nextDeadline == Examples.start.advanced(by: .seconds(areNodesNew ? 7200 : 3600)))
         #expect(try harness.replayed().stateHash() == harness.stateHash())
     }
 

@@ -1,4 +1,5 @@
 import Cryptography
+import EventDocuments
 package import Feeds
 package import Leaderboards
 import ShardModel
@@ -28,6 +29,36 @@ extension SQLHistory: ReplayStore {
             replay.revision = Int(revision)
             if let current { replay.current = try LeaderboardDefinition(stored: current, for: key) }
             return replay
+        }
+    }
+
+    package func events(of users: [String], in key: LeaderboardKey, countMax: Int) async throws(FeedError) -> EventPage?
+    {
+        try await read { (connection) throws(SQLError) in
+            var found: [(place: EventPlace, event: EventDocument)] = []
+            for volume in try connection.volumes(from: .start) {
+                let values: [SQLValue] = [.text(key.project), .text(key.id), .count(countMax + 1 - found.count)]
+                // With `IN`, SQLite would scan the whole project.
+                let rows = try connection.run(values, each: users.map { [.text($0)] }) {
+                    "SELECT turn, number, id, type, at, leaderboard, member, details FROM (VALUES \($0)) AS wanted"
+                        + " CROSS JOIN history_events_\(volume) WHERE project = $1 AND member = wanted.column1"
+                        + " AND leaderboard = $2 LIMIT $3"
+                }
+                if found.count + rows.count > countMax { return nil }
+                for var row in rows {
+                    let place = EventPlace(turn: try row.integer(), number: try row.integer())
+                    found.append((place, try EventDocument(row)))
+                }
+            }
+            found.sort { $0.place < $1.place }
+            func page() -> EventPage {
+                EventPage(
+                    events: found.map(\.event), places: found.map(\.place), end: found.last?.place ?? .start,
+                    hasMore: false)
+            }
+            let duplicates = Set(try connection.duplicates(in: page(), of: key.project).map(\.place))
+            found.removeAll { duplicates.contains($0.place) }
+            return page()
         }
     }
 

@@ -11,6 +11,8 @@ import ShardModel
 final class Board {
     /// Nil for all-time.
     let window: String?
+    /// A board of a draft doesn't count towards the leaderboard's size.
+    var isDraft: Bool
     private(set) var season: Season
     /// When the season may be sealed. Never for all-time.
     private(set) var closesAt: Timestamp
@@ -38,7 +40,8 @@ final class Board {
     private var metadataBytes = 0
 
     init(window: String?, season: Season, closesAt: Timestamp, rules: BoardRules, members: Members) {
-        self.window = window
+        isDraft = window?.isDraftWindow == true
+        self.window = isDraft ? window.flatMap { $0 == Draft.allTime.window ? nil : $0.otherSide } : window
         self.season = season
         self.closesAt = closesAt
         self.rules = rules
@@ -52,6 +55,8 @@ final class Board {
 
     var isAllTime: Bool { window == nil }
     var count: Int { ranking.forest.count(in: 0) }
+
+    var metadataByteCount: Int { metadataBytes - 64 * metadata.count }
 
     var memoryBytes: Int {
         ranking.memoryBytes + slices.reduce(0) { $0 + $1.memoryBytes } + updatedAt.memoryBytes + further.memoryBytes
@@ -155,9 +160,10 @@ final class Board {
     }
 
     @inline(__always)
-    private func countRow() {
-        members.size.entries += 1
-        members.size.storedBytes += rules.entryBytes
+    private func countRow(_ change: Int = 1) {
+        if isDraft { return }
+        members.size.entries += change
+        members.size.storedBytes += change * rules.entryBytes
     }
 
     /// Number of entries at either end for which `edgeVersion` counts changes.
@@ -260,8 +266,8 @@ final class Board {
         for slice in slices where slice.forest.contains(slot) { slice.remove(slot, in: self) }
         ranking.remove(slot, in: self)
         drain()
-        members.size.entries -= 1
-        members.size.storedBytes += setMetadata(nil, of: slot) - rules.entryBytes
+        countRow(-1)
+        members.size.storedBytes += setMetadata(nil, of: slot)
         if !isAllTime {
             slotOfMember[Int(member)] = .max
             memberOfSlot[Int(slot)] = .max
@@ -284,14 +290,14 @@ final class Board {
         return slot
     }
 
-    /// Returns by how many bytes the entry's metadata has grown.
+    /// Returns by how many bytes the leaderboard's size has grown.
     @discardableResult
     func setMetadata(_ bytes: [UInt8]?, of slot: UInt32) -> Int {
         if bytes == nil, metadata.isEmpty { return 0 }
         let old = metadata[slot]
         metadataBytes += (bytes.map { $0.count + 64 } ?? 0) - (old.map { $0.count + 64 } ?? 0)
         metadata[slot] = bytes
-        return (bytes?.count ?? 0) - (old?.count ?? 0)
+        return isDraft ? 0 : (bytes?.count ?? 0) - (old?.count ?? 0)
     }
 
     func furtherIndex(_ slot: UInt32, _ column: Int) -> Int {

@@ -2,7 +2,7 @@ import Leaderboards
 import ShardModel
 import RankTrees
 
-/// Everything that determines the order of a board. Never changes for a leaderboard.
+/// Everything that determines the order of a board. Never changes for a board.
 struct BoardRules {
     let columns: [Column]
     let tie: TieRule

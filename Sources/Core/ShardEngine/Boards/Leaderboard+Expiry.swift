@@ -61,7 +61,7 @@ extension Leaderboard {
         let seasons = seasons
         if let board = seasons[index].board { return board.metadata.values.reduce(0) { $0 + $1.count } }
         let bytes = members.size.storedBytes - measureSize().storedBytes
-        let rows = seasons.reduce(0) { $0 + ($1.isClosed && $1.board == nil ? $1.entryCount : 0) }
+        let rows = seasons.reduce(0) { $0 + (!$1.isDraft && $1.board == nil ? $1.entryCount : 0) }
         return rows == 0 ? 0 : bytes * seasons[index].entryCount / rows
     }
 
@@ -77,7 +77,7 @@ extension Leaderboard {
 
     /// Forgets members who have lost their open entries, once no sealed season can have one.
     private func forgetDeparted() {
-        guard members.hasDays else { return }
+        guard members.hasDays, !seasons.contains(where: \.isDraft) else { return }
         let oldest = seasons.lazy.filter(\.isClosed).map { min($0.season.end ?? .never, $0.closesAt) }.min()
         for member in 0..<UInt32(members.table.slotCapacity)
         where members.table.contains(member) && allTime.slot(of: member) == nil {

@@ -7,8 +7,6 @@ extension Leaderboard {
     func checkTerms(of operation: SubmissionOperation) throws(Refusal) {
         let (terms, builds) = (SubmissionTerms(checked: operation.terms), form.definition.contest.builds)
         if let build = terms.build, builds.refused.contains(build) { throw .objection(.buildRefused) }
-        // A draft gets scores that were allowed in their time. Leaving out refused builds there undoes them.
-        if isPart { return }
         if terms.build == nil, builds.isRequired { throw .objection(.buildRefused) }
         guard let condition = terms.condition else { return }
         if let window = condition.window, let season = operation.lateSeason(of: window) {

@@ -54,8 +54,8 @@ final class Leaderboard {
     var keptPages = KeptPages()
     /// Time of the last command: the least recently used leaderboards are evicted first.
     var lastUse: Timestamp
-    /// The submissions since a draft of it began to follow. Only the owner of the shard has it.
-    var tail: DraftTail?
+    /// The other side of a replay, as the notes describe it.
+    var draft: Draft?
     /// The pieces stored by the last checkpoint. Nil before the first.
     var stored: StoredPieces?
     /// Nothing has changed since the last checkpoint.

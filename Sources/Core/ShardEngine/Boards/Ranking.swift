@@ -38,6 +38,7 @@ final class Ranking {
         /// Before the first equal entry for which the closure returns false. For entries that must keep an existing
         /// order.
         case after((_ existing: UInt32) -> Bool)
+        case index(Int)
     }
 
     /// Returns the number of entries before the new one.
@@ -46,6 +47,7 @@ final class Ranking {
         let index: Int
         switch place {
         case .after(let precedes): index = forest.insert(slot, key: key, in: tree, orderedBy: precedes)
+        case .index(let wanted): index = forest.insert(slot, key: key, in: tree, at: wanted)
         case .byTime:
             index = forest.insert(slot, key: key, in: tree, orderedBy: { board.precedesByTime($0, slot) })
         case .byRule:

@@ -40,6 +40,9 @@ package struct LeaderboardLoader: Sendable {
         for (dimension, names) in manifest.values.enumerated() {
             leaderboard.members.restoreValueNames(names, dimension: dimension)
         }
+        // Notes have the order of boards that differ from the definition.
+        try readNotes(of: leaderboard, manifest)
+        leaderboard.restoreDraft()
         let seasons = manifest.seasons.map { ($0, $0.isClosed ? nil : leaderboard.board(of: $0)) }
         let restorations =
             [BoardRestoration(leaderboard.allTime, manifest.allTime, members: manifest.memberSlots)]
@@ -86,7 +89,7 @@ package struct LeaderboardLoader: Sendable {
         return LoadedLeaderboard(leaderboard: leaderboard, manifest: stored.manifest)
     }
 
-    private func restoreNotes(of leaderboard: Leaderboard, _ manifest: LeaderboardManifest) throws(LoadError) {
+    private func readNotes(of leaderboard: Leaderboard, _ manifest: LeaderboardManifest) throws(LoadError) {
         for serial in manifest.noteChunks {
             let piece = StoredPiece(kind: .entryChunk, serial: serial)
             let page = try bytes(of: piece)
@@ -94,6 +97,9 @@ package struct LeaderboardLoader: Sendable {
             if let problem { throw .malformed(piece, problem) }
             leaderboard.members.notes.restore(page, serial: serial)
         }
+    }
+
+    private func restoreNotes(of leaderboard: Leaderboard, _ manifest: LeaderboardManifest) throws(LoadError) {
         guard leaderboard.members.notes.content == manifest.noteContent else { throw .contentDiffers("notes") }
         leaderboard.findNextSettling()
         leaderboard.indexReviews()
@@ -103,8 +109,9 @@ package struct LeaderboardLoader: Sendable {
     /// everything else.
     private func restoreSize(of leaderboard: Leaderboard, _ stored: LeaderboardSize) throws(LoadError) {
         leaderboard.members.size = stored.isExact ? stored : leaderboard.measureSize()
-        let rows = leaderboard.seasons.reduce(leaderboard.allTime.count) { $0 + ($1.board?.count ?? $1.entryCount) }
-        guard leaderboard.members.size.entries == rows else { throw .contentDiffers("count of entries") }
+        guard leaderboard.members.size.entries == leaderboard.countedRows else {
+            throw .contentDiffers("count of entries")
+        }
     }
 
     /// Estimates the size of a stored leaderboard that was never counted. Reads only its manifest.
@@ -173,7 +180,8 @@ extension Leaderboard {
     /// An empty board for a stored season.
     fileprivate func board(of season: LeaderboardManifest.StoredSeason) -> Board {
         Board(
-            window: season.window, season: season.season, closesAt: season.closesAt, rules: rules, members: members)
+            window: season.window, season: season.season, closesAt: season.closesAt,
+            rules: rules(window: season.window, season: season.season.id), members: members)
     }
 }
 

@@ -85,6 +85,8 @@ extension Shard {
             // It may have been rewritten in the meantime.
             leaderboard.seasons[index].chunks == season.slot.chunks
         else { return }
+        // Empty seasons of both sides of a replay have the same chunks.
+        if leaderboard.seasons[index].board != nil { return }
         leaderboard.setSealedBoard(season.restoration.board, at: index)
         leaderboard.enlist()
     }
@@ -115,7 +117,8 @@ package struct SealedSeason: @unchecked Sendable {
         members = leaderboard.members
         self.slot = slot
         let board = Board(
-            window: slot.window, season: slot.season, closesAt: slot.closesAt, rules: leaderboard.rules,
+            window: slot.window, season: slot.season, closesAt: slot.closesAt,
+            rules: leaderboard.rules(window: slot.window, season: slot.season.id),
             members: leaderboard.members)
         restoration = BoardRestoration(
             board,

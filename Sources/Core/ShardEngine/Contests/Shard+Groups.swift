@@ -63,7 +63,6 @@ extension Shard {
             try leaderboard.account?.require(
                 Holdings(storedBytes: StoredBytes.ofMember(nameByteCount: membership.user.count)))
         }
-        leaderboard.tail = nil
         takeDueSnapshots(of: leaderboard, into: &record)
         lockGroupsAtEnd(in: leaderboard, into: &record)
         carryOut(
@@ -99,20 +98,13 @@ extension Shard {
 
     /// Marks the seasons that are open beyond their end, so that later changes of membership leave them alone.
     ///
-    /// Older logs have no marks, and so replay as they ran. For the same reason, a draft copies those of its leaderboard.
+    /// Older logs have no marks, and so replay as they ran.
     func lockGroupsAtEnd(in leaderboard: Leaderboard, into record: inout RecordBuilder) {
         guard usesCurrentLog, !leaderboard.form.definition.contest.groups.isEmpty else { return }
-        let original = leaderboard.isDraft ? numbers[leaderboard.key.drafted].flatMap { leaderboards[$0] } : nil
-        // All seasons of a draft are open, and each was the last when it opened.
-        for slot in leaderboard.seasons.suffix(leaderboard.isDraft ? 1 : leaderboard.seasons.count) where !slot.isClosed
-        {
+        for slot in leaderboard.seasons where !slot.isClosed && !slot.isDraft {
             let (key, end) = (slot.note.groupLock, slot.season.end ?? .never)
             guard leaderboard.members.notes[key] == nil, !leaderboard.isBackfill(slot) else { continue }
-            var isNeeded = end < slot.closesAt || end <= leaderboard.time(at: record.time)
-            if case .resident(let whole)? = original, whole.index(ofSeason: slot.season.id, window: slot.window) != nil
-            {
-                isNeeded = whole.members.notes[key] != nil
-            }
+            let isNeeded = end < slot.closesAt || end <= leaderboard.time(at: record.time)
             if isNeeded { carryOut(NoteOperation(leaderboard: leaderboard.number, key: key, value: []), into: &record) }
         }
     }

@@ -1,37 +1,163 @@
 import Leaderboards
+import RankTrees
 import ShardModel
 
-// A replay keeps each score in the season that it counted in, and out of those that it was late for.
+// A draft follows new scores and closings in the step that makes them, so it never has to catch up.
 extension Shard {
-    /// A draft takes the seasons of an unchanged window from its leaderboard, if they fit beside its own: the time zone rules may
-    /// have changed since they began, or they were ended early.
-    func seasonForScore(of window: WindowDefinition, at time: Timestamp, in leaderboard: Leaderboard) -> Season? {
-        guard leaderboard.isDraft, leaderboard.index(ofSeasonAt: time, window: window.name) == nil,
-            let number = numbers[leaderboard.key.drafted], case .resident(let original)? = leaderboards[number],
-            let same = original.definition.windows.first(where: { $0.name == window.name }),
-            same.schedule == window.schedule, same.timeZone == window.timeZone,
-            let season = original.season(of: window, at: time),
-            !leaderboard.seasons.contains(where: { $0.window == window.name && $0.season.collides(with: season) })
-        else { return leaderboard.season(of: window, at: time) }
-        return season
+    /// Passes on a score that the real rankings have taken.
+    func enterIntoDraft(
+        _ operation: SubmissionOperation, _ outcome: SubmissionOutcome, of leaderboard: Leaderboard,
+        into record: inout RecordBuilder
+    ) {
+        guard let draft = leaderboard.draft, draft.state.isFilled || draft.fill != nil else { return }
+        let score = ReplayedEvent(operation, outcome, at: record.time)
+        var slots: [Int] = []
+        if let allTime = leaderboard.draftIndex(of: nil) {
+            slots.append(allTime)
+            for placement in score.placements
+            where !placement.isLate && !draft.rebuiltWindows.contains(placement.season.window) {
+                let name = placement.season
+                guard let real = leaderboard.index(ofSeason: name.id, window: name.window) else { continue }
+                slots.append(draftSlot(leaderboard.seasons[real].season, of: name.window, in: leaderboard, &record))
+            }
+        }
+        if let fill = draft.fill, let member = leaderboard.members.table.find(operation.user),
+            fill.holdBack(score, of: member)
+        {
+            return
+        }
+        if !draft.state.isAdopted {
+            if draft.state.hasUsers, leaderboard[Note.leftOut(score.user)] != nil { return }
+            if draft.state.hasExclusion, draft.state.exclusions.last?.covers(score) == true { return }
+        }
+        for window in draft.ownWindows {
+            guard let season = leaderboard.draftSeason(of: window, for: score) else { continue }
+            let (now, name) = (leaderboard.time(at: record.time), SeasonName(window: window.name, id: season.id))
+            var closesAt = window.closing(of: season) ?? .never
+            if closesAt <= now {
+                // A backfill, which a late score from a device must not join.
+                guard operation.lateSeasons.isEmpty,
+                    leaderboard.draftIndex(of: name) != nil
+                        || leaderboard.openSeasonCount(of: window.name.otherSide) < settings.openSeasonCountMax
+                else { continue }
+                closesAt = now.advanced(by: settings.backfillGrace)
+            }
+            let isNew = leaderboard.draftIndex(of: name) == nil
+            let slot = draftSlot(season, of: window.name, closesAt: closesAt, in: leaderboard, &record)
+            if isNew, window.isFinal(season, at: now) {
+                let key = leaderboard.seasons[slot].note.backfill
+                carryOut(NoteOperation(leaderboard: leaderboard.number, key: key, value: []), into: &record)
+            }
+            slots.append(slot)
+        }
+        slots.removeAll { leaderboard.seasons[$0].isClosed }
+        if slots.isEmpty { return }
+        let entry = StoredEntry(score: score.score, at: score.at, metadata: score.metadata)
+        changeDraft(.score(user: score.user, entry, score.override, slots: slots), of: leaderboard, &record)
     }
 
-    /// The seasons that a replayed score is late for, encoded. A draft may have seasons that the score never met.
-    func lateSeasons(ofReplayed operation: SubmissionOperation, in draft: Leaderboard) -> [UInt8] {
-        var late: [UInt8] = []
-        for window in draft.definition.windows {
-            guard let id = operation.lateSeason(of: window.name),
-                seasonForScore(of: window, at: operation.at, in: draft)?.id == id
-            else { continue }
-            late += Submission.lateSeason(id, of: window.name)
+    /// Seals a slot of the draft, or the counterpart of a real one that has just closed.
+    func closeInDraft(_ slot: Leaderboard.SeasonSlot, of leaderboard: Leaderboard, into record: inout RecordBuilder) {
+        guard let draft = leaderboard.draft, !draft.rebuiltWindows.contains(slot.window) else { return }
+        if let index = leaderboard.draftIndex(of: slot.ranking), !leaderboard.seasons[index].isClosed {
+            let real = leaderboard.original(of: leaderboard.seasons[index])
+            let keepsResult = leaderboard.isFinalResult(real) && !draft.state.changesResults
+            let removesUsers = draft.state.hasUsers && !draft.state.isAdopted
+            if keepsResult, !removesUsers || draft.scoring != leaderboard.scoring {
+                changeDraft(.discard(slot: index), of: leaderboard, &record)
+                // It needs a copy under its own rules now.
+                if removesUsers { updateDraft(of: leaderboard, &record) { $0?.isFilled = false } }
+            } else {
+                changeDraft(.seal(slot: index), of: leaderboard, &record)
+            }
         }
-        guard let claimed = operation.deviceTime else { return late }
-        return late + draft.lateSeasons(claimed: claimed, granted: operation.at) { _, _ in true }
+        let kept = Set(leaderboard.seasons.lazy.filter { $0.window == slot.window }.map(\.season.id))
+        discardDraftSlots(of: leaderboard, into: &record) {
+            $0.window == slot.window.otherSide && !kept.contains($0.season.id)
+        }
+    }
+
+    /// Gives the draft an empty board for each ranking that changes. Returns whether any needs the history.
+    func layOutDraft(_ draft: Draft, of leaderboard: Leaderboard, into record: inout RecordBuilder) throws(Refusal)
+        -> Bool
+    {
+        discardDraftSlots(of: leaderboard, into: &record) { _ in true }
+        let current = leaderboard.scoring
+        var usesHistory = !draft.ownWindows.isEmpty || !current.hasSameEntries(as: draft.scoring)
+        // An adopted draft is laid out only to take the entries of a legacy one.
+        let copiesAll = draft.state.hasUsers || draft.state.isAdopted
+        if current != draft.scoring || copiesAll { _ = draftSlot(.allTime, of: "", in: leaderboard, &record) }
+        for slot in leaderboard.seasons where !slot.isDraft && !draft.rebuiltWindows.contains(slot.window) {
+            let own = leaderboard[slot.note.scoring] ?? current
+            let keepsResult = leaderboard.isFinalResult(slot) && !draft.state.changesResults
+            let new = keepsResult ? own : draft.scoring
+            guard new != own || copiesAll, !(keepsResult && draft.state.isAdopted) else { continue }
+            if new != draft.scoring {
+                note(
+                    SeasonNote(window: slot.window.otherSide, season: slot.season.id).scoring, new, in: leaderboard,
+                    &record)
+            }
+            usesHistory = usesHistory || !own.hasSameEntries(as: new)
+            try addDraftSlot(
+                slot.season, of: slot.window, closesAt: .never, isClosed: slot.isClosed, leaderboard, &record)
+        }
+        for slot in legacyDraft(of: leaderboard)?.seasons ?? [] {
+            guard let window = draft.ownWindows.first(where: { $0.name == slot.window }) else { continue }
+            try addDraftSlot(slot.season, ofOwn: window, leaderboard, &record)
+        }
+        return usesHistory || draft.state.isAdopted
+    }
+
+    /// Adds a season of one of the draft's own windows, sealed if it is over.
+    func addDraftSlot(
+        _ season: Season, ofOwn window: WindowDefinition, _ leaderboard: Leaderboard, _ record: inout RecordBuilder
+    ) throws(Refusal) {
+        let closesAt = window.closing(of: season) ?? .never
+        let isClosed = closesAt <= leaderboard.time(at: record.time)
+        try addDraftSlot(season, of: window.name, closesAt: closesAt, isClosed: isClosed, leaderboard, &record)
+    }
+
+    func discardDraftSlots(
+        of leaderboard: Leaderboard, into record: inout RecordBuilder,
+        where isDiscarded: (Leaderboard.SeasonSlot) -> Bool
+    ) {
+        for (index, slot) in leaderboard.seasons.enumerated().reversed() where slot.isDraft && isDiscarded(slot) {
+            changeDraft(.discard(slot: index), of: leaderboard, &record)
+        }
+    }
+
+    private func addDraftSlot(
+        _ season: Season, of window: String, closesAt: Timestamp, isClosed: Bool, _ leaderboard: Leaderboard,
+        _ record: inout RecordBuilder
+    ) throws(Refusal) {
+        let limit = Draft.rankingCountMax
+        if leaderboard.seasons.count >= limit, leaderboard.seasons.count(where: \.isDraft) >= limit {
+            throw .limitReached(what: "rankings in a replay", limit: limit)
+        }
+        changeDraft(.open(window: window.otherSide, season, closesAt: closesAt), of: leaderboard, &record)
+        if isClosed { changeDraft(.seal(slot: leaderboard.seasons.count - 1), of: leaderboard, &record) }
+    }
+
+    /// The index of a season in the draft, which is opened if necessary.
+    private func draftSlot(
+        _ season: Season, of window: String, closesAt: Timestamp = .never, in leaderboard: Leaderboard,
+        _ record: inout RecordBuilder
+    ) -> Int {
+        if let index = leaderboard.index(ofSeason: season.id, window: window.otherSide) { return index }
+        changeDraft(.open(window: window.otherSide, season, closesAt: closesAt), of: leaderboard, &record)
+        return leaderboard.seasons.count - 1
     }
 }
 
-extension Season {
-    fileprivate func collides(with other: Season) -> Bool {
-        id == other.id || contains(other.start) || other.contains(start)
+extension ReplayedEvent {
+    fileprivate init(_ operation: SubmissionOperation, _ outcome: SubmissionOutcome, at time: Timestamp) {
+        self.init(user: Array(operation.user), order: 0, arrivedAt: time)
+        let terms = SubmissionTerms(checked: operation.terms)
+        (score, at, deviceAt) = (operation.score, operation.at, operation.deviceTime)
+        (metadata, build, self.override) = (Array(operation.metadata), terms.build, terms.override)
+        isFirst = outcome.previousScore == nil
+        placements = outcome.windows.map {
+            Placement(SeasonName(window: $0.window, id: $0.season), isLate: $0.isLate, isFirst: $0.previousRank == nil)
+        }
     }
 }

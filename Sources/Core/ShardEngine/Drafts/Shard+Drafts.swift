@@ -1,173 +1,201 @@
 package import Leaderboards
+import RankTrees
 package import ShardModel
 
-// The same scores under other rules. A *draft* is filled beside the leaderboard, in the same shard, with all scores that
-// were ever submitted. Then both change places in one operation, so every answer is wholly of one or the other.
+// A replay starts a draft, fills it in steps, and exchanges it with the real rankings in one operation.
+// Precondition: the pieces returned by `missing(for:)` are loaded, and for an exchange those of `missingForDraft(of:)`.
 extension Shard {
-    /// How many scores go from the tail to the draft at once.
-    private static let tailCountMax = 1000
-    /// A draft gets its scores late, so its seasons are sealed later.
-    static let draftGrace = Duration.seconds(24 * 60 * 60)
-
-    /// Makes an empty draft under other rules. One that is there is dropped.
-    package func makeDraft(
-        of key: LeaderboardKey, _ definition: LeaderboardDefinition, into record: inout RecordBuilder
-    ) throws(Refusal) -> LeaderboardDescription {
+    /// Replaces the leaderboard's draft, unless that has the same id.
+    package func startDraft(
+        _ id: String, of key: LeaderboardKey, _ plan: DraftPlan, into record: inout RecordBuilder
+    ) throws(Refusal) {
         let leaderboard = try resident(key, at: record.time)
+        if leaderboard.draft?.state.id == id { return }
+        guard usesCurrentLog else { throw .objection(.olderNodes) }
+        let base = plan.base ?? leaderboard.definition
+        let (old, new) = plan.adoptedAt == nil ? (base, plan.rules) : (plan.rules, base)
+        guard !leaderboard.isPlainSet, [old, new].allSatisfy(leaderboard.definition.hasSameShape) else {
+            throw .immutable(field: "columns")
+        }
+        var replays = leaderboard.replays
+        var state = DraftState(id: id, base: base, rules: plan.rules, exclusions: replays.exclusions)
+        (state.hasUsers, state.changesResults) = (!plan.users.isEmpty, plan.changesResults)
+        (state.adoptedAt, state.importedOrder) = (plan.adoptedAt, plan.importedOrder)
+        if var exclusion = Exclusion(plan, from: old, to: new) {
+            guard replays.exclusions.count < Exclusion.countMax else {
+                throw .limitReached(what: "adopted replays that leave scores out", limit: Exclusion.countMax)
+            }
+            exclusion.arrivedBy = plan.adoptedAt ?? .never
+            if state.isAdopted { replays.exclusions.append(exclusion) } else { state.exclusions.append(exclusion) }
+            state.hasExclusion = true
+        }
+        if let conflict = leaderboard.conflict(with: Draft(state)), !state.isAdopted {
+            throw .invalidDefinition([DefinitionProblem(field: "", code: "immutable_field", message: conflict)])
+        }
+        if !state.isAdopted { try dropDraft(of: key, into: &record) }
+        replays.draft = state
+        changeDraft(.store(replays), of: leaderboard, &record)
+        for user in plan.users {
+            note(Note.leftOut(user), ReplayedUser(user: user, time: record.time), in: leaderboard, &record)
+        }
+        if state.isAdopted { return }
+        try beginFill(of: leaderboard, into: &record)
+        // Subscribers hear of every start.
+        if leaderboard.draft?.fill?.mark == nil { _ = mark(leaderboard, into: &record) }
+    }
+
+    /// Deletes the draft, if there is one. Users whom an adopted replay left out stay out.
+    package func dropDraft(of key: LeaderboardKey, into record: inout RecordBuilder) throws(Refusal) {
+        let leaderboard = try resident(key, at: record.time)
+        if leaderboard.isPlainSet { return }
+        deleteLegacyDraft(of: leaderboard, into: &record)
+        removeNotes(Note.staleUsers, of: leaderboard, &record)
+        guard let draft = leaderboard.draft else { return }
+        if let time = draft.state.adoptedAt {
+            for user in leaderboard.users(in: Note.leftOutUsers) {
+                note(Note.cutoff(of: user), ReplayedUser(user: user, time: time), in: leaderboard, &record)
+            }
+        }
+        removeNotes(Note.leftOutUsers, of: leaderboard, &record)
+        discardDraftSlots(of: leaderboard, into: &record) { _ in true }
+        updateDraft(of: leaderboard, &record) { $0 = nil }
+    }
+
+    /// Nil unless the leaderboard has a draft with this id.
+    package func draftStatus(_ id: String, of key: LeaderboardKey, now: Timestamp) throws(Refusal) -> DraftStatus? {
+        let leaderboard = try resident(key, at: now)
+        guard let draft = leaderboard.draft, draft.state.id == id else { return nil }
+        leaderboard.lastUse = max(now, time)
+        var status = DraftStatus(rules: leaderboard.definition.merging(draft.state.rules, since: draft.state.base))
+        (status.isAdopted, status.usesHistory) = (draft.state.isAdopted, draft.state.usesHistory)
+        status.isReady = leaderboard.isDraftReady
+        status.conflict = leaderboard.conflict(with: draft)
+        status.counts = draft.state.isFilled ? draft.state.counts : draft.fill?.counts ?? DraftCounts()
+        status.wanted = draft.fill?.wanted
+        return status
+    }
+
+    /// Puts the new rules into effect, or the former ones. Does nothing unless the draft is ready and has no conflict.
+    package func setDraftAdopted(
+        _ isAdopted: Bool, of key: LeaderboardKey, into record: inout RecordBuilder
+    ) throws(Refusal) {
+        let leaderboard = try resident(key, at: record.time)
+        defer { leaderboard.draft.map { $0.isInUse = $0.fill != nil } }
+        // Seasons that are over close by the rules under which they were played.
+        _ = doDueWork(in: leaderboard, into: &record)
+        let now = leaderboard.time(at: record.time)
+        guard let draft = leaderboard.draft, draft.state.isAdopted != isAdopted, leaderboard.isDraftReady,
+            leaderboard.conflict(with: draft) == nil, now < leaderboard.nextClosing ?? .never
+        else { return }
         let current = leaderboard.definition
-        var problems = current.draftProblems(of: definition)
-        if !mayUseNewOperations {
-            let message = "This is possible after all nodes have been upgraded."
-            problems.append(DefinitionProblem(field: "", code: "upgrade", message: message))
-        }
-        if !problems.isEmpty { throw .invalidDefinition(problems) }
-        dropDraft(of: key, into: &record)
-        var definition = definition
-        definition.version = current.version
-        definition.expiry.idleSince = definition.expiry.idleDays == nil ? 0 : current.time(at: record.time).day
-        definition.clockOffsetMilliseconds = current.clockOffsetMilliseconds
-        // With the same seed, equal contents have equal hashes.
-        let operation = DefineOperation(
-            leaderboard: nextNumber, key: leaderboard.key.draft, seed: leaderboard.seed, definition: definition)
-        begin(.define, in: &record)
-        operation.write(to: &record.writer)
-        apply(operation)
-        return residentLeaderboard(operation.leaderboard).description
-    }
-
-    /// Deletes the draft, if there is one.
-    package func dropDraft(of key: LeaderboardKey, into record: inout RecordBuilder) {
-        guard let number = numbers[key.draft] else { return }
-        if let leaderboard = numbers[key], case .resident(let whole)? = leaderboards[leaderboard] { whole.tail = nil }
-        begin(.deleteLeaderboard, in: &record)
-        record.writer.writeVarint(UInt64(number))
-        applyDeletion(of: number)
-    }
-
-    /// Enters earlier submissions into the draft.
-    ///
-    /// - Parameters:
-    ///   - batch: its lines are numbered, and count once
-    ///   - name: of the upload that they belong to
-    package func fillDraft(
-        of key: LeaderboardKey, _ batch: SubmissionBatch, upload name: String, into record: inout RecordBuilder
-    ) throws(Refusal) -> [SubmissionOutcome] {
-        guard numbers[key.draft] != nil else { throw .unknownLeaderboard }
-        var batch = batch
-        let id = batch.append(key.draft.id.utf8)
-        for index in batch.submissions.indices { batch.submissions[index].leaderboard = id }
-        return submit(batch, at: Array(batch.submissions.indices), project: key.project, upload: name, into: &record)
-    }
-
-    /// Does nothing if the user has no entry there.
-    package func removeFromDraft(
-        of key: LeaderboardKey, user: [UInt8], into record: inout RecordBuilder
-    ) throws(Refusal) {
-        do throws(Refusal) { try removeEntry(key.draft, user: user, into: &record) } catch .unknownUser { return }
-    }
-
-    package func setHiddenInDraft(
-        _ isHidden: Bool, of key: LeaderboardKey, user: [UInt8], into record: inout RecordBuilder
-    ) throws(Refusal) {
-        do throws(Refusal) { try setHidden(isHidden, key.draft, user: user, into: &record) } catch .unknownUser {
-            return
+        var new = current.merging(draft.state.rules, since: draft.state.base)
+        if current.expiry.idleDays == nil, new.expiry.idleDays != nil { new.expiry.idleSince = now.day }
+        try keepLadder(of: leaderboard, before: new, into: &record)
+        keepGroupRules(of: leaderboard, before: new, into: &record)
+        new.version = mark(leaderboard, into: &record).version + 1
+        let replays = leaderboard.replays.exchanged(draft, from: current, to: new, at: record.time)
+        changeDraft(.exchange(new, replays, metadataBytes: leaderboard.draftMetadataSurplus), of: leaderboard, &record)
+        for window in new.windows where current.windows.contains(where: { $0.name == window.name && $0 != window }) {
+            for slot in leaderboard.seasons where slot.window == window.name && !slot.isClosed {
+                guard let end = slot.season.end, !leaderboard.isBackfill(slot) else { continue }
+                setEnd(end, ofSeason: slot.season.id, of: window, in: leaderboard, into: &record)
+            }
         }
     }
 
-    package func setGroupInDraft(
-        _ membership: GroupMembership, of key: LeaderboardKey, into record: inout RecordBuilder
-    )
-        throws(Refusal)
+    /// Has a user's entries in the draft recomputed, after something other than a new score has changed the real ones.
+    func refreshDraft(of user: [UInt8], in leaderboard: Leaderboard, into record: inout RecordBuilder) {
+        guard
+            leaderboard.seasons.contains(where: \.isDraft) || numbers[leaderboard.key.draft] != nil
+                || leaderboard.draft?.fill != nil
+        else { return }
+        if leaderboard.draft?.state.isFilled == true { leaderboard.draft?.fill?.forget(user) }
+        note(Note.stale(user), ReplayedUser(user: user, time: record.time), in: leaderboard, &record)
+    }
+
+    func eraseReplayNotes(of user: [UInt8], in leaderboard: Leaderboard, _ record: inout RecordBuilder) {
+        if let fill = leaderboard.draft?.fill {
+            if fill.tallies[user] != nil, let member = user.withUnsafeBytes({ leaderboard.members.table.find($0) }) {
+                fill.erased.append(member)
+            }
+            fill.forget(user)
+        }
+        for key in [Note.cutoff(of: user), Note.leftOut(user), Note.stale(user)] {
+            note(key, nil, in: leaderboard, &record)
+        }
+    }
+
+    /// Stores a changed state, which abandons a fill in progress.
+    func updateDraft(of leaderboard: Leaderboard, _ record: inout RecordBuilder, _ change: (inout DraftState?) -> Void)
     {
-        try setGroup(membership, key.draft, into: &record)
+        var replays = leaderboard.replays
+        change(&replays.draft)
+        changeDraft(.store(replays), of: leaderboard, &record)
     }
 
-    /// Lets the draft follow the leaderboard from now on: what is submitted is kept for it.
-    ///
-    /// The definition gets another version and stays the same. That marks this point for readers of the log.
-    package func followWithDraft(
-        _ key: LeaderboardKey, _ filter: DraftFilter, into record: inout RecordBuilder
-    ) throws(Refusal) -> LeaderboardDescription {
-        guard numbers[key.draft] != nil else { throw .unknownLeaderboard }
-        let leaderboard = try resident(key, at: record.time)
-        let definition = leaderboard.definition
-        let description = try update(key, definition, replacing: definition.version, into: &record)
-        leaderboard.tail = DraftTail(filter)
-        return description
+    /// Marks this point for readers of the history, by a new version of the same definition.
+    func mark(_ leaderboard: Leaderboard, into record: inout RecordBuilder) -> DraftFill.Mark {
+        redefine(leaderboard, leaderboard.definition, into: &record)
+        return (leaderboard.definition.version, record.time)
     }
 
-    /// Submits to the draft what came since it follows, or a part of it. Returns how many scores are left.
-    ///
-    /// - Parameter version: the one that `followWithDraft` returned. If something other than scores has happened since,
-    ///   or the shard has another owner, the draft must start following again.
-    package func catchUpDraft(
-        of key: LeaderboardKey, since version: UInt32, into record: inout RecordBuilder
-    ) throws(Refusal) -> Int {
-        let leaderboard = try resident(key, at: record.time)
-        guard leaderboard.definition.version == version, numbers[key.draft] != nil,
-            leaderboard.tail.map({ $0.count <= DraftTail.countMax }) ?? false
-        else {
-            leaderboard.tail = nil
-            throw .versionConflict(current: leaderboard.definition.version)
-        }
-        let (batch, indices) = leaderboard.tail!.take(Self.tailCountMax, for: key.draft.id)
-        _ = submit(batch, at: Array(indices), project: key.project, upload: nil, into: &record)
-        return leaderboard.tail?.count ?? 0
-    }
-
-    /// Lets the draft and the leaderboard change places.
-    package func adoptDraft(
-        of key: LeaderboardKey, into record: inout RecordBuilder
-    ) throws(Refusal) -> LeaderboardDescription {
-        let leaderboard = try resident(key, at: record.time)
-        guard let number = numbers[key.draft] else { throw .unknownLeaderboard }
-        let draft = residentLeaderboard(number)
-        try keepLadder(of: leaderboard, before: draft.definition, into: &record)
-        // Only its own seasons get rewards when they are sealed.
-        if !leaderboard.definition.contest.rewards.isEmpty { _ = doDueWork(in: leaderboard, into: &record) }
-        // Under the leaderboard's name they would end once more, and everybody would hear of it.
-        for slot in draft.seasons where !slot.isClosed {
-            let window = draft.definition.windows.first { $0.name == slot.window }
-            guard let end = window?.closing(of: slot.season), end <= draft.time(at: record.time) else { continue }
-            close(slot, of: draft, into: &record)
-        }
-        let operation = ExchangeOperation(
-            leaderboard: leaderboard.number, draft: number, version: leaderboard.definition.version + 1)
-        begin(.exchange, in: &record)
-        operation.write(to: &record.writer)
-        _ = apply(operation)
-        return draft.description
-    }
-
-    /// False if they aren't a leaderboard and its draft.
-    func apply(_ operation: ExchangeOperation) -> Bool {
-        let leaderboard = residentLeaderboard(operation.leaderboard)
-        let draft = residentLeaderboard(operation.draft)
-        guard draft.key == leaderboard.key.draft else { return false }
-        let (key, draftKey, createdAt) = (leaderboard.key, draft.key, leaderboard.createdAt)
-        leaderboard.rename(to: draftKey, createdAt: draft.createdAt)
-        draft.rename(to: key, createdAt: createdAt)
-        (numbers[key], numbers[draftKey]) = (draft.number, leaderboard.number)
-        var definition = draft.definition
-        definition.version = operation.version
-        draft.redefine(definition, at: time)
-        leaderboard.tail = nil
-        draft.takeNotes(of: leaderboard)
-        draft.scheduleClosings(grace: .zero)
-        leaderboard.scheduleClosings(grace: Self.draftGrace)
-        (lastTarget, lastAsked) = (nil, nil)
-        changed(leaderboard)
-        changed(draft)
-        return true
+    func removeNotes(_ prefix: NoteKey<ReplayedUser>, of leaderboard: Leaderboard, _ record: inout RecordBuilder) {
+        if leaderboard.users(in: prefix, limit: 1).isEmpty { return }
+        carryOut(NoteOperation(leaderboard: leaderboard.number, key: prefix.bytes, value: nil), into: &record)
     }
 }
 
 extension Leaderboard {
-    /// Schedules the closing of open seasons by the definition, plus `grace`.
-    fileprivate func scheduleClosings(grace: Duration) {
-        for (index, slot) in seasons.enumerated() where !slot.isClosed {
-            let window = definition.windows.first { $0.name == slot.window }
-            setClosing(window?.closing(of: slot.season)?.advanced(by: grace) ?? .never, at: index)
+    var isDraftReady: Bool { draft?.state.isFilled == true && users(in: Note.staleUsers, limit: 1).isEmpty }
+
+    /// Why the draft can't be exchanged.
+    fileprivate func conflict(with draft: Draft) -> String? {
+        let new = definition.merging(draft.state.rules, since: draft.state.base)
+        if let slot = seasons.first(where: { draft.rebuiltWindows.contains($0.window) && isFinalResult($0) }) {
+            return "The window \(slot.window) can't be replaced, since its season \(slot.season.id) has a result."
         }
+        let changed = "The definition has changed since the replay began, and both changes can't be combined."
+        if let problem = new.problems().first { return "\(changed) \(problem.field): \(problem.message)" }
+        if new.windows.contains(where: { $0.snapshotsKept != nil }) { return "\(changed) It has snapshots now." }
+        var touched = draft.state.base.windowsRebuilt(by: definition)
+        if let window = new.contest.tournament?.window, window == definition.contest.tournament?.window {
+            touched.insert(window)
+        }
+        return touched.intersection(draft.rebuiltWindows).min().map { "\(changed) Both concern the window \($0)." }
+    }
+
+    /// How many more bytes of metadata the draft has than the boards that it replaces.
+    fileprivate var draftMetadataSurplus: Int {
+        let boards = exchangedSlots.compactMap(\.board) + (draftIndex(of: nil) == nil ? [] : [allTime])
+        return boards.reduce(0) { $0 + ($1.isDraft ? $1.metadataByteCount : -$1.metadataByteCount) }
+    }
+}
+
+extension ReplayRecord {
+    fileprivate func exchanged(
+        _ draft: Draft, from old: LeaderboardDefinition, to new: LeaderboardDefinition, at time: Timestamp
+    ) -> ReplayRecord {
+        var (record, state) = (self, draft.state)
+        (state.base, state.rules, state.adoptedAt) = (new, old, state.isAdopted ? nil : time)
+        swap(&record.exclusions, &state.exclusions)
+        if state.isAdopted {
+            if state.hasExclusion { record.exclusions[record.exclusions.count - 1].arrivedBy = time }
+        } else if state.hasExclusion || state.hasUsers {
+            // Another adoption also leaves out what has arrived since the last one.
+            if state.hasExclusion { state.exclusions[state.exclusions.count - 1].arrivedBy = .never }
+            state.isFilled = false
+        }
+        for name in draft.rebuiltWindows {
+            record.rebuiltAt[name] = new.windows.contains { $0.name == name } ? time : nil
+        }
+        record.draft = state
+        return record
+    }
+}
+
+extension LeaderboardDefinition {
+    /// Whether entries of one fit boards of the other.
+    fileprivate func hasSameShape(as other: LeaderboardDefinition) -> Bool {
+        columns.map(\.type) == other.columns.map(\.type) && dimensions == other.dimensions && runDimensions.isEmpty
     }
 }

@@ -140,6 +140,14 @@ package struct EventDecoder: Sendable {
             add(
                 .seasonRemoved, board: place(of: drop.window, in: board), of: board,
                 .seasonRemoved(window: drop.window, season: drop.season))
+        case .draft:
+            let operation = try DraftOperation(from: &reader)
+            guard case .exchange(let definition, _, _) = operation.change,
+                let old = try boards.board(operation.leaderboard)
+            else { return }
+            let board = FeedBoard(key: old.key, definition: definition)
+            boards.change(operation.leaderboard, to: board)
+            add(.leaderboardReplaced, of: board, .definition(version: definition.version))
         case .exchange:
             let exchange = try ExchangeOperation(from: &reader)
             guard let old = try boards.board(exchange.leaderboard), let draft = try boards.board(exchange.draft) else {

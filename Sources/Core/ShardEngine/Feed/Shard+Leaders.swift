@@ -15,7 +15,9 @@ extension Shard {
     func leaders(of leaderboard: Leaderboard, watching user: some Sequence<UInt8> = [UInt8]()) -> Leaders? {
         guard usesCurrentLog, !leaderboard.isPlainSet, !leaderboard.isPart else { return nil }
         var leaders = Leaders(leaderboard: leaderboard, user: Array(user))
-        for board in [leaderboard.allTime] + leaderboard.seasons.filter({ !$0.isClosed }).compactMap(\.board) {
+        for board in [leaderboard.allTime]
+            + leaderboard.seasons.filter({ !$0.isClosed && !$0.isDraft }).compactMap(\.board)
+        {
             leaders.rankings.append((board, board.firstSlot, board.leadingSlot(of: leaders.user) != nil))
         }
         return leaders

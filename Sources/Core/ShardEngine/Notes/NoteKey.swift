@@ -41,6 +41,16 @@ enum Note {
     /// The latest transaction that was given up. Neither it nor an earlier one can be decided any more.
     static let fence = NoteKey<Transaction>("f")
 
+    static let replays = NoteKey<ReplayRecord>("M")
+    /// Until when earlier replays took a user's scores out.
+    static func cutoff(of user: [UInt8]) -> NoteKey<ReplayedUser> { NoteKey("K", user) }
+    /// A user whom the present replay leaves out.
+    static func leftOut(_ user: [UInt8]) -> NoteKey<ReplayedUser> { NoteKey("N", user) }
+    static let leftOutUsers = NoteKey<ReplayedUser>("N")
+    /// A user whose entries in the draft must be recomputed.
+    static func stale(_ user: [UInt8]) -> NoteKey<ReplayedUser> { NoteKey("O", user) }
+    static let staleUsers = NoteKey<ReplayedUser>("O")
+
     /// The leagues before their last change.
     static let ladder = NoteKey<Ladder>("l")
     /// The rules for groups of the closed seasons that have none of their own.
@@ -64,6 +74,8 @@ struct SeasonNote {
     /// The rules for groups when the season was sealed.
     var groupScorings: NoteKey<[GroupScoring]> { NoteKey(in: prefix, "W") }
 
+    /// The rules of a ranking that a replay has left as it was.
+    var scoring: NoteKey<Scoring> { NoteKey(in: prefix, "L") }
     /// An empty note that marks a backfill until it is sealed.
     var backfill: [UInt8] { NoteKey<Field>(in: prefix, "b").bytes }
     /// An empty note: entries stay in their groups from the season's end on.

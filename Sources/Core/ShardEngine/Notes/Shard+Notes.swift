@@ -39,6 +39,7 @@ extension Shard {
             note(slot.note.claim(of: user), nil, in: leaderboard, &record)
             note(slot.note.upgrades(of: user), nil, in: leaderboard, &record)
         }
+        eraseReplayNotes(of: user, in: leaderboard, &record)
         return record.operationCount > count
     }
 

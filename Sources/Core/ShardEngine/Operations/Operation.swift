@@ -50,6 +50,7 @@ enum OperationTag: UInt8 {
     case sealWithIdentity = 43
     case settle = 44
     case upgradeClaim = 45
+    case draft = 46
     case rewrite = 52
     case strike = 53
     case feedBarrier = 54

@@ -64,6 +64,7 @@ extension Shard {
         for (ranking, change) in zip(rankings, planned) where change.before != change.after {
             rewriteEntry(of: user, in: change.season, of: ranking.leaderboard, to: change.after, into: &record)
         }
+        refreshDraft(of: user, in: whole, into: &record)
         announceLeaders(since: leaders, into: &record)
         return result
     }

@@ -38,7 +38,7 @@ extension Leaderboard {
             size.storedBytes += StoredBytes.ofMember(nameByteCount: members.table.withName(of: member) { $0.count })
         }
         size.add(rows: allTime.count, of: rules, metadata: allTime.metadata)
-        for slot in seasons {
+        for slot in seasons where !slot.isDraft {
             // Entries of withdrawn members remain in stored sealed seasons.
             let rows = slot.isClosed ? slot.entryCount : slot.board?.count ?? 0
             size.add(rows: rows, of: rules, metadata: slot.board?.metadata ?? [:])

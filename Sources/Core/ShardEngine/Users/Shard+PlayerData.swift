@@ -59,11 +59,11 @@ extension Leaderboard {
     private func row(of member: UInt32, in season: SeasonSlot?) -> PlayerData.Row? {
         guard let board = season == nil ? allTime : season?.board, let slot = board.slot(of: member) else { return nil }
         var row = PlayerData.Row(
-            BoardSelector(window: season?.window, season: season?.season.id),
+            BoardSelector(window: season?.ranking?.window, season: season?.ranking?.id),
             BoardView.entry(slot, rank: board.rank(of: slot), true, in: board))
-        (row.isClosed, row.isDraft) = (season?.isClosed ?? false, isDraft)
+        (row.isClosed, row.isDraft) = (season?.isClosed ?? false, board.isDraft || isLegacyDraft)
         row.dimensions = dimensions { board.slices[$0].forest.tree(of: slot) ?? 0 }
-        if isPart, !isDraft {
+        if isPart, !isLegacyDraft {
             // The key of a `LeaderboardPart`.
             let names = key.id.utf8.split(separator: 1, maxSplits: 2).map { String(decoding: $0, as: UTF8.self) }
             (row.board.dimension, row.board.value) = (names.dropFirst().first, names.last)

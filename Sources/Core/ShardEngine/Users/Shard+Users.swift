@@ -44,7 +44,6 @@ extension Shard {
             return true
         }
         try requireNewOperations()
-        leaderboard.tail = nil
         keepPlaces(of: user, in: leaderboard, &record)
         let hadNotes = eraseNotes(of: user, in: leaderboard, &record)
         return user.withUnsafeBytes { user in

@@ -28,7 +28,7 @@ package struct DraftComparison: Hashable, Sendable {
     /// The first rows of both rankings. Only with the first part.
     package var firstBefore: [Entry]
     package var firstAfter: [Entry]
-    /// Whether both all-time rankings have the same entries.
+    /// Whether both rankings have the same entries, and no compared rank differs.
     package var isSame: Bool
 
     package static let moveCountMax = 20
@@ -56,6 +56,6 @@ package struct DraftComparison: Hashable, Sendable {
         count += next.count
         movedCount += next.movedCount
         moves = Array((moves + next.moves).sorted { $0.distance > $1.distance }.prefix(Self.moveCountMax))
-        (totalBefore, totalAfter, isSame) = (next.totalBefore, next.totalAfter, next.isSame)
+        (totalBefore, totalAfter, isSame) = (next.totalBefore, next.totalAfter, isSame && next.isSame)
     }
 }

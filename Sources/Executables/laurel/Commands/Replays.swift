@@ -15,6 +15,7 @@ struct Replays: ParsableCommand {
         @Argument(help: "A file as for laurel boards; - is standard input.") var file: String
         @Option(help: "Somebody whose scores don't count. Can be repeated.") var without: [String] = []
         @Option(help: "Scores after this time don't count, such as 2026-12-24T18:00:00Z.") var until: String?
+        @Flag(help: "Also re-rank closed seasons that have rewards or leagues.") var closedResults = false
         @OptionGroup var waiting: ReplayWaiting
         @OptionGroup var options: ProjectOptions
 
@@ -25,6 +26,7 @@ struct Replays: ParsableCommand {
             }
             if !without.isEmpty { body = body.setting("without_users", to: .strings(without)) }
             if let until { body = body.setting("until", to: .string(until)) }
+            if closedResults { body = body.setting("closed_results", to: .boolean(true)) }
             try await options.run { client in
                 let started: Answer<ReplayDescription> = try await client.send(.post, Replays.path(id), body: body)
                 let replay = try await waiting.wait(for: "ready", of: started.content, client)
@@ -43,6 +45,7 @@ struct Replays: ParsableCommand {
             try await options.run { client in
                 let replay = try await client.replay(of: id)
                 Output.say("State: \(replay.state)\n\(replay.text)")
+                for sentence in replay.missing + [replay.problem].compactMap(\.self) { Output.remark(sentence + "\n") }
             }
         }
     }
@@ -129,6 +132,22 @@ struct ReplayDescription: Decodable, Sendable {
         var compared: Int
         var moved: Int
         var moves: [Move]
+        /// Older nodes don't send it.
+        var rankings: [Ranking]?
+    }
+
+    struct Ranking: Decodable, Sendable {
+        var window: String?
+        var season: String?
+        var closed: Bool
+        var result: Bool
+        var same: Bool
+        var moved: Int
+        var total: Int
+        var newTotal: Int
+
+        var name: String { window.map { "\($0) \(season ?? "")" } ?? "all-time" }
+        var state: String { result ? "final result" : closed ? "closed" : "open" }
     }
 
     struct Move: Decodable, Sendable {
@@ -145,15 +164,24 @@ struct ReplayDescription: Decodable, Sendable {
     var missing: [String]
     var comparison: Comparison?
 
-    /// Who moves, in a table.
+    /// Who moves, and which rankings change.
     var text: String {
         guard let comparison else { return "\(scores) scores are ranked again so far." }
-        let summary = "\(comparison.moved) of \(comparison.compared) players change places."
-        if comparison.moves.isEmpty { return summary }
-        let columns: [Column<Move>] = [
-            Column("player", \.user), Column("place", \.rank), Column("new_place", \.newRank),
-        ]
-        return summary + "\n" + Table(columns: columns, items: comparison.moves).text
+        var parts = ["\(comparison.moved) of \(comparison.compared) players change places."]
+        if !comparison.moves.isEmpty {
+            let columns: [Column<Move>] = [
+                Column("player", \.user), Column("place", \.rank), Column("new_place", \.newRank),
+            ]
+            parts.append(Table(columns: columns, items: comparison.moves).text)
+        }
+        if let changed = comparison.rankings?.filter({ !$0.same }), !changed.isEmpty {
+            let columns: [Column<Ranking>] = [
+                Column("ranking", \.name), Column("state", \.state), Column("moved", \.moved),
+                Column("players", \.total), Column("new_players", \.newTotal),
+            ]
+            parts += ["These rankings change:", Table(columns: columns, items: changed).text]
+        }
+        return parts.joined(separator: "\n")
     }
 }
 

@@ -22,6 +22,8 @@ package struct ProjectSettings: Hashable, Sendable {
     /// If set, submissions must be signed with this secret. See `SubmitSignature`.
     package var submitSecret: String?
     package var history = HistoryChoice.changes
+    /// When `history` last changed, in milliseconds since 1970. Not for clients.
+    package var historyChangedAt: Int64?
     /// The IANA name of the zone in which the days of analytics begin. Nil: UTC.
     package var timeZone: String?
     /// True: scores and reads are refused at the plan's limits, also if those are soft.
@@ -95,6 +97,7 @@ package struct PlayerTokenSettings: Hashable, Sendable {
 extension ProjectSettings: Codable {
     private enum CodingKeys: String, CodingKey {
         case rate, filter, history
+        case historyChangedAt = "history_changed_at"
         case keyRate = "key_rate"
         case userRate = "user_rate"
         case addressRate = "address_rate"
@@ -126,6 +129,7 @@ extension ProjectSettings: Codable {
             try members.decodeIfPresent([String].self, forKey: .authoritativeLeaderboards) ?? []
         submitSecret = try members.decodeIfPresent(String.self, forKey: .submitSecret)
         history = try members.decodeIfPresent(HistoryChoice.self, forKey: .history) ?? history
+        historyChangedAt = try members.decodeIfPresent(Int64.self, forKey: .historyChangedAt)
         timeZone = try members.decodeIfPresent(String.self, forKey: .timeZone)
         stopsAtLimits = try members.decodeIfPresent(Bool.self, forKey: .stopsAtLimits)
         publicBoards = try members.decodeIfPresent([PublicBoard].self, forKey: .publicBoards) ?? []

@@ -4,14 +4,14 @@ package import ShardModel
 
 /// A ranking of a leaderboard's earlier scores by other rules.
 ///
-/// They are in a *draft* beside the leaderboard, which gets new scores, too. When it is adopted, both change places: then
-/// the draft has the ranking by the former rules, which can be adopted again.
+/// The new rankings are a *draft* in the leaderboard's shard, which gets new scores, too. When it is adopted, both change
+/// places: then the draft has the rankings by the former rules, which can be adopted again.
 package struct Replay: Hashable, Sendable {
     package enum Stage: String, Codable, Sendable {
         /// There is no draft yet.
         case new
         case filling
-        /// The draft has all scores, except for those of the last second or two.
+        /// The draft can be exchanged.
         case ready
         /// `Progress.problem` says why.
         case failed
@@ -21,7 +21,7 @@ package struct Replay: Hashable, Sendable {
     package let id: String
     /// The rules of the draft.
     package var draft: LeaderboardDefinition
-    /// Those of the leaderboard, while both change places.
+    /// Those that `draft` was derived from, until the shard has both.
     package var current: LeaderboardDefinition?
     package var progress: Progress
     /// Each change is stored with the next one.
@@ -43,31 +43,44 @@ package struct Replay: Hashable, Sendable {
         /// Whose scores don't count, as in `EventDocument`. Not for the former ranking.
         package var withoutUsers: [String] = []
         package var until: Int64?
-        /// Increases when the draft is rebuilt.
-        package var attempt = 0
-        /// The last event that the draft has.
-        package var turn: Int64 = 0
-        package var number: Int64 = 0
+        /// Refused builds that the request has named, so that their scores are left out even if they were refused before.
+        package var withoutBuilds: [String]?
+        /// Whether closed seasons with a result are re-ranked too.
+        package var changesResults: Bool?
+        /// Whether the shard has started the draft. Older versions kept it as a leaderboard of its own.
+        package var hasSharedDraft: Bool?
+        package var markSearch: MarkSearch?
+        /// False if the entries alone were enough.
+        package var usesHistory: Bool?
+        /// Entries that the history doesn't account for.
+        package var carriedCount: Int?
+        /// Whether the feed has skipped records since the leaderboard's creation.
+        package var hasGaps: Bool?
         package var scoreCount = 0
         /// Scores that the rules don't allow.
         package var refusedCount = 0
         /// Whether the history goes back to the beginning of the leaderboard.
         package var hasBeginning = false
-        /// Whether the project keeps scores that changed nothing.
+        /// Whether the project has kept scores that changed nothing since then.
         package var keepsAllScores = false
         /// Whether the leaderboard has the new rules.
         package var isAdopted = false
         /// Whether the draft and the leaderboard are to change places.
         package var isExchanging = false
-        /// The version from which on the leaderboard keeps new scores for the draft.
-        package var followedVersion: UInt32?
-        /// Whether the draft may have got some of those.
-        package var isEnteringNews = false
-        /// The version with which both have changed places. The draft has everything before.
-        package var exchangedVersion: UInt32?
+        /// Why it has failed, or can't be exchanged.
         package var problem: String?
         /// Whether only nodes that skip duplicate events have filled the draft. Other nodes drop the field.
         package var skipsDuplicates: Bool?
+
+        // Only older versions advance the rest, and they need it to be present.
+        package var attempt = 0
+        /// The last event that their draft has.
+        package var turn: Int64 = 0
+        package var number: Int64 = 0
+        /// Whether they have begun an exchange.
+        package var isEnteringNews = false
+        package var followedVersion: UInt32?
+        package var exchangedVersion: UInt32?
 
         package init(at now: Timestamp) {
             startedAt = now.milliseconds
@@ -81,26 +94,63 @@ package struct Replay: Hashable, Sendable {
     }
 }
 
+extension EventPlace {
+    /// One number with the same order.
+    package var order: UInt64 { UInt64(clamping: turn) << 24 + min(UInt64(clamping: number), 1 << 24 - 1) }
+}
+
 extension Replay {
+    /// How far the history was searched for the event of a mark.
+    package struct MarkSearch: Hashable, Sendable, Codable {
+        package let version: UInt32
+        package let at: Int64
+        package var isFound = false
+        private var turn: Int64 = 0
+        private var number: Int64 = 0
+
+        package init(version: UInt32, at: Timestamp) { (self.version, self.at) = (version, at.milliseconds) }
+
+        package var place: EventPlace {
+            get { EventPlace(turn: turn, number: number) }
+            set { (turn, number) = (newValue.turn, newValue.number) }
+        }
+    }
+
     /// How many days the draft is kept after the last decision. It takes memory, and each score is entered twice.
     package static let days = 7
 
-    /// What the draft leaves out. Nothing, if it has the former ranking.
-    package var filter: DraftFilter {
-        if progress.isAdopted { return DraftFilter() }
-        let users = progress.withoutUsers.compactMap(EventDocument.name(of:))
-        return DraftFilter(users: Set(users), until: progress.until.map(Timestamp.init(milliseconds:)))
+    package var plan: DraftPlan {
+        var plan = DraftPlan(rules: draft)
+        plan.users = progress.withoutUsers.compactMap(EventDocument.name(of:))
+        plan.until = progress.until.map(Timestamp.init(milliseconds:))
+        (plan.builds, plan.changesResults) = (progress.withoutBuilds ?? [], progress.changesResults == true)
+        if progress.isAdopted {
+            plan.adoptedAt = Timestamp(milliseconds: progress.decidedAt)
+            plan.importedOrder = progress.place.order
+        } else {
+            plan.base = current
+        }
+        return plan
     }
+
+    /// Whether every entry follows from all of its scores.
+    package var isComplete: Bool { progress.stage == .ready && gaps.isEmpty }
 
     /// What the history doesn't have, in sentences. Known once the draft has all scores.
     package var gaps: [String] {
-        if progress.stage == .new || progress.stage == .filling { return [] }
+        if progress.stage == .new || progress.stage == .filling || progress.usesHistory == false { return [] }
         var gaps: [String] = []
         if !progress.hasBeginning {
             gaps.append("The history doesn't go back to the leaderboard's beginning, so earlier scores are missing.")
         }
         if !progress.keepsAllScores {
-            gaps.append("Scores that changed no entry weren't kept, since the project's setting history isn't all.")
+            gaps.append(
+                "Scores that changed no entry weren't kept, since the project's setting history wasn't always all.")
+        }
+        if progress.hasGaps == true { gaps.append("The history has gaps, which laurel feed status lists.") }
+        if let count = progress.carriedCount, count > 0 {
+            let entries = count == 1 ? "1 entry is" : "\(count) entries are"
+            gaps.append("\(entries) carried over unchanged, since the history lacks the scores.")
         }
         return gaps
     }

@@ -14,6 +14,9 @@ package protocol ReplayStore: Sendable {
     func update(_ replay: inout Replay) async throws(FeedError) -> Bool
 
     func remove(_ replay: Replay) async throws(FeedError)
+
+    /// All events of some users in a leaderboard, in order. Nil if there are more than `countMax`.
+    func events(of users: [String], in key: LeaderboardKey, countMax: Int) async throws(FeedError) -> EventPage?
 }
 
 extension ReplayStore {

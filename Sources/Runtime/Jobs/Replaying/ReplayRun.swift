@@ -1,253 +1,145 @@
-import Logging
-import EventDocuments
 import Feeds
 import Leaderboards
+import Logging
 import NodeCalls
 import ShardModel
 
 /// The next steps of a replay.
 ///
-/// Its place is stored now and then, and around everything but scores. So after a crash scores are submitted
-/// again, which changes nothing, but nothing else is repeated with scores in between.
+/// The shard has the draft's state and says what it needs. The stored replay has the request, and a copy of that state
+/// for display. So any step can be repeated after a crash.
 struct ReplayRun {
     /// Somebody else has changed the replay.
-    private struct Overtaken: Error {}
+    struct Overtaken: Error {}
+    /// The replay can't go on.
+    struct Failure: Error { let problem: String }
 
-    /// How many scores are read and entered at once. A live score waits for them.
-    private static let batchCount = 125
-    /// The place is stored after this many scores: each time other scores wait for the same disk.
-    private static let savedCount = 50_000
-    /// The rest after each page of events, as a multiple of the work: live scores come first.
+    /// After this many steps the progress is stored, and other replays get their turn.
+    private static let stepCountMax = 100
+    /// The rest after each step, as a multiple of the work: live scores come first.
     private static let restFactor = 0.25
-    private static let types: Set<EventType> = [
-        .scoreChanged, .scoreKept, .entryRemoved, .entryExpired, .entryHidden, .entryShown, .leaderboardCreated,
-        .leaderboardChanged, .leaderboardReplaced, .groupChanged,
-    ]
 
-    private var replay: Replay
-    private let replayer: Replayer
-    private let filter: DraftFilter
-    private var batch = SubmissionBatch()
+    var replay: Replay
+    let replayer: Replayer
+    private var stored: Replay
 
-    init(_ replay: Replay, _ replayer: Replayer) {
-        self.replay = replay
-        self.replayer = replayer
-        filter = replay.filter
-    }
+    init(_ replay: Replay, _ replayer: Replayer) { (self.replay, stored, self.replayer) = (replay, replay, replayer) }
 
     /// Returns whether there is more to do at once.
     mutating func advance() async throws -> Bool {
+        if replayer.now().milliseconds - replay.progress.decidedAt > Int64(Replay.days) * 86_400_000 {
+            try await replayer.service.dropReplay(replay, in: replayer.history)
+            return false
+        }
+        if replay.progress.stage == .failed { return false }
         do {
-            let age = replayer.now().milliseconds - replay.progress.decidedAt
-            if age > Int64(Replay.days) * 86_400_000 {
-                try await replayer.service.dropReplay(replay, in: replayer.history)
-                return false
-            }
-            // The repair of the history may not have reached this leaderboard yet.
-            if replay.progress.isExchanging, replay.mayHaveDuplicates(from: .start),
-                try await replayer.history.gaps().contains(where: { $0.gap.reason == .otherHistory })
-            {
-                _ = replay.rebuild()
-            }
-            switch replay.progress.stage {
-            case .failed: return false
-            case .new: try await makeDraft()
-            case .filling where replay.progress.place == .start:
-                if try await !hasMark() { return false }
-                return try await read()
-            case .filling, .ready: return try await read()
-            }
-            return true
-        } catch is Overtaken {
-            return false
-        } catch ServiceError.refused(let refusal) where refusal != .objection(.busy) {
-            replay.progress.stage = .failed
-            replay.progress.problem =
-                refusal == .unknownLeaderboard ? "The leaderboard was deleted." : ServiceError.refused(refusal).text
-            _ = try await replayer.history.update(&replay)
-            return false
-        }
-    }
-
-    private mutating func save() async throws {
-        if try await !replayer.history.update(&replay) { throw Overtaken() }
-    }
-
-    private mutating func fail(_ problem: String) async throws {
-        (replay.progress.stage, replay.progress.problem) = (.failed, problem)
-        try await save()
-    }
-
-    private func carryOut(_ step: DraftRequest.Step) async throws -> DraftState {
-        try await replayer.service.apply(DraftRequest(replay.key, step)).value
-    }
-
-    /// Makes an empty draft, also in the place of one that can't be used any more.
-    private mutating func makeDraft() async throws {
-        let choice = replayer.choice(replay.key.project)
-        if choice == .nothing { return try await fail("The project keeps no events: its setting history is none.") }
-        if let home = replayer.service.foreignHome(of: replay.key) {
-            return try await fail("The leaderboard's scores are in the history of region \(home). Ask a node there.")
-        }
-        _ = try await carryOut(.make(replay.draft))
-        replay.progress.attempt += 1
-        replay.progress.place = .start
-        (replay.progress.scoreCount, replay.progress.refusedCount) = (0, 0)
-        replay.progress.exchangedVersion = nil
-        replay.progress.followedVersion = try await carryOut(.follow(filter)).version
-        replay.progress.isEnteringNews = false
-        replay.progress.skipsDuplicates = true
-        replay.progress.keepsAllScores = choice == .all
-        replay.progress.stage = .filling
-        try await save()
-    }
-
-    /// Whether the history has reached the beginning of the replay. Until then it would only take longer: it leaves the
-    /// processor to commands, such as those that fill a draft.
-    private func hasMark() async throws -> Bool {
-        guard let version = replay.progress.followedVersion else { return true }
-        var query = EventQuery(project: replay.key.project)
-        (query.leaderboard, query.types) = (replay.key.id, [.leaderboardChanged])
-        // Nodes may have other clocks.
-        query.since = Timestamp(milliseconds: replay.progress.startedAt - 3_600_000)
-        while true {
-            let page = try await replayer.history.events(query)
-            if page.events.contains(where: { $0.version ?? 0 >= version }) { return true }
-            guard page.hasMore else { return false }
-            query.after = page.end
-        }
-    }
-
-    // MARK: Reading
-
-    private mutating func read() async throws -> Bool {
-        let start = replay
-        var query = EventQuery(project: replay.key.project)
-        (query.leaderboard, query.types, query.limit) = (replay.key.id, Self.types, Self.batchCount)
-        var hasMore = true
-        while hasMore, !Task.isCancelled, replay.progress.scoreCount < start.progress.scoreCount + Self.savedCount {
-            let begun = ContinuousClock.now
-            query.after = replay.progress.place
-            let page = try await replayer.history.events(query)
-            for (event, place) in zip(page.events, page.places) {
-                if event.type.isScore {
-                    if replay.progress.exchangedVersion == nil { try await take(event) }
-                } else {
-                    try await enterScores()
-                    try await save()
-                    if try await follow(event, at: place) { return true }
-                }
-                replay.progress.place = place
-            }
-            replay.progress.place = page.end
-            hasMore = page.hasMore
-            if hasMore { try? await Task.sleep(for: begun.duration(to: .now) * Self.restFactor) }
-        }
-        try await enterScores()
-        let needsMark = replay.progress.stage == .filling || replay.progress.isExchanging
-        if !hasMore, needsMark, replay.progress.followedVersion == nil {
-            replay.progress.followedVersion = try await carryOut(.follow(filter)).version
-        }
-        if replay != start { try await save() }
-        return hasMore
-    }
-
-    private mutating func take(_ event: EventDocument) async throws {
-        replay.progress.scoreCount += 1
-        guard batch.append(event, line: UInt64(replay.progress.scoreCount)) else { return }
-        if let last = batch.last, !filter.admits(last.user, at: last.at) { return batch.removeLast() }
-        if batch.count >= Self.batchCount { try await enterScores() }
-    }
-
-    private mutating func enterScores() async throws {
-        if batch.count == 0 { return }
-        let upload = "replay-\(replay.id)-\(replay.progress.attempt)"
-        replay.progress.refusedCount += try await carryOut(.fill(batch, upload: upload)).refusedCount
-        batch = SubmissionBatch()
-    }
-
-    /// Does with the draft what was done with the leaderboard. Returns true if reading must restart after it.
-    private mutating func follow(_ event: EventDocument, at place: EventPlace) async throws -> Bool {
-        let version = event.version
-        if let exchanged = replay.progress.exchangedVersion {
-            if event.type == .leaderboardReplaced, version == exchanged { replay.progress.exchangedVersion = nil }
-            return false
-        }
-        let user = event.user.flatMap(EventDocument.name(of:)) ?? []
-        switch event.type {
-        case .entryRemoved: _ = try await carryOut(.remove(user: user))
-        case .entryExpired where replay.draft.expiry.idleDays != nil: _ = try await carryOut(.remove(user: user))
-        case .entryHidden, .entryShown:
-            _ = try await carryOut(.setHidden(event.type == .entryHidden, user: user))
-        case .groupChanged: if let membership = event.membership { _ = try await carryOut(.setGroup(membership)) }
-        case .leaderboardCreated:
-            replay.progress.hasBeginning = true
-            // An earlier one had the same name.
-            if replay.progress.scoreCount > 0 {
-                _ = try await carryOut(.make(replay.draft))
-                replay.progress.attempt += 1
-                replay.progress.scoreCount = 0
-            }
-        case .leaderboardChanged:
-            guard let followed = replay.progress.followedVersion, let version, version >= followed else { break }
-            replay.progress.place = place
-            if version == followed { replay.progress.stage = .ready }
-            if version == followed, replay.progress.isExchanging {
-                try await exchange(followed)
-            } else {
-                replay.progress.followedVersion = nil
-            }
+            if replay.progress.hasSharedDraft != true, try await !start() { return false }
+            let hasMore = try await work()
             try await save()
-            return true
-        default: break
+            return hasMore
+        } catch is Overtaken {
+        } catch ServiceError.refused(.objection(.olderNodes)) {
+        } catch let failure as Failure {
+            try await fail(failure.problem)
+        } catch ServiceError.refused(let refusal) where refusal != .objection(.busy) {
+            try await fail(refusal.replayProblem)
         }
         return false
     }
 
-    // MARK: Changing places
-
-    /// Enters what has come since the leaderboard keeps new scores for the draft, and lets both change places.
-    private mutating func exchange(_ version: UInt32) async throws {
-        var mayHaveNews = replay.progress.isEnteringNews
-        if !mayHaveNews {
-            replay.current = try await replayer.service.describe(replay.key).value.definition
-            replay.progress.isEnteringNews = true
-            try await save()
+    func perform(_ step: DraftRequest.Step) async throws -> DraftStatus {
+        guard let status = try await replayer.service.perform(step, of: replay) else {
+            throw Failure(problem: "The leaderboard was deleted or restored, and has lost the replay.")
         }
-        do {
-            while true {
-                let state = try await carryOut(.adopt(version: version))
-                mayHaveNews = true
-                if state.version > 0 { return noteExchange(state.version) }
-            }
-        } catch ServiceError.refused(.versionConflict(let other)) {
-            replay.progress.isEnteringNews = false
-            replay.progress.followedVersion = nil
-            guard mayHaveNews else { return }
-            // The answer to an earlier attempt may have been lost.
-            let there = try await replayer.service.describe(replay.key).value.definition
-            if other == version + 1, there.hasSameRules(as: replay.draft) { return noteExchange(other) }
-            // Nobody knows which of the new scores the draft has.
-            replay.progress.stage = .new
-        }
+        return status
     }
 
-    private mutating func noteExchange(_ version: UInt32) {
-        if let former = replay.current { replay.draft = former }
-        replay.current = nil
-        replay.progress.isAdopted.toggle()
-        replay.progress.isExchanging = false
-        replay.progress.isEnteringNews = false
-        replay.progress.followedVersion = nil
-        replay.progress.exchangedVersion = version
-        replayer.logger.notice(
-            "\(replay.key) has other rules now, and \(replay.progress.scoreCount) scores were ranked")
+    /// Returns false for a replay that an older version has adopted: its draft is needed only for an undo.
+    private mutating func start() async throws -> Bool {
+        if replay.progress.isEnteringNews { try await settleOlderExchange() }
+        if replay.progress.isAdopted, !replay.progress.isExchanging { return false }
+        _ = try await perform(.start(replay.plan))
+        (replay.progress.hasSharedDraft, replay.progress.skipsDuplicates) = (true, true)
+        (replay.progress.stage, replay.current) = (.filling, nil)
+        do { try await save() } catch is Overtaken {
+            if try await replayer.history.replay(of: replay.key) == nil {
+                try await replayer.service.dropDraft(of: replay, onlyOwn: true)
+            }
+            throw Overtaken()
+        }
+        return true
+    }
+
+    /// Finds out whether an exchange took place that an older version had begun.
+    private mutating func settleOlderExchange() async throws {
+        let definition = try await replayer.service.describe(replay.key).value.definition
+        if let former = replay.current, definition.version > former.version, definition.hasSameRules(as: replay.draft) {
+            replay.draft = former
+            replay.progress.isAdopted.toggle()
+            replay.progress.isExchanging = false
+        }
+        (replay.current, replay.progress.isEnteringNews) = (nil, false)
+        try await save()
+    }
+
+    private mutating func work() async throws -> Bool {
+        var status = try await perform(.status)
+        for _ in 0..<Self.stepCountMax where !Task.isCancelled {
+            try await take(status)
+            let begun = ContinuousClock.now
+            if status.isReady {
+                guard replay.progress.isExchanging else { return false }
+                // The request may have been withdrawn while the draft was filled.
+                try await save()
+                status = try await perform(.setAdopted(!status.isAdopted))
+            } else if let wanted = status.wanted {
+                guard let next = try await supply(wanted) else { return false }
+                status = next
+            } else {
+                status = try await perform(.advance)
+            }
+            if !status.isReady { try await Task.sleep(for: begun.duration(to: .now) * Self.restFactor) }
+        }
+        try await take(status)
+        return true
+    }
+
+    /// Copies the shard's state.
+    private mutating func take(_ status: DraftStatus) async throws {
+        if status.isAdopted != replay.progress.isAdopted {
+            replay.progress.isAdopted.toggle()
+            replay.progress.isExchanging.toggle()
+            replayer.logger.notice("\(replay.key) has other rules now, and \(status.counts.scores) scores were ranked")
+        }
+        if status.conflict != nil { replay.progress.isExchanging = false }
+        if status.isReady, status.usesHistory, replay.progress.stage != .ready { try await assessHistory() }
+        (replay.draft, replay.progress.problem) = (status.rules, status.conflict)
+        (replay.progress.stage, replay.progress.usesHistory) = (status.isReady ? .ready : .filling, status.usesHistory)
+        (replay.progress.scoreCount, replay.progress.refusedCount) = (status.counts.scores, status.counts.refused)
+        replay.progress.carriedCount = status.counts.carried
+    }
+
+    private mutating func save() async throws {
+        if replay == stored { return }
+        if try await !replayer.history.update(&replay) { throw Overtaken() }
+        stored = replay
+    }
+
+    private mutating func fail(_ problem: String) async throws {
+        (replay.progress.stage, replay.progress.problem) = (.failed, problem)
+        guard try await replayer.history.update(&replay) else { return }
+        try await replayer.service.dropDraft(of: replay, onlyOwn: true)
     }
 }
 
-extension EventDocument {
-    /// The version that an event about a definition names.
-    fileprivate var version: UInt32? { details.split(separator: ":").last.flatMap { UInt32($0) } }
+extension Refusal {
+    fileprivate var replayProblem: String {
+        switch self {
+        case .unknownLeaderboard: "The leaderboard was deleted."
+        case .invalidDefinition(let problems): problems.map(\.message).joined(separator: " ")
+        default: ServiceError.refused(self).text
+        }
+    }
 }
 
 extension LeaderboardDefinition {

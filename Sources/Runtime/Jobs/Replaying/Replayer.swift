@@ -4,7 +4,7 @@ package import Leaderboards
 package import Logging
 package import NodeCalls
 
-/// Ranks earlier scores by other rules: reads them in the history, and submits them to drafts.
+/// Ranks earlier scores by other rules: drives drafts, and supplies them with scores from the history.
 ///
 /// One node of a cluster does it for all. If two believe that they are that one, the scores count once nevertheless, and
 /// only one of them moves on.
@@ -15,6 +15,7 @@ package struct Replayer: Sendable {
     let service: any LeaderboardService
     /// Which events a project keeps.
     let choice: @Sendable (_ project: String) -> HistoryChoice
+    let choiceChangedAt: @Sendable (_ project: String) -> Timestamp?
     let now: @Sendable () -> Timestamp
     let logger: Logger
     private let bulkhead: Bulkhead
@@ -22,11 +23,13 @@ package struct Replayer: Sendable {
     package init(
         _ history: any History, of service: any LeaderboardService,
         choosing choice: @escaping @Sendable (_ project: String) -> HistoryChoice,
+        since choiceChangedAt: @escaping @Sendable (_ project: String) -> Timestamp? = { _ in nil },
         now: @escaping @Sendable () -> Timestamp, logger: Logger
     ) {
         self.history = history
         self.service = service
         self.choice = choice
+        self.choiceChangedAt = choiceChangedAt
         self.now = now
         self.logger = logger
         bulkhead = Bulkhead("replaying scores", logger: logger)

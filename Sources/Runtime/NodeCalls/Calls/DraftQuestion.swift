@@ -2,34 +2,62 @@ package import Leaderboards
 package import ShardEngine
 package import ShardModel
 
-/// Compares some rows of a ranking with those of its draft: the leaderboard's name, varint place of the first row.
+/// Compares some rows of a ranking with those of its draft: the leaderboard's name, an optional ranking, varint index
+/// of the first row.
 ///
-/// It changes nothing, but needs what only changes load: both rankings in memory.
+/// It changes nothing, but needs what only changes load: two rankings in memory.
 package struct DraftQuestion: LeaderboardChange, Hashable {
-    package typealias Answer = DraftComparison
-    package static let operation: PeerOperation = "compare-draft"
+    package static let operation: PeerOperation = "replay-preview"
+
+    package struct Answer: PeerMessage, Hashable {
+        /// Nil unless the draft is ready.
+        package var comparison: DraftComparison?
+        /// All that an exchange would replace. Only with the first rows of the usual ranking.
+        package var rankings: [DraftRanking] = []
+
+        package init(_ comparison: DraftComparison?) { self.comparison = comparison }
+
+        package func write(to writer: inout ByteWriter) {
+            writer.writeOptional(value: comparison)
+            rankings.write(to: &writer)
+        }
+
+        package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+            comparison = try reader.readOptionalValue()
+            rankings = try reader.readValue()
+        }
+    }
 
     package var key: LeaderboardKey
+    /// Nil for the usual one.
+    package var ranking: DraftRanking?
     package var offset: Int
 
-    package init(_ key: LeaderboardKey, from offset: Int) {
-        self.key = key
-        self.offset = offset
+    package init(_ key: LeaderboardKey, _ ranking: DraftRanking? = nil, from offset: Int) {
+        (self.key, self.ranking, self.offset) = (key, ranking, offset)
+    }
+
+    package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] {
+        shard.missingForComparison(of: key, ranking, now: now)
     }
 
     package func apply(
         to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64
-    ) throws(Refusal) -> DraftComparison {
-        try shard.compareDraft(of: key, from: offset, now: record.time)
+    ) throws(Refusal) -> Answer {
+        var answer = Answer(try shard.compareDraft(of: key, ranking, from: offset, now: record.time))
+        if ranking == nil, offset == 0 { answer.rankings = try shard.draftRankings(of: key, now: record.time) }
+        return answer
     }
 
     package func write(to writer: inout ByteWriter) {
         key.write(to: &writer)
+        writer.writeOptional(value: ranking)
         writer.writeCount(offset)
     }
 
     package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         key = try LeaderboardKey(from: &reader)
+        ranking = try reader.readOptionalValue()
         offset = try reader.readCount()
     }
 }

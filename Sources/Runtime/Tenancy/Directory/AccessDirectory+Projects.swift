@@ -22,6 +22,10 @@ extension AccessDirectory {
         self.project(project)?.project.settings.history ?? .changes
     }
 
+    package func historyChangedAt(of project: ProjectID) -> Timestamp? {
+        self.project(project)?.project.settings.historyChangedAt.map(Timestamp.init(milliseconds:))
+    }
+
     package func timeZone(of project: String) -> TimeZoneRules {
         ProjectID(project).flatMap { self.project($0) }?.zone ?? .utc
     }

@@ -60,7 +60,7 @@ extension Administration {
         try await changeProject(id, .configure, call) { project in
             let tenant = try await existingTenant(project.tenant, call)
             let quota = try await existingPlan(tenant.plan).quota
-            let change = try project.configured(by: patch, quota: quota)
+            let change = try project.configured(by: patch, quota: quota, at: clock())
             if patch["public_boards"] != nil { try await checkSlugs(of: change.record) }
             return change
         }

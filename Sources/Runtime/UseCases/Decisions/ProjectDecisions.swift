@@ -55,7 +55,7 @@ extension Project {
     }
 
     /// Applies a merge patch to the settings. Throws all errors of the result together.
-    func configured(by patch: JSONValue, quota: Quota) throws -> Change<Project> {
+    func configured(by patch: JSONValue, quota: Quota, at now: Timestamp) throws -> Change<Project> {
         try checkNotDeleted()
         let findings = Findings()
         let merged = settings.json.merged(with: settings.completing(patch))
@@ -63,6 +63,8 @@ extension Project {
         var settings = reader.settings(merged, patch: patch)
         // They have requests of their own.
         settings.endpoints = self.settings.endpoints
+        settings.historyChangedAt =
+            settings.history == self.settings.history ? self.settings.historyChangedAt : now.milliseconds
         try findings.check()
         guard settings != self.settings else { return .none(self) }
         var project = self

@@ -13,6 +13,8 @@ extension LeaderboardActions {
         }
         let problems = current.draftProblems(of: replay.draft)
         guard problems.isEmpty else { throw ServiceError.refused(.invalidDefinition(problems)) }
+        var replay = replay
+        replay.current = current
         try await history().start(replay)
         await record("leaderboard.replay", replay.key.id, by: principal)
     }
@@ -34,6 +36,11 @@ extension LeaderboardActions {
     ) async throws -> Replay {
         let old = try await replay(replayID, of: id, by: principal)
         if old.progress.stage == .failed { throw ActionError.replayFailed(old.progress.problem ?? "") }
+        if old.progress.hasSharedDraft == true, old.progress.isAdopted != isAdopted,
+            let conflict = try await service.perform(.status, of: old)?.conflict
+        {
+            throw ActionError.replayFailed(conflict)
+        }
         guard let new = try await history().exchange(old, isAdopted: isAdopted, at: clock.now()) else {
             throw ActionError.unknownReplay(old.id)
         }

@@ -13,14 +13,16 @@ struct ReplayPage: DashboardPage {
     let state: PageState
     let definition: LeaderboardDefinition
     let replay: Replay?
-    let comparison: DraftComparison?
+    let preview: DraftPreview?
+    private var comparison: DraftComparison? { preview?.usual }
 
     static func load(_ context: RequestContext) async throws -> any View {
         let definition = try await context.leaderboard().definition
-        let replay = try await context.history?.replay(of: context.key)
-        let isReady = replay?.progress.stage == .ready && replay?.progress.isExchanging == false
-        let comparison = isReady ? try await context.service.compareDraft(of: context.key) : nil
-        return Self(state: context.state, definition: definition, replay: replay, comparison: comparison)
+        guard var replay = try await context.history?.replay(of: context.key) else {
+            return Self(state: context.state, definition: definition, replay: nil, preview: nil)
+        }
+        let preview = try await context.service.preview(&replay)
+        return Self(state: context.state, definition: definition, replay: replay, preview: preview)
     }
 
     func render() -> HTML {
@@ -53,6 +55,9 @@ struct ReplayPage: DashboardPage {
         }
         if replay.progress.isAdopted { return "The <strong>new rules</strong> hold on \(id)." }
         let count = comparison.movedCount
+        if count == 0, preview?.rankings.contains(where: { $0.comparison.movedCount > 0 }) == true {
+            return "Places would change in <strong>other rankings</strong> of \(id)."
+        }
         return count == 0
             ? "<strong>Nobody</strong> would change places on \(id)."
             : "<strong>\(Words.first(count)) \(count == 1 ? "player" : "players")</strong> would change places on \(id)."
@@ -80,6 +85,7 @@ struct ReplayPage: DashboardPage {
                 \(choice("operator", "What counts", NewBoard.operations.map { ($0.name, $0.operation, $0.words) }, sent?.operation ?? column.operator))
                 \(choice("order", "What is better", NewBoard.orders.map { ($0.name, $0.order, $0.words) }, sent?.order ?? column.order))
                 <div class="input"><label for="without">Whose scores don’t count</label><input id="without" name="without" value="\(mistake.typed["without"] ?? "")" autocomplete="off" aria-describedby="without-hint"><p class="hint" id="without-hint">Names, with commas between. Empty: everybody’s count.</p></div>
+                \(choice("results", "Closed seasons with rewards or leagues", [("keep", false, "Keep their results"), ("change", true, "Re-rank them too")], mistake.typed["results"] == "change"))
                 \(mayChange ? "<p class=\"acts\"><button class=\"button first\">Show me who would move</button></p>" : nil)
                 <p class="small soft">Nobody sees it until you say so.</p></form></section>
             """
@@ -108,7 +114,7 @@ struct ReplayPage: DashboardPage {
             return
                 "<section><h2>\(title)</h2><table class=\"ranking\"><thead><tr><th scope=\"col\" class=\"place\">Place</th><th scope=\"col\">Player</th><th scope=\"col\" class=\"num\">Score</th></tr></thead><tbody>\(rows)</tbody></table></section>"
         }
-        let gaps: [HTML] = replay.gaps.map { "<li>\($0)</li>" }
+        let gaps: [HTML] = (replay.gaps + [replay.progress.problem].compactMap(\.self)).map { "<li>\($0)</li>" }
         let act =
             isAdopted
             ? button("Back to the former rules", to: boardPath, [("do", "undo-replay")])
@@ -120,8 +126,25 @@ struct ReplayPage: DashboardPage {
         return """
             <section><p>\(isAdopted ? "Before" : "Then"): \(replay.draft.inSentences)</p>\(gaps.isEmpty ? nil : "<ul class=\"small\">\(gaps)</ul>" as HTML)
             \(mayChange ? "<div class=\"acts\">\(act)\(button("Forget it", to: boardPath, [("do", "drop-replay")]))</div>" : nil)</section>
-            \(table)
+            \(table)\(changedRankings)
             <div class="split">\(first("Now", comparison.firstBefore))\(first(isAdopted ? "Before" : "Then", comparison.firstAfter))</div>
+            """
+    }
+
+    private var changedRankings: HTML? {
+        let rows: [HTML] = (preview?.rankings ?? []).filter { !$0.comparison.isSame }.map { ranking, comparison in
+            let name = ranking.season.map { "\($0.window) \($0.id)" } ?? "All time"
+            let state: HTML = ranking.hasResult ? "<strong>Final result</strong>" : ranking.isClosed ? "Closed" : "Open"
+            let counts: [HTML] = [comparison.movedCount, comparison.totalAfter].map {
+                "<td class=\"num\">\(Words.number($0))</td>"
+            }
+            return "<tr><th scope=\"row\">\(name)</th><td>\(state)</td>\(counts)</tr>"
+        }
+        if rows.isEmpty { return nil }
+        return """
+            <section><h2>Rankings that would change</h2><table class="list tight">
+            <thead><tr><th scope="col">Ranking</th><th scope="col">State</th><th scope="col" class="num">Moved</th><th scope="col" class="num">Players then</th></tr></thead>
+            <tbody>\(rows)</tbody></table></section>
             """
     }
 
@@ -150,6 +173,10 @@ struct ReplayPage: DashboardPage {
             }
             progress.withoutUsers.append(text(of: user))
         }
+        guard progress.withoutUsers.count <= DraftPlan.userCountMax else {
+            throw AdminProblem(.invalidFields, "A replay can leave out at most \(DraftPlan.userCountMax) players.")
+        }
+        progress.changesResults = context.form["results"] == "change"
         let replay = Replay(
             context.key, id: "rpl_" + context.dashboard.settings.random(8).hexadecimal, by: new, progress)
         try await context.actions.startReplay(replay, from: current, by: context.principal)

@@ -108,7 +108,7 @@ extension DefinitionReader {
         }
     }
 
-    private mutating func flag(_ value: JSONValue?, at field: String) -> Bool {
+    mutating func flag(_ value: JSONValue?, at field: String) -> Bool {
         if let value, value.kind != .boolean { problem(field, .wrongType, "Expected true or false.") }
         return value == .boolean(true)
     }

@@ -49,6 +49,7 @@ extension GatewayResponder {
         var (_, definition) = reader.read(current.json.merged(with: patch))
         definition.keepSpelling(of: current)
         guard reader.problems.isEmpty else { throw Problem(Refusal.invalidDefinition(reader.problems)) }
+        if patch["builds"]?["refused"] != nil { progress.withoutBuilds = definition.contest.builds.refused }
         let replay = Replay(key, id: "rpl_" + requestIDs.next(), by: definition, progress)
         try await actions.startReplay(replay, from: current, by: inquiry.principal)
         return answer(
@@ -57,9 +58,9 @@ extension GatewayResponder {
 
     /// The replay, with what it would change.
     func replay(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
-        let replay = try await actions.replay(String(match[.replay]), of: match.leaderboardID(), by: inquiry.principal)
-        let isReady = replay.progress.stage == .ready && !replay.progress.isExchanging
-        return answer(replay, isReady ? try await service.compareDraft(of: replay.key) : nil)
+        var replay = try await actions.replay(String(match[.replay]), of: match.leaderboardID(), by: inquiry.principal)
+        let preview = try await service.preview(&replay)
+        return answer(replay, preview)
     }
 
     func dropReplay(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
@@ -73,15 +74,15 @@ extension GatewayResponder {
     }
 
     private func answer(
-        _ replay: Replay, _ comparison: DraftComparison? = nil, status: HTTPResponse.Status = .ok,
+        _ replay: Replay, _ preview: DraftPreview? = nil, status: HTTPResponse.Status = .ok,
         headers: HTTPFields = [:]
     ) -> Response {
         var writer = JSONWriter(capacity: 2048)
         writer.object {
             $0.replay(replay)
-            if let comparison {
+            if let preview {
                 $0.name("comparison")
-                $0.comparison(comparison)
+                $0.preview(preview)
             }
         }
         return answer(writer, status: status, headers: headers)
@@ -92,7 +93,7 @@ extension DefinitionReader {
     /// Takes what isn't part of the definition, and returns the rest.
     fileprivate mutating func replay(_ document: JSONValue, _ progress: inout Replay.Progress) -> JSONValue {
         var fields = fields(of: document, at: "")
-        let users = elements(fields.take("without_users"), at: "without_users", countMax: DraftFilter.userCountMax)
+        let users = elements(fields.take("without_users"), at: "without_users", countMax: DraftPlan.userCountMax)
         for (index, value) in (users ?? []).enumerated() {
             let field = "without_users[\(index)]"
             guard let name = text(value, at: field) else { continue }
@@ -108,6 +109,7 @@ extension DefinitionReader {
                 problem("until", .invalidTime, Array(until.utf8).withUnsafeBytes(timeMessage))
             }
         }
+        progress.changesResults = flag(fields.take("closed_results"), at: "closed_results")
         return .object(fields)
     }
 }
@@ -121,7 +123,9 @@ extension JSONWriter {
         member("problem", progress.problem)
         member("scores", progress.scoreCount)
         member("refused", progress.refusedCount)
-        member("complete", progress.hasBeginning && progress.keepsAllScores)
+        member("carried", progress.carriedCount ?? 0)
+        member("closed_results", progress.changesResults == true)
+        member("complete", replay.isComplete)
         name("missing")
         array(replay.gaps) { $0.string($1) }
         member("started_at", Timestamp(milliseconds: progress.startedAt))
@@ -130,27 +134,41 @@ extension JSONWriter {
         value(replay.draft.json)
     }
 
-    fileprivate mutating func comparison(_ comparison: DraftComparison) {
+    fileprivate mutating func preview(_ preview: DraftPreview) {
         object {
-            $0.member("compared", comparison.count)
-            $0.member("moved", comparison.movedCount)
-            $0.member("same", comparison.isSame)
-            $0.name("moves")
-            $0.array(comparison.moves) { writer, move in
+            $0.comparison(preview.usual, isSame: preview.isSame)
+            $0.name("entries")
+            $0.entries(preview.usual.firstBefore)
+            $0.name("new_entries")
+            $0.entries(preview.usual.firstAfter)
+            $0.name("rankings")
+            $0.array(preview.rankings) { writer, part in
                 writer.object {
-                    $0.name("user")
-                    $0.user(move.user[...])
-                    $0.member("rank", move.before)
-                    $0.member("new_rank", move.after)
+                    $0.member("window", part.ranking.season?.window)
+                    $0.member("season", part.ranking.season?.id)
+                    $0.member("closed", part.ranking.isClosed)
+                    $0.member("result", part.ranking.hasResult)
+                    $0.comparison(part.comparison, isSame: part.comparison.isSame)
                 }
             }
-            $0.name("entries")
-            $0.entries(comparison.firstBefore)
-            $0.name("new_entries")
-            $0.entries(comparison.firstAfter)
-            $0.member("total", comparison.totalBefore)
-            $0.member("new_total", comparison.totalAfter)
         }
+    }
+
+    private mutating func comparison(_ comparison: DraftComparison, isSame: Bool) {
+        member("compared", comparison.count)
+        member("moved", comparison.movedCount)
+        member("same", isSame)
+        name("moves")
+        array(comparison.moves) { writer, move in
+            writer.object {
+                $0.name("user")
+                $0.user(move.user[...])
+                $0.member("rank", move.before)
+                $0.member("new_rank", move.after)
+            }
+        }
+        member("total", comparison.totalBefore)
+        member("new_total", comparison.totalAfter)
     }
 
     private mutating func entries(_ entries: [Entry]) {

@@ -1,0 +1,93 @@
+import Leaderboards
+import RankTrees
+import ShardModel
+
+extension Leaderboard {
+    /// Swaps the draft's boards with the real ones. Members, notes and the dates of seasons stay as they are.
+    func exchange(with draft: Draft, _ definition: LeaderboardDefinition, _ replays: ReplayRecord, at time: Timestamp) {
+        let former = scoring
+        var scorings = seasons.map { self[$0.note.scoring] ?? ($0.isDraft ? draft.scoring : former) }
+        let rows = countedRows
+        let indices = Dictionary(zip(seasons.map(\.name), seasons.indices)) { $1 }
+        var rebuilt: [Int] = []
+        for (index, slot) in seasons.enumerated() {
+            guard let name = slot.ranking else {
+                swapAllTime(at: index)
+                scorings[index] = former
+                continue
+            }
+            if draft.rebuiltWindows.contains(name.window) {
+                rebuilt.append(index)
+            } else if slot.isDraft, let real = indices[name] {
+                let original = seasonSlots[real]
+                seasonSlots[real].takeEntries(of: slot)
+                seasonSlots[index].takeEntries(of: original)
+                scorings.swapAt(real, index)
+            }
+        }
+        moveToOtherSide(rebuilt)
+        members.size.entries += countedRows - rows
+        members.size.storedBytes += (countedRows - rows) * rules.entryBytes
+        if !rebuilt.isEmpty || seasons.contains(where: \.isDraft) { keepUnrankedMembers(at: time) }
+        store(replays)
+        redefine(definition, at: time)
+        if members.reviews != nil { indexRules() }
+        let new = scoring
+        for (slot, own) in zip(seasons, scorings) {
+            changeNotes { $0[slot.note.scoring.bytes] = own == (slot.isDraft ? former : new) ? nil : own.encoded }
+        }
+    }
+
+    /// The entries that count as the project's.
+    var countedRows: Int {
+        seasons.reduce(allTime.count) { $0 + ($1.isDraft ? 0 : $1.isClosed ? $1.entryCount : $1.board?.count ?? 0) }
+    }
+
+    private func swapAllTime(at index: Int) {
+        guard let board = seasonSlots[index].board else { return }
+        (allTime.isDraft, board.isDraft) = (true, false)
+        seasonSlots[index].board = allTime
+        awake = (members, board)
+        keptPages = KeptPages()
+    }
+
+    /// Renames slots together with their notes.
+    private func moveToOtherSide(_ indices: [Int]) {
+        var moved: [(key: [UInt8], value: [UInt8])] = []
+        for index in indices {
+            let old = seasonSlots[index]
+            var new = SeasonSlot(
+                window: old.window.otherSide, season: old.season, closesAt: old.closesAt, isClosed: old.isClosed)
+            new.takeEntries(of: old)
+            seasonSlots[index] = new
+            let (prefix, newPrefix) = (old.note.prefix, new.note.prefix)
+            members.notes.forEach(from: prefix) { key, value in
+                guard key.starts(with: prefix) else { return false }
+                moved.append((newPrefix + key.dropFirst(prefix.count), Array(value)))
+                return true
+            }
+            changeNotes { $0.removeAll(withPrefix: prefix) }
+        }
+        changeNotes { for note in moved { $0[note.key] = note.value } }
+    }
+
+    /// A member without an all-time entry is forgotten by their day, but any season sealed so far may now refer to them.
+    private func keepUnrankedMembers(at time: Timestamp) {
+        guard members.hasDays else { return }
+        let today = UInt16(clamping: self.time(at: time).day)
+        for member in 0..<UInt32(members.table.slotCapacity)
+        where members.days[Int(member)] > 0 && allTime.slot(of: member) == nil {
+            members.setDay(today, of: member)
+        }
+    }
+}
+
+extension Leaderboard.SeasonSlot {
+    fileprivate mutating func takeEntries(of other: Self) {
+        (board, entryCount, content) = (other.board, other.entryCount, other.content)
+        // A checkpoint in progress has the former entries under this name.
+        (chunks, stored, isRewritten) = (other.chunks, other.stored, true)
+        board?.isDraft = isDraft
+        board?.end(season, closesAt: closesAt)
+    }
+}

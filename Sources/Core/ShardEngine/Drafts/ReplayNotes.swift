@@ -1,0 +1,125 @@
+import Leaderboards
+import ShardModel
+
+// The layout of each note is its properties in order.
+
+/// What adopted replays have done to a leaderboard, and its present draft.
+struct ReplayRecord: Hashable {
+    var exclusions: [Exclusion] = []
+    /// When a replay last rebuilt each window. Events of earlier scores don't name its seasons.
+    var rebuiltAt: [String: Timestamp] = [:]
+    var draft: DraftState?
+}
+
+/// The side of a replay that clients don't see: the new rules, or the former ones once it is adopted.
+struct DraftState: Hashable {
+    var id: String
+    /// The leaderboard's definition at the start or the last exchange. `rules` count where they differ from it.
+    var base: LeaderboardDefinition
+    var rules: LeaderboardDefinition
+    var exclusions: [Exclusion]
+    /// Whether the last exclusion of the new rules is this replay's.
+    var hasExclusion = false
+    /// Whether it leaves users out: see `Note.leftOut`.
+    var hasUsers = false
+    var changesResults = false
+    var adoptedAt: Timestamp?
+    var importedOrder: UInt64 = 0
+    var usesHistory = false
+    /// Whether all members have their entries.
+    var isFilled = false
+    var counts = DraftCounts()
+
+    var isAdopted: Bool { adoptedAt != nil }
+}
+
+/// A note about a user, who is named again so that a list of values is enough.
+struct ReplayedUser: Hashable {
+    var user: [UInt8]
+    var time: Timestamp
+}
+
+extension ReplayRecord: ByteCoded {
+    func write(to writer: inout ByteWriter) {
+        exclusions.write(to: &writer)
+        writer.writeCount(rebuiltAt.count)
+        for (window, time) in rebuiltAt.sorted(by: { $0.key < $1.key }) {
+            writer.writeRun(window)
+            writer.write(time.milliseconds)
+        }
+        writer.writeOptional(value: draft)
+    }
+
+    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        exclusions = try reader.readValue()
+        for _ in try reader.readIndices() {
+            let window = try reader.readString()
+            rebuiltAt[window] = try reader.readTime()
+        }
+        draft = try reader.readOptionalValue()
+    }
+}
+
+extension DraftState: ByteCoded {
+    func write(to writer: inout ByteWriter) {
+        writer.writeRun(id)
+        base.write(to: &writer)
+        rules.write(to: &writer)
+        exclusions.write(to: &writer)
+        for flag in [hasExclusion, hasUsers, changesResults] { writer.write(flag: flag) }
+        writer.writeOptional(adoptedAt)
+        writer.write(importedOrder)
+        for flag in [usesHistory, isFilled] { writer.write(flag: flag) }
+        counts.write(to: &writer)
+    }
+
+    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        id = try reader.readString()
+        base = try LeaderboardDefinition(from: &reader)
+        rules = try LeaderboardDefinition(from: &reader)
+        exclusions = try reader.readValue()
+        hasExclusion = try reader.readFlag()
+        hasUsers = try reader.readFlag()
+        changesResults = try reader.readFlag()
+        adoptedAt = try reader.readOptionalTime()
+        importedOrder = try reader.read()
+        usesHistory = try reader.readFlag()
+        isFilled = try reader.readFlag()
+        counts = try reader.readValue()
+    }
+}
+
+extension ReplayedUser: ByteCoded {
+    func write(to writer: inout ByteWriter) {
+        writer.writeRun(user)
+        writer.write(time.milliseconds)
+    }
+
+    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        user = try reader.readArray()
+        time = try reader.readTime()
+    }
+}
+
+extension Leaderboard {
+    var replays: ReplayRecord { (hasNotes && !isPlainSet ? self[Note.replays] : nil) ?? ReplayRecord() }
+
+    func store(_ replays: ReplayRecord) {
+        changeNotes { $0[Note.replays.bytes] = replays == ReplayRecord() ? nil : replays.encoded }
+        restoreDraft()
+    }
+
+    /// Reads the draft from the notes, and abandons a fill in progress.
+    func restoreDraft() { draft = replays.draft.map(Draft.init) }
+
+    /// The first users who have a note of a kind.
+    func users(in prefix: NoteKey<ReplayedUser>, limit: Int = .max) -> [[UInt8]] {
+        var users: [[UInt8]] = []
+        members.notes.forEach(from: prefix.bytes) { key, value in
+            guard key.starts(with: prefix.bytes) else { return false }
+            users.append((Note.value(validated: Array(value)) as ReplayedUser).user)
+            return users.count < limit
+        }
+        return users
+    }
+}

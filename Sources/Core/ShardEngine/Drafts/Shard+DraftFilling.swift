@@ -1,0 +1,153 @@
+package import Leaderboards
+import RankTrees
+package import ShardModel
+
+// Precondition: the pieces returned by `missingForDraft(of:)` are loaded.
+extension Shard {
+    /// The most members in a batch, and about the most entries that a step writes. New scores wait for a step.
+    private static let batchCountMax = 256
+    private static let stepEntryCountMax = 512
+
+    /// The pieces to load for filling or exchanging a draft. They stay in memory until that is done.
+    package func missingForDraft(of key: LeaderboardKey) -> [MissingPiece] {
+        let whole = missing(for: key)
+        guard whole.isEmpty, let leaderboard = numbers[key].map(residentLeaderboard), let draft = leaderboard.draft
+        else { return whole }
+        draft.isInUse = true
+        return leaderboard.missingBoards(of: leaderboard.exchangedSlots)
+            + (legacyDraft(of: leaderboard).map { $0.missingBoards(of: $0.seasons) } ?? [])
+    }
+
+    /// Takes the next step that needs no scores from the history.
+    package func advanceDraft(of key: LeaderboardKey, into record: inout RecordBuilder) throws(Refusal) {
+        let leaderboard = try resident(key, at: record.time)
+        guard let draft = leaderboard.draft else { return }
+        guard let fill = draft.fill else { return try beginFill(of: leaderboard, into: &record) }
+        if fill.horizon == nil { fill.setMark(mark(leaderboard, into: &record)) }
+        let recount = Recount(leaderboard, draft, legacy: legacyDraft(of: leaderboard), at: record.time)
+        let limit = record.operationCount + Self.stepEntryCountMax
+        while fill.isRead, let user = fill.batch.first {
+            guard try writeEntries(of: user, recount, fill, limit: limit, into: &record) else { return }
+            fill.forget(user)
+            if draft.state.isFilled { note(Note.stale(user), nil, in: leaderboard, &record) }
+        }
+        guard fill.batch.isEmpty else { return }
+        guard fill.waiting.isEmpty, fill.erased.isEmpty else { return nextBatch(recount, fill, into: &record) }
+        draft.abandonFill()
+        if draft.state.isFilled { return }
+        deleteLegacyDraft(of: leaderboard, into: &record)
+        updateDraft(of: leaderboard, &record) {
+            $0?.isFilled = true
+            $0?.counts = fill.counts
+        }
+    }
+
+    /// Takes events that the draft wants, each player's in order. Repeated and outdated calls change nothing.
+    package func fillDraft(
+        of key: LeaderboardKey, _ wanted: WantedScores, with events: [ReplayedEvent], isComplete: Bool,
+        into record: inout RecordBuilder
+    ) throws(Refusal) {
+        let leaderboard = try resident(key, at: record.time)
+        guard let draft = leaderboard.draft, let fill = draft.fill, fill.wanted?.mark == wanted.mark,
+            fill.mark?.at == wanted.markedAt, Set(wanted.users).isSuperset(of: fill.batch)
+        else { return }
+        let recount = Recount(leaderboard, draft, legacy: legacyDraft(of: leaderboard), at: record.time)
+        // An earlier leaderboard may have had the same name.
+        for event in events where event.arrivedAt >= leaderboard.createdAt {
+            fill.tallies[event.user]?.add(event, recount)
+        }
+        fill.isRead = isComplete
+        if isComplete { try advanceDraft(of: key, into: &record) }
+    }
+
+    /// Replaces a mark that the history won't get.
+    package func renewDraftMark(of key: LeaderboardKey, into record: inout RecordBuilder) throws(Refusal) {
+        let leaderboard = try resident(key, at: record.time)
+        if let fill = leaderboard.draft?.fill, fill.mark != nil { fill.setMark(mark(leaderboard, into: &record)) }
+    }
+
+    /// Starts a pass over all members, or over the stale ones of a filled draft.
+    func beginFill(of leaderboard: Leaderboard, into record: inout RecordBuilder) throws(Refusal) {
+        guard let draft = leaderboard.draft else { return }
+        if draft.state.isFilled { return beginRefresh(of: leaderboard, draft, into: &record) }
+        guard importMembers(of: leaderboard, draft, into: &record) else { return }
+        let usesHistory = try layOutDraft(draft, of: leaderboard, into: &record)
+        if !draft.state.isAdopted { removeNotes(Note.staleUsers, of: leaderboard, &record) }
+        updateDraft(of: leaderboard, &record) { $0?.usesHistory = usesHistory }
+        let hasWork = usesHistory || leaderboard.seasons.contains(where: \.isDraft)
+        if hasWork, !leaderboard.isOrderedByTime { orderByTime(leaderboard, into: &record) }
+        let fill = DraftFill(waiting: 0..<(hasWork ? UInt32(leaderboard.members.table.slotCapacity) : 0))
+        fill.setMark(usesHistory ? mark(leaderboard, into: &record) : nil)
+        leaderboard.draft?.fill = fill
+        leaderboard.draft?.isInUse = true
+    }
+
+    private func beginRefresh(of leaderboard: Leaderboard, _ draft: Draft, into record: inout RecordBuilder) {
+        let recount = Recount(leaderboard, draft, legacy: nil, at: record.time)
+        let fill = DraftFill(waiting: 0..<0)
+        fill.batch = leaderboard.users(in: Note.staleUsers, limit: Self.batchCountMax)
+        if fill.batch.isEmpty { return draft.abandonFill() }
+        for user in fill.batch { fill.tallies[user] = PlayerTally(of: user, recount) }
+        let usesHistory =
+            draft.state.usesHistory || !draft.ownWindows.isEmpty || fill.tallies.values.contains(where: \.regainsScores)
+        fill.setMark(usesHistory ? mark(leaderboard, into: &record) : nil)
+        draft.fill = fill
+    }
+
+    private func nextBatch(_ recount: Recount, _ fill: DraftFill, into record: inout RecordBuilder) {
+        if fill.horizon ?? 0 <= fill.waiting.lowerBound { fill.setMark(mark(recount.leaderboard, into: &record)) }
+        let members = recount.leaderboard.members
+        // Each member is looked up in each ranking.
+        let count = min(Self.batchCountMax, max(1, 16 * Self.stepEntryCountMax / (recount.pairs.count + 1)))
+        let end = min(fill.waiting.lowerBound + UInt32(count), fill.waiting.upperBound, fill.horizon ?? .max)
+        let erased = fill.erased.filter { members.withdrawn[$0] != nil }
+        fill.erased = []
+        for member in erased + Array(fill.waiting.lowerBound..<end) where members.table.contains(member) {
+            let user = members.name(of: member)
+            fill.batch.append(user)
+            fill.tallies[user] = PlayerTally(of: user, recount)
+        }
+        (fill.waiting, fill.isRead) = (end..<fill.waiting.upperBound, fill.mark == nil)
+    }
+
+    /// Returns false if the record has reached `limit` operations first. The next call skips what is written.
+    private func writeEntries(
+        of user: [UInt8], _ recount: Recount, _ fill: DraftFill, limit: Int, into record: inout RecordBuilder
+    ) throws(Refusal) -> Bool {
+        let leaderboard = recount.leaderboard
+        guard var tally = fill.tallies[user], let member = user.withUnsafeBytes({ leaderboard.members.table.find($0) })
+        else { return true }
+        for score in fill.heldScores(of: user) { tally.add(score, recount) }
+        let verdict = recount.verdict(on: member, tally)
+        for row in verdict.rows {
+            if record.operationCount >= limit { return false }
+            if let (window, season) = row.own, leaderboard.draftIndex(of: row.ranking) == nil {
+                try addDraftSlot(season, ofOwn: window, leaderboard, &record)
+            }
+            guard let slot = leaderboard.draftIndex(of: row.ranking), let board = leaderboard.seasons[slot].board
+            else { continue }
+            let count = record.operationCount
+            rewriteEntry(of: user, in: Draft.name(of: row.ranking), of: leaderboard, to: row.entry, into: &record)
+            if record.operationCount == count { continue }
+            let index: Int?
+            if let model = row.model {
+                index = board.correctedIndex(of: member) { model.arrival(of: $0) ?? .max }
+            } else {
+                let arrivals = fill.arrivals(in: row.ranking)
+                arrivals.orders[Int(member)] = row.order
+                index = board.correctedIndex(of: member) { arrivals.orders[Int($0)] }
+            }
+            if let index { changeDraft(.reorder(slot: slot, user: user, index: index), of: leaderboard, &record) }
+        }
+        fill.counts.scores += tally.counts.scores
+        fill.counts.refused += tally.counts.refused
+        if leaderboard.members.withdrawn[member] == nil { fill.counts.carried += verdict.carriedCount }
+        return true
+    }
+}
+
+extension Leaderboard {
+    func missingBoards(of slots: [SeasonSlot]) -> [MissingPiece] {
+        slots.filter { $0.board == nil }.map { .season(leaderboard: number, window: $0.window, season: $0.season.id) }
+    }
+}

@@ -1,0 +1,246 @@
+"""A replay changes only what it was asked to change."""
+
+import random
+from typing import Any
+
+from restartable import NodeTest
+from stage import Document, eventually
+
+DAY = [{"name": "day", "every": "day"}]
+DAYS: Document = {"now": "2031-03-03T12:00:00Z", "windows": DAY}
+GOLD: Document = {**DAYS, "rewards": [{"name": "gold", "rank": 1}]}
+FIRST: dict[str, Any] = {"window": "day", "season": "2031-03-03"}
+
+
+def by(operator: str, **more: object) -> Document:
+    return {"columns": [{"name": "score", "operator": operator, **more}]}
+
+
+class ReplayTest(NodeTest):
+    history = "all"
+
+    @classmethod
+    def setUpClass(cls) -> None:
+        super().setUpClass()
+        cls.keep(cls.history)
+
+    @classmethod
+    def keep(cls, history: str) -> None:
+        cls.node.administer("PATCH", "/projects/play/settings", {"history": history})
+        # Once the node knows a newer key, it knows the setting.
+        cls.node.make_key("play", "read")
+
+    def path(self, board: str) -> str:
+        return f"/replays/{self.node.on(board, 'GET /replays')['replays'][0]['id']}"
+
+    def wait(self, board: str, state: str) -> Document:
+        path = self.path(board)
+        found: Document = eventually(lambda: (replay := self.node.on(board, f"GET {path}"))["state"] in (state, "failed") and replay)
+        self.assertEqual(found["state"], state, found)
+        return found
+
+    def preview(self, board: str, **changes: object) -> Document:
+        self.assertIn("id", self.node.on(board, "POST /replays", changes))
+        return self.wait(board, "ready")
+
+    def switch(self, board: str, verb: str) -> Document:
+        self.assertIn("id", self.node.on(board, f"POST {self.path(board)}/{verb}"))
+        return self.wait(board, "adopted" if verb == "adopt" else "ready")
+
+    def replay(self, board: str, **changes: object) -> Document:
+        self.assertIn("id", self.node.on(board, "POST /replays", changes))
+        return self.switch(board, "adopt")
+
+    def play(self, board: str, **players: list[float]) -> None:
+        for user, scores in players.items():
+            for score in scores:
+                self.assertNotIn("code", self.submit(board, user, score))
+
+    def next_day(self, board: str) -> None:
+        self.node.on(board, "POST /clock", seconds=86400)
+
+    def winners(self, board: str) -> list[str]:
+        return [winner["user"] for winner in self.node.on(board, "GET /rewards", **FIRST)["winners"]]
+
+    def rankings(self, board: str, **query: Any) -> list[object]:
+        seasons = [{"window": one["window"], "season": one["season"]} for one in self.node.on(board, "GET /seasons")["seasons"]]
+        pages = [(one, self.node.on(board, "GET /top", limit=1000, metadata="true", **one, **query)["entries"]) for one in [{}, *seasons]]
+        return [page for page in pages if page[1]]
+
+
+class WithoutHistory(ReplayTest):
+    history = "none"
+
+    def test_unchanged_rules_change_nothing(self) -> None:
+        self.create("same", **GOLD, **by("sum"))
+        score = {"leaderboard": "same", "user": "ann", "score": 5}
+        self.node.ask("POST", "/v1/scores/update", score, once="run")
+        self.next_day("same")
+        self.play("same", bob=[70])
+        self.node.on("same", "PATCH", by("sum", max=10))
+        before = self.rankings("same")
+        replay = self.replay("same")
+        self.assertEqual((replay["complete"], replay["comparison"]["same"], replay["comparison"]["rankings"]), (True, True, []))
+        self.node.on("same", f"DELETE {self.path('same')}")
+        self.assertTrue(self.node.ask("POST", "/v1/scores/update", score, once="run")["replayed"])
+        self.assertEqual(self.rankings("same"), before)
+
+    def test_a_result_keeps_its_tie_rule_unless_asked(self) -> None:
+        self.create("tie", **GOLD)
+        self.play("tie", ann=[5], bob=[5])
+        self.next_day("tie")
+        self.assertEqual([one["season"] for one in self.replay("tie", tie="last")["comparison"]["rankings"]], [None])
+        self.node.restart(orderly=True)
+        self.assertEqual((self.winners("tie"), list(self.scores("tie"))), (["ann"], ["bob", "ann"]))
+        comparison = self.preview("tie", closed_results=True)["comparison"]
+        self.assertEqual([(one["season"], one["result"], one["moved"]) for one in comparison["rankings"]], [("2031-03-03", True, 2)])
+        self.assertFalse(comparison["same"])
+        self.switch("tie", "adopt")
+        self.assertEqual(self.winners("tie"), ["bob"])
+
+    def test_undo_keeps_a_result_that_closed_meanwhile(self) -> None:
+        self.create("undone", **GOLD)
+        self.play("undone", ann=[5], bob=[5])
+        self.replay("undone", tie="last")
+        self.next_day("undone")
+        self.switch("undone", "undo")
+        self.assertEqual((self.winners("undone"), list(self.scores("undone"))), (["bob"], ["ann", "bob"]))
+
+    def test_a_user_leaves_a_result_that_closes_during_the_preview(self) -> None:
+        self.create("cheat", **GOLD)
+        self.play("cheat", eve=[9], ann=[5], bob=[5])
+        self.preview("cheat", without_users=["eve"], tie="last")
+        self.next_day("cheat")
+        for verb, winner in [("adopt", "ann"), ("undo", "eve")]:
+            self.switch("cheat", verb)
+            self.node.restart(orderly=verb == "adopt")
+            self.assertEqual(self.winners("cheat"), [winner])
+
+    def test_bans_and_erased_places_stay(self) -> None:
+        self.create("kept", **GOLD)
+        self.play("kept", leaver=[9], bob=[5], eve=[1])
+        self.node.on("kept", "PUT /hidden/eve")
+        self.next_day("kept")
+        self.node.ask("DELETE", "/v1/users/leaver")
+        self.replay("kept", without_users=["eve"])
+        self.play("kept", eve=[99])
+        for orderly in (False, True):
+            self.node.restart(orderly=orderly)
+            self.assertEqual((self.winners("kept"), self.scores("kept"), self.scores("kept", **FIRST)), ([], {"bob": 5}, {"bob": 5}))
+
+    def test_later_changes_of_the_definition_stay_or_conflict(self) -> None:
+        self.create("patched", **DAYS)
+        self.preview("patched", tie="last")
+        self.node.on("patched", "PATCH", {"builds": {"refused": ["1.4"]}})
+        for verb, tie in [("adopt", "last"), ("undo", "first")]:
+            self.switch("patched", verb)
+            definition = self.node.on("patched", "GET")
+            self.assertEqual((definition["tie"], definition["builds"]["refused"]), (tie, ["1.4"]))
+        self.preview("patched", windows=[])
+        self.node.on("patched", "PATCH", {"rewards": GOLD["rewards"]})
+        self.assertEqual(self.node.on("patched", f"POST {self.path('patched')}/adopt")["code"], "replay_failed")
+
+
+class WithGaps(ReplayTest):
+    history = "none"
+
+    def test_entries_without_all_their_scores_are_carried_over(self) -> None:
+        self.create("gaps", **DAYS, **by("sum"))
+        self.play("gaps", ann=[1, 2], bob=[4])
+        # The feed decides what to keep when it reads the log, and a clean stop waits for it.
+        self.node.restart(orderly=True)
+        self.keep("all")
+        self.play("gaps", bob=[5], cid=[6, 7])
+        replay = self.replay("gaps", **by("best"))
+        self.assertEqual((replay["complete"], replay["carried"]), (False, 4))
+        self.assertIn("wasn't always all", " ".join(replay["missing"]))
+        self.assertEqual([self.scores("gaps"), self.scores("gaps", **FIRST)], [{"bob": 9, "cid": 7, "ann": 3}] * 2)
+
+
+class WithHistory(ReplayTest):
+    def test_what_was_taken_out_stays_out(self) -> None:
+        self.create("twice")
+        self.play("twice", eve=[50], ann=[1, 900])
+        self.assertEqual(self.replay("twice", without_users=["eve"], **by("best", max=100))["refused"], 1)
+        self.node.on("twice", "PATCH", by("best"))
+        self.play("twice", eve=[60], ann=[901])
+        self.assertTrue(self.replay("twice", **by("sum"))["complete"])
+        self.assertEqual(self.scores("twice"), {"ann": 902, "eve": 60})
+
+    def test_strikes_reach_both_sides_and_skip_what_was_taken_out(self) -> None:
+        def strike(value: int) -> None:
+            def listed() -> list[Document]:
+                return [one for one in self.node.on("struck", "GET /scores/ann")["scores"] if one["score"] == value]
+
+            self.assertNotIn("code", self.node.on("struck", f"PUT /strikes/{eventually(listed)[0]['id']}", user="ann"))
+
+        self.create("struck", **DAYS, **by("sum"))
+        self.play("struck", ann=[1, 2, 4, 8, 900])
+        self.next_day("struck")
+        strike(8)
+        self.replay("struck", **by("best", max=100))
+        self.assertEqual(self.scores("struck"), {"ann": 4})
+        strike(4)
+        self.assertEqual([self.scores("struck"), self.scores("struck", **FIRST)], [{"ann": 2}] * 2)
+        self.switch("struck", "undo")
+        self.assertEqual([self.scores("struck"), self.scores("struck", **FIRST)], [{"ann": 903}] * 2)
+
+    def test_a_future_score_stays_in_the_season_that_was_ended(self) -> None:
+        self.create("ahead", **GOLD)
+        self.submit("ahead", "ann", 5, at="2031-03-03T12:04:00Z")
+        self.node.on("ahead", "POST /seasons/end", window="day")
+        self.node.on("ahead", "POST /clock", seconds=600)
+        self.play("ahead", bob=[1])
+        before = self.rankings("ahead")
+        self.assertEqual(self.replay("ahead", **by("sum"), closed_results=True)["carried"], 0)
+        self.assertEqual(self.rankings("ahead"), before)
+
+    def test_decimals_change_and_a_result_keeps_its_order(self) -> None:
+        self.create("laps", **GOLD, **by("sum"))
+        self.play("laps", ann=[0.14, 0.24], bob=[2])
+        self.next_day("laps")
+        self.replay("laps", **by("sum", order="asc", decimals=1))
+        self.node.restart(orderly=True)
+        self.assertEqual(list(self.scores("laps").items()), [("ann", 0.3), ("bob", 2)])
+        self.assertEqual(list(self.scores("laps", **FIRST).items()), [("bob", 2), ("ann", 0.38)])
+
+    def test_each_side_equals_a_leaderboard_that_always_had_its_rules(self) -> None:
+        changes = [{**by("best"), "tie": "last", "windows": [*DAY, {"name": "week", "every": "week"}]}, {"tie": "last"}]
+        for seed, change in enumerate(changes):
+            with self.subTest(seed=seed):
+                self.compare_under_traffic(seed, by("sum"), change)
+
+    def compare_under_traffic(self, seed: int, rules: Document, change: Document) -> None:
+        chance = random.Random(seed)
+        boards = board, old, new = [f"{name}-{seed}" for name in ("replayed", "old", "new")]
+        shared = {**DAYS, **rules, "dimensions": ["clan"], "groups": [{"dimension": "clan"}], "expire": {"idle_days": 2}}
+        for name in boards:
+            self.create(name, **shared | (change if name == new else {}))
+        day = 3
+
+        def traffic(count: int) -> None:
+            for _ in range(count):
+                user = f"p{seed}-{chance.randrange(300)}"
+                request = chance.choice([f"PUT /hidden/{user}", f"DELETE /entries/{user}", f"PUT /memberships/{user}?group=owls"])
+                scores = [{"user": f"p{seed}-{chance.randrange(300)}", "score": chance.randint(1, 3), "metadata": {"n": number},
+                           "at": f"2031-03-{day:02}T0{chance.randrange(2)}:00:00Z"} for number in range(40)]
+                for name in boards:
+                    self.node.ask("POST", "/v1/scores/update", {"updates": [{"leaderboard": name, **score} for score in scores]})
+                    self.node.on(name, request)
+                if chance.random() < 0.3:
+                    self.node.ask("DELETE", f"/v1/users/{scores[0]['user']}")
+
+        for verb, model in [("", old), ("", old), ("", old), ("adopt", new), ("undo", old), ("adopt", new)]:
+            if day == 6:
+                self.node.on(board, "POST /replays", change)
+            if verb:
+                self.node.on(board, f"POST {self.path(board)}/{verb}")
+            traffic(8)
+            if verb:
+                self.wait(board, "adopted" if verb == "adopt" else "ready")
+                self.node.restart(orderly=verb == "adopt")
+                for dimension in (None, "clan:owls"):
+                    self.assertEqual(self.rankings(board, dimension=dimension), self.rankings(model, dimension=dimension))
+            day += 1
+            for name in boards:
+                self.next_day(name)

@@ -53,8 +53,9 @@ extension SQLHistory: PurgeableHistory {
     package func purge(project: String) async throws(FeedError) {
         let last = try await lastEventPlaces()[project]
         let volumes = try await read { (connection) throws(SQLError) in try connection.volumes(from: .start) }
-        for volume in volumes {
-            try await removeRows(of: project, from: "history_events_\(volume)", "project, turn, number", user: "member")
+        for table in volumes.map({ "history_events_\($0)" }) {
+            try await removeRows(of: project, from: table, "project, turn, number", user: "member")
+            try await removeRows(of: EventQuery.reserve(of: project), from: table, "project, turn, number")
         }
         for (table, key) in Self.purgedTables { try await removeRows(of: project, from: table, key) }
         // If the feed has added events meanwhile, the project stays listed.

@@ -28,6 +28,7 @@ extension Shard {
 extension Leaderboard {
     fileprivate func notes(about user: [UInt8]) -> PlayerData {
         var data = PlayerData()
+        (data.strikes, data.excludedUntil) = (strikes(of: user), excludedUntil(user))
         if let seat = self[Note.seat(of: user)] {
             var copy = PlayerData.Seat(season: seat.season, joinedAt: seat.joinedAt)
             (copy.league, copy.cohort) = (ladder?.name(of: seat.league), seat.cohort)

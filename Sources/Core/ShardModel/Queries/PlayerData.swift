@@ -48,6 +48,9 @@ package struct PlayerData: Hashable, Sendable {
     package var rows: [Row] = []
     package var seat: Seat?
     package var claims: [SeasonClaim] = []
+    package var strikes: [PlayerScore] = []
+    /// The time up to which replays have removed their scores.
+    package var excludedUntil: Timestamp?
     /// Parts and sealed seasons that may have further rows. Each takes a call, so that only one is loaded at a time.
     package var unread: [Source] = []
 

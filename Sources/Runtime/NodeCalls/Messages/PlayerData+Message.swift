@@ -8,6 +8,8 @@ extension PlayerData: PeerMessage {
         rows.write(to: &writer)
         writer.writeOptional(value: seat)
         claims.write(to: &writer)
+        strikes.write(to: &writer)
+        writer.writeOptional(excludedUntil)
         unread.write(to: &writer)
     }
 
@@ -18,6 +20,8 @@ extension PlayerData: PeerMessage {
         rows = try reader.readValue()
         seat = try reader.readOptionalValue()
         claims = try reader.readValue()
+        strikes = try reader.readValue()
+        excludedUntil = try reader.readOptionalTime()
         unread = try reader.readValue()
     }
 }

@@ -74,6 +74,8 @@ package struct PlayerExport: Sendable {
             $0.member("banned", isBanned)
             $0.name("leaderboards")
             $0.array(leaderboards) { $0.leaderboard($1.id, $1.data) }
+            $0.name("reviews")
+            $0.array(reviews) { $0.review($1) }
         }
         return String(writer.text.dropLast())
     }
@@ -95,7 +97,15 @@ extension LeaderboardActions {
             project: project, user: EventDocument.text(of: user), time: clock.now(), history: history)
         export.isBanned = try await service.isBanned(user, in: project)
         export.leaderboards = try await service.data(of: user, in: project)
+        var query = ReviewQuery(project: project)
+        (query.user, query.limit) = (EventDocument.text(of: user), 1000)
+        repeat {
+            let page = try await reviewQueue.reviews(query)
+            export.reviews += page
+            query.after = page.count < query.limit ? nil : page.last.map { ($0.finding.at, $0.id) }
+        } while query.after != nil
         try await export.addList("events", ofEventsIn: project)
+        try await export.addList("unranked_scores", ofEventsIn: EventQuery.reserve(of: project))
         // An export that verifies an erasure must not bring the id back into the audit log.
         let player = export.isEmpty ? Array(AuditNote.erasedPlayer.utf8) : user
         await record("player.export", nil, player: player, by: principal)
@@ -113,6 +123,9 @@ extension JSONWriter {
             $0.array(data.rows) { $0.row($1) }
             $0.name("seat")
             if let seat = data.seat { $0.seat(seat) } else { $0.null() }
+            $0.name("strikes")
+            $0.array(data.strikes) { writer, score in writer.object { $0.members(of: score) } }
+            $0.member("excluded_until", data.excludedUntil)
             $0.name("claims")
             $0.array(data.claims) { writer, claimed in
                 writer.object {

@@ -185,6 +185,17 @@ class WithHistory(ReplayTest):
         self.switch("struck", "undo")
         self.assertEqual([self.scores("struck"), self.scores("struck", **FIRST)], [{"ann": 903}] * 2)
 
+    def test_other_windows_keep_retries_and_announce_their_leader(self) -> None:
+        self.create("moved", **DAYS, **by("sum"))
+        score = {"leaderboard": "moved", "user": "ann", "score": 5}
+        self.node.ask("POST", "/v1/scores/update", score, once="run")
+        self.replay("moved", windows=[{"name": "week", "every": "week"}, *DAY])
+        retried = self.node.ask("POST", "/v1/scores/update", score, once="run")
+        self.assertEqual((retried["replayed"], [one["window"] for one in retried["windows"]]), (True, ["day"]))
+        self.assertEqual(self.scores("moved", window="week"), {"ann": 5})
+        events = eventually(lambda: self.node.ask("GET", "/v1/events?leaderboard=moved&type=leader.changed")["events"][2:])
+        self.assertEqual([event["data"]["window"] for event in events], ["week"])
+
     def test_a_future_score_stays_in_the_season_that_was_ended(self) -> None:
         self.create("ahead", **GOLD)
         self.submit("ahead", "ann", 5, at="2031-03-03T12:04:00Z")

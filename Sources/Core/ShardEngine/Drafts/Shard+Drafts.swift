@@ -69,6 +69,7 @@ extension Shard {
         var status = DraftStatus(rules: leaderboard.definition.merging(draft.state.rules, since: draft.state.base))
         (status.isAdopted, status.usesHistory) = (draft.state.isAdopted, draft.state.usesHistory)
         status.isReady = leaderboard.isDraftReady
+        if status.isReady { draft.isInUse = false }
         status.conflict = leaderboard.conflict(with: draft)
         status.counts = draft.state.isFilled ? draft.state.counts : draft.fill?.counts ?? DraftCounts()
         status.wanted = draft.fill?.wanted
@@ -80,7 +81,6 @@ extension Shard {
         _ isAdopted: Bool, of key: LeaderboardKey, into record: inout RecordBuilder
     ) throws(Refusal) {
         let leaderboard = try resident(key, at: record.time)
-        defer { leaderboard.draft.map { $0.isInUse = $0.fill != nil } }
         // Seasons that are over close by the rules under which they were played.
         _ = doDueWork(in: leaderboard, into: &record)
         let now = leaderboard.time(at: record.time)
@@ -94,7 +94,9 @@ extension Shard {
         keepGroupRules(of: leaderboard, before: new, into: &record)
         new.version = mark(leaderboard, into: &record).version + 1
         let replays = leaderboard.replays.exchanged(draft, from: current, to: new, at: record.time)
+        let leaders = leadingMembers(of: leaderboard)
         changeDraft(.exchange(new, replays, metadataBytes: leaderboard.draftMetadataSurplus), of: leaderboard, &record)
+        announceLeaders(replacing: leaders, in: leaderboard, &record)
         for window in new.windows where current.windows.contains(where: { $0.name == window.name && $0 != window }) {
             for slot in leaderboard.seasons where slot.window == window.name && !slot.isClosed {
                 guard let end = slot.season.end, !leaderboard.isBackfill(slot) else { continue }

@@ -46,6 +46,24 @@ extension Shard {
         }
     }
 
+    /// The first member of each open ranking, before a replay replaces the boards.
+    func leadingMembers(of leaderboard: Leaderboard) -> [SeasonName?: UInt32] {
+        var members: [SeasonName?: UInt32] = [:]
+        for (board, first, _) in leaders(of: leaderboard)?.rankings ?? [] {
+            members[board.name] = first.map(board.member)
+        }
+        return members
+    }
+
+    func announceLeaders(
+        replacing former: [SeasonName?: UInt32], in leaderboard: Leaderboard, _ record: inout RecordBuilder
+    ) {
+        for (board, first, _) in leaders(of: leaderboard)?.rankings ?? []
+        where first.map(board.member) != former[board.name] {
+            announce(first, in: board, of: leaderboard, &record)
+        }
+    }
+
     /// The leaders of the project's leaderboards in memory that have the user.
     func leaders(ofProject project: String, watching user: [UInt8]) -> [Leaders] {
         var found: [Leaders] = []
@@ -81,6 +99,7 @@ extension SubmissionOutcome {
 }
 
 extension Board {
+    fileprivate var name: SeasonName? { window.map { SeasonName(window: $0, id: season.id) } }
     fileprivate var firstSlot: UInt32? { visibleCount == 0 ? nil : ranking.entry(at: 0, in: 0)?.slot }
 
     /// Nil unless the user is visible at rank 1.

@@ -132,6 +132,22 @@ class WholeHistory(StrikeTest):
         self.strike("widened", ids[2], "DELETE")
         self.assertEqual(self.scores("widened", **W10), {"eve": 9999})
 
+    def test_a_restored_score_opens_its_season_in_a_window_that_a_replay_added(self) -> None:
+        (only,) = self.play("lonely", 30, now=WEEKS["now"])
+        self.strike("lonely", only)
+        self.replay("lonely", windows=WEEKS["windows"])
+        self.strike("lonely", only, "DELETE")
+        self.assertEqual(self.scores("lonely", **W10), {"eve": 30})
+
+    def test_a_restored_entry_returns_to_the_group_of_its_season(self) -> None:
+        self.create("clans", **WEEKS, dimensions=["clan"], groups=[{"dimension": "clan", "switching": "next_season"}])
+        self.submit("clans", "eve", 30, dimensions={"clan": "owls"})
+        (only,) = self.ids("clans", 1)
+        self.strike("clans", only)
+        self.node.on("clans", "PUT /memberships/eve", group="bees")
+        self.strike("clans", only, "DELETE")
+        self.assertEqual([self.scores("clans", dimension="clan:owls", **W10), self.scores("clans", dimension="clan:bees")], [{"eve": 30}] * 2)
+
     def test_a_sum_needs_no_earlier_events_and_undoing_needs_none_at_all(self) -> None:
         ids = self.play("total", 30, 9999, 50, **SUM, **WEEKS)
         self.expire(ids[0])
@@ -220,7 +236,7 @@ class DefaultHistory(StrikeTest):
         self.strike("erased", self.play("erased", 9999, 50)[0])
         exported = self.node.ask("GET", "/v1/users/eve/export")
         self.assertEqual([each["score"] for board in exported["leaderboards"] if board["id"] == "erased" for each in board["strikes"]], [9999])
-        self.assertEqual([each["type"] for each in exported["events"] if each["data"].get("leaderboard") == "erased"].count("score.kept"), 1)
+        self.assertEqual([each["data"]["leaderboard"] for each in exported["unranked_scores"]].count("erased"), 1)
         self.node.ask("DELETE", "/v1/users/eve")
         self.assertEqual(self.node.on("erased", "GET /strikes")["strikes"], [])
         eventually(lambda: not self.sql("SELECT id FROM history_events_1 WHERE member = 'eve'"))

@@ -8,6 +8,8 @@ struct ReplayRecord: Hashable {
     var exclusions: [Exclusion] = []
     /// When a replay last rebuilt each window. Events of earlier scores don't name its seasons.
     var rebuiltAt: [String: Timestamp] = [:]
+    /// When a replay last recomputed entries. Events of earlier scores show entries by other rules.
+    var recomputedAt: Timestamp?
     var draft: DraftState?
 }
 
@@ -47,6 +49,7 @@ extension ReplayRecord: ByteCoded {
             writer.writeRun(window)
             writer.write(time.milliseconds)
         }
+        writer.writeOptional(recomputedAt)
         writer.writeOptional(value: draft)
     }
 
@@ -56,6 +59,7 @@ extension ReplayRecord: ByteCoded {
             let window = try reader.readString()
             rebuiltAt[window] = try reader.readTime()
         }
+        recomputedAt = try reader.readOptionalTime()
         draft = try reader.readOptionalValue()
     }
 }

@@ -190,6 +190,7 @@ extension ReplayRecord {
         for name in draft.rebuiltWindows {
             record.rebuiltAt[name] = new.windows.contains { $0.name == name } ? time : nil
         }
+        if state.hasExclusion || state.hasUsers || old.columns != new.columns { record.recomputedAt = time }
         record.draft = state
         return record
     }

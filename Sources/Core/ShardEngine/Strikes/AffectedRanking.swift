@@ -32,13 +32,33 @@ struct AffectedRanking {
 
     /// Whether the score belongs to the season by its time, as in a window that a replay has filled.
     func spans(_ score: RecordedScore) -> Bool {
-        slot?.season.contains(score.at) == true && !score.seasons.contains { $0.name == slot?.name && $0.result == nil }
+        guard let slot, slot.season.contains(score.at) else { return false }
+        return ReplayedEvent(score).counts(in: slot.season, of: slot.window)
     }
 
     /// Whether the score arrived before the season was sealed. The past of a test clock is only known from scores' times.
     func wasOpen(for score: RecordedScore) -> Bool {
         (leaderboard.form.definition.clockOffsetMilliseconds == 0 ? score.receivedAt : score.at) < slot?.closesAt
             ?? .never
+    }
+}
+
+extension ReplayedEvent {
+    /// With the fields that decide where a replay lets the score count.
+    init(_ recorded: RecordedScore) {
+        self.init(user: [], order: 0, arrivedAt: recorded.receivedAt)
+        (score, at, deviceAt, build) = (recorded.score, recorded.at, recorded.deviceAt, recorded.build)
+        placements = recorded.seasons.map { Placement($0.name, isLate: $0.result == nil, isFirst: $0.isFirst) }
+    }
+}
+
+extension Scoring {
+    /// The score with the columns' decimals. Nil if a replay has taken it out.
+    func counted(_ recorded: RecordedScore) -> RecordedScore? {
+        if !exclusions.isEmpty, excludes(ReplayedEvent(recorded)) { return nil }
+        var counted = recorded
+        do { counted.score = try definition.score(of: recorded.score) } catch { return nil }
+        return counted
     }
 }
 

@@ -44,6 +44,7 @@ extension Shard {
             return result
         }
         if command.isStriking { try requireRoom(forStrikeOf: user, in: whole) }
+        if !command.isStriking, !command.isDryRun { try openRebuiltSeasons(for: target, in: whole, into: &record) }
         whole.lastUse = record.time
         for number in [whole.number] + parts(of: target, in: whole).map(\.number) {
             takeDueSnapshots(of: residentLeaderboard(number), into: &record)
@@ -74,6 +75,20 @@ extension Shard {
         guard user.withUnsafeBytes({ leaderboard.members.table.find($0) }) != nil else { throw .unknownUser }
         guard leaderboard.strikes(of: user).count < PlayerScore.strikeCountMax else {
             throw .limitReached(what: "struck scores of a player", limit: PlayerScore.strikeCountMax)
+        }
+    }
+
+    /// A replay that rebuilt a window made no season for a struck score alone.
+    private func openRebuiltSeasons(
+        for score: RecordedScore, in leaderboard: Leaderboard, into record: inout RecordBuilder
+    ) throws(Refusal) {
+        let (rebuiltAt, now) = (leaderboard.replays.rebuiltAt, leaderboard.time(at: record.time))
+        for window in leaderboard.definition.windows where score.removedAt == nil {
+            guard let time = rebuiltAt[window.name], score.receivedAt <= time,
+                let season = try seasonToOpen(of: window, at: score.at, in: leaderboard, now: now),
+                ReplayedEvent(score).counts(in: season, of: window.name)
+            else { continue }
+            open(season, of: window, in: leaderboard, into: &record)
         }
     }
 

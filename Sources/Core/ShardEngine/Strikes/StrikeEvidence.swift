@@ -16,6 +16,11 @@ struct StrikeEvidence {
     private let strikes: [PlayerScore]
     private let struck: Set<String>
     private let results: [StrikeResult]
+    private let replays: ReplayRecord
+    /// A replay has taken out the scores that arrived by then.
+    private let cutoff: Timestamp
+    /// The index of the first score whose event shows entries by the present rules.
+    private var firstComparable = 0
     /// The indices of scores that don't continue from the one before.
     private var gaps: [Int] = []
 
@@ -26,13 +31,15 @@ struct StrikeEvidence {
         (user, self.target) = (command.user, target)
         (strikes, results) = (whole.strikes(of: command.user), whole.strikeResults(of: command.user))
         struck = Set(strikes.map(\.score.id))
+        (replays, cutoff) = (whole.replays, whole.excludedUntil(command.user) ?? Timestamp(milliseconds: .min))
         scores = (command.scores + later).suffix(Self.workMax / max(rankingCount, 1))
         if scores.count == command.scores.count + later.count { completeSince = command.completeSince }
         if !scores.contains(where: { $0.id == target.id }) {
             scores.insert(target, at: scores.firstIndex { $0.receivedAt >= target.receivedAt } ?? scores.count)
             completeSince = nil
         }
-        gaps = scores.indices.dropFirst().filter {
+        if let time = replays.recomputedAt { firstComparable = scores.count { $0.receivedAt <= time } }
+        gaps = scores.indices.dropFirst(firstComparable + 1).filter {
             scores[$0].generation == scores[$0 - 1].generation && scores[$0].previous != nil
                 && scores[$0].previous != scores[$0 - 1].result
         }
@@ -42,8 +49,9 @@ struct StrikeEvidence {
     func entry(in ranking: AffectedRanking, replacing current: StoredEntry?, warnings: inout Set<StrikeWarning>)
         throws(ScoreError) -> StoredEntry?
     {
-        var definition = ranking.leaderboard.definition
-        definition.columns = ranking.slot?.board?.rules.columns ?? definition.columns
+        let scoring = ranking.leaderboard.scoring(of: ranking.slot)
+        guard let target = scoring.counted(target), target.receivedAt > cutoff else { return current }
+        let definition = scoring.definition
         let fallback = Fallback(definition: definition, current: current, target: target, struck: struck)
         let outcome = try outcome(in: ranking, fallback)
         if let warning = outcome.warning { warnings.insert(warning) }
@@ -77,19 +85,29 @@ struct StrikeEvidence {
         }
 
         let end = ranking.isSnapshot ? scores.firstIndex { !ranking.wasOpen(for: $0) } : nil
-        let kept = (0..<(end ?? scores.count)).filter { !ranking.hasLost(scores[$0]) }
-        let season = ranking.ownSeason
-        let named = season == nil ? kept : kept.filter { ranking.isNamed(by: scores[$0]) }
-        let isNamed = named.contains { scores[$0].id == target.id }
-        if isNamed || former == nil, let outcome = try recompute(named, in: ranking, fallback) { return outcome }
-
-        let spanned = season == nil ? kept : kept.filter { ranking.spans(scores[$0]) }
-        if spanned != named, isUnbroken(kept, in: nil), let outcome = try fallback.recompute(own(spanned, ranking)) {
+        let kept = (0..<(end ?? scores.count)).filter { !ranking.hasLost(scores[$0]) && scores[$0].receivedAt > cutoff }
+        let rebuiltAt = ranking.ownSeason.flatMap { replays.rebuiltAt[$0.window] } ?? Timestamp(milliseconds: .min)
+        let counted = kept.filter {
+            ranking.ownSeason == nil
+                || (scores[$0].receivedAt <= rebuiltAt ? ranking.spans(scores[$0]) : ranking.isNamed(by: scores[$0]))
+        }
+        let isCounted = counted.contains { scores[$0].id == target.id }
+        let isRebuilt = counted.contains { scores[$0].receivedAt <= rebuiltAt }
+        if !isCounted, ranking.isSnapshot || target.receivedAt <= rebuiltAt { return Fallback.Outcome(entry: current) }
+        if isCounted || former == nil, !isRebuilt, let outcome = try recompute(counted, in: ranking, fallback) {
             return outcome
         }
-        var outcome = try fallback.adjust(knowing: own(isNamed ? named : spanned, ranking))
+
+        // No event says where a rebuilt season's entry began. Older versions didn't even note which windows they rebuilt.
+        let spanned = ranking.ownSeason == nil || isRebuilt ? counted : kept.filter { ranking.spans(scores[$0]) }
+        if isRebuilt || spanned != counted, isUnbroken(kept, in: nil),
+            let outcome = try fallback.recompute(own(spanned, ranking))
+        {
+            return outcome
+        }
+        var outcome = try fallback.adjust(knowing: own(isCounted ? counted : spanned, ranking))
         // Nothing explains the difference, so it isn't even certain that the score counts.
-        if result == nil, !isNamed || isUnbroken(named, in: season) { outcome.warning = .missingScores }
+        if result == nil, !isCounted || isUnbroken(counted, in: ranking.ownSeason) { outcome.warning = .missingScores }
         return outcome
     }
 
@@ -101,7 +119,7 @@ struct StrikeEvidence {
         let isEachPartKnown = ranking.part == nil || indices.allSatisfy { scores[$0].runDimensions != nil }
         if isUnbroken(indices, in: season), isEachPartKnown { return try fallback.recompute(own(indices, ranking)) }
         guard ranking.part == nil, let last = indices.last else { return nil }
-        let start = gaps.last { $0 <= last } ?? 0
+        let start = gaps.last { $0 <= last } ?? firstComparable
         var rest = own(indices.filter { $0 >= start }, ranking)[...]
         guard let first = rest.first else { return nil }
         // An event has the previous score only of the all-time entry.
@@ -127,7 +145,8 @@ struct StrikeEvidence {
 
     /// Those of the scores that belong to the ranking's part.
     private func own(_ indices: [Int], _ ranking: AffectedRanking) -> [RecordedScore] {
-        indices.map { scores[$0] }.filter { score in
+        let scoring = ranking.leaderboard.scoring(of: ranking.slot)
+        return indices.compactMap { scoring.counted(scores[$0]) }.filter { score in
             ranking.part.map { score.id == target.id || score.runDimensions?.contains($0) == true } ?? true
         }
     }

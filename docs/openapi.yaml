@@ -486,8 +486,9 @@ paths:
     delete:
       operationId: showUser
       summary: Unhide a user, with their entries intact.
+      description: Lifts the user's ban from this leaderboard or, if there is none, the hiding by their reviews.
       responses:
-        "204": {description: The user is visible again.}
+        "204": {description: The user is visible unless another cause hides them.}
         default: {$ref: "#/components/responses/Problem"}
   /v1/leaderboards/{id}/rules:
     parameters:
@@ -553,10 +554,11 @@ paths:
           application/json:
             schema:
               type: object
-              description: A merge patch for the definition, with the additional fields `without_users` and `until`.
+              description: A merge patch for the definition, with the additional fields `without_users`, `until` and `closed_results`.
               allOf: [{$ref: "#/components/schemas/Definition"}]
               properties:
                 without_users: {type: array, maxItems: 1000, items: {$ref: "#/components/schemas/User"}}
+                closed_results: {type: boolean, default: false, description: "Whether to also re-rank closed seasons with rewards, leagues or held claims. A new winner can then claim a prize that was already paid."}
                 until: {type: string, format: date-time}
       responses:
         "201":
@@ -698,6 +700,16 @@ paths:
                 properties:
                   leaderboards: {type: integer, minimum: 0, description: The number of leaderboards in which this request found the user.}
                   next: {type: [string, "null"], description: "The cursor for the next request, or null when the erasure is complete."}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/users/{user}/export:
+    parameters:
+      - $ref: "#/components/parameters/user"
+    get:
+      operationId: exportUser
+      summary: Export everything that the project stores about a user.
+      description: Requires the `admin` scope for all leaderboards. The export reveals shadow bans and moderators' notes. For an unknown user, the lists are empty.
+      responses:
+        "200": {description: "A streamed response. If the connection closes early, the export is incomplete.", content: {application/json: {schema: {$ref: "#/components/schemas/UserExport"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/events:
     get:
@@ -936,13 +948,111 @@ paths:
     post:
       operationId: claimReward
       summary: Claim a user's reward for a finalized season. A reward can be claimed only once.
-      description: A retry with the first claim's `Idempotency-Key` returns the original response, with no time limit. Any other request fails with `already_claimed`.
+      description: A retry with the first claim's `Idempotency-Key` returns the original response, with no time limit. Any other request fails with `already_claimed`. While the result is held, claims fail with `claims_held`.
       parameters:
         - $ref: "#/components/parameters/IdempotencyKey"
         - {$ref: "#/components/parameters/query_window", description: Required. The window name.}
         - {$ref: "#/components/parameters/query_season", description: Required. A season ID. `current` and `previous` aren't accepted.}
       responses:
         "200": {description: "The reward.", content: {application/json: {schema: {$ref: "#/components/schemas/Claim"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/leaderboards/{id}/rewards/{user}/upgrade:
+    parameters:
+      - $ref: "#/components/parameters/id"
+      - $ref: "#/components/parameters/user"
+    post:
+      operationId: upgradeClaim
+      summary: Replace a user's claim with the better reward that their place has earned since.
+      description: Requires the `admin` scope. Retries work as for claims. Fails with `no_reward` if the user hasn't claimed, and with `already_claimed` if there is no better reward.
+      parameters:
+        - $ref: "#/components/parameters/IdempotencyKey"
+        - {$ref: "#/components/parameters/query_window", description: "Required. The window name."}
+        - {$ref: "#/components/parameters/query_season", description: "Required. A season ID. `current` and `previous` aren't accepted."}
+      responses:
+        "200": {description: "The new claim and the one that it replaces.", content: {application/json: {schema: {$ref: "#/components/schemas/Upgrade"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/leaderboards/{id}/result:
+    parameters:
+      - $ref: "#/components/parameters/id"
+    get:
+      operationId: getResult
+      summary: Get a season's result, with its rules, places, rewards and promotions.
+      description: Requires the `admin` scope. A player who was erased or hidden by a rule after the season closed leaves a gap in `rank`.
+      parameters:
+        - {$ref: "#/components/parameters/query_window", description: "Required. The window name."}
+        - {$ref: "#/components/parameters/query_season", description: "A season ID, `current` or `previous`. Defaults to `previous`."}
+        - {$ref: "#/components/parameters/query_user", description: "Returns only this user."}
+        - {$ref: "#/components/parameters/query_limit", description: "The page size. Defaults to 100."}
+        - $ref: "#/components/parameters/query_cursor"
+      responses:
+        "200": {description: "The result and a page of its places.", content: {application/json: {schema: {$ref: "#/components/schemas/ResultPage"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/leaderboards/{id}/result/confirm:
+    parameters:
+      - $ref: "#/components/parameters/id"
+    post:
+      operationId: confirmResult
+      summary: Settle a held result, so that winners can claim their rewards. Safe to retry.
+      description: Requires the `admin` scope. It works even if reviews are open, and can't be undone.
+      parameters:
+        - {$ref: "#/components/parameters/query_window", description: "Required. The window name."}
+        - {$ref: "#/components/parameters/query_season", description: "Required. A season ID. `current` and `previous` aren't accepted."}
+      responses:
+        "200": {description: "The settled result.", content: {application/json: {schema: {$ref: "#/components/schemas/Result"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/leaderboards/{id}/scores/{user}:
+    parameters:
+      - $ref: "#/components/parameters/id"
+      - $ref: "#/components/parameters/user"
+    get:
+      operationId: listScores
+      summary: List a user's submitted scores, newest first.
+      description: Requires the `admin` scope. The scores come from the history, which lags by about a second.
+      parameters:
+        - {$ref: "#/components/parameters/query_limit", description: "The page size. Defaults to 100."}
+        - $ref: "#/components/parameters/query_cursor"
+      responses:
+        "200": {description: "A page of results.", content: {application/json: {schema: {$ref: "#/components/schemas/ScorePage"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/leaderboards/{id}/strikes:
+    parameters:
+      - $ref: "#/components/parameters/id"
+    get:
+      operationId: listStrikes
+      summary: List the struck scores, ordered by ID.
+      description: Requires the `admin` scope.
+      parameters:
+        - {$ref: "#/components/parameters/query_user", description: "Returns only this user."}
+        - {$ref: "#/components/parameters/query_limit", description: "The page size. Defaults to 100."}
+        - $ref: "#/components/parameters/query_cursor"
+      responses:
+        "200": {description: "A page of results.", content: {application/json: {schema: {$ref: "#/components/schemas/StrikePage"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/leaderboards/{id}/strikes/{score}:
+    parameters:
+      - $ref: "#/components/parameters/id"
+      - $ref: "#/components/parameters/score"
+    put:
+      operationId: strikeScore
+      summary: Strike a score. Each ranking falls back to the user's remaining scores. Safe to retry.
+      description: Requires the `admin` scope. Closed seasons change too. The request waits up to 20 seconds for the history to catch up.
+      parameters:
+        - {$ref: "#/components/parameters/query_user", description: "The score's user. Without it, only the project's last 100,000 events are searched."}
+        - $ref: "#/components/parameters/query_force"
+        - {$ref: "#/components/parameters/query_dry_run", description: "If true, returns the changes without making them."}
+      responses:
+        "200": {description: "The score and the entries that changed.", content: {application/json: {schema: {$ref: "#/components/schemas/StrikeOutcome"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+    delete:
+      operationId: restoreScore
+      summary: Undo a strike. Safe to retry.
+      description: Requires the `admin` scope.
+      parameters:
+        - {$ref: "#/components/parameters/query_user", description: "The score's user. Without it, only the project's last 100,000 events are searched."}
+        - $ref: "#/components/parameters/query_force"
+        - {$ref: "#/components/parameters/query_dry_run", description: "If true, returns the changes without making them."}
+      responses:
+        "200": {description: "The score and the entries that changed.", content: {application/json: {schema: {$ref: "#/components/schemas/StrikeOutcome"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/leaderboards/{id}/groups:
     parameters:
@@ -1040,12 +1150,14 @@ components:
     replay: {name: replay, in: path, required: true, schema: {type: string}}
     user: {name: user, in: path, required: true, schema: {$ref: "#/components/schemas/User"}}
     key: {name: key, in: path, required: true, description: The `Idempotency-Key` of the submission., schema: {type: string, minLength: 1}}
+    score: {name: score, in: path, required: true, description: "The ID of a score's event, or of its review.", schema: {type: string, minLength: 1}}
     group: {name: group, in: path, required: true, description: "The group name, which is a value of the dimension.", schema: {type: string, minLength: 1, maxLength: 64}}
     Signature: {name: Laurel-Signature, in: header, description: "`t=seconds,n=nonce,v1=HMAC-SHA256`. Needed if the project requires signed scores.", schema: {type: string}}
     query_limit: {name: limit, in: query, description: "The page size: 1 to 1000 entries (default 10), 1 to 100 leaderboards (default 100), or 1 to 1000 events (default 100).", schema: {type: integer, minimum: 1, maximum: 1000}}
     query_cursor: {name: cursor, in: query, description: The `next` or `prev` value from a page of the same list., schema: {type: string}}
     query_board: {name: board, in: query, required: true, description: "1 to 20 leaderboards, for example `board=race&board=cup`.", schema: {type: array, minItems: 1, maxItems: 20, items: {$ref: "#/components/schemas/ID"}}}
     query_dry_run: {name: dry_run, in: query, description: "If true, validates the definition and returns it with all defaults, without creating the leaderboard.", schema: {type: boolean, default: false}}
+    query_force: {name: force, in: query, description: "If true, proceeds with the known scores instead of failing with `history_incomplete`.", schema: {type: boolean, default: false}}
     query_ticket: {name: ticket, in: query, description: "A ticket, used instead of an API key.", schema: {type: string}}
     query_last_event_id: {name: last_event_id, in: query, description: An alternative to the `Last-Event-ID` header., schema: {type: string}}
     query_from_rank: {name: from_rank, in: query, description: The 1-based position in the ranking to start from., schema: {type: integer, minimum: 1, default: 1}}
@@ -1114,7 +1226,7 @@ components:
       required: [id, type, timestamp, data]
       properties:
         id: {type: string, pattern: "^evt_[0-9a-z_]+$", description: A stable ID that is the same wherever the event appears.}
-        type: {enum: [score.changed, score.kept, leader.changed, entry.removed, entry.expired, entry.hidden, entry.shown, user.hidden, user.shown, user.erased, season.opened, season.closed, season.removed, leaderboard.created, leaderboard.changed, leaderboard.replaced, leaderboard.deleted, reward.claimed, group.changed]}
+        type: {enum: [score.changed, score.kept, score.struck, score.restored, leader.changed, entry.removed, entry.expired, entry.hidden, entry.shown, user.hidden, user.shown, user.erased, season.opened, season.closed, season.settled, season.removed, leaderboard.created, leaderboard.changed, leaderboard.replaced, leaderboard.deleted, reward.claimed, reward.upgraded, group.changed]}
         timestamp: {type: string, format: date-time}
         data: {$ref: "#/components/schemas/EventData"}
     EventData:
@@ -1139,6 +1251,9 @@ components:
             operator: {type: string}
             reached_at: {type: string, format: date-time}
             device_at: {type: string, format: date-time, description: "The time submitted with a player token, if it exceeded the maximum offline age."}
+            run_dimensions: {type: object, additionalProperties: {type: string}}
+            score_id: {type: string, description: The ID of the score that was struck or restored.}
+            exact: {type: boolean}
             dimensions: {type: object, additionalProperties: {type: string}}
             metadata: {type: object}
             window: {type: string}
@@ -1148,9 +1263,12 @@ components:
             backfill: {type: boolean, description: "In `season.opened` and `season.closed`, indicates that the season ended before its first score arrived and has no rewards."}
             entries: {type: integer, minimum: 0, description: "In `season.closed`, the number of entries including hidden users. It can exceed the ranking's total."}
             hash: {type: string}
+            settled_by: {enum: [closing, reviews, moderator]}
+            players: {type: integer, minimum: 0}
             first: {type: array, maxItems: 100, items: {$ref: "#/components/schemas/FinalEntry"}}
             version: {type: integer}
             digest: {type: string}
+            replaces: {$ref: "#/components/schemas/Award", description: "In `reward.upgraded`, the earlier claim."}
             reward: {type: string}
             prize: {type: [object, "null"]}
             claimed_at: {type: string, format: date-time}
@@ -1164,6 +1282,8 @@ components:
           properties:
             rank: {type: integer, minimum: 1}
             user: {$ref: "#/components/schemas/User"}
+            cohort: {type: integer, description: Only in `season.settled`.}
+            reward: {type: [string, "null"], description: Only in `season.settled`.}
     Rules:
       type: object
       required: [rules]
@@ -1206,7 +1326,7 @@ components:
             note: {type: [string, "null"]}
     Replay:
       type: object
-      required: [id, leaderboard, state, problem, scores, refused, complete, missing, started_at, kept_until, rules]
+      required: [id, leaderboard, state, problem, scores, refused, carried, closed_results, complete, missing, started_at, kept_until, rules]
       properties:
         id: {type: string}
         leaderboard: {$ref: "#/components/schemas/ID"}
@@ -1214,33 +1334,51 @@ components:
         problem: {type: [string, "null"], description: The reason that the replay failed.}
         scores: {type: integer, description: The number of scores processed.}
         refused: {type: integer, description: The number of scores that the rules rejected.}
+        carried: {type: integer, description: The number of entries carried over unchanged because the history lacks their scores.}
+        closed_results: {type: boolean, description: Whether the results of closed seasons are re-ranked.}
         complete: {type: boolean, description: Whether the history contains every score.}
         missing: {type: array, items: {type: string}, description: Human-readable descriptions of the gaps in the history.}
         started_at: {type: string, format: date-time}
         kept_until: {type: string, format: date-time}
         rules: {$ref: "#/components/schemas/Definition", description: "The definition of the inactive ranking, which players don't see."}
-        comparison:
-          type: object
-          description: Available once the replay is ready.
-          required: [compared, moved, same, moves, entries, new_entries, total, new_total]
+        comparison: {$ref: "#/components/schemas/Comparison", description: "Available once the replay is ready. It compares the first window's current season, or else all-time."}
+    RankChanges:
+      type: object
+      required: [compared, moved, moves, total, new_total]
+      properties:
+        compared: {type: integer, description: "The number of entries compared, starting from the top."}
+        moved: {type: integer}
+        moves: {type: array, items: {$ref: "#/components/schemas/Move"}, description: The twenty largest rank changes.}
+        total: {type: integer}
+        new_total: {type: integer}
+    Move:
+      type: object
+      required: [user, rank, new_rank]
+      properties:
+        user: {$ref: "#/components/schemas/User"}
+        rank: {type: integer}
+        new_rank: {type: [integer, "null"]}
+    Comparison:
+      allOf:
+        - $ref: "#/components/schemas/RankChanges"
+        - type: object
+          required: [same, entries, new_entries, rankings]
           properties:
-            compared: {type: integer, description: "The number of entries compared, starting from the top."}
-            moved: {type: integer}
-            same: {type: boolean, description: Whether the two all-time rankings are identical.}
-            moves:
-              type: array
-              description: The twenty largest rank changes.
-              items:
-                type: object
-                required: [user, rank, new_rank]
-                properties:
-                  user: {$ref: "#/components/schemas/User"}
-                  rank: {type: integer}
-                  new_rank: {type: [integer, "null"]}
+            same: {type: boolean, description: Whether every ranking would stay the same.}
             entries: {type: array, items: {$ref: "#/components/schemas/Entry"}}
             new_entries: {type: array, items: {$ref: "#/components/schemas/Entry"}}
-            total: {type: integer}
-            new_total: {type: integer}
+            rankings: {type: array, items: {$ref: "#/components/schemas/RankingComparison"}, description: Every ranking that would be replaced.}
+    RankingComparison:
+      allOf:
+        - $ref: "#/components/schemas/RankChanges"
+        - type: object
+          required: [window, season, closed, result, same]
+          properties:
+            window: {type: [string, "null"], description: Null for all-time.}
+            season: {type: [string, "null"]}
+            closed: {type: boolean}
+            result: {type: boolean, description: "Whether this is a closed season with rewards, leagues or held claims."}
+            same: {type: boolean}
     ID: {type: string, pattern: "^[A-Za-z0-9_.:-]{1,128}$"}
     User:
       type: string
@@ -1480,6 +1618,184 @@ components:
           properties:
             season: {type: string}
             position: {$ref: "#/components/schemas/Position"}
+    Award:
+      type: object
+      required: [reward, rank, prize, claimed_at]
+      properties:
+        reward: {type: string, description: The reward's name.}
+        rank: {type: integer, minimum: 1, description: The user's rank when they claimed.}
+        prize: {type: [object, "null"]}
+        claimed_at: {type: string, format: date-time}
+    Upgrade:
+      allOf:
+        - $ref: "#/components/schemas/Claim"
+        - type: object
+          required: [replaces]
+          properties:
+            replaces: {$ref: "#/components/schemas/Award"}
+    Result:
+      type: object
+      required: [window, season, state, closed_at, settled_at, settled_by, open_reviews, players, held_seasons, rules, position]
+      properties:
+        window: {type: string}
+        season: {type: [string, "null"]}
+        state: {enum: [open, held, settled], description: An open season's result is a preview. Rewards can be claimed once it is settled.}
+        closed_at: {type: [string, "null"], format: date-time}
+        settled_at: {type: [string, "null"], format: date-time}
+        settled_by: {enum: [closing, reviews, moderator, null], description: Null if the season has no `season.settled` event.}
+        open_reviews: {type: integer, minimum: 0}
+        players: {type: integer, minimum: 0, description: "The number of places, including those kept for erased or hidden players."}
+        held_seasons: {type: array, items: {type: string}, description: The seasons of this window whose claims are held.}
+        rules: {$ref: "#/components/schemas/ResultRules", description: The rules that apply to this season.}
+        position: {$ref: "#/components/schemas/Position"}
+    ResultRules:
+      type: object
+      required: [hold_claims, rewards, leagues]
+      properties:
+        hold_claims: {enum: [reviews, confirmation, null]}
+        rewards: {type: array, items: {$ref: "#/components/schemas/Reward"}}
+        leagues: {$ref: "#/components/schemas/Leagues"}
+    ResultPage:
+      allOf:
+        - $ref: "#/components/schemas/Result"
+        - type: object
+          required: [places, next]
+          properties:
+            places: {type: array, items: {$ref: "#/components/schemas/Placing"}}
+            next: {type: [string, "null"]}
+    Placing:
+      allOf:
+        - $ref: "#/components/schemas/ScoreMembers"
+        - type: object
+          required: [rank, user, cohort, league, next_league, reward, prize, claimed, upgradable]
+          properties:
+            rank: {type: integer, minimum: 1, description: "The user's rank, within their cohort if there are cohorts."}
+            user: {$ref: "#/components/schemas/User"}
+            cohort: {type: [integer, "null"]}
+            league: {type: [string, "null"]}
+            next_league: {type: [string, "null"], description: The league after promotion or relegation.}
+            reward: {type: [string, "null"], description: The reward that the place earns now.}
+            prize: {type: [object, "null"]}
+            claimed: {oneOf: [{$ref: "#/components/schemas/Award"}, {type: "null"}]}
+            upgradable: {type: boolean, description: Whether `reward` is better than the claimed one.}
+    RecordedScore:
+      allOf:
+        - $ref: "#/components/schemas/ScoreMembers"
+        - type: object
+          required: [id, user, reached_at, received_at, struck, struck_at]
+          properties:
+            id: {type: string}
+            user: {$ref: "#/components/schemas/User"}
+            reached_at: {type: string, format: date-time}
+            received_at: {type: string, format: date-time}
+            build: {type: string}
+            operator: {type: string}
+            run_dimensions: {type: object, additionalProperties: {type: string}}
+            metadata: {type: object}
+            struck: {type: boolean}
+            struck_at: {type: [string, "null"], format: date-time}
+    ScorePage:
+      type: object
+      required: [scores, next]
+      properties:
+        scores: {type: array, items: {$ref: "#/components/schemas/RecordedScore"}}
+        next: {type: [string, "null"]}
+    StrikePage:
+      type: object
+      required: [strikes, next]
+      properties:
+        strikes: {type: array, items: {$ref: "#/components/schemas/RecordedScore"}}
+        next: {type: [string, "null"]}
+    StrikeOutcome:
+      allOf:
+        - $ref: "#/components/schemas/RecordedScore"
+        - type: object
+          required: [changed, exact, warnings, rankings]
+          properties:
+            changed: {type: boolean, description: False if the score was already in the requested state.}
+            exact: {type: boolean, description: False if there are warnings.}
+            warnings: {type: array, items: {$ref: "#/components/schemas/Warning"}, description: "What the history lacked: `unrecorded_scores`, `estimated_time` or `missing_scores`."}
+            rankings: {type: array, items: {$ref: "#/components/schemas/EntryChange"}, description: The rankings in which the user's entry changed.}
+    EntryChange:
+      type: object
+      required: [window, season, dimension, before, after]
+      properties:
+        window: {type: [string, "null"], description: Null for all-time.}
+        season: {type: [string, "null"]}
+        dimension: {type: [string, "null"], description: "A run dimension and its value, such as `car:red`."}
+        before: {oneOf: [{$ref: "#/components/schemas/EntryValue"}, {type: "null"}]}
+        after: {oneOf: [{$ref: "#/components/schemas/EntryValue"}, {type: "null"}]}
+    EntryValue:
+      allOf:
+        - $ref: "#/components/schemas/ScoreMembers"
+        - type: object
+          required: [updated_at]
+          properties:
+            updated_at: {type: [string, "null"], format: date-time}
+            metadata: {type: [object, "null"]}
+    Warning:
+      type: object
+      required: [code, message]
+      properties:
+        field: {type: string}
+        code: {type: string}
+        message: {type: string}
+    UserExport:
+      type: object
+      required: [user, project, exported_at, banned, leaderboards, reviews, events, unranked_scores]
+      properties:
+        user: {$ref: "#/components/schemas/User"}
+        project: {type: string}
+        exported_at: {type: string, format: date-time}
+        banned: {type: boolean, description: Whether the user is hidden across the project.}
+        leaderboards: {type: array, items: {$ref: "#/components/schemas/ExportedLeaderboard"}}
+        reviews: {type: array, items: {$ref: "#/components/schemas/Review"}}
+        events: {type: array, items: {$ref: "#/components/schemas/Event"}}
+        unranked_scores: {type: array, items: {$ref: "#/components/schemas/Event"}, description: "Scores that changed nothing, but are retained in case a better one is struck."}
+    ExportedLeaderboard:
+      type: object
+      required: [id, hidden, dimensions, entries, seat, strikes, excluded_until, claims]
+      properties:
+        id: {type: string}
+        hidden: {type: boolean}
+        dimensions: {type: object, additionalProperties: {type: string}, description: The user's groups and other dimension values.}
+        entries: {type: array, items: {$ref: "#/components/schemas/ExportedEntry"}}
+        seat: {oneOf: [{$ref: "#/components/schemas/ExportedSeat"}, {type: "null"}], description: The user's latest tournament season.}
+        strikes: {type: array, items: {$ref: "#/components/schemas/RecordedScore"}}
+        excluded_until: {type: [string, "null"], format: date-time, description: The time up to which a replay removed the user's scores.}
+        claims: {type: array, items: {$ref: "#/components/schemas/ExportedClaim"}}
+    ExportedEntry:
+      allOf:
+        - $ref: "#/components/schemas/EntryValue"
+        - type: object
+          required: [window, season, closed, rank, dimensions]
+          properties:
+            window: {type: [string, "null"], description: Null for all-time.}
+            season: {type: [string, "null"]}
+            closed: {type: boolean}
+            dimension: {type: string, description: The run dimension that this ranking is for.}
+            value: {type: string, description: That dimension's value.}
+            replay: {type: boolean, description: Indicates an entry in a replay's inactive ranking.}
+            rank: {type: integer, minimum: 1}
+            dimensions: {type: object, additionalProperties: {type: string}}
+    ExportedSeat:
+      type: object
+      required: [season, joined_at, league, cohort, attempts_used, extra_attempts]
+      properties:
+        season: {type: string}
+        joined_at: {type: [string, "null"], format: date-time}
+        league: {type: [string, "null"]}
+        cohort: {type: [integer, "null"]}
+        attempts_used: {type: integer}
+        extra_attempts: {type: integer}
+    ExportedClaim:
+      allOf:
+        - $ref: "#/components/schemas/Award"
+        - type: object
+          required: [window, season]
+          properties:
+            window: {type: string}
+            season: {type: string}
     Group:
       allOf:
         - $ref: "#/components/schemas/ScoreMembers"
@@ -1593,6 +1909,7 @@ components:
         operator: {enum: [best, latest, sum, min, max, count], default: best}
         min: {type: [number, string, "null"]}
         max: {type: [number, string, "null"]}
+        decimals: {type: [integer, "null"], minimum: 0, maximum: 9, description: "For a decimal column, the number of decimal places. Scores are rounded to it, sums are exact, and values have at most 15 digits."}
     Window:
       type: object
       description: A reset schedule, defined by `every` and its options, by `cron`, or by `from` and `until`.
@@ -1611,7 +1928,7 @@ components:
         from: {type: string, format: date-time, description: The start of a single season. It can change until the season has a score.}
         until: {type: string, format: date-time, description: The end of a single season. It can change until the season is final.}
         timezone: {type: string, default: UTC, description: "An IANA name, such as Europe/Oslo."}
-        grace: {type: integer, minimum: 0, maximum: 604800, default: 0, description: The number of seconds to wait before retrying.}
+        grace: {type: integer, minimum: 0, maximum: 604800, default: 0, description: The number of seconds after its end in which a season still accepts scores.}
         snapshots: {type: integer, minimum: 1, maximum: 1000, description: "The number of snapshots to retain. If set, each season is a snapshot of the all-time ranking at the season's end."}
     Definition:
       type: object
@@ -1630,6 +1947,7 @@ components:
         tournament: {$ref: "#/components/schemas/Tournament"}
         rewards: {type: [array, "null"], maxItems: 64, items: {$ref: "#/components/schemas/Reward"}, description: Each player receives the first reward that they qualify for.}
         groups: {type: [array, "null"], maxItems: 4, items: {$ref: "#/components/schemas/GroupRule"}, description: At most one rule per dimension.}
+        hold_claims: {enum: [reviews, confirmation, null], description: "Holds a closed season's claims until its open reviews are decided, or until a moderator confirms the result."}
     Builds:
       type: [object, "null"]
       description: Controls which game builds can submit scores.
@@ -1646,6 +1964,7 @@ components:
         join_required: {type: boolean, default: false, description: "If false, players join automatically with their first score."}
         join_seconds: {type: [integer, "null"], minimum: 1, maximum: 1000000000, description: How long players can join after a season starts.}
         duration_seconds: {type: [integer, "null"], minimum: 1, maximum: 1000000000, description: How long players can play after a season starts.}
+        close_after_duration: {type: boolean, default: false, description: "Closes the season after `duration_seconds`, so that winners can claim before the next one starts."}
         play_seconds: {type: [integer, "null"], minimum: 1, maximum: 1000000000, description: How long each player can play after joining.}
         capacity: {type: [integer, "null"], minimum: 1, maximum: 1000000000, description: The maximum number of players per season. Players who join while hidden everywhere don't count.}
         attempts: {type: [integer, "null"], minimum: 1, maximum: 1000000000, description: The maximum number of scores per player per season.}
@@ -1662,6 +1981,7 @@ components:
         promote: {type: integer, minimum: 0, maximum: 1000000, default: 0, description: The number of players promoted from each cohort.}
         demote: {type: integer, minimum: 0, maximum: 1000000, default: 0, description: The number of players relegated from each cohort. Players without a visible score fill these places first.}
         idle_seasons: {type: [integer, "null"], minimum: 1, maximum: 30, description: A player drops one league each time they miss this many consecutive seasons.}
+        min_score: {type: [number, string, "null"], description: Players are promoted only if their first column is at least this good.}
     Reward:
       type: object
       description: A prize for the top players of a season, or of each cohort. Set either `rank` or `percent`.
@@ -1673,6 +1993,7 @@ components:
         rank: {type: [integer, "null"], minimum: 1, maximum: 1000000000, description: The last rank that qualifies.}
         percent: {type: [number, "null"], minimum: 0.0001, maximum: 100, description: The percentage of players who qualify. Their number is rounded up.}
         league: {type: [string, "null"], description: Restricts the reward to cohorts in this league.}
+        min_score: {type: [number, string, "null"], description: Players qualify only if their first column is at least this good.}
         prize: {type: [object, "null"], description: "Data for your game to interpret, at most 512 bytes."}
     GroupRule:
       type: object
@@ -1708,6 +2029,7 @@ components:
           properties:
             version: {type: integer}
             entry_count: {type: integer}
+            warnings: {type: array, items: {$ref: "#/components/schemas/Warning"}, description: "Likely mistakes, such as `unreachable_reward`. Returned on creation and update, if there are any."}
             created_at: {type: string, format: date-time}
             updated_at: {type: string, format: date-time}
             position: {$ref: "#/components/schemas/Position"}

@@ -106,6 +106,16 @@ extension Route: CustomTestStringConvertible {
         Row(
             method: .post, path: "/v1/leaderboards/race/rewards/ann/claim?window=w&season=s", needs: .write,
             success: 404),
+        Row(
+            method: .post, path: "/v1/leaderboards/race/rewards/ann/upgrade?window=w&season=s", needs: .admin,
+            success: 404),
+        Row(method: .get, path: "/v1/leaderboards/race/result?window=w", needs: .admin, success: 404),
+        Row(method: .post, path: "/v1/leaderboards/race/result/confirm?window=w&season=s", needs: .admin, success: 404),
+        Row(method: .get, path: "/v1/leaderboards/race/scores/ann", needs: .admin),
+        Row(method: .get, path: "/v1/leaderboards/race/strikes", needs: .admin),
+        Row(method: .put, path: "/v1/leaderboards/race/strikes/none", needs: .admin, success: 404),
+        Row(method: .delete, path: "/v1/leaderboards/race/strikes/none", needs: .admin, success: 404),
+        Row(method: .get, path: "/v1/users/ann/export", needs: .admin, foreign: ""),
         Row(method: .get, path: "/v1/leaderboards/race/groups", needs: .read, success: 404),
         Row(method: .get, path: "/v1/leaderboards/race/groups/a", needs: .read, success: 404),
         Row(method: .put, path: "/v1/leaderboards/race/memberships/ann?group=a", needs: .write, success: 404),

@@ -28,7 +28,9 @@ extension FakeService {
                 let rest = names.filter { question.name.lexicographicallyPrecedes($0) }
                 return UserNames(Array(rest.prefix(question.limit)))
             }
-        case is ReceiptQuestion, is RewardQuestion, is GroupQuestion: throw await noContest(in: question.key)
+        case is StrikesQuestion: answer = try await describe(question.key).map { _ in [PlayerScore]() }
+        case is ReceiptQuestion, is ResultQuestion, is RewardQuestion, is GroupQuestion:
+            throw await noContest(in: question.key)
         // As an older node does. Tests/API has a player's view on real nodes.
         case is ReviewRulesQuestion, is ReviewsQuestion, is ReviewedBoardsQuestion: throw .unknownOperation
         case _ where question is HiddenAmongQuestion || Question.operation.rawValue.hasPrefix("player-"):
@@ -108,7 +110,9 @@ extension FakeService {
         case let change as TransactionStep:
             let answers = try await submit(change.batch, project: change.key.project, upload: nil)
             answer = Positioned(answers.compactMap { try? $0.outcome.get() }, at: answers[0].position)
-        case is TournamentRequest, is ClaimRequest, is MembershipRequest: throw await noContest(in: change.key)
+        case is TournamentRequest, is ClaimRequest, is ClaimUpgradeRequest, is ConfirmationRequest,
+            is MembershipRequest:
+            throw await noContest(in: change.key)
         default: preconditionFailure("the stand-in does not know \(Change.self)")
         }
         return answer as! Positioned<Change.Answer>

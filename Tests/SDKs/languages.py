@@ -21,6 +21,8 @@ NPM = ["npm", "install", "--offline", "--no-audit", "--no-fund", "--no-update-no
 PIP = [sys.executable, "-m", "pip", "install", "--no-index", "--no-build-isolation", "--target", "."]
 MCS = ["mcs", "-warnaserror", "-warn:4"]
 UNITY = ["-define:UNITY_5_3_OR_NEWER", "-r:UnityEngine.dll"]
+# A process that makes only a few requests spends much of its time in the JIT compiler.
+QUICK_START = {"csharp": ["--interpreter"], "javascript": ["--liftoff-only"], "python": ["-S"]}
 WORK = Path(tempfile.mkdtemp(prefix="laurel-sdks-"))
 atexit.register(shutil.rmtree, WORK)
 
@@ -104,9 +106,11 @@ class Driver(Child):
     It reads one call a line, and answers each with a line, all in JSON. Lines with an `event` come from its handlers.
     """
 
-    def __init__(self, client: str, options: Document, **more: Any) -> None:
+    def __init__(self, client: str, options: Document, is_short_lived: bool = False, **more: Any) -> None:
         usual = {"delay": 2, "timeout": PATIENCE * 1000, "deadline": PATIENCE * 1000, "automatic": False}
-        super().__init__(*driver_command(client), json.dumps(usual | options), **more)
+        runtime, *arguments = driver_command(client)
+        flags = QUICK_START.get(client, []) if is_short_lived else []
+        super().__init__(runtime, *flags, *arguments, json.dumps(usual | options), **more)
         self.events: list[Document] = []
 
     def call(self, call: str, **step: object) -> Document:

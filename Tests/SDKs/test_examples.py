@@ -145,6 +145,13 @@ class Documents(Reader):
 
         if "/receipts/" in route:
             self.ask("POST", "/v1/scores/update", {"leaderboard": "race", "user": "ann", "score": 1}, {"Idempotency-Key": "run-17"})
+        # Ann claims silver behind a cheater, whose ban then earns her gold.
+        if method == "POST" and route.endswith("/clock"):
+            self.submit("cup", "cheat", 999)
+        if route.endswith("/upgrade"):
+            self.ask("PUT", "/v1/leaderboards/cup/hidden/cheat")
+        if "{score}" in route:
+            self.proxy.names["SCORE_ID"] = eventually(lambda: self.ask("GET", "/v1/leaderboards/race/scores/ann")["scores"])[-1]["id"]
         if "{replay}" in route:
             self.proxy.names["REPLAY_ID"] = eventually(replay)
         if (method, route) == ("POST", "/v1/reviews/{id}"):

@@ -13,14 +13,13 @@ from pathlib import Path
 
 from languages import Driver
 from proxy import Proxy, Seen
+from results import Moderation, Results
 from stage import PATIENCE, REPOSITORY, SECRET, SUM, Document, Stage, eventually, run, token
 
 CASES = json.loads((REPOSITORY / "sdks/cases.json").read_text())["cases"]
 
 
-class Rules(Stage):
-    client: str
-
+class Rules(Results):
     def options(self, **more: object) -> Document:
         self.store = Path(tempfile.mkdtemp(dir=self.folder))
         return {"url": self.proxy.url, "store": str(self.store), **({} if "tokens" in more else {"key": self.key}), **more}
@@ -156,7 +155,7 @@ class Endurance(Rules):
         stored: list[str] = []
         for _ in range(200):
             victim = self.doom(chance)
-            with Driver(self.client, options) as driver, suppress(EOFError, BrokenPipeError):
+            with Driver(self.client, options, is_short_lived=True) as driver, suppress(EOFError, BrokenPipeError):
                 victim.set_result(driver)
                 # Two scores make at least the six moments.
                 for user in map(str, itertools.islice(numbers, 2)):
@@ -189,15 +188,15 @@ class Endurance(Rules):
         return victim
 
 
-class JavaScript(Endurance):
+class JavaScript(Endurance, Moderation):
     client = "javascript"
 
 
-class Python(Endurance):
+class Python(Endurance, Moderation):
     client = "python"
 
 
-class AsyncPython(Rules):
+class AsyncPython(Rules, Moderation):
     client = "python_async"
 
 
@@ -231,4 +230,4 @@ class Server(Stage):
         self.assertEqual(self.scores("race"), {"bob": 66_000, "ann": 1})
 
 
-del Rules, Endurance
+del Rules, Endurance, Results, Moderation

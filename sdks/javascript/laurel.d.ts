@@ -25,7 +25,7 @@ export interface Options {
 }
 
 export interface RequestOptions {
-  /** The idempotency key of scores. By default a random one. */
+  /** The idempotency key, which also allows retries. Scores get a random one by default. */
   key?: string
   /** When a request with this key was first sent, as by `Date.now()`. */
   sentAt?: number
@@ -164,7 +164,7 @@ export class LaurelError extends Error {
   readonly requestId: string | null
   /** In seconds. */
   readonly retryAfter: number | null
-  /** Of a submission: with this `key` it can be sent again. */
+  /** Of a submission or claim: with this `key` it can be sent again. */
   readonly idempotencyKey?: string
 }
 

@@ -1,6 +1,5 @@
-// Laurel's client. Apache-2.0.
+// Apache-2.0
 
-/** @typedef {import('./laurel.js').Options} Options */
 /** @typedef {import('./laurel.js').Query} Query */
 /** @typedef {import('./laurel.js').Scores} Scores */
 /** @typedef {import('./laurel.js').Details} Details */
@@ -34,7 +33,7 @@ export class Laurel {
   /** @type {Promise<string> | undefined} */
   #token
 
-  /** @param {Options} options */
+  /** @param {import('./laurel.js').Options} options */
   constructor(options) {
     if (!/^https?:\/\/./.test(options.url)) throw new TypeError('url must begin with http:// or https://')
     this.#options = options
@@ -50,7 +49,7 @@ export class Laurel {
   async request(method, path, body, options = {}) {
     const { tries = 3, delayMs = 200, timeoutMs = 10_000, deadlineMs = 30_000 } = this.#options
     const end = performance.now() + deadlineMs
-    const key = path.startsWith('/v1/scores/') ? options.key ?? randomKey() : undefined
+    const key = options.key ?? (path.startsWith('/v1/scores/') ? randomKey() : undefined)
     const repeatable = key || method === 'GET' || method === 'PUT' || (method === 'POST' && /\/ranks(\?|$)/.test(path))
     const text = typeof body === 'string' ? body : JSON.stringify(body)
     const headers = new Headers(options.headers)
@@ -376,7 +375,7 @@ function answerOf(response, text) {
 }
 
 /** @param {any} json @returns {any} */
-function convert(json) {
+export function convert(json) {
   if (Array.isArray(json)) return json.map(convert)
   if (!json || typeof json !== 'object') return json
   for (const name of ['score', 'previous_score']) {
@@ -447,7 +446,7 @@ const isFinal = ({ status, code }) => status >= 400 && status < 500 && status !=
 const ageOf = time => String(time > Date.now() ? 86_400 : Math.ceil((Date.now() - time) / 1000))
 // URLs would drop "." and "..".
 /** @param {string} name */
-const segment = name => encodeURIComponent(name).replace(/^\.(?=\.?$)/, '%1A2e')
+export const segment = name => encodeURIComponent(name).replace(/^\.(?=\.?$)/, '%1A2e')
 /** @param {ArrayBuffer} bytes */
 const hex = bytes => Array.from(new Uint8Array(bytes), byte => byte.toString(16).padStart(2, '0')).join('')
-const randomKey = () => hex(crypto.getRandomValues(new Uint8Array(16)).buffer)
+export const randomKey = () => hex(crypto.getRandomValues(new Uint8Array(16)).buffer)

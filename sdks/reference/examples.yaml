@@ -128,26 +128,56 @@ Test projects:
   fill:
     id: cup
     query: players=20
+Results:
+  getResult:
+    id: cup
+    query: window=weekly
+    javascript: "const result = await laurel.leaderboard('cup').result({ window: 'weekly' })"
+    python: result = laurel.leaderboard("cup").result(window="weekly")
+    csharp: var result = await laurel.Leaderboard("cup").ResultAsync("weekly");
+    swift: 'let result = try await laurel.leaderboard("cup").result(window: "weekly")'
+  confirmResult:
+    id: cup
+    query: window=weekly&season=2026-W47
+    javascript: "await laurel.leaderboard('cup').confirm({ window: 'weekly', season: '2026-W47' })"
+    python: laurel.leaderboard("cup").confirm(window="weekly", season="2026-W47")
 Rewards:
   listRewards:
     id: cup
     query: window=weekly
+    javascript: "const { winners } = await laurel.leaderboard('cup').rewards({ window: 'weekly' })"
+    python: winners = laurel.leaderboard("cup").rewards(window="weekly").winners
+    csharp: var page = await laurel.Leaderboard("cup").RewardsAsync("weekly");
+    swift: 'let page = try await laurel.leaderboard("cup").rewards(window: "weekly")'
   claimReward:
     bash: |
       curl -X POST "$LAUREL/v1/leaderboards/cup/rewards/ann/claim?window=weekly&season=2026-W47" -H "X-Api-Key: $LAUREL_KEY" \
         -H "Idempotency-Key: payout-81"
     javascript: |
-      const answer = await laurel.request('POST', '/v1/leaderboards/cup/rewards/ann/claim?window=weekly&season=2026-W47',
-        undefined, { headers: { 'Idempotency-Key': 'payout-81' } })
-    python: |
-      answer = laurel.request("POST", "/v1/leaderboards/cup/rewards/ann/claim?window=weekly&season=2026-W47",
-                              headers={"Idempotency-Key": "payout-81"})
-    csharp: |
-      var answer = await laurel.RequestAsync("POST", "/v1/leaderboards/cup/rewards/ann/claim?window=weekly&season=2026-W47",
-          null, new Dictionary<string, string> { ["Idempotency-Key"] = "payout-81" });
+      const claim = await laurel.leaderboard('cup').claim('ann', { window: 'weekly', season: '2026-W47', key: 'payout-81' })
+    python: claim = laurel.leaderboard("cup").claim("ann", window="weekly", season="2026-W47", key="payout-81")
+    csharp: 'var claim = await laurel.Leaderboard("cup").ClaimAsync("ann", "weekly", "2026-W47", key: "payout-81");'
     swift: |
-      let answer = try await laurel.request(
-          "POST", "/v1/leaderboards/cup/rewards/ann/claim?window=weekly&season=2026-W47", headers: ["Idempotency-Key": "payout-81"])
+      let claim = try await laurel.leaderboard("cup").claim(user: "ann", window: "weekly", season: "2026-W47", key: "payout-81")
+  upgradeClaim:
+    id: cup
+    query: window=weekly&season=2026-W47
+    javascript: |
+      const claim = await laurel.leaderboard('cup').upgrade('ann', { window: 'weekly', season: '2026-W47', key: 'payout-82' })
+    python: claim = laurel.leaderboard("cup").upgrade("ann", window="weekly", season="2026-W47", key="payout-82")
+Strikes:
+  listScores:
+    javascript: for (const { id, score } of (await race.scores('ann')).scores) console.log(id, score)
+    python: print(race.scores("ann").scores)
+  strikeScore:
+    javascript: console.log((await race.strike('SCORE_ID')).rankings)
+    python: print(race.strike("SCORE_ID").rankings)
+  listStrikes:
+    javascript: console.log((await race.strikes()).strikes)
+    python: print(race.strikes().scores)
+  restoreScore:
+    javascript: await race.restore('SCORE_ID')
+    python: race.restore("SCORE_ID")
 Hidden users:
   hideUser:
   listHidden:
@@ -171,6 +201,10 @@ Events:
     query: type=leader.changed
   exportEvents:
     query: format=csv
+Player data:
+  exportUser:
+    javascript: const data = await laurel.exportUser('ann')
+    python: data = laurel.export_user("ann")
 Deleting data:
   removeEntry:
   eraseUser:

@@ -76,6 +76,8 @@ class Requests:
         """The name under which its words are."""
         if parameter["name"] == "id":
             return "review" if operation.path.startswith("/v1/reviews") else "leaderboard"
+        if (parameter["name"], parameter["in"]) == ("score", "path"):
+            return "score_id"
         return {"dimension": "dimension:value", "board": "leaderboard"}.get(parameter["name"], str(parameter["name"]))
 
     def addressed(self, operation: Operation, given: list[tuple[Document, Any]]) -> Request:

@@ -24,9 +24,10 @@ BOARDS: dict[str, Document] = {
         "builds": {"refused": ["0.9"]}},
     "laps": {"windows": [WEEKLY, {"name": "days", "every": "day", "snapshots": 3}], "dimensions": ["clan", {"name": "car", "of": "run"}]},
     "pair": {
-        "columns": [{"name": "points", "type": "integer"}, {"name": "time", "order": "asc", "min": 0}], "windows": [WEEKLY],
-        "dimensions": ["clan"], "groups": [{"dimension": "clan"}], "expire": {"idle_days": 30, "seasons_kept": 2}},
-    "duel": {"windows": [WEEKLY], "dimensions": ["clan"], "tournament": {"join_required": True, "join_seconds": 60}},
+        "columns": [{"name": "points", "type": "integer"}, {"name": "time", "order": "asc", "min": 0, "decimals": 3}],
+        "windows": [WEEKLY], "dimensions": ["clan"], "groups": [{"dimension": "clan"}], "expire": {"idle_days": 30, "seasons_kept": 2}},
+    "duel": {"windows": [WEEKLY], "dimensions": ["clan"], "tournament": {"join_required": True, "join_seconds": 60},
+             "hold_claims": "confirmation"},
 }
 WORDS: dict[str, list[Any]] = {
     "leaderboard": [*BOARDS, "plain:set", "fresh"], "id": ["fresh", "cup"], "slug": ["race", "none"],
@@ -38,7 +39,8 @@ WORDS: dict[str, list[Any]] = {
     "date-time": ["2026-11-25T12:00:00Z", "2026-11-18T12:00:00Z", "2026-11-20T01:00:00+01:00", "2026-12-30T00:00:00Z"],
     "date": ["2026-01-05"], "at": ["04:00"], "cron": ["0 4 * * MON", "0 0 30 2 *"], "timezone": ["UTC", "Europe/Oslo"],
     "score": ["5", "5,2", "-1.5"], "ranks": ["1,2", "3"], "percents": ["10,50", "0.1"], "scores": ["9,2"], "at_least": ["1"],
-    "type": ["score.changed", "reward.claimed,group.changed", "season.opened,season.closed", "entry.removed,user.erased,user.hidden"],
+    "type": ["score.changed", "reward.claimed,group.changed", "season.opened,season.closed", "entry.removed,user.erased,user.hidden",
+             "season.settled,reward.upgraded,score.struck,score.restored"],
     "Idempotency-Key": [f"k{number}" for number in range(30)],
     "If-Match": ["*", '"1"', 'W/"2"'], "If-None-Match": ["*", '"1"'], "cursor": [], "ticket": [], "replay": [], "review": [],
 }
@@ -74,6 +76,9 @@ class World:
             self.stage.ask("DELETE", f"/v1/hidden/{quote(user, safe='')}")
         for name in BOARDS:
             self.renew_board(name)
+        # Ann claims the second reward, and earns the first when the cheater is banned.
+        self.change("POST", "/v1/leaderboards/cup/rewards/ann/claim?window=weekly&season=2026-W47")
+        self.stage.ask("PUT", "/v1/leaderboards/cup/hidden/cheat")
         with socket.create_connection(("127.0.0.1", self.stage.redis), PATIENCE) as redis, redis.makefile("rb") as replies:
             redis.sendall(f"AUTH {self.stage.key}\r\nZADD plain:set inf ann 2 bob -inf \"caf\\xe9\"\r\n".encode())
             self.stage.assertEqual([replies.readline()[:1] for _ in range(2)], [b"+", b":"])
@@ -81,6 +86,7 @@ class World:
         score = {"leaderboard": "race", "user": "bob", "score": 1}
         self.change("POST", "/v1/scores/update", score, {"Idempotency-Key": self.words["key"][0]})
         self.words["replay"] = [self.change("POST", "/v1/leaderboards/race/replays", {"tie": "last"})["id"]]
+        self.words["score_id"] = [eventually(lambda: self.stage.ask("GET", "/v1/leaderboards/cup/scores/bob")["scores"])[0]["id"]]
 
     def renew_board(self, name: str) -> None:
         self.stage.create(name, BOARDS[name])
@@ -90,6 +96,8 @@ class World:
                 {"leaderboard": name, "user": user, "scores": [score, 1.5][: len(BOARDS[name].get("columns", "1"))],
                  "metadata": {"day": day}, "dimensions": {"clan": clan}}
                 for user, score, clan in zip(USERS, [2**53 + 1, day, 18], ["owls", "owls", "bats"])]
+            if name == "cup":
+                updates.append(updates[0] | {"user": "cheat", "scores": [2**54]})
             self.change("POST", "/v1/scores/update", {"updates": updates})
 
     def change(self, method: str, path: str, body: object = None, headers: dict[str, str] | None = None) -> Any:

@@ -14,7 +14,8 @@ SCORES = {PLAYER: 30, "bob": 20, RESIDENT: 20}
 DEFINITION: Document = {"windows": [{"name": "weekly", "every": "week"}], "dimensions": ["clan"]}
 CONTEST: Document = DEFINITION | {
     "columns": [{"type": "integer", "operator": "sum"}], "tournament": {"attempts": 1000}, "groups": [{"dimension": "clan"}],
-    "rewards": [{"name": "gold", "rank": 1}]}
+    "rewards": [{"name": "gold", "rank": 1}, {"name": "silver", "rank": 2, "min_score": 1}]}
+EVENT = {"name": "launch", "from": "2090-01-01T00:00:00Z", "until": "2090-02-01T00:00:00Z"}
 
 
 class Board:
@@ -43,20 +44,28 @@ class Board:
 
         return eventually(find)[0]
 
+    def score_id(self) -> str:
+        """The ID of one of the player's scores. Only the contest waits for the history."""
+        def find() -> Any:
+            return self.project.ask("GET", f"{self.path}/scores/{PLAYER}").json().get("scores")
+
+        scores = eventually(find) if self.id == "contest" else find()
+        return str(scores[-1]["id"]) if scores else "evt_0_1_0_c0_00000001"
+
     def build(self) -> None:
         self.delete()
         match self.id:
             case "contest":
                 self.create(CONTEST)
                 self.play()
-                season = self.project.require("GET", f"{self.path}/tournament")["season"]
-                self.project.require("POST", f"{self.path}/seasons/end?window=weekly&season={season}")
-                eventually(lambda: self.project.require("GET", f"{self.path}/tournament")["season"] != season)
+                self.end_season()
                 self.play()
             case "empty":
-                self.create(CONTEST)
+                self.create(CONTEST | {"windows": [*CONTEST["windows"], EVENT]})
             case "all-hidden":
-                self.create(CONTEST)
+                self.create(CONTEST | {"hold_claims": "confirmation"})
+                self.play()
+                self.end_season()
                 self.play()
                 for user in SCORES:
                     self.project.require("PUT", f"{self.path}/hidden/{user}")
@@ -69,7 +78,8 @@ class Board:
                 self.create(CONTEST)
                 self.play()
                 self.delete()
-                self.create(DEFINITION | {"columns": [{"order": "asc"}], "windows": [{"name": "weekly", "every": "week", "snapshots": 2}]})
+                self.create(DEFINITION | {"columns": [{"order": "asc", "decimals": 2}],
+                                          "windows": [{"name": "weekly", "every": "week", "snapshots": 2}]})
                 self.play()
             case "replaying":
                 self.create(DEFINITION)
@@ -84,6 +94,11 @@ class Board:
 
     def create(self, definition: Document) -> None:
         self.project.require("POST", "/v1/leaderboards", {"id": self.id, **definition})
+
+    def end_season(self) -> None:
+        season = self.project.require("GET", f"{self.path}/tournament")["season"]
+        self.project.require("POST", f"{self.path}/seasons/end?window=weekly&season={season}")
+        eventually(lambda: self.project.require("GET", f"{self.path}/tournament")["season"] != season)
 
     def play(self, scores: dict[str, int] = SCORES) -> None:
         updates = [{"leaderboard": self.id, "user": user, "score": score, "dimensions": {"clan": "owls"}} for user, score in scores.items()]

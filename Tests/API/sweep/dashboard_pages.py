@@ -23,7 +23,7 @@ def least_role(form: Form) -> str:
     if form.path == "/service":
         return "operator"
     if form.method == "GET":
-        return "viewer"
+        return "developer" if form.path.endswith("/player/export") else "viewer"
     return "admin" if section in ("members", "name") or {"budget", "key", "can"} & set(form.fields) else "developer"
 
 
@@ -42,6 +42,7 @@ class DashboardPages:
         secrets = project.tokens | self.strangers | {"operator": self.node.operator, "outsider": outsider.tokens["owner"]}
         self.cookies = {who: self.sign_in(secret) for who, secret in secrets.items()}
         project.make_review()
+        self.boards[0].score_id()
         self.endpoint = project.make_endpoint()
         project.make_delivery(self.endpoint)
 
@@ -129,6 +130,11 @@ class DashboardPages:
             fields["member"] = self.project.make_member("viewer")["id"]
         if fields.get("do") == "retry":
             fields["event"] = self.project.make_delivery(form.path.rpartition("/")[2])
+        if fields.get("do") in ("strike", "restore"):
+            # The leaderboard may have been rebuilt since the page was read.
+            contest = self.boards[0]
+            contest.restore()
+            fields |= {"user": PLAYER, "board": contest.id, "score": contest.score_id()}
         if "role" in fields:
             fields["role"] = "developer"
         return form.having(fields)

@@ -20,10 +20,11 @@ SCOPES = {
     "": {"health", "readiness", "watchPublicBoard"},
     "read": {"ranks", "makeTicket"},
     "write": {"submitScores", "submitAtomically", "uploadScores", "getReceipt", "joinTournament", "claimReward", "joinGroup", "leaveGroup"},
-    "admin": {"listHidden", "listHiddenEverywhere", "getRules", "listReviews", "listReplays", "getReplay"}}
+    "admin": {"listHidden", "listHiddenEverywhere", "getRules", "listReviews", "listReplays", "getReplay", "getResult", "listScores",
+              "listStrikes", "exportUser"}}
 # A key for some leaderboards gets a filtered response from the first group, and is refused by the second.
 FILTERED = {"listLeaderboards", "listEvents", "exportEvents", "listReviews", "makeTicket"}
-PROJECT_WIDE = {"listHiddenEverywhere", "hideUserEverywhere", "showUserEverywhere", "eraseUser"}
+PROJECT_WIDE = {"listHiddenEverywhere", "hideUserEverywhere", "showUserEverywhere", "eraseUser", "exportUser"}
 FOR_TEST_PROJECTS = {"setClock", "fill"}
 
 
@@ -123,12 +124,20 @@ class PublicRoutes:
                 self.project.ask("POST", f"{board.path}/replays/{known['replay']()}/adopt")
             case "endSeason":
                 extra = {"window": "weekly", "season": self.season(board, "current")}
-            case "listRewards" | "listResets":
+            case "listRewards" | "getResult" | "listResets":
                 extra = {"window": "weekly"}
-            case "claimReward":
+            case "claimReward" | "upgradeClaim" | "confirmResult":
                 extra = {"window": "weekly", "season": self.season(board, "previous")}
                 if board.id == "contest":
                     eventually(lambda: self.project.require("GET", f"{board.path}/rewards?window=weekly")["final"])
+                if operation.name == "upgradeClaim":
+                    known["user"] = "bob"
+                    self.project.ask("POST", f"{board.path}/rewards/bob/claim?window=weekly&season={extra['season']}")
+                    self.project.ask("DELETE", f"{board.path}/entries/{PLAYER}")
+            case "strikeScore" | "restoreScore":
+                known["score"] = board.score_id()
+                if operation.name == "restoreScore":
+                    self.project.ask("PUT", f"{board.path}/strikes/{known['score']}")
             case "tiers":
                 extra = {"ranks": "1,2"}
             case "setClock" | "fill":

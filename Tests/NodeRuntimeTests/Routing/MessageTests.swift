@@ -215,7 +215,10 @@ struct MessageTests {
         let names = LeaderboardCalls.all.map { $0.operation.rawValue }
         #expect(
             names == [
-                "create", "update", "delete", "delete-version", "remove-entry", "describe", "seasons", "page",
+                "create", "update", "delete", "delete-version", "remove-entry", "review-rules", "review-set-rules",
+                "review-list", "review-decide", "review-import", "review-boards", "strikes", "watch-scores", "strike",
+                "purge-project", "player-data", "season-result", "confirm-result", "upgrade-claim", "describe",
+                "seasons", "page",
                 "entries",
                 "distribution", "hide-user", "hide-user-reported", "hidden-users", "project-user", "banned-users",
                 "erase-user",

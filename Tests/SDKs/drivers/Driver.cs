@@ -34,6 +34,13 @@ static class Driver
     static Document Rows(Page rows) => new Document { ["entries"] = rows?.Entries.Select(Row), ["me"] = Row(rows?.Me), ["total"] = rows?.Total };
     static Score Number(string text) => long.TryParse(text, out var whole) ? (Score)whole : (Score)double.Parse(text, CultureInfo.InvariantCulture);
 
+    static object[] Won(Winner each) => new object[] { each.User, each.Reward, each.Rank, each.Prize, each.ClaimedAt != null };
+
+    static object[] Placed(Placing each) => new object[]
+    {
+        $"{each.Rank} {each.User} {each.Score}", each.Cohort, each.League, each.NextLeague, each.Reward, each.Claimed?.Prize, each.Upgradable,
+    };
+
     static Document Problem(LaurelException error) => new Document
     {
         ["error"] = error.Code, ["status"] = error.Status, ["detail"] = error.Detail, ["request"] = error.RequestId,
@@ -116,11 +123,25 @@ static class Driver
                     ["entries"] = found.Entries.Select(Row), ["not_found"] = found.NotFound,
                     ["relative"] = found.Entries.Select(each => each.RelativeRank ?? 0),
                 };
+            case "result":
+                var result = await board.ResultAsync(ranking.Window, ranking.Season, user, limit, step.At<string>("cursor"));
+                return new Document
+                {
+                    ["summary"] = new object[] { result.Season, result.State, result.SettledBy, result.Players, result.OpenReviews, result.HeldSeasons },
+                    ["hold"] = result.Rules["hold_claims"], ["cursor"] = result.NextCursor, ["places"] = result.Places.Select(Placed),
+                };
+            case "rewards":
+                var rewards = await board.RewardsAsync(ranking.Window, ranking.Season, user, limit, step.At<string>("cursor"));
+                return new Document { ["final"] = rewards.Final, ["winners"] = rewards.Winners.Select(Won), ["cursor"] = rewards.NextCursor };
+            case "claim":
+                var winner = await board.ClaimAsync(user, ranking.Window, ranking.Season, details.Key);
+                return new Document { ["winner"] = Won(winner) };
             case "together":
                 var places = await Task.WhenAll(Enumerable.Range(0, 5).Select(_ => board.SubmitAsync(user, 1)));
                 return new Document { ["ranks"] = places.Select(each => each.Rank) };
             case "request":
-                var answer = await laurel.RequestAsync(step.At<string>("method"), step.At<string>("path"), step.At<object>("body"));
+                var headers = step.At<Document>("headers")?.ToDictionary(pair => pair.Key, pair => (string)pair.Value);
+                var answer = await laurel.RequestAsync(step.At<string>("method"), step.At<string>("path"), step.At<object>("body"), headers);
                 return new Document { ["answer"] = answer };
             case "live": Watch(board, limit, user); break;
             case "stop": stop.Cancel(); break;

@@ -20,6 +20,18 @@ func rows(_ page: Page?) throws -> JSON {
     try ["entries": json(page?.entries.map(row)), "me": row(page?.me), "total": json(page?.total)]
 }
 
+func won(_ each: Winner) throws -> JSON {
+    try [json(each.user), json(each.reward), json(each.rank), each.prize, .bool(each.claimedAt != nil)]
+}
+
+func placed(_ each: Placing) throws -> JSON {
+    let prize = each.claimed?.prize ?? .null
+    return try [
+        "\(each.rank) \(each.user) \(each.score)", json(each.cohort), json(each.league), json(each.nextLeague),
+        json(each.reward), prize, .bool(each.upgradable),
+    ]
+}
+
 func problem(_ error: LaurelError) throws -> JSON {
     let errors: [String] = error.errors.map { "\($0.field) \($0.code) \($0.message)" }
     return try [
@@ -81,6 +93,7 @@ struct Driver {
         let ranking = Ranking(
             window: step["window"].string, season: step["season"].string, dimension: step["dimension"].string,
             metadata: true)
+        let (window, season) = (step["window"].string ?? "", step["season"].string ?? "previous")
         switch step["call"] {
         case "submit":
             let place = try await board.submit(
@@ -112,6 +125,27 @@ struct Driver {
                 "entries": .array(found.entries.map(row)), "not_found": json(found.notFound),
                 "relative": json(relative),
             ]
+        case "result":
+            let result = try await board.result(
+                window: window, season: season, user: user, limit: limit, cursor: step["cursor"].string)
+            let summary: JSON = try [
+                json(result.season), json(result.state.rawValue), json(result.settledBy), json(result.players),
+                json(result.openReviews), json(result.heldSeasons),
+            ]
+            return try [
+                "summary": summary, "hold": result.rules["hold_claims"], "cursor": json(result.nextCursor),
+                "places": .array(result.places.map(placed)),
+            ]
+        case "rewards":
+            let found = try await board.rewards(
+                window: window, season: season, user: user, limit: limit, cursor: step["cursor"].string)
+            return try [
+                "final": .bool(found.isFinal), "winners": .array(found.winners.map(won)),
+                "cursor": json(found.nextCursor),
+            ]
+        case "claim":
+            let winner = try await board.claim(user: user!, window: window, season: season, key: step["key"].string)
+            return try ["winner": won(winner)]
         case "together":
             var ranks: [Int?] = []
             for task in (0..<5).map({ _ in Task { try await board.submit(user: user!, score: 1) } }) {
@@ -119,9 +153,10 @@ struct Driver {
             }
             return try ["ranks": json(ranks)]
         case "request":
-            return try await [
-                "answer": laurel.request(step["method"].string!, step["path"].string!, step.object!["body"])
-            ]
+            let answer = try await laurel.request(
+                step["method"].string!, step["path"].string!, step.object!["body"],
+                headers: step["headers"].object?.mapValues { $0.string! } ?? [:])
+            return ["answer": answer]
         case "live":
             watching = Task {
                 do {

@@ -8,6 +8,10 @@ const say = value => console.log(JSON.stringify(value))
 const row = entry => entry && `${entry.rank} ${entry.user} ${entry.scores}`
 /** @param {import('laurel-client/node').Page | null} page */
 const rows = page => (page ? { entries: page.entries.map(row), me: row(page.me), total: page.total } : { entries: null })
+/** @param {import('laurel-client/node').Winner} each */
+const winner = each => [each.user, each.reward, each.rank, each.prize, each.claimedAt !== null]
+/** @param {import('laurel-client/node').RecordedScore} each */
+const recorded = each => [each.id, each.user, `${each.scores}`, each.metadata, each.struckAt !== null]
 /** @param {unknown} error */
 function problem(error) {
   if (!(error instanceof LaurelError)) throw error
@@ -36,7 +40,7 @@ let stop = () => {}
 
 /** @param {any} step */
 async function call(step) {
-  const { user, limit } = step
+  const { user, limit, window, season, cursor, key } = step
   const board = laurel.leaderboard(step.board)
   const scores = String(step.score).split(',').map(text => (/^-?\d{16,}$/.test(text) ? BigInt(text) : Number(text)))
   const details = { at: step.at && new Date(step.at), metadata: step.metadata, dimensions: step.dimensions, build: step.build, key: step.key }
@@ -61,8 +65,37 @@ async function call(step) {
       const found = await board.ranks(step.users, { ...ranking, sorted: step.sorted })
       return { entries: found.entries.map(row), not_found: found.notFound, relative: found.entries.map(each => each.relativeRank ?? 0) }
     }
+    case 'result': {
+      const result = await board.result({ window, season, user, limit, cursor })
+      return {
+        summary: [result.season, result.state, result.settledBy, result.players, result.openReviews, result.heldSeasons],
+        hold: result.rules.hold_claims, cursor: result.nextCursor,
+        places: result.places.map(each =>
+          [`${each.rank} ${each.user} ${each.scores}`, each.cohort, each.league, each.nextLeague, each.reward, each.claimed?.prize, each.upgradable]),
+      }
+    }
+    case 'rewards': {
+      const found = await board.rewards({ window, season, user, limit, cursor })
+      return { final: found.final, winners: found.winners.map(winner), cursor: found.nextCursor }
+    }
+    case 'claim': return { winner: winner(await board.claim(user, { window, season, key })) }
+    case 'confirm': return { settled_by: (await board.confirm({ window, season })).settledBy }
+    case 'upgrade': {
+      const upgraded = await board.upgrade(user, { window, season, key })
+      return { winner: winner(upgraded), replaces: upgraded.replaces.prize }
+    }
+    case 'scores': {
+      const found = await board.scores(user, { limit, cursor })
+      return { scores: found.scores.map(recorded), cursor: found.nextCursor }
+    }
+    case 'strikes': return { scores: (await board.strikes({ user })).strikes.map(recorded) }
+    case 'strike': case 'restore': {
+      const outcome = await board[step.call === 'strike' ? 'strike' : 'restore'](step.id, { user, dryRun: step.dry_run })
+      return { exact: outcome.exact, rankings: outcome.rankings.map(each => [each.window, `${each.before?.scores}`, `${each.after?.scores}`]) }
+    }
+    case 'export': return laurel.exportUser(user)
     case 'together': return { ranks: await Promise.all(Array.from({ length: 5 }, async () => (await board.submit(user, 1)).rank)) }
-    case 'request': return { answer: await laurel.request(step.method, step.path, step.body) }
+    case 'request': return { answer: await laurel.request(step.method, step.path, step.body, { headers: step.headers }) }
     case 'live':
       stop = board.live({ limit, user }, live => say({ event: 'page', ...rows(live) }), error => say({ event: 'ended', ...problem(error) }))
       break

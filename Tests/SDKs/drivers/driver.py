@@ -9,7 +9,7 @@ from collections.abc import Callable
 from datetime import UTC, datetime
 from typing import Any
 
-from laurel import AsyncLaurel, AsyncPage, DirectoryStore, Entry, Laurel, LaurelError, Page, Queued, QueueOptions, Score
+from laurel import AsyncLaurel, AsyncPage, DirectoryStore, Entry, Laurel, LaurelError, Page, Queued, QueueOptions, Score, Winner
 
 Document = dict[str, Any]
 IS_ASYNC = sys.argv[1] == "async"
@@ -31,11 +31,37 @@ def rows(page: Page | AsyncPage | None) -> Document:
     return {"entries": list(map(row, page.entries)), "me": row(page.me), "total": page.total} if page else {"entries": None}
 
 
+def winner(each: Winner) -> list[object]:
+    return [each.user, each.reward, each.rank, each.prize, each.claimed_at is not None]
+
+
 def problem(error: LaurelError) -> Document:
     return {
         "error": error.code, "status": error.status, "detail": error.detail, "request": error.request_id,
         "retry_after": error.retry_after, "key": error.idempotency_key,
         "errors": [f"{each.field} {each.code} {each.message}" for each in error.errors]}
+
+
+def summary(call: str, found: Any) -> Document:
+    """What a call about results or strikes has returned."""
+    match call:
+        case "result":
+            return {
+                "summary": [found.season, found.state, found.settled_by, found.players, found.open_reviews, found.held_seasons],
+                "hold": found.rules["hold_claims"], "cursor": found.next_cursor,
+                "places": [
+                    [row(each), each.cohort, each.league, each.next_league, each.reward, each.claimed and each.claimed.prize,
+                     each.upgradable] for each in found.places]}
+        case "rewards":
+            return {"final": found.final, "winners": list(map(winner, found.winners)), "cursor": found.next_cursor}
+        case "claim" | "upgrade":
+            return {"winner": winner(found), "replaces": found.replaces and found.replaces.prize}
+        case "confirm":
+            return {"settled_by": found.settled_by}
+        case "scores" | "strikes":
+            scores = [[each.id, each.user, text(each.scores), each.metadata, each.struck_at is not None] for each in found.scores]
+            return {"scores": scores, "cursor": found.next_cursor}
+    return {"exact": found.exact, "rankings": [[each.window, text(each.before), text(each.after)] for each in found.rankings]}
 
 
 def user_of(item: Queued) -> object:
@@ -95,7 +121,7 @@ class Driver:
             case "together":
                 return {"ranks": [place.rank for place in await asyncio.gather(*(use(board.submit, user, 1) for _ in range(5)))]}
             case "request":
-                return {"answer": await use(self.laurel.request, step["method"], step["path"], step.get("body"))}
+                return {"answer": await use(self.laurel.request, step["method"], step["path"], step.get("body"), step.get("headers"))}
             case "live" if IS_ASYNC:
                 self.stop = asyncio.create_task(self.watch(board.live(**pick(step, "limit", "user")))).cancel
             case "live":
@@ -106,6 +132,11 @@ class Driver:
                 await use(self.laurel.queue.submit, step["board"], user, scores, **details)
             case "flush":
                 await use(self.laurel.queue.flush)
+            case "export":
+                return dict(await use(self.laurel.export_user, user))
+            case name:
+                options = pick(step, "window", "season", "user", "limit", "cursor", "key", "dry_run")
+                return summary(name, await use(getattr(board, name), *pick(step, "id").values(), **options))
         return {"count": self.laurel.queue.count}
 
     def show(self, page: Page | AsyncPage | None) -> Document:

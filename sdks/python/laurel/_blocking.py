@@ -11,8 +11,10 @@ from typing import Any, Self, TypeVar, Unpack
 
 from ._client import AsyncLaurel, AsyncLeaderboard, AsyncPage
 from ._queue import AsyncQueue, QueueOptions
+from ._results import SeasonQuery, SeasonResult, Winner, Winners
 from ._session import Options, call
-from ._values import Details, Entry, Place, Query, Ranking, Ranks, Rows, Scores
+from ._strikes import ScorePage, StrikeOptions, StrikeOutcome
+from ._values import Details, Document, Entry, Paging, Place, Query, Ranking, Ranks, Rows, Scores
 
 Result = TypeVar("Result")
 # By process, since a thread doesn't survive a fork.
@@ -68,6 +70,10 @@ class Laurel:
 
     def leaderboard(self, name: str, /) -> "Leaderboard":
         return Leaderboard(self._client.leaderboard(name))
+
+    def export_user(self, user: str) -> Document:
+        """Everything that the project stores about a user, as the server wrote it. Needs the admin scope."""
+        return wait(self._client.export_user(user))
 
     def request(self, method: str, path: str, body: object = None, headers: Mapping[str, str] | None = None) -> Any:
         """Calls any route. A string is sent as it is. Returns JSON as the server wrote it, the text of an export, or None."""
@@ -129,6 +135,42 @@ class Leaderboard:
     def live(self, **query: Unpack[Query]) -> Generator[Page, None, None]:
         """Yields the page at once and after changes, and reconnects by itself."""
         return (Page.of(page) for page in iterate(self._board.live(**query)))
+
+    def result(self, *, window: str, **query: Unpack[SeasonQuery]) -> SeasonResult:
+        """A season's state and a page of its places. Needs the admin scope."""
+        return wait(self._board.result(window=window, **query))
+
+    def confirm(self, *, window: str, season: str) -> SeasonResult:
+        """Settles a held result, which allows claims. Needs the admin scope."""
+        return wait(self._board.confirm(window=window, season=season))
+
+    def rewards(self, *, window: str, **query: Unpack[SeasonQuery]) -> Winners:
+        """A page of a season's winners."""
+        return wait(self._board.rewards(window=window, **query))
+
+    def claim(self, user: str, *, window: str, season: str, key: str | None = None) -> Winner:
+        """Succeeds for only one idempotency key, by default a random one. Store your own first, to retry after a crash."""
+        return wait(self._board.claim(user, window=window, season=season, key=key))
+
+    def upgrade(self, user: str, *, window: str, season: str, key: str | None = None) -> Winner:
+        """Replaces a claim with the better reward that the user's place has earned since. Needs the admin scope."""
+        return wait(self._board.upgrade(user, window=window, season=season, key=key))
+
+    def scores(self, user: str, **query: Unpack[Paging]) -> ScorePage:
+        """A user's submitted scores, newest first. Needs the admin scope."""
+        return wait(self._board.scores(user, **query))
+
+    def strikes(self, *, user: str | None = None, **query: Unpack[Paging]) -> ScorePage:
+        """The struck scores. Needs the admin scope."""
+        return wait(self._board.strikes(user=user, **query))
+
+    def strike(self, score_id: str, **options: Unpack[StrikeOptions]) -> StrikeOutcome:
+        """Takes a score out of every ranking. Needs the admin scope."""
+        return wait(self._board.strike(score_id, **options))
+
+    def restore(self, score_id: str, **options: Unpack[StrikeOptions]) -> StrikeOutcome:
+        """Undoes a strike. Needs the admin scope."""
+        return wait(self._board.restore(score_id, **options))
 
 
 class Queue:

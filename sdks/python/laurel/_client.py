@@ -1,5 +1,6 @@
 """The client for asyncio."""
 
+import secrets
 from collections.abc import AsyncGenerator, Awaitable, Callable, Mapping, Sequence
 from contextlib import aclosing
 from dataclasses import dataclass, field
@@ -8,8 +9,10 @@ from urllib.parse import urlencode
 
 from ._errors import LaurelError
 from ._queue import AsyncQueue, QueueOptions
+from ._results import SeasonQuery, SeasonResult, Winner, Winners
 from ._session import Options, Session
-from ._values import Details, Document, Entry, Place, Query, Ranking, Ranks, Rows, Scores, moment, segment, submission
+from ._strikes import ScorePage, StrikeOptions, StrikeOutcome
+from ._values import Details, Document, Entry, Paging, Place, Query, Ranking, Ranks, Rows, Scores, moment, segment, submission
 
 
 class AsyncLaurel:
@@ -27,6 +30,10 @@ class AsyncLaurel:
 
     def leaderboard(self, name: str, /) -> "AsyncLeaderboard":
         return AsyncLeaderboard(self._session, name)
+
+    async def export_user(self, user: str) -> Document:
+        """Everything that the project stores about a user, as the server wrote it. Needs the admin scope."""
+        return dict(await self._session.request("GET", f"/v1/users/{segment(user)}/export"))
 
     async def request(self, method: str, path: str, body: object = None, headers: Mapping[str, str] | None = None) -> Any:
         """Calls any route. A string is sent as it is. Returns JSON as the server wrote it, the text of an export, or None."""
@@ -96,6 +103,46 @@ class AsyncLeaderboard:
             async for name, data in events:
                 if name in ("page", "me") and "entries" in (board := board | data):
                     yield self._page(board, query)
+
+    async def result(self, *, window: str, **query: Unpack[SeasonQuery]) -> SeasonResult:
+        """A season's state and a page of its places. Needs the admin scope."""
+        return SeasonResult.of(await self._read("result", {**query, "window": window}))
+
+    async def confirm(self, *, window: str, season: str) -> SeasonResult:
+        """Settles a held result, which allows claims. Needs the admin scope."""
+        return SeasonResult.of(await self._session.request("POST", self._path("result/confirm", {"window": window, "season": season})))
+
+    async def rewards(self, *, window: str, **query: Unpack[SeasonQuery]) -> Winners:
+        """A page of a season's winners."""
+        return Winners.of(await self._read("rewards", {**query, "window": window}))
+
+    async def claim(self, user: str, *, window: str, season: str, key: str | None = None) -> Winner:
+        """Succeeds for only one idempotency key, by default a random one. Store your own first, to retry after a crash."""
+        return await self._pay("claim", user, window, season, key)
+
+    async def upgrade(self, user: str, *, window: str, season: str, key: str | None = None) -> Winner:
+        """Replaces a claim with the better reward that the user's place has earned since. Needs the admin scope."""
+        return await self._pay("upgrade", user, window, season, key)
+
+    async def scores(self, user: str, **query: Unpack[Paging]) -> ScorePage:
+        """A user's submitted scores, newest first. Needs the admin scope."""
+        return ScorePage.of(await self._read(f"scores/{segment(user)}", query), "scores")
+
+    async def strikes(self, *, user: str | None = None, **query: Unpack[Paging]) -> ScorePage:
+        """The struck scores. Needs the admin scope."""
+        return ScorePage.of(await self._read("strikes", {**query, "user": user}), "strikes")
+
+    async def strike(self, score_id: str, **options: Unpack[StrikeOptions]) -> StrikeOutcome:
+        """Takes a score out of every ranking. Needs the admin scope."""
+        return StrikeOutcome.of(await self._session.request("PUT", self._path(f"strikes/{segment(score_id)}", options)))
+
+    async def restore(self, score_id: str, **options: Unpack[StrikeOptions]) -> StrikeOutcome:
+        """Undoes a strike. Needs the admin scope."""
+        return StrikeOutcome.of(await self._session.request("DELETE", self._path(f"strikes/{segment(score_id)}", options)))
+
+    async def _pay(self, action: str, user: str, window: str, season: str, key: str | None) -> Winner:
+        path = self._path(f"rewards/{segment(user)}/{action}", {"window": window, "season": season})
+        return Winner.of(await self._session.request("POST", path, key=key or secrets.token_hex(16)))
 
     def _page(self, page: Document, query: Mapping[str, object]) -> AsyncPage:
         async def turn(way: str) -> AsyncPage | None:

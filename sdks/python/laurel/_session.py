@@ -62,7 +62,7 @@ class Session:
         if body is not None:
             fields.setdefault("content-type", "application/json")
         content = b"" if body is None else (body if isinstance(body, str) else json.dumps(body)).encode()
-        if path.startswith("/v1/scores/"):
+        if key or path.startswith("/v1/scores/"):
             key = fields.setdefault("idempotency-key", key or secrets.token_hex(16))
         is_repeatable = key or method in ("GET", "PUT") or (method == "POST" and path.partition("?")[0].endswith("/ranks"))
         count = 0

@@ -35,6 +35,11 @@ class Query(Ranking, total=False):
     user: str  # Whose entry is `me`.
 
 
+class Paging(TypedDict, total=False):
+    limit: int  # 1 to 1000. Default 100.
+    cursor: str | None  # The `next_cursor` of the previous page.
+
+
 @dataclass(frozen=True)
 class Scored:
     scores: list[Score]

@@ -102,6 +102,36 @@ namespace Laurel
             }, cancel);
         }
 
+        /// <summary>Needs the admin scope. With a user, returns only their place.</summary>
+        public async Task<SeasonResult> ResultAsync(
+            string window, string season = "previous", string user = null, int limit = 100, string cursor = null,
+            CancellationToken cancel = default(CancellationToken)) =>
+            new SeasonResult(await ReadSeasonAsync("result", window, season, user, limit, cursor, cancel));
+
+        /// <summary>A page of a season's winners. With a user, returns only their reward.</summary>
+        public async Task<WinnerPage> RewardsAsync(
+            string window, string season = "previous", string user = null, int limit = 100, string cursor = null,
+            CancellationToken cancel = default(CancellationToken)) =>
+            new WinnerPage(await ReadSeasonAsync("rewards", window, season, user, limit, cursor, cancel));
+
+        /// <summary>
+        /// Succeeds for one idempotency key, by default a random one. Any other fails with already_claimed, so store your own first
+        /// to retry after a crash. The season is an ID such as 2026-W47.
+        /// </summary>
+        public async Task<Winner> ClaimAsync(
+            string user, string window, string season, string key = null, CancellationToken cancel = default(CancellationToken))
+        {
+            var path = Path($"rewards/{Segment(user)}/claim", Pair("window", window) + Pair("season", season));
+            var headers = new Dictionary<string, string> { { "Idempotency-Key", key ?? Request.RandomKey() } };
+            return new Winner(await session.RequestAsync(new Request("POST", path, null, headers), 0, cancel));
+        }
+
+        Task<object> ReadSeasonAsync(string route, string window, string season, string user, int limit, string cursor, CancellationToken cancel)
+        {
+            var query = Pair("window", window) + Pair("season", season) + Pair("user", user) + Pair("limit", limit) + Pair("cursor", cursor);
+            return session.RequestAsync(new Request("GET", Path(route, query)), 0, cancel);
+        }
+
         async Task<Page> PageAsync(string path, string query, CancellationToken cancel) =>
             PageOf(await session.RequestAsync(new Request("GET", path), 0, cancel), query);
 

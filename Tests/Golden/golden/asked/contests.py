@@ -7,6 +7,7 @@ from golden.asked.requests import admin, http
 from golden.steps import Step
 
 CUP = "/v1/leaderboards/cup-daily"
+HELD = "/v1/leaderboards/held"
 SEASON = "window=daily&season=2026-12-18"
 COLUMNS = [{"name": "value", "type": "integer", "operator": "sum"}]
 DEFINITION = {
@@ -32,7 +33,7 @@ def run(board: str, user: str, value: int, **more: Any) -> dict[str, Any]:
 def contests() -> Iterator[Step]:
     key = {"name": "lab-key", "scopes": ["read", "write", "admin"]}
     yield admin("POST /projects/lab/keys", "make lab-key", json=key, save={"lab-key": "json.key"})
-    for part in (terms, tournament, groups, rewards, fill):
+    for part in (terms, tournament, groups, rewards, results, fill):
         yield from part()
 
 
@@ -84,6 +85,23 @@ def rewards() -> Iterator[Step]:
     yield lab(f"PUT {CUP}/tournament/players/ann", "join after a promotion")
 
 
+def results() -> Iterator[Step]:
+    """Bob claims silver, and earns gold when the winning score is struck."""
+    prizes = [{"name": "gold", "rank": 1, "min_score": 1}, {"name": "silver", "rank": 2}]
+    definition = {"columns": [{"decimals": 2}], "windows": DEFINITION["windows"], "rewards": prizes, "hold_claims": "confirmation"}
+    yield lab("POST /v1/leaderboards", "create held", json={"id": "held", **definition})
+    yield lab("POST /v1/scores/update", "scores for held", json={"updates": [run("held", "zoe", 900), run("held", "bob", 20)]})
+    yield lab(f"POST {HELD}/clock?seconds=90000")
+    yield lab(f"POST {HELD}/rewards/bob/claim?{SEASON}", "a claim that is held")
+    yield lab(f"POST {HELD}/result/confirm?{SEASON}")
+    yield lab(f"POST {HELD}/rewards/bob/claim?{SEASON}")
+    yield lab(f"GET {HELD}/scores/zoe", until={"json.scores.0.user": "zoe"}, save={"score": "json.scores.0.id"})
+    for method, title in (("PUT", "a strike"), ("DELETE", "a restored score"), ("PUT", "the same strike again")):
+        yield lab(f"{method} {HELD}/strikes/" + "{{score}}", title)
+    yield lab(f"POST {HELD}/rewards/bob/upgrade?{SEASON}")
+    yield lab("GET /v1/users/zoe/export", varies=True)
+
+
 def fill() -> Iterator[Step]:
     yield lab("POST /v1/leaderboards/coins/fill?players=5&seed=35&max_score=100")
 
@@ -92,6 +110,6 @@ def contest_state() -> Iterator[Step]:
     for target in (
         "coins", "coins/top", "cup-daily", "cup-daily/tournament?user=ann", "cup-daily/tournament?user=cleo",
         f"cup-daily/rewards?{SEASON}", f"cup-daily/top?{SEASON}&dimension=cohort:1",
-        "cup-daily/groups", f"cup-daily/groups?by=country&{SEASON}", "cup-daily/groups/owls",
+        "cup-daily/groups", f"cup-daily/groups?by=country&{SEASON}", "cup-daily/groups/owls", f"held/result?{SEASON}", "held/strikes",
     ):  # fmt: skip
         yield lab(f"GET /v1/leaderboards/{target}")

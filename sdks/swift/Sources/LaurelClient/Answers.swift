@@ -104,20 +104,20 @@ public struct Ranks: Sendable, Hashable {
     }
 }
 
-private func required<Value>(_ value: Value?) throws -> Value {
+func required<Value>(_ value: Value?) throws -> Value {
     guard let value else { throw LaurelError.badAnswer() }
     return value
 }
 
 extension JSON {
-    fileprivate func scores(_ name: String = "score") -> [Score]? {
+    func scores(_ name: String = "score") -> [Score]? {
         let scores = (self[name + "s"].array ?? [self[name]]).compactMap {
             $0.number ?? $0.string.flatMap { Score($0) }
         }
         return scores.isEmpty ? nil : scores
     }
 
-    fileprivate var date: Date? {
+    var date: Date? {
         string.flatMap { try? Date.ISO8601FormatStyle(includingFractionalSeconds: $0.contains(".")).parse($0) }
     }
 }

@@ -23,7 +23,7 @@ public struct LaurelError: Error, Hashable, LocalizedError, CustomStringConverti
     public let status: Int
     public let requestID: String?
     public let retryAfter: Duration?
-    /// Of a submission: with this key it can be sent again.
+    /// Of a submission or claim: with this key it can be sent again.
     public internal(set) var idempotencyKey: String?
 
     init(_ code: String, _ detail: String, _ head: Head? = nil, errors: [FieldError] = []) {

@@ -100,11 +100,11 @@ public struct Leaderboard: Sendable {
         }
     }
 
-    private func read(_ route: String, _ query: Query) async throws -> JSON {
+    func read(_ route: String, _ query: Query) async throws -> JSON {
         try await session.request(Request("GET", path(route, query)))
     }
 
-    private func path(_ route: String, _ query: Query) -> String {
+    func path(_ route: String, _ query: Query) -> String {
         let pairs = query.compactMap { name, value in value.map { "\(name)=\(escaped($0))" } }
         return "/v1/leaderboards/\(segment(id))/\(route)?\(pairs.joined(separator: "&"))"
     }

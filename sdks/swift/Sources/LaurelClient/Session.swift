@@ -19,7 +19,7 @@ struct Session: Sendable {
     func request(_ request: Request, sentAt: Date? = nil) async throws -> JSON {
         var (request, sentAt, count) = (request, sentAt, 0)
         let end = ContinuousClock.now + options.deadline
-        let key = request.path.hasPrefix("/v1/scores/") ? request.headers["idempotency-key"] ?? randomKey() : nil
+        let key = request.headers["idempotency-key"] ?? (request.path.hasPrefix("/v1/scores/") ? randomKey() : nil)
         request.headers["idempotency-key"] = key
         let isRanks = request.method == "POST" && request.path.prefix { $0 != "?" }.hasSuffix("/ranks")
         let isRepeatable = key != nil || isRanks || ["GET", "PUT"].contains(request.method)

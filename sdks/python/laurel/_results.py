@@ -1,0 +1,84 @@
+"""Season results and rewards."""
+
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Literal, Self
+
+from ._values import Document, Paging, Scored, moment, scores
+
+
+class SeasonQuery(Paging, total=False):
+    season: str  # Default "previous".
+    user: str  # Returns only this user.
+
+
+@dataclass(frozen=True)
+class Winner:
+    user: str
+    reward: str
+    rank: int
+    prize: Document | None
+    claimed_at: datetime | None
+    replaces: "Winner | None"  # The earlier claim. Only `upgrade()` sets it.
+
+    @classmethod
+    def of(cls, row: Document) -> Self:
+        return cls(row["user"], row["reward"], row["rank"], row["prize"], moment(row["claimed_at"]), claim_in(row, "replaces"))
+
+
+@dataclass(frozen=True)
+class Winners:
+    season: str | None
+    final: bool  # Whether rewards can be claimed.
+    winners: list[Winner]
+    next_cursor: str | None
+
+    @classmethod
+    def of(cls, page: Document) -> Self:
+        return cls(page["season"], page["final"], [Winner.of(row) for row in page["winners"]], page["next"])
+
+
+@dataclass(frozen=True)
+class Placing(Scored):
+    rank: int  # Within the cohort, if there is one.
+    user: str
+    cohort: int | None
+    league: str | None
+    next_league: str | None
+    reward: str | None  # What the place earns now, which can differ from what was claimed.
+    prize: Document | None
+    claimed: Winner | None
+    upgradable: bool
+
+    @classmethod
+    def of(cls, row: Document) -> Self:
+        return cls(
+            scores(row), row["rank"], row["user"], row["cohort"], row["league"], row["next_league"], row["reward"], row["prize"],
+            claim_in(row, "claimed"), row["upgradable"])
+
+
+@dataclass(frozen=True)
+class SeasonResult:
+    window: str
+    season: str | None
+    state: Literal["open", "held", "settled"]
+    closed_at: datetime | None
+    settled_at: datetime | None
+    settled_by: Literal["closing", "reviews", "moderator"] | None
+    open_reviews: int
+    players: int
+    held_seasons: list[str]  # This window's seasons whose claims are held.
+    rules: Document  # The rewards, leagues and hold_claims that apply, as in a definition.
+    places: list[Placing]  # Empty in the response to `confirm()`.
+    next_cursor: str | None
+
+    @classmethod
+    def of(cls, page: Document) -> Self:
+        return cls(
+            page["window"], page["season"], page["state"], moment(page["closed_at"]), moment(page["settled_at"]), page["settled_by"],
+            page["open_reviews"], page["players"], page["held_seasons"], page["rules"],
+            [Placing.of(row) for row in page.get("places", [])], page.get("next"))
+
+
+def claim_in(row: Document, name: str) -> Winner | None:
+    return Winner.of({"user": row["user"], **row[name]}) if row.get(name) else None

@@ -1,0 +1,133 @@
+import Foundation
+
+/// A season's state and a page of its places.
+public struct SeasonResult: Sendable, Hashable {
+    public enum State: String, Sendable {
+        case open, held, settled
+    }
+
+    public let window: String
+    public let season: String?
+    public let state: State
+    public let closedAt: Date?
+    public let settledAt: Date?
+    /// `closing`, `reviews` or `moderator`.
+    public let settledBy: String?
+    public let openReviews: Int
+    public let players: Int
+    /// This window's seasons whose claims are held.
+    public let heldSeasons: [String]
+    /// The `rewards`, `leagues` and `hold_claims` that apply, as in a definition.
+    public let rules: JSON
+    public let places: [Placing]
+    /// Nil on the last page.
+    public let nextCursor: String?
+
+    init(_ json: JSON) throws {
+        window = try required(json["window"].string)
+        season = json["season"].string
+        state = try required(json["state"].string.flatMap(State.init))
+        closedAt = json["closed_at"].date
+        settledAt = json["settled_at"].date
+        settledBy = json["settled_by"].string
+        openReviews = try required(json["open_reviews"].int)
+        players = try required(json["players"].int)
+        heldSeasons = try required(json["held_seasons"].array).compactMap(\.string)
+        rules = json["rules"]
+        places = try required(json["places"].array).map(Placing.init)
+        nextCursor = json["next"].string
+    }
+}
+
+public struct Placing: Sendable, Hashable {
+    /// Within the cohort, if there is one.
+    public let rank: Int
+    public let user: String
+    public let scores: [Score]
+    public var score: Score { scores[0] }
+    public let cohort: Int?
+    public let league: String?
+    public let nextLeague: String?
+    /// What the place earns now, which can differ from what was `claimed`.
+    public let reward: String?
+    public let prize: JSON
+    public let claimed: Winner?
+    public let upgradable: Bool
+
+    init(_ json: JSON) throws {
+        rank = try required(json["rank"].int)
+        user = try required(json["user"].string)
+        scores = try required(json.scores())
+        cohort = json["cohort"].int
+        league = json["league"].string
+        nextLeague = json["next_league"].string
+        reward = json["reward"].string
+        prize = json["prize"]
+        claimed = json["claimed"] == .null ? nil : try Winner(json["claimed"], user: user)
+        upgradable = json["upgradable"] == true
+    }
+}
+
+public struct Winner: Sendable, Hashable {
+    public let user: String
+    public let reward: String
+    public let rank: Int
+    public let prize: JSON
+    public let claimedAt: Date?
+
+    init(_ json: JSON, user: String? = nil) throws {
+        self.user = try required(user ?? json["user"].string)
+        reward = try required(json["reward"].string)
+        rank = try required(json["rank"].int)
+        prize = json["prize"]
+        claimedAt = json["claimed_at"].date
+    }
+}
+
+public struct Winners: Sendable, Hashable {
+    public let season: String?
+    /// Whether rewards can be claimed.
+    public let isFinal: Bool
+    public let winners: [Winner]
+    /// Nil on the last page.
+    public let nextCursor: String?
+
+    init(_ json: JSON) throws {
+        season = json["season"].string
+        isFinal = json["final"] == true
+        winners = try required(json["winners"].array).map { try Winner($0) }
+        nextCursor = json["next"].string
+    }
+}
+
+extension Leaderboard {
+    /// Needs the `admin` scope. With `user`, returns only their place.
+    public func result(
+        window: String, season: String = "previous", user: String? = nil, limit: Int = 100, cursor: String? = nil
+    ) async throws -> SeasonResult {
+        try await SeasonResult(read("result", seasonQuery(window, season, user, limit, cursor)))
+    }
+
+    /// A page of a season's winners. With `user`, returns only their reward.
+    public func rewards(
+        window: String, season: String = "previous", user: String? = nil, limit: Int = 100, cursor: String? = nil
+    ) async throws -> Winners {
+        try await Winners(read("rewards", seasonQuery(window, season, user, limit, cursor)))
+    }
+
+    /// Succeeds for one idempotency key. Any other fails with `already_claimed`.
+    ///
+    /// - Parameters:
+    ///   - season: an ID such as `2026-W47`, not `previous`
+    ///   - key: by default a random one. Store your own first, so that you can retry after a crash.
+    public func claim(user: String, window: String, season: String, key: String? = nil) async throws -> Winner {
+        let path = path("rewards/\(segment(user))/claim", [("window", window), ("season", season)])
+        let request = Request("POST", path, headers: ["idempotency-key": key ?? randomKey()])
+        return try await Winner(session.request(request))
+    }
+}
+
+private func seasonQuery(_ window: String, _ season: String, _ user: String?, _ limit: Int, _ cursor: String?) -> Query
+{
+    [("window", window), ("season", season), ("user", user), ("limit", "\(limit)"), ("cursor", cursor)]
+}

@@ -67,7 +67,8 @@ class Results(NodeTest):
     def laurel(self, command: str) -> str:
         (self.node.folder / "play.key").write_text(self.node.key)
         options = f"--window day --season {DAY['season']} --http http://127.0.0.1:{self.node.port} --key @play.key"
-        return subprocess.check_output([PROGRAMS / "laurel", *f"{command} {options}".split()], cwd=self.node.folder, text=True, timeout=PATIENCE)
+        arguments = f"{command} {options}".split()
+        return subprocess.check_output([PROGRAMS / "laurel", *arguments], cwd=self.node.folder, text=True, timeout=PATIENCE)
 
     def test_an_erased_winner_keeps_the_place_unless_banned(self) -> None:
         self.start("erased")
@@ -90,7 +91,8 @@ class Results(NodeTest):
         for tie in ties:
             for suffix in ("", "-control"):
                 self.start(tie + suffix, tie=tie, rewards=[*MEDALS, {"name": "half", "percent": 50}])
-                updates = [{"leaderboard": self.board, "user": user + suffix, "score": score, "metadata": {"n": 1}} for user, score in scores.items()]
+                updates = [{"leaderboard": self.board, "user": user + suffix, "score": score, "metadata": {"n": 1}}
+                           for user, score in scores.items()]
                 self.node.ask("POST", "/v1/scores/update", {"updates": updates})
                 self.next_day()
         for half in (erased[:3], erased[3:]):
@@ -117,7 +119,8 @@ class Results(NodeTest):
         self.erase("ann")
         self.assertEqual([self.league("bob"), self.league("cid")], ["iron", "tin"])
         places = self.do("GET /result", window="day")["places"]
-        self.assertEqual([(place["rank"], place["league"], place["next_league"]) for place in places], [(2, "iron", "iron"), (3, "iron", "tin")])
+        self.assertEqual([(place["rank"], place["league"], place["next_league"]) for place in places],
+                         [(2, "iron", "iron"), (3, "iron", "tin")])
         self.assertEqual(self.do("GET /result", **DAY)["rules"]["leagues"]["promote"], 3)
 
     def test_a_later_rule_frees_no_place_until_a_moderator_decides(self) -> None:
@@ -128,7 +131,8 @@ class Results(NodeTest):
         self.assertEqual(self.claim("ann"), "gold")
         self.play(ann=999)
         self.erase("eve")
-        self.assertEqual([self.claim("bob", once="a"), self.claim("cid"), self.claim("bob", "upgrade")], ["silver", "no_reward", "already_claimed"])
+        self.assertEqual([self.claim("bob", once="a"), self.claim("cid"), self.claim("bob", "upgrade")],
+                         ["silver", "no_reward", "already_claimed"])
 
         self.decide("ann", "hide")
         (place,) = self.do("GET /result", user="bob", **DAY)["places"]
@@ -141,6 +145,8 @@ class Results(NodeTest):
         self.assertEqual([winner["reward"] for winner in self.do("GET /rewards", **DAY)["winners"]], ["gold", "silver"])
         self.assertEqual([event["data"]["replaces"]["reward"] for event in self.events("reward.upgraded")], ["silver"])
         self.assertEqual(self.audit("player.upgrade-reward"), ["play/later/bob"])
+        (exported,) = [board for board in self.node.ask("GET", "/v1/users/bob/export")["leaderboards"] if board["id"] == "later"]
+        self.assertEqual([claim["reward"] for claim in exported["claims"]], ["silver", "gold"])
         self.erase("bob")
         self.assertEqual(self.claim("bob", "upgrade", "b"), "no_reward")
 

@@ -36,7 +36,8 @@ extension Leaderboard {
             data.seat = copy
         }
         for slot in seasons {
-            let claims = [slot.note.claim(of: user)].compactMap { self[$0] }
+            guard let claim = self[slot.note.claim(of: user)] else { continue }
+            let claims = [claim] + (self[slot.note.upgrades(of: user)] ?? []).map(\.claim)
             data.claims += claims.map { PlayerData.SeasonClaim(season: slot.season.id, $0) }
         }
         return data

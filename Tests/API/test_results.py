@@ -109,6 +109,26 @@ class Results(NodeTest):
             self.assertEqual(len(found[1]), 13)
             self.assertEqual(found[0], [place for place in found[1] if place[0] not in erased], tie)
 
+    def test_a_strike_and_a_replay_keep_the_order_of_names_around_an_erased_one(self) -> None:
+        def ranks() -> dict[str, int]:
+            return {place["user"]: place["rank"] for place in self.do("GET /result", **DAY)["places"]}
+
+        self.start("names", tie="member")
+        self.play(eve=9, bob=5, dan=5, cid=5, ann=5)
+        self.play(ann=7)
+        self.next_day()
+        self.erase("cid")
+        (cheat,) = eventually(lambda: [score["id"] for score in self.do("GET /scores/ann")["scores"] if score["score"] == 7])
+        self.do(f"PUT /strikes/{cheat}")
+        self.assertEqual(ranks(), {"eve": 1, "ann": 2, "bob": 3, "dan": 5})
+        path = f"/replays/{self.do('POST /replays', {'without_users': ['eve']})['id']}"
+        eventually(lambda: self.do(f"GET {path}")["state"] == "ready")
+        self.do(f"POST {path}/adopt")
+        eventually(lambda: self.do(f"GET {path}")["state"] == "adopted")
+        self.assertEqual(ranks(), {"ann": 1, "bob": 2, "dan": 4})
+        self.node.restart(orderly=False)
+        self.assertEqual(ranks(), {"ann": 1, "bob": 2, "dan": 4})
+
     def test_an_erasure_neither_promotes_nor_saves_anybody(self) -> None:
         self.start("tiers", tournament={"cohort_size": 3, "leagues": {**LEAGUES, "promote": 3}})
         self.play(ann=3, bob=2, cid=1)

@@ -89,7 +89,7 @@ extension Leaderboard {
         let (count, content, wasRanked) = (board.count, board.content, allTime.slot(of: member) != nil)
         if let entry { board.set(entry, of: member) } else { _ = board.remove(member) }
         // A draft copies the places of erased members.
-        if members.withdrawn[member] != nil { board.setHidden(true, member) }
+        if members.withdrawn[member] != nil, let slot = board.slot(of: member) { board.keepPlace(at: slot) }
         // The day starts the idle time of a new entry, and keeps a name that only sealed seasons refer to.
         if !wasRanked || allTime.slot(of: member) == nil { user.withUnsafeBytes { noteScore(of: $0, at: time) } }
 

@@ -36,6 +36,8 @@ final class Board {
     var memberOfSlot = PagedColumn<UInt32>(absent: .max)
     var slotOfMember = PagedColumn<UInt32>(absent: .max)
     var slotCount: UInt32 = 0
+    /// Whether names decide ties, and it has rows of erased members.
+    var hasNamelessTies = false
     private var freeSlots: [UInt32] = []
     private var metadataBytes = 0
 

@@ -53,6 +53,9 @@ final class Ranking {
         case .byRule:
             if let placement = board.rules.placement {
                 index = forest.insert(slot, key: key, in: tree, placing: placement)
+            } else if board.hasNamelessTies {
+                return insert(
+                    slot, key: key, tree: tree, board.placeBesideErased(of: slot, key: key, in: self), in: board)
             } else {
                 index = forest.insert(slot, key: key, in: tree, orderedBy: { board.precedes($0, slot) })
             }

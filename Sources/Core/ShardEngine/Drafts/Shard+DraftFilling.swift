@@ -131,7 +131,9 @@ extension Shard {
             if record.operationCount == count { continue }
             let index: Int?
             if let model = row.model {
-                index = board.correctedIndex(of: member) { model.arrival(of: $0) ?? .max }
+                index =
+                    board.correctedIndex(of: member) { model.arrival(of: $0) ?? .max }
+                    ?? board.indexBesideErased(of: member, asIn: model)
             } else {
                 let arrivals = fill.arrivals(in: row.ranking)
                 arrivals.orders[Int(member)] = row.order

@@ -75,6 +75,7 @@ extension Board {
     /// Hides the row of an erased member, and removes its metadata.
     func keepPlace(at slot: UInt32) {
         setHidden(true, member(of: slot))
+        hasNamelessTies = rules.tie == .member
         guard metadata[slot] != nil else { return }
         content -= hash(of: slot)
         ranking.forest.touch(slot)

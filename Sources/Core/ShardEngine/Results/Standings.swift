@@ -125,13 +125,9 @@ final class Standings {
     }
 
     private func count(of slots: [UInt32], aheadOf slot: UInt32) -> Int {
-        var (low, high) = (0, slots.count)
-        while low < high {
-            let middle = (low + high) / 2
-            let isBefore = ranking.forest.rank(of: slots[middle])! < ranking.forest.rank(of: slot)!
-            if isBefore, !shareRank(slots[middle], slot) { low = middle + 1 } else { high = middle }
+        partitionPoint(of: slots.indices) {
+            ranking.forest.rank(of: slots[$0])! < ranking.forest.rank(of: slot)! && !shareRank(slots[$0], slot)
         }
-        return low
     }
 
     private func shareRank(_ one: UInt32, _ other: UInt32) -> Bool {

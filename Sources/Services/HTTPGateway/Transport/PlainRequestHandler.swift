@@ -231,6 +231,7 @@ final class PlainRequestHandler: ChannelDuplexHandler, RemovableChannelHandler, 
         passedOn.openCount == 0 && isWritable
             && (target.utf8.starts(with: "/v1/".utf8) || target.utf8.starts(with: "/b/".utf8))
             && !target.utf8.starts(with: "/v1/scores/bulk".utf8) && !target.utf8.starts(with: "/v1/events/export".utf8)
+            && !target.utf8.starts(with: "/v1/users/".utf8)
     }
 
     private func passOn(_ byteCount: Int, _ context: ChannelHandlerContext) {

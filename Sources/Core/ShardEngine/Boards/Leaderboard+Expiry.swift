@@ -9,19 +9,34 @@ extension Leaderboard {
     func noteScore(of user: UnsafeRawBufferPointer, at time: Timestamp) {
         guard form.expires, let member = members.table.find(user) else { return }
         members.setDay(UInt16(clamping: self.time(at: time).day), of: member)
-        // All others expire earlier or at the same time.
-        if nextExpiry == nil { nextExpiry = expiry(of: member) }
+        nextExpiry = min(nextExpiry ?? .never, idleDeadline(of: member))
     }
 
-    /// When a member's entries expire if no score comes. Precondition: entries expire.
-    private func expiry(of member: UInt32) -> Timestamp {
+    /// When a member has been idle for too long, if no score comes. Precondition: entries expire.
+    private func idleDeadline(of member: UInt32) -> Timestamp {
         let expiry = form.definition.expiry
         let last = max(Int(members.days[Int(member)]), expiry.idleSince)
         return Timestamp(day: last + (expiry.idleDays ?? 0) + 1)
     }
 
+    /// A season that has ended by the deadline keeps its entry, so the expiry waits until it is sealed.
+    private func expiry(of member: UInt32, waitingFor slots: [SeasonSlot]) -> Timestamp {
+        let deadline = idleDeadline(of: member)
+        var expiry = deadline
+        for slot in slots where slot.season.end ?? .never <= deadline && slot.closesAt > expiry {
+            if slot.board?.slot(of: member) != nil { expiry = slot.closesAt }
+        }
+        return expiry
+    }
+
+    /// Without backfills: they close within a day, before any of their players can expire.
+    private var openSeasonsWithGrace: [SeasonSlot] {
+        seasons.filter { !$0.isClosed && !$0.isDraft && $0.season.end ?? .never < $0.closesAt && !isBackfill($0) }
+    }
+
     func findNextExpiry() {
-        nextExpiry = form.expires ? players.map(expiry).min() : nil
+        let slots = form.expires ? openSeasonsWithGrace : []
+        nextExpiry = form.expires ? players.map { expiry(of: $0, waitingFor: slots) }.min() : nil
         guard isShelf, isPart else { return }
         members.notes.forEachDeadline { deadline, _ in
             nextExpiry = deadline
@@ -32,7 +47,8 @@ extension Leaderboard {
     /// The members whose entries have expired.
     func expiredMembers(at now: Timestamp) -> [UInt32] {
         guard form.expires, let nextExpiry, nextExpiry <= now else { return [] }
-        return players.filter { expiry(of: $0) <= now }
+        let slots = openSeasonsWithGrace
+        return players.filter { expiry(of: $0, waitingFor: slots) <= now }
     }
 
     /// The members with an all-time entry. Those without have none in an open season either.

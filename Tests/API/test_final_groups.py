@@ -58,3 +58,22 @@ class FinalGroups(NodeTest):
             self.assertEqual(self.clans(board), expected)
             self.node.on(board, f"PUT /hidden/{board}-bob")
             self.assertEqual(self.clans(board), [("bees", 60), ("owls", without_bob)])
+
+    def test_a_replay_adds_fixed_decimals_but_not_to_a_result(self) -> None:
+        self.create("marks", now="2031-03-03T12:00:00Z", windows=[{"name": "day", "every": "day"}], columns=[{"operator": "sum"}],
+                    dimensions=["clan"], groups=[{"dimension": "clan"}], rewards=[{"name": "gold", "rank": 1}])
+        for mark in (0.125, 0.25):
+            self.submit("marks", "ann", mark, dimensions={"clan": "owls"})
+        self.node.on("marks", "POST /clock", seconds=86400)
+        self.replay("marks", {"columns": [{"operator": "sum", "decimals": 1}]})
+        self.node.restart(orderly=True)
+        self.assertEqual((self.clans("marks"), self.clans("marks", ended=False)), ([("owls", 0.375)], [("owls", 0.4)]))
+
+    def test_a_season_that_a_replay_builds_ranks_incomplete_groups_last(self) -> None:
+        self.create("relay", now="2031-03-03T12:00:00Z", columns=[{"order": "asc"}], dimensions=["clan"],
+                    groups=[{"dimension": "clan", "top": 2}])
+        for user, score, clan in [("ann", 2, "pair"), ("bob", 3, "pair"), ("cid", 4, "solo")]:
+            self.submit("relay", user, score, dimensions={"clan": clan})
+        self.node.on("relay", "POST /clock", seconds=86400)
+        self.replay("relay", {"windows": [{"name": "day", "every": "day"}]})
+        self.assertEqual(self.clans("relay"), [("pair", 5), ("solo", 4)])

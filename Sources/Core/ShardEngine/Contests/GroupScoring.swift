@@ -30,7 +30,11 @@ extension Leaderboard {
     ///   - slot: nil for all-time, and for a season without scores
     func groupScoring(by dimension: String?, in slot: SeasonSlot?) -> GroupScoring? {
         var scorings = presentScorings
-        if let slot, slot.isClosed { scorings = (self[slot.note.groupScorings] ?? earlyScorings) + scorings }
+        if let slot, slot.isClosed {
+            // The past seasons of a window that a replay built never closed under any rules.
+            let isRebuilt = replays.rebuiltAt[slot.window] != nil
+            scorings = (self[slot.note.groupScorings] ?? (isRebuilt ? [] : earlyScorings)) + scorings
+        }
         return scorings.first { $0.rule.dimension == dimension ?? $0.rule.dimension }
     }
 

@@ -65,6 +65,17 @@ struct DraftTests {
         #expect(try stage.rankings()[0].map(\.score) == [Score([.integer(50_002)])])
     }
 
+    @Test("A draft that nobody drops expires")
+    func expiry() throws {
+        let stage = try DraftStage(DraftStage.rules(.best))
+        try stage.start(DraftPlan(rules: DraftStage.rules(.sum)))
+        for (days, isKept) in [(7, true), (1, false)] {
+            try stage.submit([], after: days * 86_400)
+            let status = try stage.harness.shard.draftStatus("r", of: stage.key, now: stage.harness.now)
+            #expect((status != nil) == isKept)
+        }
+    }
+
     @Test("Nothing is logged while older nodes follow")
     func olderNodes() throws {
         let stage = try DraftStage(DraftStage.rules(.best))
@@ -78,7 +89,7 @@ struct DraftTests {
 /// A leaderboard with a complete history, and the job's part of a replay.
 private final class DraftStage {
     let harness = ShardHarness(at: RandomDefinitions.start)
-    private let key = LeaderboardKey(project: "p", id: "a")
+    let key = LeaderboardKey(project: "p", id: "a")
     private var history: [ReplayedEvent] = []
     /// The length of the history at each version of the definition.
     private(set) var marks: [UInt32: Int] = [:]

@@ -62,6 +62,7 @@ extension Shard {
     }
 
     func doDueWork(in leaderboard: Leaderboard, into record: inout RecordBuilder) -> Int {
+        if leaderboard.draft?.state.expiresAt ?? .never <= record.time { removeDraft(of: leaderboard, into: &record) }
         var count = findOverdue(in: leaderboard, into: &record)
         count += settleResults(of: leaderboard, into: &record)
         for slot in leaderboard.seasons where !slot.isClosed {

@@ -37,12 +37,14 @@ extension SQLHistory: ReplayStore {
         try await read { (connection) throws(SQLError) in
             var found: [(place: EventPlace, event: EventDocument)] = []
             for volume in try connection.volumes(from: .start) {
-                let values: [SQLValue] = [.text(key.project), .text(key.id), .count(countMax + 1 - found.count)]
-                // With `IN`, SQLite would scan the whole project.
+                let values: [SQLValue] = [.text(key.project), .text(key.id)]
+                // With `IN`, SQLite would scan the whole project. It also needs the parameters in order.
                 let rows = try connection.run(values, each: users.map { [.text($0)] }) {
-                    "SELECT turn, number, id, type, at, leaderboard, member, details FROM (VALUES \($0)) AS wanted"
-                        + " CROSS JOIN history_events_\(volume) WHERE project = $1 AND member = wanted.column1"
-                        + " AND leaderboard = $2 LIMIT $3"
+                    "SELECT turn, number, id, type, at, leaderboard, member, details"
+                        + " FROM (SELECT CAST($1 AS TEXT) AS owner, CAST($2 AS TEXT) AS name) AS board"
+                        + " CROSS JOIN (VALUES \($0)) AS wanted CROSS JOIN history_events_\(volume)"
+                        + " WHERE project = board.owner AND member = wanted.column1 AND leaderboard = board.name"
+                        + " LIMIT \(countMax + 1)"
                 }
                 if found.count + rows.count > countMax { return nil }
                 for var row in rows {

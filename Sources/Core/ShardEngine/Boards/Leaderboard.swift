@@ -249,7 +249,7 @@ final class Leaderboard {
         if !seasonsToCheck.isEmpty { return createdAt }
         let own = min(nextClosing ?? .never, nextExpiry ?? .never).orNil
         let real = own.map { form.definition.realTime(of: $0) }
-        return min(real ?? .never, awakeMembers?.nextSettling ?? .never).orNil
+        return min(real ?? .never, awakeMembers?.nextSettling ?? .never, draft?.state.expiresAt ?? .never).orNil
     }
 
     /// The time of its clock at a real time.

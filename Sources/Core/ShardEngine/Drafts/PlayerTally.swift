@@ -75,7 +75,8 @@ struct PlayerTally {
     }
 
     private mutating func leave(at event: ReplayedEvent, _ recount: Recount) {
-        let time = recount.leaderboard.time(at: event.arrivedAt)
+        let hasOwnTime = event.kind != .score && event.at != event.arrivedAt
+        let time = hasOwnTime ? event.at : recount.leaderboard.time(at: event.arrivedAt)
         for (name, ranking) in rankings {
             if ranking.isImported, event.order <= recount.draft.state.importedOrder { continue }
             if event.kind == .score, rankings[nil]?.witness == nil { continue }

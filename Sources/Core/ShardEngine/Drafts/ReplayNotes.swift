@@ -16,6 +16,8 @@ struct ReplayRecord: Hashable {
 /// The side of a replay that clients don't see: the new rules, or the former ones once it is adopted.
 struct DraftState: Hashable {
     var id: String
+    /// The real time of the start or the last exchange.
+    var changedAt: Timestamp
     /// The leaderboard's definition at the start or the last exchange. `rules` count where they differ from it.
     var base: LeaderboardDefinition
     var rules: LeaderboardDefinition
@@ -33,6 +35,9 @@ struct DraftState: Hashable {
     var counts = DraftCounts()
 
     var isAdopted: Bool { adoptedAt != nil }
+
+    /// The job drops a replay after a week, unless the history has lost it, as in a restore.
+    var expiresAt: Timestamp { Timestamp(milliseconds: changedAt.milliseconds &+ 8 * 86_400_000) }
 }
 
 /// A note about a user, who is named again so that a list of values is enough.
@@ -67,6 +72,7 @@ extension ReplayRecord: ByteCoded {
 extension DraftState: ByteCoded {
     func write(to writer: inout ByteWriter) {
         writer.writeRun(id)
+        writer.write(changedAt.milliseconds)
         base.write(to: &writer)
         rules.write(to: &writer)
         exclusions.write(to: &writer)
@@ -79,6 +85,7 @@ extension DraftState: ByteCoded {
 
     init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         id = try reader.readString()
+        changedAt = try reader.readTime()
         base = try LeaderboardDefinition(from: &reader)
         rules = try LeaderboardDefinition(from: &reader)
         exclusions = try reader.readValue()

@@ -18,7 +18,8 @@ extension Shard {
             throw .immutable(field: "columns")
         }
         var replays = leaderboard.replays
-        var state = DraftState(id: id, base: base, rules: plan.rules, exclusions: replays.exclusions)
+        var state = DraftState(
+            id: id, changedAt: record.time, base: base, rules: plan.rules, exclusions: replays.exclusions)
         (state.hasUsers, state.changesResults) = (!plan.users.isEmpty, plan.changesResults)
         (state.adoptedAt, state.importedOrder) = (plan.adoptedAt, plan.importedOrder)
         if var exclusion = Exclusion(plan, from: old, to: new) {
@@ -49,6 +50,10 @@ extension Shard {
         let leaderboard = try resident(key, at: record.time)
         if leaderboard.isPlainSet { return }
         deleteLegacyDraft(of: leaderboard, into: &record)
+        removeDraft(of: leaderboard, into: &record)
+    }
+
+    func removeDraft(of leaderboard: Leaderboard, into record: inout RecordBuilder) {
         removeNotes(Note.staleUsers, of: leaderboard, &record)
         guard let draft = leaderboard.draft else { return }
         if let time = draft.state.adoptedAt {
@@ -179,6 +184,7 @@ extension ReplayRecord {
     ) -> ReplayRecord {
         var (record, state) = (self, draft.state)
         (state.base, state.rules, state.adoptedAt) = (new, old, state.isAdopted ? nil : time)
+        state.changedAt = time
         swap(&record.exclusions, &state.exclusions)
         if state.isAdopted {
             if state.hasExclusion { record.exclusions[record.exclusions.count - 1].arrivedBy = time }

@@ -14,11 +14,7 @@ extension RealProcess {
 
         @Test("The commands of the guide to bans and reviews print what it says")
         func moderation() async throws {
-            // Scores are checked about a second after they came.
-            let wait = #"""
-                until [ "$(curl -H "$KEY" "$API/reviews" | grep -o '"id"' | wc -l)" = 2 ]; do sleep 0.1; done
-                """#
-            try await check("docs/run/moderation.md", stepCount: 11, wait, behind: "score eve 990\n")
+            try await check("docs/run/moderation.md", stepCount: 11)
         }
 
         @Test("The commands of the guide to re-ranking print what it says")
@@ -43,17 +39,13 @@ extension RealProcess {
         /// - Parameters:
         ///   - sections: the headings of the sections to run, or none for the whole page
         ///   - start: commands in front of the guide's
-        ///   - wait: commands behind `command`, or behind its first step
+        ///   - wait: commands after its first step
         private func check(
-            _ path: String, sections: [String] = [], stepCount: Int, before start: String = "", _ wait: String = "",
-            behind command: String? = nil
+            _ path: String, sections: [String] = [], stepCount: Int, before start: String = "", _ wait: String = ""
         ) async throws {
             var steps = try Guide(path: path, sections: sections).steps
             #expect(steps.count == stepCount)
-            let step = command.flatMap { command in steps.firstIndex { $0.commands.contains(command) } } ?? 0
-            let place = command ?? steps[step].commands
-            steps[step].commands = steps[step].commands.replacing(place, with: place + wait + "\n")
-            steps[0].commands = start + steps[0].commands
+            steps[0].commands = start + steps[0].commands + wait + "\n"
             try await TemporaryDirectory.with { directory in
                 let laureld = try Laureld(data: directory.path + "/laurel-data")
                 let outputs = try Guide.run(steps, directory: directory.path, port: laureld.port)

@@ -38,13 +38,9 @@ extension SQLHistory: ReplayStore {
             var found: [(place: EventPlace, event: EventDocument)] = []
             for volume in try connection.volumes(from: .start) {
                 let values: [SQLValue] = [.text(key.project), .text(key.id)]
-                // With `IN`, SQLite would scan the whole project. It also needs the parameters in order.
                 let rows = try connection.run(values, each: users.map { [.text($0)] }) {
-                    "SELECT turn, number, id, type, at, leaderboard, member, details"
-                        + " FROM (SELECT CAST($1 AS TEXT) AS owner, CAST($2 AS TEXT) AS name) AS board"
-                        + " CROSS JOIN (VALUES \($0)) AS wanted CROSS JOIN history_events_\(volume)"
-                        + " WHERE project = board.owner AND member = wanted.column1 AND leaderboard = board.name"
-                        + " LIMIT \(countMax + 1)"
+                    "SELECT turn, number, id, type, at, leaderboard, member, details FROM history_events_\(volume)"
+                        + " WHERE project = $1 AND leaderboard = $2 AND member IN (\($0)) LIMIT \(countMax + 1)"
                 }
                 if found.count + rows.count > countMax { return nil }
                 for var row in rows {

@@ -18,6 +18,7 @@ class Guides(NodeTest):
         self.assertEqual(len(steps), count)
         script = "".join(f"{commands}echo '{END}'\n" for commands, _ in steps).replace("curl ", "curl --silent --show-error ")
         environment = {**os.environ, "PATH": f"{PROGRAMS}:{os.environ['PATH']}", "LAUREL_ADMIN": f"http://{self.node.admin}"}
+        environment["LAUREL_HTTP"] = f"http://127.0.0.1:{self.node.port}"
         printed = run("bash", "-c", script, cwd=self.node.folder, env=environment, stdin=subprocess.DEVNULL).split(END)
         for (commands, expected), output in zip(steps, printed[:-1], strict=True):
             self.assertRegex(output.strip(), "^" + re.escape(expected.strip()).replace("…", '[^"]*') + "$", commands)

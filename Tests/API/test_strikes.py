@@ -37,7 +37,7 @@ class StrikeTest(NodeTest):
 
     def end_week(self, board: str) -> None:
         self.node.on(board, "POST /clock", to="2031-03-12T12:00:00Z")
-        eventually(lambda: all(each["closed"] for each in self.node.on(board, "GET /seasons")["seasons"] if each["season"] == "2031-W10"))
+        eventually(lambda: all(each["final"] for each in self.node.on(board, "GET /seasons")["seasons"] if each["season"] == "2031-W10"))
 
     def sql(self, statement: str, *values: str) -> list[Any]:
         with contextlib.closing(sqlite3.connect(self.node.folder / "laurel-data/history.sqlite", timeout=PATIENCE)) as history, history:
@@ -146,7 +146,8 @@ class WholeHistory(StrikeTest):
         self.strike("clans", only)
         self.node.on("clans", "PUT /memberships/eve", group="bees")
         self.strike("clans", only, "DELETE")
-        self.assertEqual([self.scores("clans", dimension="clan:owls", **W10), self.scores("clans", dimension="clan:bees")], [{"eve": 30}] * 2)
+        self.assertEqual(self.scores("clans", dimension="clan:owls", **W10), {"eve": 30})
+        self.assertEqual(self.scores("clans", dimension="clan:bees"), {"eve": 30})
 
     def test_a_sum_needs_no_earlier_events_and_undoing_needs_none_at_all(self) -> None:
         ids = self.play("total", 30, 9999, 50, **SUM, **WEEKS)
@@ -192,8 +193,9 @@ class DefaultHistory(StrikeTest):
         again = self.node.on("race", f"PUT /strikes/{ids[1]}")
         self.assertEqual((again["changed"], again["exact"]), (False, False))
 
-    def test_concurrent_scores_count_once(self) -> None:
+    def test_concurrent_scores_count_once_after_a_restart(self) -> None:
         (cheat,), done = self.play("busy", 9999, **SUM), threading.Event()
+        self.node.restart(orderly=False)
 
         def send() -> int:
             count = 0
@@ -232,10 +234,21 @@ class DefaultHistory(StrikeTest):
         self.strike("removed", self.ids("removed", 3)[2])
         self.assertEqual(self.scores("removed"), {})
 
+    def test_expired_scores_stay_out_of_a_season_that_was_sealed_later(self) -> None:
+        self.play("idle", 5, **SUM, **WEEKS, expire={"idle_days": 1})
+        self.node.on("idle", "POST /clock", to="2031-03-09T12:00:00Z")
+        eventually(lambda: not self.scores("idle"))
+        self.submit("idle", "eve", 2)
+        self.end_week("idle")
+        for score, expected in zip(self.ids("idle", 2), ({"eve": 2}, {}), strict=True):
+            self.strike("idle", score)
+            self.assertEqual(self.scores("idle", **W10), expected)
+
     def test_an_erasure_removes_strikes_and_reserve_scores(self) -> None:
         self.strike("erased", self.play("erased", 9999, 50)[0])
         exported = self.node.ask("GET", "/v1/users/eve/export")
-        self.assertEqual([each["score"] for board in exported["leaderboards"] if board["id"] == "erased" for each in board["strikes"]], [9999])
+        (board,) = (each for each in exported["leaderboards"] if each["id"] == "erased")
+        self.assertEqual([each["score"] for each in board["strikes"]], [9999])
         self.assertEqual([each["data"]["leaderboard"] for each in exported["unranked_scores"]].count("erased"), 1)
         self.node.ask("DELETE", "/v1/users/eve")
         self.assertEqual(self.node.on("erased", "GET /strikes")["strikes"], [])

@@ -52,7 +52,10 @@ struct StrikeTests {
     func concurrent() throws {
         let harness = Examples.harness(LeaderboardDefinition(columns: Self.definition.columns))
         _ = try harness.submit(SubmissionBatch([Entrant(user: "eve", score: [.integer(9999)])]))
-        let mark = try watch(harness).get()
+        #expect(try watch(harness).get() == nil)
+        harness.shard.noteSealedRecord(7)
+        let mark = try #require(try watch(harness).get())
+        #expect(mark.record == 7)
         _ = try harness.submit(SubmissionBatch([Entrant(user: "eve", score: [.integer(50)])]))
 
         let cheat = RecordedScore(id: "cheat", receivedAt: harness.now, at: harness.now, score: Score([.integer(9999)]))
@@ -74,9 +77,9 @@ struct StrikeTests {
         #expect(watch(harness).refusal == .objection(.olderNodes))
     }
 
-    private func watch(_ harness: ShardHarness) -> Result<LogMark, Refusal> {
+    private func watch(_ harness: ShardHarness) -> Result<LogMark?, Refusal> {
         harness.command { shard, record throws(Refusal) in
-            try shard.watchScores(of: Self.eve, on: Self.key, into: &record)
+            try shard.watchScores(of: Self.eve, on: Self.key, token: 1, into: &record)
         }
     }
 }

@@ -122,6 +122,7 @@ extension JSONWriter {
         case .removal(let removal):
             if let score = removal.score { self.score(score) }
             if let rank = removal.rank { member("rank", rank) }
+            if let time = removal.testTime { member("reached_at", time) }
         case .seasonOpened(let window, let season, let isBackfill):
             member("window", window)
             member("season", season.id)

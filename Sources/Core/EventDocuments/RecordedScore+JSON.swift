@@ -15,8 +15,9 @@ extension RecordedScore {
             case .entryRemoved, .entryExpired:
                 // ZREM, whose event has no details, leaves sealed seasons alone.
                 let keepsSealed = event.type == .entryExpired || event.details.isEmpty
+                let time = event.type == .entryExpired ? event.expiryTime : definition.time(at: event.at)
                 for index in scores.indices {
-                    scores[index].noteRemoval(at: keepsSealed ? definition.time(at: event.at) : nil)
+                    scores[index].noteRemoval(at: keepsSealed ? time : nil)
                 }
             default:
                 guard var score = RecordedScore(event, definition.columns) else { continue }
@@ -54,6 +55,14 @@ extension RecordedScore {
                 SeasonName(window: window, id: id), result: $0.score("score", columns),
                 isFirst: $0["previous_rank"] == .null)
         }
+    }
+}
+
+extension EventDocument {
+    /// The time of an `entry.expired` by its leaderboard's clock.
+    var expiryTime: Timestamp {
+        guard let name = details.firstRange(of: #""reached_at":""#) else { return at }
+        return Timestamp(rfc3339: String(details[name.upperBound...].prefix { $0 != "\"" })) ?? at
     }
 }
 

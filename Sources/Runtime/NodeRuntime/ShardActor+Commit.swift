@@ -110,6 +110,7 @@ extension ShardActor {
         keeping.isAppendingLease = isLease
         let encoded = encode(
             kind: isLease ? .lease : .data, epoch: tail.epoch, payload: isLease ? [] : builder.payload)
+        shard.noteSealedRecord(encoded.number)
         // At this point, memory equals the log with this record.
         let startsCheckpoint = checkpointStart != nil
         if startsCheckpoint { beginCheckpoint(at: .start, number: encoded.number, hash: encoded.hash) }

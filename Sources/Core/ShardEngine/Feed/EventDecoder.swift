@@ -114,8 +114,11 @@ package struct EventDecoder: Sendable {
             }
             // No event may name an erased person, so only the end of the erasure makes one.
             guard withdrawal.reach != .person, let board = try boards.board(withdrawal.leaderboard) else { return }
-            let removal = FeedEvent.Removal(
+            var removal = FeedEvent.Removal(
                 user: Array(withdrawal.user), score: withdrawal.loss?.score, rank: withdrawal.loss?.rank)
+            if withdrawal.reach == .expired, board.definition.clockOffsetMilliseconds != 0 {
+                removal.testTime = at.map(board.definition.time)
+            }
             add(withdrawal.reach == .expired ? .entryExpired : .entryRemoved, of: board, .removal(removal))
         case .mark:
             let mark = try MarkOperation(from: &reader)

@@ -22,7 +22,7 @@ struct AffectedRanking {
     /// Whether the player's entries were removed after the score, this one included.
     func hasLost(_ score: RecordedScore) -> Bool {
         guard let removedAt = score.removedAt else { return false }
-        return slot.map { !$0.isClosed || removedAt < $0.closesAt } ?? true
+        return slot.map { !$0.isClosed || removedAt < leaderboard.closing(of: $0) } ?? true
     }
 
     /// Whether the score's event says that it counted in the season.

@@ -9,7 +9,9 @@ struct ScoreWatch {
     /// For one project in one shard. Another one replaces the oldest.
     static let countMax = 64
 
-    let mark: LogMark
+    let token: UInt64
+    /// Its record is 0 until that is sealed.
+    var mark: LogMark
     let project: String
     let leaderboard: UInt32
     let user: [UInt8]
@@ -17,20 +19,30 @@ struct ScoreWatch {
 }
 
 extension Shard {
-    /// Collects a player's scores from here on, for `strike`.
+    /// Collects a player's scores from here on, for `strike`. A repeated call returns the mark, once its record has a
+    /// number in the log.
     ///
     /// Logs operation 54, which has no body: it has the feed store its place at once.
-    package func watchScores(of user: [UInt8], on key: LeaderboardKey, into record: inout RecordBuilder)
-        throws(Refusal) -> LogMark
+    package func watchScores(of user: [UInt8], on key: LeaderboardKey, token: UInt64, into record: inout RecordBuilder)
+        throws(Refusal) -> LogMark?
     {
         let leaderboard = try defined(key, at: record.time)
         guard usesCurrentLog else { throw .objection(.olderNodes) }
-        let mark = LogMark(shard: id, record: recordInTheMaking, operation: record.operationCount, time: record.time)
+        if let mark = scoreWatches.first(where: { $0.token == token })?.mark { return mark.record == 0 ? nil : mark }
+        let mark = LogMark(shard: id, record: 0, operation: record.operationCount, time: record.time)
         begin(.feedBarrier, in: &record)
         let own = scoreWatches.indices.filter { scoreWatches[$0].project == key.project }
         if own.count >= ScoreWatch.countMax { scoreWatches.remove(at: own[0]) }
-        scoreWatches.append(ScoreWatch(mark: mark, project: key.project, leaderboard: leaderboard.number, user: user))
-        return mark
+        scoreWatches.append(
+            ScoreWatch(token: token, mark: mark, project: key.project, leaderboard: leaderboard.number, user: user))
+        return nil
+    }
+
+    /// Call this when the current record is sealed, with its number in the log.
+    package func noteSealedRecord(_ number: UInt64) {
+        for index in scoreWatches.indices where scoreWatches[index].mark.record == 0 {
+            scoreWatches[index].mark.record = number
+        }
     }
 
     @inline(never)

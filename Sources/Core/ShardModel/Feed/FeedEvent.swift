@@ -132,6 +132,8 @@ package struct FeedEvent: Hashable, Sendable {
         /// The all-time entry that was removed. Nil if there was none, and in older records.
         package var score: Score?
         package var rank: Rank?
+        /// When the entries expired by a test clock.
+        package var testTime: Timestamp?
 
         package init(user: [UInt8], score: Score? = nil, rank: Rank? = nil) {
             self.user = user

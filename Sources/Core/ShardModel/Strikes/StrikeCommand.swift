@@ -50,7 +50,7 @@ extension StrikeCommand: ByteCoded {
 /// The place of an operation in the log: u16 shard, u64 record, varint operation, i64 the record's time.
 package struct LogMark: Hashable, ByteCoded {
     package let shard: ShardID
-    package let record: UInt64
+    package var record: UInt64
     package let operation: Int
     package let time: Timestamp
 

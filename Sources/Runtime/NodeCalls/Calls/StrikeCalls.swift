@@ -41,34 +41,40 @@ package struct StrikesQuestion: LeaderboardQuestion, Hashable {
 }
 
 /// The first step of a strike: the shard collects a player's scores from the returned mark on.
+///
+/// The response is empty the first time, because a record gets its number only when it is sealed.
 package struct ScoreWatchRequest: LeaderboardChange, Hashable {
+    package typealias Answer = [LogMark]
     package static let operation: PeerOperation = "watch-scores"
 
     package var key: LeaderboardKey
     package var user: [UInt8]
+    package var token: UInt64
 
-    package init(_ key: LeaderboardKey, user: [UInt8]) { (self.key, self.user) = (key, user) }
+    package init(_ key: LeaderboardKey, user: [UInt8], token: UInt64) {
+        (self.key, self.user, self.token) = (key, user, token)
+    }
 
     package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] {
         shard.missing(for: key, withParts: false)
     }
 
-    package typealias Answer = LogMark
-
     package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
-        -> LogMark
+        -> [LogMark]
     {
-        try shard.watchScores(of: user, on: key, into: &record)
+        try shard.watchScores(of: user, on: key, token: token, into: &record).map { [$0] } ?? []
     }
 
     package func write(to writer: inout ByteWriter) {
         key.write(to: &writer)
         writer.writeRun(user)
+        writer.write(token)
     }
 
     package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         key = try reader.readValue()
         user = try reader.readArray()
+        token = try reader.read()
     }
 }
 

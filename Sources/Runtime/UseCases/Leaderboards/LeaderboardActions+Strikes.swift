@@ -89,9 +89,15 @@ extension LeaderboardActions {
     }
 
     private func watch(_ user: [UInt8], on key: LeaderboardKey) async throws(ServiceError) -> LogMark {
-        do throws(ServiceError) { return try await service.apply(ScoreWatchRequest(key, user: user)).value } catch {
+        let request = ScoreWatchRequest(key, user: user, token: clock.randomNumber())
+        do throws(ServiceError) {
+            for _ in 0...Self.attemptCountMax {
+                if let mark = try await service.apply(request).value.first { return mark }
+            }
+        } catch {
             throw error == .unknownOperation ? .refused(.objection(.olderNodes)) : error
         }
+        throw .overloaded(retryAfter: 1)
     }
 
     private func waitForHistory(toReach mark: LogMark) async throws {

@@ -159,6 +159,14 @@ class WholeHistory(StrikeTest):
         self.strike("total", ids[1], "DELETE")
         self.assertEqual([self.scores("total"), self.scores("total", **W10)], [{"eve": 10080}] * 2)
 
+    def test_a_superseded_score_is_not_added_blindly(self) -> None:
+        self.play("reset", 9999, **SUM)
+        self.submit("reset", "eve", 10, operator="set")
+        ids = self.ids("reset", 2)
+        self.strike("reset", ids[0])
+        self.expire(*ids)
+        self.assertEqual(self.node.on("reset", f"DELETE /strikes/{ids[0]}")["code"], "history_incomplete")
+
     def test_a_lost_score_is_known_from_the_next_event(self) -> None:
         ids = self.play("gap", 30, 80, 9999)
         self.expire(ids[1])

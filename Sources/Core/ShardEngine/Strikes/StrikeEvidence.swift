@@ -106,6 +106,11 @@ struct StrikeEvidence {
             return outcome
         }
         var outcome = try fallback.adjust(knowing: own(isCounted ? counted : spanned, ranking))
+        // The strike changed nothing here, so a score with an operator of its own must have superseded this one.
+        if result != nil, former == nil, results.count == 1, !ranking.isSnapshot, outcome.entry?.score != current?.score
+        {
+            outcome.warning = .missingScores
+        }
         // Nothing explains the difference, so it isn't even certain that the score counts.
         if result == nil, !isCounted || isUnbroken(counted, in: ranking.ownSeason) { outcome.warning = .missingScores }
         return outcome

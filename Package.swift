@@ -113,7 +113,9 @@ let package = Package(
             swiftSettings: busy),
         .target(
             name: "ShardEngine",
-            dependencies: ["CIntrinsics", "Leaderboards", "LogRecords", "RankTrees", "ShardModel", deque],
+            dependencies: [
+                "CIntrinsics", "Cryptography", "Leaderboards", "LogRecords", "RankTrees", "ShardModel", deque,
+            ],
             path: "Sources/Core/ShardEngine", swiftSettings: busy),
 
         .target(
@@ -191,7 +193,9 @@ let package = Package(
 
         .target(
             name: "Feeds",
-            dependencies: ["Analytics", "EventDocuments", "JSON", "Leaderboards", "LogRecords", "ShardModel"],
+            dependencies: [
+                "Analytics", "EventDocuments", "HTTPConventions", "JSON", "Leaderboards", "LogRecords", "ShardModel",
+            ],
             path: "Sources/Ports/Feeds", swiftSettings: shared),
 
         .target(
@@ -336,8 +340,8 @@ let package = Package(
         .target(
             name: "Jobs",
             dependencies: [
-                "Analytics", "Charges", "ControlPlane", "EventDocuments", "Feeds", "JSON", "Leaderboards", "NodeCalls",
-                "ShardModel", lifecycle, logging,
+                "Analytics", "Charges", "ControlPlane", "Cryptography", "EventDocuments", "Feeds", "JSON",
+                "Leaderboards", "NodeCalls", "ShardModel", lifecycle, logging,
             ],
             path: "Sources/Runtime/Jobs", swiftSettings: shared),
 
@@ -458,9 +462,9 @@ let package = Package(
             name: "BackupTools",
             dependencies: [
                 "Analytics", "BackupFiles", "CheckpointStores", "CommitLogs", "ControlPlane", "Cryptography",
-                "EventDocuments", "Feeds", "JSON", "JetStreamLog", "LaureldSettings", "Leaderboards", "LogRecords",
-                "NodeCalls", "NodeRuntime", "NodeStorage", "RocksDBCheckpoints", "SQLDatabases", "ShardEngine",
-                "ShardModel", "Tenancy", "UringLog", "UseCases", logging,
+                "EventDocuments", "Feeds", "JetStreamLog", "LaureldSettings", "Leaderboards", "LogRecords", "NodeCalls",
+                "NodeRuntime", "NodeStorage", "RocksDBCheckpoints", "SQLDatabases", "ShardEngine", "ShardModel",
+                "Tenancy", "UringLog", "UseCases", logging,
             ], path: "Sources/Executables/BackupTools", swiftSettings: shared),
         .target(
             name: "Clustering",

@@ -85,6 +85,11 @@ class WithoutHistory(ReplayTest):
         self.assertTrue(self.node.ask("POST", "/v1/scores/update", score, once="run")["replayed"])
         self.assertEqual(self.rankings("same"), before)
 
+    def test_a_change_that_needs_scores_fails_with_the_reason(self) -> None:
+        self.create("blind")
+        self.node.on("blind", "POST /replays", by("sum"))
+        self.assertIn("history is none", self.wait("blind", "failed")["problem"])
+
     def test_a_result_keeps_its_tie_rule_unless_asked(self) -> None:
         self.create("tie", **GOLD)
         self.play("tie", ann=[5], bob=[5])
@@ -147,8 +152,8 @@ class WithGaps(ReplayTest):
     def test_entries_without_all_their_scores_are_carried_over(self) -> None:
         self.create("gaps", **DAYS, **by("sum"))
         self.play("gaps", ann=[1, 2], bob=[4])
-        # The feed decides what to keep when it reads the log, and a clean stop waits for it.
-        self.node.restart(orderly=True)
+        # The feed decides what to keep when it reads the log.
+        eventually(lambda: self.node.administer("GET", "/feed", {})["waiting_bytes"] == 0)
         self.keep("all")
         self.play("gaps", bob=[5], cid=[6, 7])
         replay = self.replay("gaps", **by("best"))

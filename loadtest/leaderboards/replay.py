@@ -17,6 +17,8 @@ from midnight import Player
 from node import Node, name
 
 BOARD = name(0)
+# Leaves nothing out, but has every entry recomputed from the history.
+RULES = '{"until":"2099-01-01T00:00:00Z"}'
 
 
 def scores(count: int) -> Iterator[bytes]:
@@ -55,13 +57,13 @@ def main() -> None:
         node.create(range(1000), {"columns": [{"name": "points", "type": "integer", "operator": "sum"}]})
         status, answer = node.request(node.connect(), "POST", "/v1/scores/bulk", scores(options.count), "application/x-ndjson")
         assert status == 200 and answer["accepted"] == options.count, answer
-        seconds, _ = replay(node, "{}")
+        seconds, _ = replay(node, RULES)
         print(f"with the history, which had to take the scores first: {seconds:.0f} s", flush=True)
         player = Player(node)
         player.start()
         time.sleep(15)
         start = time.time()
-        seconds, answer = replay(node, "{}")
+        seconds, answer = replay(node, RULES)
         end = time.time()
         player.is_over = True
         player.join()

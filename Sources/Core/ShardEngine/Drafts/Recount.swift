@@ -111,7 +111,10 @@ struct Recount {
             return row
         }
         row.order = counted.order
-        if !counted.isImported, counted.entry.map({ EntryState(score: $0.score, at: $0.at) }) == counted.witness {
+        let keepsColumns = pair.real.scoring.definition.columns == pair.new.scoring.definition.columns
+        if keepsColumns, !counted.isImported,
+            counted.entry.map({ EntryState(score: $0.score, at: $0.at) }) == counted.witness
+        {
             return row
         }
         row.entry = counted.entry

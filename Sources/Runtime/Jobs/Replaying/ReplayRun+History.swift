@@ -13,11 +13,8 @@ extension ReplayRun {
 
     /// Sends the shard the history of some players. Nil while the history lags behind the mark.
     mutating func supply(_ wanted: WantedScores) async throws -> DraftStatus? {
-        if let problem = missingHistory {
-            // An undo must remain possible, so its entries are carried over.
-            guard replay.progress.isAdopted else { throw Failure(problem: problem) }
-            return try await perform(.fill(wanted, [], isComplete: true))
-        }
+        // An undo must remain possible, so its entries are carried over.
+        if missingHistory != nil { return try await perform(.fill(wanted, [], isComplete: true)) }
         guard let end = try await place(ofMark: wanted) else {
             // Nodes learn of a setting within a second, and drop events until then.
             let changedAt = replayer.choiceChangedAt(replay.key.project)?.advanced(by: .seconds(1))
@@ -68,7 +65,8 @@ extension ReplayRun {
         replay.progress.hasGaps = gaps.contains { $0.at >= createdAt }
     }
 
-    private var missingHistory: String? {
+    /// Why the history can't have the scores.
+    var missingHistory: String? {
         if replayer.choice(replay.key.project) == .nothing {
             return "The project keeps no events: its setting history is none."
         }

@@ -86,6 +86,9 @@ struct ReplayRun {
         var status = try await perform(.status)
         for _ in 0..<Self.stepCountMax where !Task.isCancelled {
             try await take(status)
+            if status.usesHistory, !status.isReady, !status.isAdopted, let problem = missingHistory {
+                throw Failure(problem: problem)
+            }
             let begun = ContinuousClock.now
             if status.isReady {
                 guard replay.progress.isExchanging else { return false }

@@ -71,6 +71,16 @@ class ReplayTest(NodeTest):
 class WithoutHistory(ReplayTest):
     history = "none"
 
+    def test_all_time_points_follow_a_change_of_clan_on_both_sides(self) -> None:
+        self.create("switch-clan", **DAYS, dimensions=["clan"], groups=[{"dimension": "clan", "switching": "next_season"}])
+        self.submit("switch-clan", "ann", 5, dimensions={"clan": "owls"})
+        self.preview("switch-clan", tie="last")
+        for clan, verb in [("bees", "adopt"), ("cats", "undo")]:
+            self.node.on("switch-clan", "PUT /memberships/ann", group=clan)
+            self.switch("switch-clan", verb)
+            self.assertEqual(self.scores("switch-clan", dimension=f"clan:{clan}"), {"ann": 5})
+            self.assertEqual(self.scores("switch-clan", dimension="clan:owls", **FIRST), {"ann": 5})
+
     def test_unchanged_rules_change_nothing(self) -> None:
         self.create("same", **GOLD, **by("sum"))
         score = {"leaderboard": "same", "user": "ann", "score": 5}

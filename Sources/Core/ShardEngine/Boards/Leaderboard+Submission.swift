@@ -180,7 +180,8 @@ extension Leaderboard {
             {
                 continue
             }
-            if !stays || !board.slices[dimension].forest.contains(slot) {
+            // A draft's all-time ranking has a slot too, but isn't a season.
+            if !stays || season.ranking == nil || !board.slices[dimension].forest.contains(slot) {
                 board.move(member, toValue: number, ofDimension: dimension)
             }
         }

@@ -173,6 +173,16 @@ class WithGaps(ReplayTest):
 
 
 class WithHistory(ReplayTest):
+    def test_a_filter_ends_at_its_adoption_in_seasons_too(self) -> None:
+        self.create("cutoff", **DAYS, **by("sum"))
+        self.play("cutoff", ann=[1])
+        self.replay("cutoff", until="2031-03-03T11:00:00Z")
+        self.play("cutoff", ann=[2])
+        self.assertEqual(self.preview("cutoff")["comparison"]["rankings"], [])
+        self.play("cutoff", ann=[4])
+        self.switch("cutoff", "adopt")
+        self.assertEqual(self.scores("cutoff", **FIRST), {"ann": 6})
+
     def test_what_was_taken_out_stays_out(self) -> None:
         self.create("twice")
         self.play("twice", eve=[50], ann=[1, 900])

@@ -5,8 +5,8 @@ import ShardModel
 extension Leaderboard {
     /// Swaps the draft's boards with the real ones. Members, notes and the dates of seasons stay as they are.
     func exchange(with draft: Draft, _ definition: LeaderboardDefinition, _ replays: ReplayRecord, at time: Timestamp) {
-        let former = scoring
-        var scorings = seasons.map { self[$0.note.scoring] ?? ($0.isDraft ? draft.scoring : former) }
+        let (former, drafted) = (scoring, draft.scoring)
+        var scorings = seasons.map { self[$0.note.scoring] ?? ($0.isDraft ? drafted : former) }
         let rows = countedRows
         let indices = Dictionary(zip(seasons.map(\.name), seasons.indices)) { $1 }
         var rebuilt: [Int] = []
@@ -34,7 +34,9 @@ extension Leaderboard {
         if members.reviews != nil { indexRules() }
         let new = scoring
         for (slot, own) in zip(seasons, scorings) {
-            changeNotes { $0[slot.note.scoring.bytes] = own == (slot.isDraft ? former : new) ? nil : own.encoded }
+            // `new` is `drafted` with its exclusion ended at the adoption.
+            let isUsual = slot.isDraft ? own == former : own == new || own == drafted
+            changeNotes { $0[slot.note.scoring.bytes] = isUsual ? nil : own.encoded }
         }
     }
 

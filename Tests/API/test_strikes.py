@@ -156,7 +156,7 @@ class WholeHistory(StrikeTest):
         self.assertEqual([self.scores("total"), self.scores("total", **W10)], [{"eve": 80}] * 2)
         self.expire(*ids)
         self.submit("total", "eve", 1)
-        self.strike("total", ids[1], "DELETE")
+        self.assertEqual(self.strike("total", ids[1], "DELETE"), ["unrecorded_scores"])
         self.assertEqual([self.scores("total"), self.scores("total", **W10)], [{"eve": 10080}] * 2)
 
     def test_a_superseded_score_is_not_added_blindly(self) -> None:

@@ -13,6 +13,8 @@ struct StrikeEvidence {
     /// In order of arrival, including the target.
     private var scores: [RecordedScore]
     private var completeSince: Timestamp?
+    /// False if the history no longer reaches back to the target.
+    private var reachesTarget = true
     private let strikes: [PlayerScore]
     private let struck: Set<String>
     private let results: [StrikeResult]
@@ -36,7 +38,7 @@ struct StrikeEvidence {
         if scores.count == command.scores.count + later.count { completeSince = command.completeSince }
         if !scores.contains(where: { $0.id == target.id }) {
             scores.insert(target, at: scores.firstIndex { $0.receivedAt >= target.receivedAt } ?? scores.count)
-            completeSince = nil
+            (completeSince, reachesTarget) = (nil, false)
         }
         if let time = replays.recomputedAt { firstComparable = scores.count { $0.receivedAt <= time } }
         gaps = scores.indices.dropFirst(firstComparable + 1).filter {
@@ -59,6 +61,12 @@ struct StrikeEvidence {
         entry?.values = current?.values ?? formerValues(in: ranking)
         if ranking.isSnapshot { entry?.metadata = [] }
 
+        // A later score with an operator of its own may have superseded a restored one.
+        if !reachesTarget, entry != current, let result = results.first(where: { $0.subject.score.id == target.id }),
+            result.changes.first(where: ranking.matches)?.after != current
+        {
+            warnings.insert(.unrecordedScores)
+        }
         // Where every score changes the entry, even the default history has them all.
         let operators = definition.columns.map(\.operator)
         let mayIgnoreScores = !operators.contains(.count) && operators.contains { $0 != .sum }

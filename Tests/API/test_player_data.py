@@ -130,6 +130,21 @@ class Erasure(DataTest):
         self.assert_only_bob_is_in("backup")
         self.laurel("backup", "verify", "backup")
 
+    def test_an_erasure_reaches_the_rankings_that_an_undo_would_restore(self) -> None:
+        self.play()
+        replay = f"{CUP}/replays/" + self.ask("POST", f"{CUP}/replays", {"without_users": [LEAVER]})["id"]
+        self.ask("POST", f"{replay}/adopt")
+        eventually(lambda: self.ask("GET", replay)["state"] == "adopted")
+        self.restart()
+        cup = self.ask("GET", f"/v1/users/{LEAVER}/export")["leaderboards"][0]
+        self.assertIsNotNone(cup["excluded_until"])
+        self.assertEqual([(entry["season"], entry["replay"]) for entry in cup["entries"]], [(None, True), ("2090-W10", True)])
+        self.ask("DELETE", f"/v1/users/{LEAVER}")
+        self.laurel("backup", "backup")
+        self.assert_only_bob_is_in("backup")
+        eventually(lambda: self.ask("GET", "/v1/events?type=user.erased")["events"])
+        eventually(lambda: "leaver" not in self.dump("history"))
+
     def test_a_node_scrubs_closed_seasons_that_nobody_loads(self) -> None:
         self.play()
         self.restart("checkpoint-seconds=86400")
@@ -185,8 +200,7 @@ class Export(DataTest):
         self.ask("PUT", f"{RACE}/strikes/{cheat}")
         self.ask("PUT", f"/v1/hidden/{LEAVER}")
         self.ask("PATCH", RACE, {"windows": []})
-        for kind in ("score.struck", "user.hidden", "reward.claimed"):
-            eventually(lambda kind=kind: self.ask("GET", f"/v1/events?type={kind}")["events"])
+        eventually(lambda: len(self.ask("GET", "/v1/events?type=score.struck,user.hidden,reward.claimed")["events"]) == 3)
         self.restart()
 
         export = self.ask("GET", f"/v1/users/{LEAVER}/export")

@@ -283,7 +283,7 @@ class Moderators(Stage):
         self.create("race")
         cheat = {"leaderboard": "race", "user": "eve", "score": 9999}
 
-        def send(key: str, age: int = 0, **more: object) -> str | None:
+        def send(key: str, age: int = 0, **more: object) -> object:
             return self.ask("POST", "/v1/scores/update", cheat | more, {"Idempotency-Key": key, "Idempotency-Age": str(age)}).get("code")
 
         send("first")

@@ -186,12 +186,15 @@ class Results(NodeTest):
         self.assertEqual([self.claim("ann"), self.claim("bob")], ["gold", "silver"])
 
     def test_a_hold_ends_when_the_reviewed_player_is_gone(self) -> None:
-        for board, leave in [("gone", lambda: self.erase("eve")), ("removed", lambda: self.do("DELETE /entries/eve"))]:
+        for board in ["gone", "removed"]:
             self.start(board, hold_claims="reviews")
             self.hide_beyond(500)
             self.play(eve=900, ann=50)
             self.next_day()
-            leave()
+            if board == "gone":
+                self.erase("eve")
+            else:
+                self.do("DELETE /entries/eve")
             self.assertEqual(self.announced(), ("reviews", [("ann", "gold")]))
 
     def test_a_held_result_outlasts_new_rules_and_expiry_until_it_is_confirmed(self) -> None:

@@ -39,15 +39,11 @@ struct LatenessTests {
     @Test("A batch's trailer is part of its texts for older nodes, and texts can't forge one")
     func trailer() throws {
         let plain = batch(at: "2019-05-01T00:00:00Z")
-        var marked = batch(at: "2019-05-01T00:00:00Z", offlineSecondsMax: 60)
-        let late = Submission.lateSeason("s", of: "w")
-        let slice = marked.append(late)
-        marked.submissions[0].lateSeasons = slice
+        let marked = batch(at: "2019-05-01T00:00:00Z", offlineSecondsMax: 60)
         let read = try SubmissionBatch.decode(marked.picking([0]).encoded)
         #expect(read.offlineSecondsMax == 60)
-        #expect(Array(read.text(read.submissions[0].lateSeasons)) == late)
 
-        let fields: [UInt8] = [61, 1, 0, 4, 1, 0x77, 1, 0x73, 8, 0, 0, 0, 0xFF]
+        let fields: [UInt8] = [61, 0, 2, 0, 0, 0, 0xFF]
         let texts = marked.bytes + fields + Array("trailer".utf8)
         let rest = Array(plain.encoded.dropFirst(1 + plain.bytes.count))
         #expect(Array(marked.encoded.dropFirst()) == texts + rest)

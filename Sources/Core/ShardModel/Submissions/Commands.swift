@@ -69,8 +69,6 @@ package import Leaderboards
     package var requestKey = Slice.absent
     /// Encoded `SubmissionTerms`.
     package var terms = Slice.absent
-    /// For a draft, the seasons that the score was late for when it first arrived: see `lateSeason`.
-    package var lateSeasons = Slice.absent
     /// 1-based line number in an upload; 0 without one.
     package var line: UInt64 = 0
 
@@ -173,11 +171,11 @@ package enum Objection: UInt8, Sendable {
 }
 
 extension Submission {
-    /// One element of `lateSeasons`: the window and the season's id, each after a length byte.
+    /// One of the seasons that a logged score is late for: the window and the season's id, each after a length byte.
     package static func lateSeason(_ id: String, of window: String) -> [UInt8] {
         [window, id].map { Array($0.utf8.prefix(255)) }.flatMap { [UInt8($0.count)] + $0 }
     }
 
-    /// The element of `lateSeasons` with the time that a device gave, if that was moved forward.
+    /// A further element of that list, with the time that a device gave, if that was moved forward.
     package static func deviceTime(_ time: Timestamp) -> [UInt8] { lateSeason(String(time.milliseconds), of: "") }
 }

@@ -12,7 +12,7 @@ extension SubmissionBatch: ByteCoded {
     private static let texts: [any WritableKeyPath<Submission, Submission.Slice> & Sendable] = [
         \.leaderboard, \.user, \.metadata, \.attributes, \.requestKey,
     ]
-    static let allTexts = texts + [\Submission.terms, \Submission.lateSeasons]
+    static let allTexts = texts + [\Submission.terms]
 
     package func write(to writer: inout ByteWriter) {
         writer.writeRun(textsWithTrailer)

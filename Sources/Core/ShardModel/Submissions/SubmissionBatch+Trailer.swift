@@ -2,7 +2,7 @@
 // any region and in the promises of transactions:
 //
 //   count   optional: the maximum offline age in seconds
-//   varint  submissions with late seasons, then for each: varint its index, run the seasons
+//   u8      0, reserved
 //   u32     length of the above
 //   8 bytes FF "trailer"
 extension SubmissionBatch {
@@ -10,12 +10,10 @@ extension SubmissionBatch {
     private var endsWithMark: Bool { bytes.suffix(Self.trailerMark.count).elementsEqual(Self.trailerMark) }
 
     var textsWithTrailer: [UInt8] {
-        let late = submissions.indices.filter { !submissions[$0].lateSeasons.isEmpty }
         // Texts that look like a trailer get an empty one, so that a client can't forge it.
-        guard offlineSecondsMax != nil || !late.isEmpty || endsWithMark else { return bytes }
+        guard offlineSecondsMax != nil || endsWithMark else { return bytes }
         var writer = ByteWriter()
-        let seasons = late.map { (index: $0, seasons: Array(text(submissions[$0].lateSeasons))) }
-        Trailer(offlineSecondsMax: offlineSecondsMax, late: seasons).write(to: &writer)
+        Trailer(offlineSecondsMax: offlineSecondsMax).write(to: &writer)
         let length = UInt32(writer.count)
         writer.write(length)
         return bytes + writer.bytes + Self.trailerMark
@@ -33,32 +31,22 @@ extension SubmissionBatch {
         let trailer = try Trailer.decode(Array(bytes[start..<end]))
         bytes.removeSubrange(start...)
         offlineSecondsMax = trailer.offlineSecondsMax
-        for (index, seasons) in trailer.late {
-            guard submissions.indices.contains(index) else { throw .invalid("late submission") }
-            let slice = append(seasons)
-            submissions[index].lateSeasons = slice
-        }
     }
 }
 
 private struct Trailer {
     var offlineSecondsMax: Int?
-    var late: [(index: Int, seasons: [UInt8])] = []
 }
 
 extension Trailer: ByteCoded {
     func write(to writer: inout ByteWriter) {
         writer.writeOptional(count: offlineSecondsMax)
-        writer.writeCount(late.count)
-        for (index, seasons) in late {
-            writer.writeCount(index)
-            writer.writeRun(seasons)
-        }
+        writer.write(UInt8(0))
     }
 
     init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         offlineSecondsMax = try reader.readOptionalCount()
         guard offlineSecondsMax ?? 0 <= UInt32.max else { throw .invalid("offline age") }
-        for _ in try reader.readIndices() { late.append((try reader.readCount(), try reader.readArray())) }
+        guard try reader.read(UInt8.self) == 0 else { throw .invalid("trailer") }
     }
 }

@@ -25,6 +25,7 @@ build := .ci/retry swift build
 # Programs as people run them: their debug information is beside them. Measurements use those in .build-release/release.
 bin := .build-release/bin
 steps := .build-release/steps
+twin := TMPDIR=$${TMPDIR:-/dev/shm} PYTHONPATH=Tests/API:Tests/SDKs:cluster /usr/bin/python3 -B -m twin
 # Timeout for all tests, in seconds.
 TEST_SECONDS ?= 5400
 ROUNDS ?= 1000
@@ -44,6 +45,7 @@ dashboard = $(if $(LAUREL_ADMIN)$(LAUREL_CONFIG)$(findstring --admin,$(ARGS))$(f
 .PHONY: help run demo cli settings cluster test lint check format bench bench-http bench-tenants bench-leaderboards bench-redis
 .PHONY: bench-all bench-tenfold bench-cluster gossip-curves load torture tree package install image chart test-deploy sdks reference
 .PHONY: torture-analytics torture-webhooks torture-cluster drill fuzz walkthrough sheets clean quick test-tools test-build
+.PHONY: twin twin-cluster
 
 help: ## List these targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-18s  %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -250,6 +252,19 @@ load: ## Load a running server (ARGS="run steady-game --target http://127.0.0.1:
 
 torture: test-build ## Run kill -9 on laureld under load ROUNDS times, and compare its data with a separate ledger
 	LAUREL_TORTURE_ROUNDS=$(ROUNDS) .ci/test --timeout 86400 --filter Torture
+
+twin: cli ## Compare 2,000 random histories on one node with a model (ARGS="--seeds 7 --full")
+	.ci/install python3
+	$(build) $(release) --product laureld
+	.ci/strip .build-release/release/laureld $(bin)
+	$(twin) --seeds 0-1999 $(ARGS)
+
+twin-cluster: cli ## The same for 100 histories on three nodes with NATS and Postgres
+	.ci/install postgresql python3 python3-pip
+	.ci/install-nats
+	$(build) $(release) --product laureld
+	.ci/strip .build-release/release/laureld $(bin)
+	$(twin) --cluster --workers 1 --seeds 0-99 $(ARGS)
 
 torture-webhooks: test-build ## Deliver 100,000 events while receiver and node are killed ten times each
 	LAUREL_TORTURE_ROUNDS=10 LAUREL_TORTURE_EVENTS=5000 .ci/test --timeout 86400 --filter WebhookTests/kills

@@ -1,46 +1,60 @@
-"""Random histories on a real node equal those of a plain twin. TWIN_SEEDS=100-199 plays others, TWIN_SEEDS=7 one."""
+"""Random histories on real servers equal those of a plain model. `make twin` and `make twin-cluster` play many more."""
 
-import os
+import unittest
 from collections import Counter
 from unittest import mock
 
-from players import PlayerTest
-from twin.history import History
+from twin.batch import INTERRUPTIONS, Batch
+from twin.events import Journal
+from twin.reviews import Moderation
 from twin.rewards import Payout
-from twin.seasons import OFFLINE_AGE
+from twin.tables import Table
 from twin.tournament import Tournament
 
 OUTCOMES = [
     "build_refused", "condition_failed", "condition held", "idempotency_key_reused", "unknown_receipt", "atomic done", "atomic undone",
-    "late", "within grace", "ended early", "sealed season read", "removed", "erased",
+    "late", "within grace", "season.end", "sealed season read", "player.remove", "player.forget",
     "offline too long", "late for a player", "backfill without reward",
     "not_joined", "joining_closed", "tournament_closed", "tournament_full", "no_attempts_left", "too_many",
     "cohort filled", "promoted", "demoted", "decayed",
     "reward by rank", "reward by percent", "reward by league", "season_not_final", "no_reward", "already_claimed", "claim repeated",
-    "group sum", "group average", "group top", "switched group", "stayed in group", "unknown_group"]
+    "group sum", "group average", "group top", "switched group", "stayed in group", "unknown_group",
+    "entry.expired", "season.removed", "event moved", "player.export", "place kept",
+    "flagged by beyond", "flagged by jump", "flagged by pace", "review.keep", "review.hide", "review.reopen",
+    "score.struck", "score.restored", "claims_held", "settled by reviews", "settled by moderator", "reward by min_score",
+    "replay changed nothing", "replay changed a ranking", "leaderboard.undo-replay", "entry carried over", "exchange interrupted",
+    "score during an exchange"]
 
 
-class Twin(PlayerTest):
-    offline_seconds = OFFLINE_AGE.seconds
+class Twin(unittest.TestCase):
+    def play(self, batch: Batch) -> Counter[str]:
+        if failures := batch.play().failures:
+            command = f'make twin{"-cluster" * batch.is_cluster} ARGS="--steps {batch.steps} --seeds {",".join(map(str, failures))}"'
+            self.fail("\n\n".join([f"To repeat: {command}", *filter(None, failures.values())]))
+        return batch.seen
 
-    def play(self, seeds: range, seen: Counter[str]) -> None:
-        """The histories take turns, so that each restart is in the middle of all."""
-        histories = [History(self.node, seed, seen) for seed in seeds]
-        for orderly in (False, True, False, None):
-            for history in histories:
-                history.play(110)
-            if orderly is not None:
-                self.node.restart(orderly=orderly)
+    def test_random_histories_through_crashes_and_a_restore(self) -> None:
+        seen = self.play(Batch(list(range(50)), 300))
+        self.assertEqual([outcome for outcome in OUTCOMES if seen[outcome] < 3], [])
 
-    def test_random_histories_through_restarts_and_crashes(self) -> None:
-        chosen = [int(seed) for seed in os.environ.get("TWIN_SEEDS", "0-39").split("-")]
-        seen: Counter[str] = Counter()
-        self.play(range(chosen[0], chosen[-1] + 1), seen)
-        if "TWIN_SEEDS" not in os.environ:
-            self.assertEqual([outcome for outcome in OUTCOMES if seen[outcome] < 3], [])
+    def test_random_histories_on_a_cluster_with_postgres(self) -> None:
+        self.play(Batch(list(range(6)), 60, {"restart", "restore"}, is_cluster=True))
 
     def test_canary_a_twin_with_a_wrong_rule_differs(self) -> None:
-        wrong = [mock.patch.object(Tournament, "attempts_left", return_value=7), mock.patch.object(Payout, "prize", return_value=None)]
-        for seed, rule in enumerate(wrong, 1_000_000):
-            with rule, self.assertRaisesRegex(AssertionError, f"seed {seed}, request"):
-                History(self.node, seed, Counter()).play(400)
+        wrong = {
+            r"attempts_left": mock.patch.object(Tournament, "attempts_left", return_value=7),
+            r"/rewards": mock.patch.object(Payout, "prize", return_value=None),
+            r" hide: ": mock.patch.object(Moderation, "show"),
+            r" erase: ": mock.patch.object(Table, "keep_place")}
+        for problem, rule in wrong.items():
+            with rule, self.assertRaisesRegex(AssertionError, rf"seed \d+ at .*{problem}"):
+                self.play(Batch(list(range(5)), 125, {*INTERRUPTIONS, "replays", "strikes", "results"}))
+
+    def test_canary_an_event_must_appear_once_and_keep_its_id(self) -> None:
+        journal, event = Journal("all"), {"id": "a", "type": "season.closed", "data": {"season": "1", "entries": 2}}
+        journal.add("season.closed", season="1", entries=2)
+        self.assertIsNone(journal.difference([event]))
+        wrong = {"missing": [], "extra": [event, event | {"id": "b"}], "had the ID": [event | {"id": "b"}],
+                 "wrong": [event | {"data": {"season": "1", "entries": 3}}]}
+        for problem, listed in wrong.items():
+            self.assertIn(problem, str(journal.difference(listed)))

@@ -1,72 +1,128 @@
 """A leaderboard, and what changes it."""
 
 from collections import Counter, defaultdict
-from datetime import datetime
+from datetime import date, datetime, timedelta
 
 from stage import Document
 
-from twin.entries import Entries, RefusedError, combine, ranked, row_of, written
-from twin.seasons import OFFLINE_AGE, Season, Table, Window
+from twin.entries import RefusedError, Score, combine, ranked, rounded, row_of, written
+from twin.events import Journal
+from twin.reviews import Moderation
+from twin.seasons import OFFLINE_AGE, Season, Window
+from twin.tables import Table
 from twin.tournament import Tournament
 
 
 class Board:
-    def __init__(self, definition: Document, banned: set[str], seen: Counter[str]) -> None:
-        self.definition, self.banned, self.seen = definition, banned, seen
-        self.all_time = Table()
-        self.windows = {rule["name"]: Window(rule) for rule in definition["windows"]}
-        self.hidden: set[str] = set()
+    def __init__(self, definition: Document, banned: set[str], history: str, seen: Counter[str]) -> None:
+        self.definition, self.seen = definition, seen
+        self.all_time = Table({name: definition[name] for name in ("columns", "tie")})
+        self.windows = {rule["name"]: Window(rule, self.all_time) for rule in definition["windows"]}
+        self.moderation, self.journal = Moderation(banned, seen), Journal(history)
+        self.scores: list[Score] = []
+        self.half_restored: set[str] = set()
+        """Players whom an undo brought back, except in a result that had closed meanwhile. Their history doesn't explain it."""
+        self.last_days: dict[str, date] = {}
         self.values: dict[str, dict[str, str]] = defaultdict(dict)
         """For each user, by dimension."""
         rules = definition.get("tournament")
         self.tournament = Tournament(rules, self.windows[rules["window"]], self.rivals, banned, seen) if rules else None
+        if rules and rules.get("close_after_duration"):
+            self.windows[rules["window"]].duration = timedelta(seconds=rules["duration_seconds"])
 
-    def rows(self, entries: Entries, viewer: str | None = None) -> list[Document]:
+    def rows(self, table: Table, viewer: str | None = None) -> list[Document]:
         """Hidden users see only themselves."""
-        unseen = (self.hidden | self.banned) - {viewer}
-        return ranked({user: entry for user, entry in entries.items() if user not in unseen}, self.definition)
+        return table.rows(self.moderation.hidden() - {viewer})
 
-    def rivals(self, season: Season, user: str) -> list[Document]:
-        entries = season.table.entries
-        cohort = entries[user].values.get("cohort") if user in entries else None
-        return self.rows({other: entry for other, entry in entries.items() if entry.values.get("cohort") == cohort})
+    def places(self, season: Season) -> list[str]:
+        """The players who take a place in the result, including invisible ones who keep theirs."""
+        out = self.moderation.disqualified(season.review_count) if season.is_sealed else self.moderation.hidden()
+        return [user for user in season.table.entries | season.table.erased if user not in out]
+
+    def rivals(self, season: Season, cohort: str | None) -> list[Document]:
+        table = season.table
+        entries = table.entries | table.erased
+        return ranked({user: entries[user] for user in self.places(season) if table.values[user].get("cohort") == cohort}, table.order)
 
     def seasons(self) -> list[Season]:
-        return [season for window in self.windows.values() for season in window.seasons]
+        """Those that a score has opened, unless they have expired."""
+        return [season for window in self.windows.values() for season in window.seasons if season.seals_at]
 
-    def submit(self, score: Document, now: datetime, *, by_player: bool = False) -> Document:
-        user, given = score["user"], score.get("dimensions", {})
-        at = datetime.fromisoformat(score["at"]) if "at" in score else now
+    def has_expired(self, season: Season) -> bool:
+        newer = sum(other.is_sealed and other.start > season.start for other in self.windows[season.window].seasons)
+        return not season.seals_at and bool(newer >= self.definition.get("expire", {}).get("seasons_kept", 1000))
+
+    def tables(self) -> list[Table]:
+        return [self.all_time] + [season.table for season in self.seasons()]
+
+    def rules(self, season: Season) -> Document:
+        """The definition that applies to a season."""
+        return season.definition or self.definition
+
+    def rewards(self, season: Season) -> list[Document]:
+        return [reward for reward in self.rules(season)["rewards"] if reward["window"] == season.window]
+
+    def has_result(self, season: Season) -> bool:
+        has_leagues = season.window == "day" and "leagues" in self.definition.get("tournament", {})
+        has_prizes = bool(self.rewards(season) or has_leagues or self.rules(season).get("hold_claims"))
+        return season.is_sealed and not season.is_backfill and has_prizes
+
+    # Scores
+
+    def admit(self, body: Document, now: datetime, *, by_player: bool = False) -> tuple[Score, dict[Season, bool]]:
+        """Changes nothing. Returns the score and, for each of its seasons, whether it is late."""
+        at = datetime.fromisoformat(body["at"]) if "at" in body else now
         granted = max(at, now - OFFLINE_AGE) if by_player else at
-        late = {name for name, window in self.windows.items()
-                if window.at(at).is_sealed or (by_player and (window.is_over(window.at(at), now) or window.at(at).end <= granted))}
-        self.seen.update({"offline too long": granted > at, "late for a player": by_player and bool(late)})
-        builds = self.definition.get("builds", {})
-        if score.get("build") in builds.get("refused", []) or (builds.get("required") and "build" not in score):
+        seasons = {season: season.is_sealed or (by_player and (at < season.start or season.end <= max(granted, now - window.grace)))
+                   for window in self.windows.values() for season in [window.at(at)]
+                   if season.start <= at < season.end or season.start <= granted < season.end}
+        self.seen.update({"offline too long": granted > at, "late for a player": by_player and any(seasons.values())})
+        builds, column = self.definition["builds"], self.definition["columns"][0]
+        if rounded(body["scores"][0], column) > column.get("max", 1000):
+            raise RefusedError("score_out_of_bounds")
+        if body.get("build") in builds["refused"] or (builds["required"] and "build" not in body):
             raise RefusedError("build_refused")
-        if "if" in score:
-            self.require(score["if"], user, at, late)
-        match = given.get("country", self.values[user].get("country"))
-        seat = self.tournament.play(user, match or None, at, now) if self.tournament else None
+        if "if" in body:
+            self.require(body["if"], body["user"], seasons)
+        if self.tournament:
+            self.tournament.admit(body["user"], at, now)
+        return Score(body, granted), seasons
 
-        answer = {"leaderboard": score["leaderboard"], "user": user, **self.enter(self.all_time, score, granted), "windows": []}
-        for name, window in self.windows.items():
-            season = window.at(at)
+    def submit(self, body: Document, now: datetime, *, by_player: bool = False) -> Document:
+        score, seasons = self.admit(body, now, by_player=by_player)
+        user, column = score.user, self.definition["columns"][0]
+        match = score.values.get("country", self.values[user].get("country"))
+        seat = self.tournament.play(user, match or None, now) if self.tournament else None
+        self.scores.append(score)
+        self.last_days[user] = now.date()
+
+        previous = self.all_time.entries.get(user)
+        answer = {"leaderboard": body["leaderboard"], "user": user, **self.enter(self.all_time, score), "windows": []}
+        for season, is_late in seasons.items():
+            window = self.windows[season.window]
             outcome: Document = {"accepted": False, "late": True, "rank": None}
-            if name not in late:
-                window.take_score(season, now)
-                outcome = {key: value for key, value in self.enter(season.table, score, granted).items() if "previous_score" not in key}
+            if not is_late:
+                if not season.seals_at:
+                    window.open(season, now)
+                    self.journal.add("season.opened", **season.query, backfill=season.is_backfill or None)
+                outcome = {key: value for key, value in self.enter(season.table, score).items() if "previous_score" not in key}
                 if seat and seat.cohort and seat.season is season:
-                    season.table.entries[user].values["cohort"] = str(seat.cohort)
+                    season.table.values[user]["cohort"] = str(seat.cohort)
             self.seen.update({"late": season.is_sealed, "within grace": season.end <= now < season.end + window.grace})
-            answer["windows"].append({"window": name, "season": season.id, **outcome})
-        if any(outcome["accepted"] for outcome in [answer, *answer["windows"]]):
-            self.set_values(user, {name: value for name, value in given.items() if name != "car"}, granted)
+            answer["windows"].append({**season.query, **outcome})
+        if is_accepted := any(outcome["accepted"] for outcome in [answer, *answer["windows"]]):
+            self.set_values(user, score.values, now)
+        entry = self.all_time.entries[user]
+        self.journal.add("score.changed" if is_accepted else "score.kept", score, user=user, metadata=body["metadata"],
+                         **written(entry.score, self.definition["columns"]))
+        is_increment = body.get("operator") == "sum" != column["operator"]
+        value = entry.score[0] if is_increment else rounded(body["scores"][0], column)
+        self.moderation.judge(user, value, previous.score[0] if previous else None, column)
         return answer
 
-    def require(self, condition: Document, user: str, at: datetime, late: set[str]) -> None:
-        season = self.windows[condition["window"]].at(at) if "window" in condition else None
-        if condition.get("window") in late:
+    def require(self, condition: Document, user: str, seasons: dict[Season, bool]) -> None:
+        season = next((season for season in seasons if season.window == condition.get("window")), None)
+        if season and seasons[season]:
             raise RefusedError("season_closed")
         entry = (season.table if season else self.all_time).entries.get(user)
         holds = {"window": True, "exists": condition.get("exists") == bool(entry)}
@@ -78,54 +134,77 @@ class Board:
             raise RefusedError("condition_failed")
         self.seen["condition held"] += 1
 
-    def enter(self, table: Table, score: Document, at: datetime) -> Document:
-        user, columns = score["user"], self.definition["columns"]
-        if car := score.get("dimensions", {}).get("car"):
-            runs = table.runs[car]
-            runs[user] = combine(runs.get(user), score["scores"], at, columns, score.get("operator")) or runs[user]
-        old, before = table.entries.get(user), row_of(user, self.rows(table.entries, user))
-        new = combine(old, score["scores"], at, columns, score.get("operator"))
-        table.entries[user] = entry = new or table.entries[user]
+    def enter(self, table: Table, score: Score) -> Document:
+        user, columns = score.user, table.order["columns"]
+        table.scores.setdefault(user, []).append(score)
+        if score.car:
+            runs = table.runs[score.car]
+            runs[user] = combine(runs.get(user), score, columns) or runs[user]
+        old = table.entries.get(user)
+        before = after = row_of(user, self.rows(table, user)) if old else None
+        if new := combine(old, score, columns):
+            table.entries[user] = new
+            after = row_of(user, self.rows(table, user))
         if not old:
-            entry.values = self.values[user] | {name: value for name, value in score.get("dimensions", {}).items() if name != "car"}
-        after = row_of(user, self.rows(table.entries, user))
-        return {"accepted": bool(new), **written(entry.score, columns), **written(old.score if old else None, columns, "previous_"),
-                "rank": after and after["rank"], "previous_rank": before and before["rank"]}
+            table.founders.add(score)
+            table.struck_out.discard(user)
+            table.values[user] = self.values[user] | score.values
+        return {"accepted": bool(new), **written(table.entries[user].score, columns), "rank": after and after["rank"],
+                **written(old.score if old else None, columns, "previous_"), "previous_rank": before and before["rank"]}
 
-    def set_values(self, user: str, values: dict[str, str], at: datetime) -> None:
+    def set_values(self, user: str, values: dict[str, str], now: datetime) -> None:
         """An empty value is none."""
-        slow = [rule["dimension"] for rule in self.definition.get("groups", []) if rule["switching"] == "next_season"]
         for name, value in values.items():
-            if self.values[user].get(name, "") == value:
-                continue
-            self.values[user][name] = value
-            is_group = any(rule["dimension"] == name for rule in self.definition.get("groups", []))
-            reached = [season for season in self.seasons() if not is_group or season.is_backfill or at < season.end]
-            for table in [self.all_time] + [season.table for season in reached if not season.is_sealed]:
-                if entry := table.entries.get(user):
-                    stays = table is not self.all_time and name in slow and entry.values.get(name)
-                    entry.values[name] = stays or value
-                    self.seen["stayed in group" if stays else "switched group"] += 1
+            if self.values[user].get(name, "") != value:
+                self.values[user][name] = value
+                self.move(user, name, [table for table in self.tables() if user in table.values and user not in table.struck_out], now)
+
+    def move(self, user: str, name: str, tables: list[Table], now: datetime) -> None:
+        """Gives the entries the player's value of a dimension, unless their season keeps its own."""
+        groups = {rule["dimension"]: rule["switching"] for rule in self.definition["groups"]}
+        locked = {season.table for season in self.seasons()
+                  if season.is_sealed or (name in groups and not season.is_backfill and season.end <= now)}
+        for table in set(tables) - locked:
+            stays = table is not self.all_time and groups.get(name) == "next_season" and table.values[user].get(name)
+            table.values[user][name] = stays or self.values[user][name]
+            self.seen["stayed in group" if stays else "switched group"] += 1
+
+    # Removals
 
     def remove(self, user: str) -> None:
         self.values.pop(user, None)
-        for table in [self.all_time] + [season.table for season in self.seasons()]:
-            for entries in [table.entries, *table.runs.values()]:
-                entries.pop(user, None)
+        for table in self.tables():
+            table.remove(user)
+
+    def strike(self, score: Score, now: datetime) -> None:
+        """Or restores it, if it is struck."""
+        score.is_struck = not score.is_struck
+        if score.user not in self.all_time.entries:
+            self.last_days[score.user] = now.date()
+        for table in self.tables():
+            was_ranked = score.user in table.entries
+            table.recompute(score.user)
+            if was_ranked and score.user not in table.entries:
+                table.struck_out.add(score.user)
+        self.bring_back(now)
+        self.journal.add("score.struck" if score.is_struck else "score.restored", user=score.user)
+
+    def bring_back(self, now: datetime) -> None:
+        for table in self.tables():
+            for user in table.struck_out & table.entries.keys():
+                table.struck_out.remove(user)
+                for name in self.values[user]:
+                    self.move(user, name, [table], now)
 
     def erase(self, user: str) -> None:
-        self.remove(user)
-        self.hidden.discard(user)
         for season in self.seasons():
             season.claims.pop(user, None)
+            if season.is_sealed and user in self.places(season):
+                season.table.keep_place(user, season.table.entries[user], season.table.values[user])
+                self.seen["place kept"] += 1
+        self.remove(user)
+        self.scores = [score for score in self.scores if score.user != user]
+        self.moderation.erase(user)
+        self.journal.erase(user)
         if self.tournament:
             self.tournament.last_seats.pop(user, None)
-
-    def seal(self, now: datetime) -> None:
-        for name, window in self.windows.items():
-            for season in window.seasons:
-                if not season.is_sealed and season.seals_at and season.seals_at <= now:
-                    season.is_sealed, season.rewards = True, self.rewards(name)
-
-    def rewards(self, window: str) -> list[Document]:
-        return [reward for reward in self.definition.get("rewards", []) if reward["window"] == window]

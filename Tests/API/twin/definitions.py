@@ -1,9 +1,16 @@
 """Random definitions. Their durations end half an hour from the times that the clock is set to, because it goes on running."""
 
+from datetime import UTC, datetime, timedelta
 from random import Random
 
 from stage import Document
 
+from twin.entries import text
+
+FEATURES = ["tokens", "late", "groups", "tournaments", "early-ends", "fixed-dates", "expiry", "options", "patches", "bans", "rules",
+            "strikes", "erasures", "exports", "results", "replays", "new-rules"]
+# Ten minutes after the hour, some days before Europe's summer time.
+START = datetime(2031, 3, 26, 1, 10, tzinfo=UTC)
 TIES = ["first", "last", "member", "shared_with_gap", "shared_dense"]
 OPERATORS = ["best", "best", "latest", "sum", "sum", "min", "max"]
 VALUES = {"country": ["no", "se"], "clan": ["owls", "bees", "cats"], "car": ["red", "blue"]}
@@ -18,9 +25,11 @@ def hours(chance: Random, *counts: int) -> int:
     return chance.choice(counts) * 3600 + 1800
 
 
-def definition(chance: Random, name: str, tie: str, *, is_tournament: bool) -> Document:
+def definition(chance: Random, name: str, tie: str, features: set[str]) -> Document:
+    # A leaderboard with a run dimension can't be replayed.
+    has_cars = chance.random() < (0.1 if "replays" in features else 0.7)
     made: Document = {
-        "id": name, "tie": tie, "dimensions": ["country", "clan", *[{"name": "car", "of": "run"}] * chance.randrange(2)],
+        "id": name, "tie": tie, "dimensions": ["country", "clan", *[{"name": "car", "of": "run"}] * has_cars],
         "columns": [
             {"name": f"c{index}", "type": chance.choice(["integer", "decimal"]), "order": chance.choice(["asc", "desc"]),
              "operator": chance.choice(OPERATORS + ["count"] * index)} for index in range(chance.choice([1, 1, 2]))],
@@ -30,9 +39,22 @@ def definition(chance: Random, name: str, tie: str, *, is_tournament: bool) -> D
         "groups": [
             {"dimension": dimension, "score": chance.choice(["sum", "average"]), "switching": chance.choice(["at_once", "next_season"]),
              **some(chance, 0.5, top=2)} for dimension in ["clan", "country"][:chance.randint(1, 2)]]}
-    if is_tournament:
+    if "tournaments" in features and chance.random() < 0.6:
         made["tournament"] = tournament(chance)
-    return made | changeable_rules(chance, made)
+    if "fixed-dates" in features and chance.random() < 0.5:
+        start = START.replace(minute=0) + timedelta(hours=chance.choice([-1, 8]))
+        made["windows"].append({"name": "event", "from": text(start), "until": text(start + timedelta(hours=40)),
+                                "grace": chance.choice([0, hours(chance, 9)])})
+    expire = some(chance, 0.4, idle_days=chance.randint(1, 2), seasons_kept=3) if "expiry" in features else {}
+    # Not modelled: each value of a run dimension counts idle days separately.
+    if expire and not (has_cars and "idle_days" in expire):
+        made["expire"] = expire
+    if "options" in features:
+        for column in made["columns"]:
+            column.update(some(chance, 0.5 * (column["type"] == "decimal"), decimals=1))
+        if "duration_seconds" in made.get("tournament", {}):
+            made["tournament"] |= some(chance, 0.7, close_after_duration=True)
+    return made | changeable_rules(chance, made, features)
 
 
 def tournament(chance: Random) -> Document:
@@ -46,11 +68,19 @@ def tournament(chance: Random) -> Document:
     return rules
 
 
-def changeable_rules(chance: Random, made: Document) -> Document:
+def changeable_rules(chance: Random, made: Document, features: set[str]) -> Document:
     rewards: list[Document] = []
     for window in made["windows"]:
+        if chance.random() < 0.2:
+            continue
         if window["name"] == "day" and "leagues" in made.get("tournament", {}):
             rewards.append({"name": "cup", "window": "day", "rank": 1, "league": chance.choice(["tin", "iron"])})
         rewards += [{"name": "medal", "window": window["name"], "rank": chance.randint(1, 2), "prize": {"coins": chance.randrange(99)}},
                     {"name": "ribbon", "window": window["name"], "percent": chance.choice([12.5, 40, 50, 75])}]
-    return {"rewards": rewards, "builds": {"refused": chance.sample(BUILDS, chance.randrange(2)), "required": chance.random() < 0.2}}
+    rules: Document = {
+        "rewards": [reward | some(chance, 0.3 * ("options" in features), min_score=1) for reward in rewards],
+        "builds": {"refused": chance.sample(BUILDS, chance.randrange(2)), "required": chance.random() < 0.2},
+        "groups": [rule | some(chance, 0.3, score=chance.choice(["sum", "average"])) for rule in made["groups"]]}
+    if "results" in features:
+        rules["hold_claims"] = chance.choice([None, "reviews", "reviews", "confirmation"])
+    return rules

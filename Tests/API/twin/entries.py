@@ -1,9 +1,10 @@
 """Entries: how scores combine, and how they are ranked."""
 
 import math
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from datetime import datetime
-from fractions import Fraction
+from decimal import ROUND_HALF_UP, Decimal
+from functools import lru_cache
 from typing import Any
 
 from stage import Document
@@ -13,17 +14,33 @@ class RefusedError(Exception):
     """Its argument is the code of the error."""
 
 
+class Score:
+    """A submission that counted. `at` is the time that the server granted."""
+
+    def __init__(self, body: Document, at: datetime) -> None:
+        self.body, self.at, self.user = body, at, str(body["user"])
+        self.values: dict[str, str] = dict(body.get("dimensions", {}))
+        self.car = self.values.pop("car", None)
+        self.is_struck = False
+        self.id: str | None = None
+        """Of its event, once that has been read."""
+        self.is_recorded = False
+        """The history must have its event."""
+        self.is_lost = False
+        """The history needn't have any trace of it."""
+
+
 @dataclass
 class Entry:
     score: list[float]
     at: datetime
-    values: dict[str, str] = field(default_factory=dict)
-    """Of the dimensions that describe the player."""
+    metadata: Document
 
 
 Entries = dict[str, Entry]
 
 
+@lru_cache(4096)
 def text(time: datetime) -> str:
     return time.isoformat(timespec="milliseconds").replace("+00:00", "Z")
 
@@ -36,11 +53,23 @@ def badness(score: list[float], columns: list[Document]) -> list[float]:
     return [value if column["order"] == "asc" else -value for value, column in zip(score, columns)]
 
 
-def combine(old: Entry | None, score: list[float], at: datetime, columns: list[Document], override: str | None) -> Entry | None:
+def rounded(value: float, column: Document) -> float:
+    if "decimals" not in column:
+        return value
+    return float(Decimal(str(value)).quantize(Decimal(10) ** -column["decimals"], ROUND_HALF_UP))
+
+
+def reaches(entry: Entry, rule: Document, order: Document) -> bool:
+    return "min_score" not in rule or badness(entry.score[:1], order["columns"]) <= badness([rule["min_score"]], order["columns"])
+
+
+def combine(old: Entry | None, submitted: Score, columns: list[Document]) -> Entry | None:
     """The entry after a score, or None if the score isn't accepted."""
+    at, override, metadata = submitted.at, submitted.body.get("operator"), submitted.body["metadata"]
+    score = list(map(rounded, submitted.body["scores"], columns))
     operators = [column["operator"] for column in columns]
     if old is None:
-        return Entry([1 if operator == "count" else value for value, operator in zip(score, operators)], at)
+        return Entry([1 if operator == "count" else value for value, operator in zip(score, operators)], at, metadata)
     if override:
         operators = [operator if operator == "count" else override.replace("set", "latest") for operator in operators]
         at = max(at, old.at) if override == "set" else at
@@ -49,13 +78,13 @@ def combine(old: Entry | None, score: list[float], at: datetime, columns: list[D
         return [value for value, operator in zip(badness(values, columns), operators) if operator == "best"]
 
     new = [
-        {"best": given if run(score) < run(old.score) else had, "latest": given if at >= old.at else had, "sum": had + given,
+        {"best": given if run(score) < run(old.score) else had, "latest": given if at >= old.at else had, "sum": round(had + given, 9),
          "min": min(had, given), "max": max(had, given), "count": had + 1}[operator]
         for had, given, operator in zip(old.score, score, operators)]
     if set(operators) == {"best"} or operators in (["min"], ["max"]):
-        return Entry(new, at, old.values) if new != old.score or (score == old.score and at < old.at) else None
+        return Entry(new, at, metadata) if new != old.score or (score == old.score and at < old.at) else None
     is_accepted = new != old.score or (at >= old.at and not set(operators) <= {"sum", "count"})
-    return Entry(new, max(at, old.at), old.values) if is_accepted else None
+    return Entry(new, max(at, old.at), metadata if at >= old.at else old.metadata) if is_accepted else None
 
 
 def ranked(entries: Entries, definition: Document) -> list[Document]:
@@ -67,11 +96,12 @@ def ranked(entries: Entries, definition: Document) -> list[Document]:
         return badness(entry.score, columns), user if tie == "member" else entry.at.timestamp() * (-1 if tie == "last" else 1)
 
     users = sorted(entries, key=order)
-    rows = []
-    for place, user in enumerate(users):
-        better = [tuple(entries[other].score) for other in users[:place] if entries[other].score != entries[user].score]
-        rank = 1 + {"shared_with_gap": len(better), "shared_dense": len(set(better))}.get(tie, place)
-        rows.append({"rank": rank, "user": user, **written(entries[user].score, columns), "updated_at": text(entries[user].at)})
+    rows, rank, above = [], 0, None
+    for place, user in enumerate(users, 1):
+        entry = entries[user]
+        if entry.score != above or not tie.startswith("shared"):
+            rank, above = rank + 1 if tie == "shared_dense" else place, entry.score
+        rows.append({"rank": rank, "user": user, **written(entry.score, columns), "updated_at": text(entry.at)})
     return rows
 
 
@@ -80,4 +110,4 @@ def row_of(user: str, rows: list[Document]) -> Document | None:
 
 
 def last_rank_within(percent: float, rows: list[Document]) -> int:
-    return int(rows[math.ceil(Fraction(percent) * len(rows) / 100) - 1]["rank"]) if rows else 0
+    return int(rows[math.ceil(percent * len(rows) / 100) - 1]["rank"]) if rows else 0

@@ -1,138 +1,137 @@
-"""Random steps, each taken on a real node and on the twin."""
+"""One seed's random steps, each taken on a real server and on the model."""
 
-from collections import Counter
 from collections.abc import Callable
-from datetime import timedelta
 
-from restartable import Node
-from stage import Document
-
-from twin.definitions import VALUES, changeable_rules
-from twin.entries import RefusedError, text
+from twin.contest_steps import ContestSteps
+from twin.entries import text
+from twin.moderation_steps import ModerationSteps
 from twin.read_steps import ReadSteps
-from twin.rewards import Payout
-from twin.score_steps import ScoreSteps
+from twin.replay_steps import ReplaySteps
 from twin.seasons import MOMENT
+from twin.session import MismatchError
+
+Step = Callable[[], None]
 
 
-class History(ScoreSteps, ReadSteps):
-    def __init__(self, node: Node, seed: int, seen: Counter[str]) -> None:
-        super().__init__(node, seed, seen)
+class History(ModerationSteps, ReplaySteps, ContestSteps, ReadSteps):
+    is_thorough = False
+    """Checks every ranking and waits for the events after every step."""
+    step = "begin"
+
+    def begin(self) -> None:
+        self.sent, self.erased_runs = [], set()
+        self.wait_until(lambda: self.ask("GET /v1/leaderboards").get("code"))
+        for name in ("duel", "race"):
+            self.create_board(name)
         self.move_clocks(0)
+        if "rules" in self.features:
+            self.set_rules()
 
     def play(self, count: int) -> None:
-        weights: dict[Callable[[], None], float] = {
-            self.submit: 36, self.submit_atomically: 6, self.repeat: 3, self.join: 9, self.grant_attempts: 1, self.set_group: 4,
-            self.hide: 2, self.ban: 1, self.remove: 0.6, self.erase: 0.3, self.claim: 7, self.change_rules: 0.6, self.wait: 2.5,
-            self.end_season: 0.4, self.read_ranking: 16, self.read_groups: 7, self.read_rewards: 5, self.read_standing: 6}
+        weights: dict[Step, float] = {
+            self.submit: 40, self.submit_atomically: 4, self.repeat: 3, self.claim: 7, self.wait: 5, self.read_ranking: 5,
+            self.read_rewards: 2}
+        optional: dict[str, dict[Step, float]] = {
+            "tournaments": {self.join: 6, self.grant_attempts: 1, self.read_standing: 3} if self.boards["race"].tournament else {},
+            "groups": {self.set_group: 3, self.read_groups: 4}, "early-ends": {self.end_season: 1}, "fixed-dates": {self.move_event: 1.5},
+            "patches": {self.change_rules: 1.5}, "bans": {self.hide: 2.5, self.ban: 1, self.remove: 0.7},
+            "rules": {self.set_rules: 0.7, self.burst: 0.5, self.decide: 4}, "strikes": {self.strike: 3}, "erasures": {self.erase: 1},
+            "exports": {self.export: 0.7}, "results": {self.confirm: 1, self.upgrade: 1.5}, "replays": {self.replay: 5}}
+        for feature in sorted(self.features):
+            weights |= optional.get(feature, {})
         for step in self.chance.choices(list(weights), list(weights.values()), k=count):
-            self.name, self.user = self.chance.choice(list(self.boards)), self.chance.choice(self.users)
-            tournaments = [name for name, board in self.boards.items() if board.tournament]
-            if step in (self.join, self.grant_attempts, self.read_standing) and self.chance.random() < 0.95:
-                self.name = self.chance.choice(tournaments)
-            self.now += MOMENT
-            step()
+            self.name, self.user = "race" if self.chance.random() < 0.9 else "duel", self.chance.choice(self.users)
+            self.take(step)
 
-    # Tournaments and groups
+    def take(self, step: Step) -> None:
+        self.step = step.__name__
+        self.now += MOMENT
+        before = {name: (board.moderation.hidden_here(), self.leaders(name)) for name, board in self.boards.items()}
+        length = len(self.log)
+        step()
+        if self.step.startswith("read"):
+            return
+        own = self.name
+        for name in self.boards if step in (self.wait, self.end_season, self.ban, self.erase, self.submit_atomically) else [own]:
+            self.name, (hidden, former) = name, before[name]
+            toggled = set() if step == self.erase else hidden ^ self.board.moderation.hidden_here()
+            for user in sorted(toggled):
+                self.board.journal.add("entry.shown" if user in hidden else "entry.hidden", user=user)
+            is_single = step not in (self.replay, self.burst, self.submit_atomically, self.wait, self.end_season)
+            if is_single and (leaders := self.leaders(name)) and not set(leaders) & set(former):
+                self.board.journal.add("leader.changed", user=leaders[0])
+            self.check_settled()
+            # These steps' responses have already shown what they changed.
+            is_routine = step in (self.submit, self.submit_atomically, self.claim, self.join, self.set_group, self.replay)
+            self.check_rankings(is_sample=(is_routine or len(self.log) == length) and not toggled and not self.is_thorough)
+            if step in (self.replay, self.strike) and "groups" in self.features:
+                self.check_slices()
+            if self.is_thorough:
+                self.check_events()
 
-    def standing(self, *, joins: bool = False, match: str | None = None, extra: int | None = None) -> Document:
-        if not (tournament := self.board.tournament):
-            raise RefusedError("no_tournament")
-        if joins:
-            tournament.join(self.user, match or self.board.values[self.user].get("country") or None, self.now)
-        if extra is not None:
-            if not (seat := tournament.seat(self.user, self.now)):
-                raise RefusedError("not_joined")
-            seat.extra = extra
-        return tournament.standing(self.user, self.now)
+    def leaders(self, name: str) -> list[str]:
+        board = self.boards[name]
+        return [row["user"] for row in board.rows(board.all_time) if row["rank"] == 1]
 
-    def join(self) -> None:
-        match = self.chance.choice([None, *VALUES["country"]])
-        self.check(f"PUT /tournament/players/{self.user}", lambda: self.standing(joins=True, match=match), match=match)
-
-    def grant_attempts(self) -> None:
-        extra = self.chance.randrange(3)
-        self.check(f"PUT /tournament/players/{self.user}/attempts", lambda: self.standing(extra=extra), extra=extra)
-
-    def read_standing(self) -> None:
-        self.check("GET /tournament", self.standing, user=self.user)
-
-    def set_group(self) -> None:
-        by = self.chance.choice(self.board.definition["groups"])["dimension"]
-        group = self.chance.choice([*VALUES[by], None])
-        self.check(f"{'PUT' if group else 'DELETE'} /memberships/{self.user}",
-                   lambda: self.board.set_values(self.user, {by: group or ""}, self.now), by=by, group=group)
-
-    # Administration
-
-    def hide(self) -> None:
-        hidden = self.board.hidden
-        user = min(hidden) if hidden and self.chance.random() < 0.6 else self.user
-        if user in hidden or user in self.board.all_time.entries:
-            self.check(f"{'DELETE' if user in hidden else 'PUT'} /hidden/{user}", lambda: hidden.symmetric_difference_update({user}))
-
-    def ban(self) -> None:
-        user = min(self.banned, default=self.user)
-        self.compare(("ban", user), self.node.ask("DELETE" if self.banned else "PUT", f"/v1/hidden/{user}"), {})
-        self.banned ^= {user}
-
-    def remove(self) -> None:
-        if self.user in self.board.all_time.entries:
-            self.check(f"DELETE /entries/{self.user}", lambda: self.board.remove(self.user))
-            self.seen["removed"] += 1
-
-    def erase(self) -> None:
-        self.compare(("erase", self.user), self.node.ask("DELETE", f"/v1/users/{self.user}"), {"next": None})
-        self.banned.discard(self.user)
-        for board in self.boards.values():
-            board.erase(self.user)
-        self.seen["erased"] += 1
-
-    def change_rules(self) -> None:
-        patch = changeable_rules(self.chance, self.board.definition)
-        self.check("PATCH", lambda: self.board.definition.update(patch), patch)
-        if (tournament := self.board.tournament) and "leagues" in tournament.rules:
-            leagues = {"names": ["wood", "tin", "iron", "silver", "gold"], "promote": 1 + self.count % 2, "demote": self.count % 3}
-            self.check("PATCH", lambda: tournament.change_leagues(leagues, self.now), {"tournament": {"leagues": leagues}})
-
-    # Time
-
-    def move_clocks(self, hours: int) -> None:
-        """Skips an hour in which a season is sealed at about this minute."""
-        self.now += timedelta(hours=hours)
-        sealings = [season.seals_at for board in self.boards.values() for season in board.seasons() if season.seals_at]
-        while any(abs(time - self.now) < timedelta(minutes=5) for time in sealings):
-            self.now += timedelta(hours=1)
+    def check_all(self, *checks: Callable[[], object]) -> None:
         for name in self.boards:
             self.name = name
-            self.board.seal(self.now)
-            self.check("POST /clock", lambda: {"now": text(self.now)}, to=text(self.now))
+            for check in checks:
+                check()
 
-    def wait(self) -> None:
-        self.move_clocks(self.chance.choice([1, 2, 5, 7, 11, 20, 24, 24, 50]))
+    # Interruptions
 
-    def end_season(self) -> None:
-        """The clocks move afterwards, because the node seals the season a moment after its answer."""
-        name, window = self.chance.choice(list(self.board.windows.items()))
-        season = window.at(self.now)
-        if season.seals_at:
-            self.check("POST /seasons/end", lambda: window.end_early(season, self.now), window=name)
-            self.seen["ended early"] += 1
-            self.move_clocks(1)
+    def prepare(self, interruption: str) -> None:
+        if interruption == "kill":
+            self.retry = self.retry_unanswered
+            if self.name in self.replays and self.chance.random() < 0.5:
+                self.wait_for_replay(self.replays[self.name])
+                self.retry = self.retry_exchange
+            return
+        self.step = "events"
+        self.check_all(self.check_events)
+        # A restart is the only moment at which every node is known to have the new setting.
+        if interruption == "restart" and self.chance.random() < 0.25 and not any(each.needs_history for each in self.replays.values()):
+            self.history = self.chance.choice(["all", "all", "changes", "none"])
+            self.log.append((f"history={self.history}", None))
+            self.server.administer(f"PATCH /projects/{self.project}/settings", {"history": self.history})
+            for board in self.boards.values():
+                board.journal.history = self.history
 
-    # Rewards
+    def send_before_kill(self) -> None:
+        if self.retry == self.retry_exchange:
+            replay = self.replays[self.name]
+            self.client.send(self.target(f"POST /replays/{replay.id}/{replay.action}"))
+        else:
+            self.submit_without_waiting()
 
-    def claim(self) -> None:
-        window, season, _ = self.some_season()
-        sealed = [other for other in self.board.windows[window].seasons if other.is_sealed]
-        season = self.chance.choice([season, *sealed[-2:], *(other for other in sealed if other.claims)])
-        payout = Payout(self.board, window, season, self.now)
-        user = self.chance.choice([self.user, *season.claims, *(row["user"] for row in self.board.rows(season.table.entries)[:2])])
-        key = self.chance.choice([None, "other", "usual", "usual", "usual"])
-        self.check(f"POST /rewards/{user}/claim", lambda: payout.claim(user, key), once=key, window=window, season=season.id)
+    def recover(self, interruption: str) -> None:
+        self.log.append((interruption, None))
+        if interruption == "kill":
+            self.take(self.retry)
+        self.step = interruption
+        if interruption == "restore":
+            self.replays.clear()
+            for board in self.boards.values():
+                board.journal.restore()
+            if found := self.erased_runs & self.server.backed_up_runs:
+                raise MismatchError(f"the backup has the metadata of erased players: {sorted(found)}")
+        self.check("GET /v1/hidden", lambda: {"users": sorted(self.banned)})
+        self.check_all(self.check_rankings, self.check_settings)
 
-    def read_rewards(self) -> None:
-        window, season, name = self.some_season()
-        user = self.chance.choice([None, None, self.user])
-        payout = Payout(self.board, window, season, self.now)
-        self.check("GET /rewards", lambda: payout.winners(user), window=window, season=name, user=user)
+    def end(self) -> None:
+        if "erasures" in self.features:
+            self.take(self.erase)
+        self.step = "end"
+        if "audit" not in self.without:
+            self.check_audit(self.user if "erasures" in self.features else None)
+        # The deletion is the last event, so that a duplicate can't arrive after the check.
+        self.check_all(lambda: self.check("DELETE", lambda: self.board.journal.add("leaderboard.deleted")))
+        self.check_all(self.check_events)
+        self.seen.update(self.audited)
+        self.seen.update(event.type for board in self.boards.values() for event in board.journal.events)
+        self.step = "recreate"
+        self.create_board("race")
+        self.check("POST /clock", dict, to=text(self.now))
+        self.check_rankings()
+        self.check_settings()

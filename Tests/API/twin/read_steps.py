@@ -14,9 +14,9 @@ class ReadSteps(Session):
         """A ranking, the parameters that select it, and what answers say about it."""
         if self.chance.random() < 0.25:
             return View(self.board, self.board.all_time), {}, {"season": None}
-        window, season, name = self.some_season()
+        season, name = self.some_season()
         self.seen["sealed season read"] += season.is_sealed
-        return View(self.board, season.table), {"window": window, "season": name}, {"season": season.id}
+        return View(self.board, season.table, season), {"window": season.window, "season": name}, {"season": season.id}
 
     def read_ranking(self) -> None:
         chance, user, made = self.chance, self.user, self.board.definition
@@ -28,7 +28,7 @@ class ReadSteps(Session):
         viewer, users = chance.choice([None, user]), chance.sample(self.users, 4)
         measure, bounds = chance.choice([("ranks", [1, 3, 5]), ("percents", [10, 50, 80])])
         self.check("GET /top", lambda: view.top(10, viewer) | frame, limit=10, user=viewer, **query)
-        reads: list[Callable[[], None]] = [
+        reads: list[Callable[[], object]] = [
             lambda: self.check(f"GET /rank/{user}", lambda: view.rank(user) | frame, **query),
             lambda: self.check(f"GET /around/{user}", lambda: view.around(user, 2) | frame, radius=2, **query),
             lambda: self.check("POST /ranks", lambda: view.ranks(users) | frame, {"users": users}, **query),
@@ -37,8 +37,10 @@ class ReadSteps(Session):
         chance.choice(reads)()
 
     def read_groups(self) -> None:
-        rule = self.chance.choice(self.board.definition["groups"])
         view, query, frame = self.some_view()
+        if view.table.has_vague_places:
+            return
+        rule = self.chance.choice((self.board.rules(view.season) if view.season else self.board.definition)["groups"])
         by, groups = rule["dimension"], view.groups(rule)
         name = self.chance.choice(VALUES[by])
         self.check("GET /groups", lambda: {"groups": groups, "total": len(groups), "by": by} | frame, by=by, **query)

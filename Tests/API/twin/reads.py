@@ -1,19 +1,22 @@
 """The answers to reads of one ranking."""
 
 from dataclasses import dataclass
+from fractions import Fraction
 from itertools import pairwise
 
 from stage import Document
 
 from twin.board import Board
-from twin.entries import Entries, RefusedError, last_rank_within, row_of
-from twin.seasons import Table
+from twin.entries import Entries, RefusedError, last_rank_within, ranked, row_of
+from twin.seasons import Season
+from twin.tables import Table
 
 
 @dataclass
 class View:
     board: Board
     table: Table
+    season: Season | None = None
     dimension: str | None = None
     """As in a query: `country:no`."""
 
@@ -21,10 +24,11 @@ class View:
         name, _, value = (self.dimension or "").partition(":")
         if name == "car":
             return self.table.runs[value]
-        return {user: entry for user, entry in self.table.entries.items() if not name or entry.values.get(name) == value}
+        return {user: entry for user, entry in self.table.entries.items() if not name or self.table.values[user].get(name) == value}
 
     def rows(self, viewer: str | None = None) -> list[Document]:
-        return self.board.rows(self.entries(), viewer)
+        unseen = self.board.moderation.hidden() - {viewer}
+        return ranked({user: entry for user, entry in self.entries().items() if user not in unseen}, self.table.order)
 
     def top(self, limit: int, user: str | None) -> Document:
         rows = self.rows(user)
@@ -51,26 +55,32 @@ class View:
         ends = [sum(row["rank"] <= last for row in rows) for last in last_ranks]
         return {"tiers": [{"count": end - start, "last": rows[end - 1] if end else None} for start, end in pairwise([0, *ends])]}
 
+    def visible(self, rule: Document, group: str) -> list[Document]:
+        return View(self.board, self.table, dimension=f"{rule['dimension']}:{group}").rows()
+
     def members(self, rule: Document, group: str) -> list[Document]:
-        return View(self.board, self.table, f"{rule['dimension']}:{group}").rows()
+        """In a closed season, they include the invisible players who keep their places."""
+        entries = self.table.entries | self.table.erased
+        users = self.board.places(self.season) if self.season else entries.keys() - self.board.moderation.hidden()
+        return ranked({user: entries[user] for user in users if self.table.values[user].get(rule["dimension"]) == group}, self.table.order)
 
     def groups(self, rule: Document) -> list[Document]:
-        sign = 1 if self.board.definition["columns"][0]["order"] == "asc" else -1
+        sign = 1 if self.table.order["columns"][0]["order"] == "asc" else -1
         groups: list[Document] = []
-        for name in {entry.values.get(rule["dimension"]) for entry in self.table.entries.values()}:
+        for name in {values.get(rule["dimension"]) for values in self.table.values.values()}:
             if name and (members := self.members(rule, name)):
-                scores = [self.table.entries[row["user"]].score[0] for row in members[:rule.get("top")]]
-                score = sum(scores) / len(scores) if rule["score"] == "average" else sum(scores)
-                groups.append({"group": name, "score": score, "members": len(members)})
+                scores = [row["score"] if "score" in row else row["scores"][0] for row in members[:rule.get("top")]]
+                score = float(sum(Fraction(str(score)) for score in scores) / (len(scores) if rule["score"] == "average" else 1))
+                groups.append({"group": name, "score": score, "members": len(self.visible(rule, name))})
                 self.board.seen.update({f"group {rule['score']}": len(scores) > 1, "group top": len(scores) < len(members)})
         needed = rule.get("top", 0) if sign == 1 and rule["score"] == "sum" else 0
-        keys = {group["group"]: (max(0, needed - group["members"]), sign * group["score"]) for group in groups}
+        keys = {group["group"]: (max(0, needed - len(self.members(rule, group["group"]))), sign * group["score"]) for group in groups}
         groups.sort(key=lambda group: (keys[group["group"]], group["group"]))
         return [group | {"rank": 1 + sum(key < keys[group["group"]] for key in keys.values())} for group in groups]
 
     def group(self, rule: Document, name: str) -> Document:
         for group in self.groups(rule):
             if group["group"] == name:
-                members = enumerate(self.members(rule, name))
-                return group | {"contributions": [row | {"counts": place < rule.get("top", place + 1)} for place, row in members]}
+                counted = [row["user"] for row in self.members(rule, name)[:rule.get("top")]]
+                return group | {"contributions": [row | {"counts": row["user"] in counted} for row in self.visible(rule, name)]}
         raise RefusedError("unknown_group")

@@ -1,56 +1,108 @@
-"""Who wins what in a season, and claims."""
+"""A season's result: who wins what, holds, and claims."""
 
 from dataclasses import dataclass
 from datetime import datetime
+from functools import cached_property
 
 from stage import Document
 
 from twin.board import Board
-from twin.entries import RefusedError, last_rank_within, row_of, text
+from twin.entries import RefusedError, last_rank_within, reaches, row_of, text
 from twin.seasons import Season
 
 
 @dataclass
 class Payout:
     board: Board
-    window: str
     season: Season
     now: datetime
 
-    def is_final(self) -> bool:
+    def is_closed(self) -> bool:
         season = self.season
-        return season.is_sealed or season.is_backfill if season.seals_at else self.board.windows[self.window].is_over(season, self.now)
+        return season.is_sealed or season.is_backfill if season.seals_at else self.board.windows[season.window].is_over(season, self.now)
+
+    def must_wait(self) -> bool:
+        season = self.season
+        reviews = self.board.moderation.undecided(season.review_count) if season.hold else []
+        return season.hold == "confirmation" or any(review.user in season.table.entries for review in reviews)
+
+    def settle(self, by: str) -> None:
+        self.season.hold, self.season.settled_by = None, by
+        first = [{name: place[name] for name in ("user", "rank", "reward")} for place in self.places.values()]
+        self.board.journal.add("season.settled", **self.season.query, settled_by=by, first=first)
+        self.board.seen[f"settled by {by}"] += 1
+
+    @cached_property
+    def places(self) -> dict[str, Document]:
+        """Those of the visible players, with the reward that each earns now."""
+        board, season, table = self.board, self.season, self.season.table
+        cohorts = {row["user"]: table.values[row["user"]].get("cohort") for row in board.rows(table)}
+        rivals = {cohort: board.rivals(season, cohort) for cohort in set(cohorts.values())}
+        rewards = [] if season.is_backfill else board.rewards(season)
+        board.seen["backfill without reward"] += season.is_backfill
+        places = {}
+        for user, cohort in cohorts.items():
+            own = row_of(user, rivals[cohort])
+            assert own
+            league = board.tournament.league_of(season, cohort) if board.tournament else None
+            reward = next((
+                reward for reward in rewards if reward.get("league", league) == league and reaches(table.entries[user], reward, table.order)
+                and own["rank"] <= (reward.get("rank") or last_rank_within(reward["percent"], rivals[cohort]))), {})
+            for name in reward:
+                board.seen[f"reward by {name}"] += 1
+            places[user] = {"user": user, "rank": own["rank"], "reward": reward.get("name"), "prize": reward.get("prize")}
+        return places
 
     def prize(self, user: str) -> Document | None:
-        board, season = self.board, self.season
-        if season.is_backfill:
-            board.seen["backfill without reward"] += 1
-            return None
-        if user in season.claims:
-            return season.claims[user][1]
-        rows = board.rivals(season, user)
-        if not (own := row_of(user, rows)):
-            return None
-        league = board.tournament.league_of(season, season.table.entries[user].values.get("cohort")) if board.tournament else None
-        for reward in season.rewards if season.is_sealed else board.rewards(self.window):
-            if reward.get("league", league) == league and own["rank"] <= (reward.get("rank") or last_rank_within(reward["percent"], rows)):
-                board.seen.update(f"reward by {name}" for name in ("rank", "percent", "league") if name in reward)
-                return {"user": user, "reward": reward["name"], "rank": own["rank"], "prize": reward.get("prize"), "claimed_at": None}
-        return None
+        if user in self.season.claims:
+            return self.season.claims[user][-1][1]
+        return self.places[user] | {"claimed_at": None} if self.places.get(user, {}).get("reward") else None
 
-    def winners(self, user: str | None) -> Document:
-        users = [user] if user else [row["user"] for row in self.board.rows(self.season.table.entries)]
-        return {"season": self.season.id, "final": self.is_final(), "winners": list(filter(None, map(self.prize, users))), "next": None}
+    def winners(self, user: str | None = None) -> Document:
+        winners = list(filter(None, map(self.prize, [user] if user else self.places)))
+        return {"season": self.season.id, "final": self.is_closed() and not self.season.hold, "winners": winners, "next": None}
+
+    def result(self) -> Document:
+        season, tournament, places = self.season, self.board.tournament, []
+        for user, place in self.places.items():
+            claim = {name: value for name, value in season.claims[user][-1][1].items() if name != "user"} if user in season.claims else None
+            moves = tournament.moves(season, user) if tournament else {}
+            places.append(place | moves | {"claimed": claim})
+        return {"state": "held" if season.hold else "settled" if self.is_closed() else "open", "places": places,
+                **({"settled_by": season.settled_by, "players": len(self.board.places(season))} if self.board.has_result(season) else {})}
+
+    def confirm(self) -> Document:
+        if not self.is_closed():
+            raise RefusedError("season_not_final")
+        if self.season.hold:
+            self.settle("moderator")
+        return {"state": "settled"}
 
     def claim(self, user: str, key: str | None) -> Document:
-        if not self.is_final():
+        if not self.is_closed():
             raise RefusedError("season_not_final")
-        if not (prize := self.prize(user)):
+        if self.season.hold:
+            raise RefusedError("claims_held")
+        if not self.prize(user):
             raise RefusedError("no_reward")
         if user not in self.season.claims:
-            self.season.claims[user] = key, prize | {"claimed_at": text(self.now)}
-        elif key and key == self.season.claims[user][0]:
+            self.pay("reward.claimed", user, key)
+        elif key and key == self.season.claims[user][0][0]:
             self.board.seen["claim repeated"] += 1
         else:
             raise RefusedError("already_claimed")
-        return {"season": self.season.id, **self.season.claims[user][1]}
+        return {"season": self.season.id, **self.season.claims[user][0][1]}
+
+    def upgrade(self, user: str) -> Document:
+        """For a player who has claimed."""
+        names, claimed = [reward["name"] for reward in self.board.rewards(self.season)], self.season.claims[user][-1][1]["reward"]
+        if not (earned := self.places.get(user, {}).get("reward")):
+            raise RefusedError("no_reward")
+        if names.index(earned) >= names.index(claimed):
+            raise RefusedError("already_claimed")
+        self.pay("reward.upgraded", user, None)
+        return self.places[user] | {"replaces": {"reward": claimed}}
+
+    def pay(self, event: str, user: str, key: str | None) -> None:
+        self.season.claims.setdefault(user, []).append((key, self.places[user] | {"claimed_at": text(self.now)}))
+        self.board.journal.add(event, **self.season.query, **self.places[user])

@@ -1,82 +1,102 @@
 """Steps that send scores."""
 
-import copy
+import time
 from datetime import timedelta
 
-from players import player
-from stage import Document
+from stage import Document, token
 
+from twin.checks import Checks
 from twin.definitions import BUILDS, VALUES, some
 from twin.entries import RefusedError, text
 from twin.seasons import MOMENT
-from twin.session import Session
+
+UPDATE = "POST /v1/scores/update"
 
 
-class ScoreSteps(Session):
+class ScoreSteps(Checks):
+    sent: list[tuple[str, str, Document, Document]]
+    """Submissions that counted: request, idempotency key, body and response."""
+
     def score(self, name: str, user: str, *, is_dated: bool = False) -> Document:
+        """The metadata identifies the score in entries, events and backups."""
         self.now += MOMENT
+        self.count += 1
+        # The model orders by time alone, so the server must not give two scores the same.
+        time.sleep(MOMENT.total_seconds())
         chance, made = self.chance, self.boards[name].definition
-        dimensions = {key: chance.choice(values) for key, values in list(VALUES.items())[:len(made["dimensions"])]}
-        earlier = self.now - timedelta(hours=chance.choice([0, 1, 3, 8, 30]), minutes=5, seconds=chance.randrange(200))
+        dimensions = {key: chance.choice(values) for key, values in list(VALUES.items())[:len(made["dimensions"])]
+                      if chance.random() < (0.8 if key == "car" else 0.3) and "groups" in self.features}
+        hours = chance.choice([0, 1, 3, 8, 30]) if "late" in self.features else 0
+        earlier = self.now - timedelta(hours=hours, minutes=5, seconds=chance.randrange(200))
+        if any(self.boards[name].has_expired(window.at(earlier)) for window in self.boards[name].windows.values()):
+            earlier += timedelta(hours=hours)
         conditions: list[Document] = [{"exists": True}, {"exists": False}, {"score": 1}, {"min_score": 2}, {"max_score": 3}]
         return {
             "leaderboard": name, "user": user,
-            "scores": [chance.randrange(-1, 5) / 2 if column["type"] == "decimal" else chance.randrange(-1, 5)
+            "scores": [round(chance.randrange(-1, 5) * (0.35 if "decimals" in column else 0.5 if column["type"] == "decimal" else 1), 2)
                        for column in made["columns"]],
-            "dimensions": {key: value for key, value in dimensions.items() if chance.random() < (0.8 if key == "car" else 0.3)},
+            "metadata": {"run": f"#{self.seed}.{self.count}"}, **({"dimensions": dimensions} if dimensions else {}),
             **some(chance, 0.95 if made["builds"]["required"] else 0.3, build=chance.choice(BUILDS)),
             **some(chance, 1 if is_dated else 0.25, at=text(earlier)),
             **some(chance, 0.1, operator=chance.choice(["set", "best", "sum", "min", "max"])),
             **some(chance, 0.12, **{"if": chance.choice(conditions) | some(chance, 0.4, window="day")})}
 
-    def send(self, path: str, body: Document, expected: Document, other_codes: set[str], token: str | None = None) -> None:
-        key = f"{self.seed}-{self.count}" if self.chance.random() < 0.5 else None
-        answer = self.node.ask("POST", path, body, key=token, once=key)
-        self.compare((path, key, body), answer, {"code": answer["code"]} if answer.get("code") in other_codes else expected)
+    def send(self, request: str, body: Document, expected: Document, other_codes: set[str], player: str | None = None) -> None:
+        key = f"key-{self.count}" if self.chance.random() < 0.5 else None
+        answer = self.ask(request, body, key=player, once=key)
+        self.compare(request, answer, {"code": answer["code"]} if answer.get("code") in other_codes else expected, body)
         if key and "code" not in expected:
-            self.sent.append((path, key, body, expected))
+            self.sent.append((request, key, body, expected))
         elif key and "leaderboard" in body:
             self.check(f"GET /receipts/{key}", lambda: {"code": "unknown_receipt"})
 
     def submit(self) -> None:
         score = self.score(self.name, self.user)
-        by_player = "operator" not in score and self.count % 2 == 0
+        by_player = "tokens" in self.features and "operator" not in score and self.count % 2 == 0
         try:
             expected = self.board.submit(score, self.now, by_player=by_player) | {"replayed": None}
         except RefusedError as refusal:
             expected = {"code": str(refusal)}
-        self.send("/v1/scores/update", score, expected, set(), player(self.user) if by_player else None)
+        self.send(UPDATE, score, expected, set(), token(self.user, project=self.project) if by_player else None)
 
     def submit_atomically(self) -> None:
         """If several scores are refused, the answer may name any of them."""
         pairs = self.chance.sample([(name, user) for name in self.boards for user in self.users], self.chance.randint(2, 4))
         # The node would give two scores for one leaderboard the same time, and the twin orders by time alone.
         scores = [self.score(name, user, is_dated=name in dict(pairs[:index])) for index, (name, user) in enumerate(pairs)]
-        trial = copy.deepcopy(self.boards, {id(self.banned): self.banned, id(self.seen): self.seen})
-        results, codes = [], set()
+        codes = set()
         for score in scores:
             try:
-                results.append(trial[score["leaderboard"]].submit(score, self.now))
+                self.boards[score["leaderboard"]].admit(score, self.now)
             except RefusedError as refusal:
                 codes.add(str(refusal))
-        if len({name for name, _ in pairs if trial[name].tournament}) > 1:
+        if len({name for name, _ in pairs if self.boards[name].tournament}) > 1:
             codes.add("too_many")
         for name, board in self.boards.items():
-            if not codes and board.tournament and not board.tournament.has_room([user for to, user in pairs if to == name], self.now):
+            if board.tournament and not board.tournament.has_room([user for to, user in pairs if to == name], self.now):
                 codes.add("tournament_full")
-        self.seen["atomic undone" if codes else "atomic done"] += bool(results)
-        self.boards = self.boards if codes else trial
-        self.send("/v1/scores/atomic", {"updates": scores}, {"code": min(codes)} if codes else {"results": results}, codes)
+        self.seen["atomic undone" if codes else "atomic done"] += 1
+        results = [self.boards[score["leaderboard"]].submit(score, self.now) for score in scores if not codes]
+        self.send("POST /v1/scores/atomic", {"updates": scores}, {"code": min(codes)} if codes else {"results": results}, codes)
 
     def repeat(self) -> None:
         if not self.sent:
             return
-        path, key, body, first = self.chance.choice(self.sent)
+        request, key, body, first = self.chance.choice(self.sent)
         results = [result | {"replayed": True} for result in first.get("results", [first])]
-        expected = {"results": results} if "results" in first else results[0]
-        self.compare((path, key, body), self.node.ask("POST", path, body, once=key), expected)
         self.name = results[-1]["leaderboard"]
+        self.check(request, lambda: {"results": results} if "results" in first else results[0], body, once=key)
         receipt = {name: value for name, value in results[-1].items() if name not in ("user", "replayed")}
         self.check(f"GET /receipts/{key}" + (f"%2F{len(results) - 1}" if "results" in first else ""), lambda: receipt)
         if "user" in body:
-            self.compare((path, key), self.node.ask("POST", path, body | {"user": "other"}, once=key), {"code": "idempotency_key_reused"})
+            self.check(request, lambda: {"code": "idempotency_key_reused"}, body | {"user": "other"}, once=key)
+
+    def submit_without_waiting(self) -> None:
+        """Just before a kill, so that the score may or may not count."""
+        self.unanswered = self.score(self.name, self.user)
+        self.client.send(UPDATE, self.unanswered, once=f"key-{self.count}")
+        self.log.append((f"{UPDATE} without waiting", self.unanswered))
+
+    def retry_unanswered(self) -> None:
+        answer = self.check(UPDATE, lambda: self.board.submit(self.unanswered, self.now), self.unanswered, once=f"key-{self.count}")
+        self.seen["counted before the kill"] += "replayed" in answer

@@ -1,54 +1,66 @@
-"""The seasons of a window of days or weeks."""
+"""The seasons of a window of days, weeks or fixed dates."""
 
-from collections import defaultdict
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, time, timedelta
 from zoneinfo import ZoneInfo
 
 from stage import Document
 
-from twin.entries import Entries
+from twin.entries import text
+from twin.tables import Table
 
 MOMENT = timedelta(milliseconds=1)
 OFFLINE_AGE = timedelta(minutes=150)
 """Not whole hours, so that the times that it limits are far from all others."""
 
 
-@dataclass
-class Table:
-    """The entries for all time, or of one season."""
-
-    entries: Entries = field(default_factory=dict)
-    runs: dict[str, Entries] = field(default_factory=lambda: defaultdict(dict))
-    """For each car, the dimension of the run."""
-
-
-@dataclass
+@dataclass(eq=False)
 class Season:
+    window: str
     id: str
     start: datetime
     end: datetime
-    table: Table = field(default_factory=Table)
+    table: Table
     seals_at: datetime | None = None
-    """None until its first score."""
-    is_sealed: bool = False
+    """None until its first score, and after it has expired."""
     is_backfill: bool = False
-    rewards: list[Document] = field(default_factory=list)
-    """As they were when it was sealed."""
+    definition: Document | None = None
+    """The leaderboard's, when the season was sealed."""
+    review_count: int = 0
+    """The leaderboard's, when the season was sealed."""
+    hold: str | None = None
+    settled_by: str | None = None
     leagues: Document | None = None
     """As they were when it ended, if they have changed since."""
-    claims: dict[str, tuple[str | None, Document]] = field(default_factory=dict)
-    """For each user the idempotency key, and what they got."""
+    claims: dict[str, list[tuple[str | None, Document]]] = field(default_factory=dict)
+    """Each user's claim and its upgrades: the idempotency key, and what they got."""
+
+    @property
+    def is_sealed(self) -> bool:
+        return self.definition is not None
+
+    @property
+    def query(self) -> Document:
+        return {"window": self.window, "season": self.id}
 
 
 class Window:
-    def __init__(self, rule: Document) -> None:
-        self.rule, self.grace = rule, timedelta(seconds=rule["grace"])
+    def __init__(self, rule: Document, all_time: Table) -> None:
+        self.rule, self.all_time, self.grace = rule, all_time, timedelta(seconds=rule["grace"])
         self.seasons: list[Season] = []
+        self.duration: timedelta | None = None
+        """Of a tournament that closes after it."""
+        if "from" in rule:
+            self.add(rule["from"][:16], datetime.fromisoformat(rule["from"]), datetime.fromisoformat(rule["until"]))
+
+    def add(self, name: str, start: datetime, end: datetime) -> Season:
+        self.seasons.append(Season(self.rule["name"], name, start, end, Table(self.all_time.order)))
+        return self.seasons[-1]
 
     def at(self, instant: datetime) -> Season:
-        for season in self.seasons:
-            if season.start <= instant < season.end:
+        """A window with fixed dates returns its only season."""
+        for season in reversed(self.seasons):
+            if season.start <= instant < season.end or "from" in self.rule:
                 return season
         zone = ZoneInfo(self.rule["timezone"])
         first = instant.astimezone(zone).date()
@@ -56,22 +68,31 @@ class Window:
         if self.rule["every"] == "week":
             name, days, first = first.strftime("%G-W%V"), 7, first - timedelta(first.weekday())
         start, end = (datetime.combine(first + timedelta(count), time(), zone).astimezone(UTC) for count in (0, days))
-        self.seasons.append(Season(name, start, end))
-        return self.seasons[-1]
+        return self.add(name, start, end)
 
     def before(self, season: Season) -> Season:
         return self.at(season.start - MOMENT)
 
-    def is_over(self, season: Season, now: datetime) -> bool:
-        return season.end + self.grace <= now
+    def closing(self, season: Season) -> datetime:
+        return min(season.end, season.start + self.duration) if self.duration else season.end + self.grace
 
-    def take_score(self, season: Season, now: datetime) -> None:
+    def is_over(self, season: Season, now: datetime) -> bool:
+        return self.closing(season) <= now
+
+    def open(self, season: Season, now: datetime) -> None:
         """A season of the past that gets its first score takes more of them for a day, as in an import."""
-        if season.seals_at is None:
-            season.is_backfill = self.is_over(season, now)
-            season.seals_at = now + timedelta(days=1) if season.is_backfill else season.end + self.grace
+        season.table.order, season.is_backfill = self.all_time.order, self.is_over(season, now)
+        season.seals_at = now + timedelta(days=1) if season.is_backfill else self.closing(season)
 
     def end_early(self, season: Season, now: datetime) -> None:
         name, _, number = season.id.partition(".")
-        self.seasons.append(Season(f"{name}.{int(number or 1) + 1}", now, season.end))
-        season.end, season.seals_at = now, now + self.grace
+        if "every" in self.rule:
+            self.add(f"{name}.{int(number or 1) + 1}", now, season.end)
+        season.end = now
+        season.seals_at = self.closing(season)
+
+    def move(self, start: datetime, end: datetime) -> None:
+        self.rule = self.rule | {"from": text(start), "until": text(end)}
+        season = self.seasons[0]
+        season.id, season.start, season.end = self.rule["from"][:16], start, end
+        season.seals_at = season.seals_at and self.closing(season)

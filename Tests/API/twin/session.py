@@ -1,80 +1,143 @@
-"""Three random leaderboards on a real node and in the twin, and the comparison of their answers."""
+"""One seed's project on a real server and in the model, and the comparison of their responses."""
 
+import base64
+import json
 import re
+import time
 from collections import Counter
 from collections.abc import Callable
-from datetime import UTC, datetime
 from random import Random
 from typing import Any
 
-from restartable import Node
-from stage import Document
+from stage import PATIENCE, SECRET, Document
 
 from twin.board import Board
-from twin.definitions import TIES, definition
+from twin.client import Client
+from twin.comparison import difference, trimmed
+from twin.definitions import FEATURES, START, TIES, definition
 from twin.entries import RefusedError, text
-from twin.seasons import Season
+from twin.replays import Replay
+from twin.seasons import OFFLINE_AGE, Season
+from twin.servers import Standalone
 
 USERS = ["ann", "bob", "cid", "dan", "eva", "fay", "gus", "hal"]
-# Ten minutes after the hour, some days before Europe's summer time.
-START = datetime(2031, 3, 26, 1, 10, tzinfo=UTC)
+NAMES = re.compile(rf"\b({'|'.join(USERS)})\b")
 
 
-def comparable(value: Any, model: Any) -> Any:
-    """Only the members that the model has. Times end with their hour, because the node's clock goes on running."""
-    if isinstance(value, dict) and isinstance(model, dict):
-        return {name: comparable(value.get(name), model[name]) for name in model}
-    if isinstance(value, list) and isinstance(model, list) and len(value) == len(model):
-        return [comparable(*pair) for pair in zip(value, model)]
-    return re.sub(r"(T\d\d):.*Z$", r"\1", value) if isinstance(value, str) else value
+class MismatchError(AssertionError):
+    """The first line of its message has the request and the difference."""
+
+
+def brief(value: object) -> str:
+    return json.dumps(value, separators=(",", ":")).replace('"', "")
 
 
 class Session:
     """`seen` counts the outcomes that occurred. `name` and `user` are those of the present step."""
 
-    name: str
-    user: str
+    client: Client
 
-    def __init__(self, node: Node, seed: int, seen: Counter[str]) -> None:
-        self.node, self.seed, self.seen, self.chance = node, seed, seen, Random(seed)
-        self.now = START
-        self.users = [f"{user}{seed}" for user in USERS]
+    def __init__(self, server: Standalone, seed: int, without: set[str]) -> None:
+        self.server, self.seed, self.without, self.chance = server, seed, without, Random(seed)
+        self.sampling = Random(seed)
+        """Chooses checks, so that they don't affect the steps."""
+        # Swarm testing: each seed omits some features, so that the others meet more often.
+        self.features = {name for name in FEATURES if self.chance.random() < 0.7} - without
+        self.history = self.chance.choice(["all", "all", "all", "changes", "changes", "none"])
+        self.users = USERS[:self.chance.choice([4, 6, 8])]
+        self.project, self.now, self.name, self.user = f"seed-{seed}", START, "race", "ann"
+        self.seen: Counter[str] = Counter()
         self.banned: set[str] = set()
         self.boards: dict[str, Board] = {}
-        self.sent: list[tuple[str, str, Document, Document]] = []
-        """Requests that were carried out: path, idempotency key, body and answer."""
+        self.replays: dict[str, Replay] = {}
+        self.audited: Counter[str] = Counter()
+        self.log: list[tuple[str, object]] = []
+        """The requests that changed something, with their bodies."""
         self.count = 0
-        """Of requests."""
-        for index in range(3):
-            is_tournament = index == seed % 3 or self.chance.random() < 0.15
-            made = definition(self.chance, f"s{seed}-{index}", TIES[(seed + 2 * index) % 5], is_tournament=is_tournament)
-            self.boards[made["id"]] = Board(made, self.banned, seen)
-            self.compare(made, node.ask("POST", "/v1/leaderboards", made), {"id": made["id"]})
+        """Of generated scores."""
+
+    def create_project(self) -> None:
+        project, administer = self.project, self.server.administer
+        administer("POST /tenants", {"id": project, "name": project, "plan": "unlimited"})
+        administer(f"POST /tenants/{project}/projects", {"id": project, "name": project, "environment": "test"})
+        signer = {"id": "k", "algorithm": "HS256", "material": base64.b64encode(SECRET.encode()).decode()}
+        tokens = {"player_tokens": {"keys": [signer], "offline_seconds_max": OFFLINE_AGE.seconds}} if "tokens" in self.features else {}
+        administer(f"PATCH /projects/{project}/settings", {"history": self.history, **tokens})
+        self.key = administer(f"POST /projects/{project}/keys", {"name": "twin", "scopes": ["read", "write", "admin"]})["key"]
+        self.log.append((f"history={self.history}", None))
+
+    def create_board(self, name: str) -> None:
+        made = definition(self.chance, name, self.chance.choice(TIES), self.features)
+        self.name, self.boards[name] = name, Board(made, self.banned, self.history, self.seen)
+        self.check("POST /v1/leaderboards", lambda: {"id": name}, json.loads(json.dumps(made)))
 
     @property
     def board(self) -> Board:
         return self.boards[self.name]
 
-    def compare(self, request: object, answer: Document, expected: Document) -> None:
-        self.count += 1
-        expected = {"code": None} | expected
-        self.seen[expected["code"] or "success"] += 1
-        if comparable(answer, expected) != comparable(expected, expected):
-            definitions = "\n".join(str(board.definition) for board in self.boards.values())
-            raise AssertionError(f"seed {self.seed}, request {self.count}, {text(self.now)}\n{definitions}\n"
-                                 f"request: {request}\nnode: {comparable(answer, expected)}\ntwin: {comparable(expected, expected)}")
+    def target(self, request: str, **query: object) -> str:
+        """A path that doesn't start with /v1 is below the present leaderboard."""
+        method, _, path = request.partition(" ")
+        parameters = "&".join(f"{name}={value}" for name, value in query.items() if value is not None)
+        return f"{method} {path if path.startswith('/v1') else f'/v1/leaderboards/{self.name}{path}'}?{parameters}".rstrip("?")
 
-    def check(self, request: str, twin: Callable[[], Document | None], body: object = None, **query: Any) -> None:
+    def ask(self, request: str, body: object = None, *, key: str | None = None, once: str | None = None, **query: object) -> Document:
+        response = self.client.ask(target := self.target(request, **query), body, key=key, once=once)
+        if not request.startswith(("GET", "POST /ranks")) and "code" not in response and "replayed" not in response:
+            self.log.append((target + " as the player" * bool(key), body))
+        return response
+
+    def compare(self, request: str, response: Document, expected: Document, body: object = None) -> None:
+        self.seen[expected.get("code", "success")] += 1
+        if problem := difference(response, {"code": None} | expected):
+            raise MismatchError(f"{request} {problem} {brief(body) if body else ''}\n"
+                                f"  server: {brief(trimmed(response, expected))}\n  model:  {brief(expected)}")
+
+    def check(self, request: str, model: Callable[[], Document | None], body: object = None, **query: Any) -> Document:
         try:
-            expected = twin() or {}
+            expected = model() or {}
         except RefusedError as refusal:
             expected = {"code": str(refusal)}
-        self.compare((self.name, request, body, query), self.node.on(self.name, request, body, **query), expected)
+        self.compare(self.target(request, **query), response := self.ask(request, body, **query), expected, body)
+        return response
 
-    def some_season(self) -> tuple[str, Season, str | None]:
-        """A window, one of its latest seasons, and how a query names it."""
-        name, window = self.chance.choice(list(self.board.windows.items()))
-        season, back = window.at(self.now), self.chance.choice([0, 0, 1, 1, 1, 2])
+    def wait_until(self, problem: Callable[[], str | None]) -> None:
+        end, pause = time.monotonic() + PATIENCE, 0.15
+        while found := problem():
+            if time.monotonic() > end:
+                raise MismatchError(found)
+            time.sleep(pause := min(pause * 1.5, 2))
+
+    def pages(self, request: str, field: str, **query: Any) -> list[Document]:
+        pages = [self.check(request, dict, limit=1000, **query)]
+        while pages[-1].get("more", pages[-1]["next"]):
+            pages.append(self.check(request, dict, limit=1000, cursor=pages[-1]["next"], **query))
+        return [item for page in pages for item in page[field]]
+
+    def some_season(self) -> tuple[Season, str | None]:
+        """One of the latest seasons, and how a query names it."""
+        window = self.chance.choice(list(self.board.windows.values()))
+        if "from" in window.rule and not window.seasons[0].seals_at:
+            window = self.board.windows["day"]
+        season, back = window.at(self.now), 0 if "from" in window.rule else self.chance.choice([0, 0, 1, 1, 1, 2])
         for _ in range(back):
             season = window.before(season)
-        return name, season, self.chance.choice([season.id, ["current", "previous", season.id][back]])
+        return season, self.chance.choice([season.id, ["current" if "every" in window.rule else season.id, "previous", season.id][back]])
+
+    def story(self, problem: str, *, is_full: bool) -> str:
+        """The short form omits other leaderboards, and the scores of players whom the difference doesn't name."""
+        users, others = set(NAMES.findall(problem.partition("\n")[0])), self.boards.keys() - {self.name}
+        lines: list[str] = []
+        for request, body in self.log:
+            line = f"{request.replace('/v1/leaderboards/', '')} {'' if body is None else brief(body)}"
+            if not is_full:
+                if any(other in line for other in others) and not re.search(rf"\b{self.name}\b", line):
+                    continue
+                if re.search("/scores/|/memberships/|/players/", request) and not users.intersection(NAMES.findall(line)):
+                    continue
+                if "/clock" in line and "/clock" in lines[-1]:
+                    lines.pop()
+            lines.append(line)
+        if not is_full and len(lines) > 30:
+            lines[2:-25] = [f"({len(lines) - 27} more; --full shows all)"]
+        return "\n    ".join([f"seed {self.seed} at {text(self.now)}: {problem}", *lines])

@@ -7,11 +7,11 @@ from datetime import datetime, timedelta
 
 from stage import Document
 
-from twin.entries import RefusedError, row_of, text
+from twin.entries import RefusedError, reaches, row_of, text
 from twin.seasons import Season, Window
 
-Rivals = Callable[[Season, str], list[Document]]
-"""Returns the visible rows of a user's cohort."""
+Rivals = Callable[[Season, str | None], list[Document]]
+"""Returns the places of a cohort."""
 
 
 @dataclass
@@ -53,15 +53,19 @@ class Tournament:
         count = self.players(self.window.at(now)) + sum(not self.seat(user, now) for user in users)
         return bool(count <= self.rules.get("capacity", count))
 
+    def require_room(self, user: str, now: datetime) -> None:
+        season = self.window.at(now)
+        if now >= self.until(season, join_seconds=season.start):
+            raise RefusedError("joining_closed")
+        if not self.has_room([user], now):
+            raise RefusedError("tournament_full")
+
     def join(self, user: str, match: str | None, now: datetime) -> Seat:
         if seat := self.seat(user, now):
             return seat
         season = self.window.at(now)
         others = self.seats[season.id]
-        if now >= self.until(season, join_seconds=season.start):
-            raise RefusedError("joining_closed")
-        if not self.has_room([user], now):
-            raise RefusedError("tournament_full")
+        self.require_room(user, now)
         seat = Seat(season, now, self.next_league(user, season), match if "match" in self.rules else None)
         if "cohort_size" in self.rules:
             alike = Counter(other.cohort for other in others if (other.league, other.match) == (seat.league, seat.match))
@@ -73,15 +77,19 @@ class Tournament:
         self.last_seats[user] = seat
         return seat
 
-    def play(self, user: str, match: str | None, at: datetime, now: datetime) -> Seat:
+    def admit(self, user: str, at: datetime, now: datetime) -> None:
         season, seat = self.window.at(now), self.seat(user, now)
         if now >= self.until(season, play_seconds=seat.joined_at if seat else None) or self.window.at(at) is not season:
             raise RefusedError("tournament_closed")
         if not seat and self.rules.get("join_required"):
             raise RefusedError("not_joined")
-        seat = self.join(user, match, now)
+        if not seat:
+            self.require_room(user, now)
         if self.attempts_left(seat) == 0:
             raise RefusedError("no_attempts_left")
+
+    def play(self, user: str, match: str | None, now: datetime) -> Seat:
+        seat = self.join(user, match, now)
         seat.used += 1
         return seat
 
@@ -89,28 +97,37 @@ class Tournament:
         present, last = self.rules.get("leagues"), self.last_seats.get(user)
         if not present or not last:
             return present["names"][0] if present else None
-        leagues = last.season.leagues or present
-        league = before = leagues["names"].index(last.league)
-        if last.season.seals_at:
-            rows = self.rivals(last.season, user)
-            own = row_of(user, rows)
-            size = sum(seat.cohort == last.cohort for seat in self.seats[last.season.id])
-            ahead = sum(row["rank"] < own["rank"] for row in rows) if own else size
-            if own and ahead < leagues["promote"]:
-                league = min(league + 1, len(leagues["names"]) - 1)
-            elif leagues["demote"] and size - ahead <= leagues["demote"]:
-                league = max(league - 1, 0)
         missed = 0
         while (season := self.window.before(season)) is not last.season:
             missed += 1
-        rung = present["names"].index(leagues["names"][league])
+        rung = present["names"].index(self.league_after(last.season, user, str(last.cohort)))
         decay = min(rung, missed // present.get("idle_seasons", 10**6))
-        self.seen.update({"promoted": league > before, "demoted": league < before, "decayed": decay > 0})
+        self.seen["decayed"] += decay > 0
         return str(present["names"][rung - decay])
+
+    def league_after(self, season: Season, user: str, cohort: str) -> str:
+        leagues = season.leagues or self.rules["leagues"]
+        league = before = leagues["names"].index(self.league_of(season, cohort))
+        if season.seals_at:
+            rows = self.rivals(season, cohort)
+            own = row_of(user, rows)
+            size = sum(str(seat.cohort) == cohort for seat in self.seats[season.id])
+            ahead = sum(row["rank"] < own["rank"] for row in rows) if own else size
+            if own and ahead < leagues["promote"] and reaches(season.table.entries[user], leagues, season.table.order):
+                league = min(league + 1, len(leagues["names"]) - 1)
+            elif leagues["demote"] and size - ahead <= leagues["demote"]:
+                league = max(league - 1, 0)
+        self.seen.update({"promoted": league > before, "demoted": league < before})
+        return str(leagues["names"][league])
+
+    def moves(self, season: Season, user: str) -> Document:
+        if not (cohort := season.table.values[user].get("cohort")) or "leagues" not in self.rules:
+            return {}
+        return {"cohort": int(cohort), "league": self.league_of(season, cohort), "next_league": self.league_after(season, user, cohort)}
 
     def change_leagues(self, leagues: Document, now: datetime) -> None:
         for season in self.window.seasons:
-            if season.end <= now:
+            if season.end <= now or season.is_sealed:
                 season.leagues = season.leagues or self.rules["leagues"]
         self.rules["leagues"] = self.rules["leagues"] | leagues
 

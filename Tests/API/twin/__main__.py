@@ -1,0 +1,57 @@
+"""Plays seeded random histories on real servers and on a model, and prints each difference with the requests that led to it."""
+
+import argparse
+import sys
+import time
+from collections import Counter
+from concurrent.futures import ProcessPoolExecutor
+
+from twin.batch import INTERRUPTIONS, Batch
+from twin.definitions import FEATURES
+
+OPTIONAL = sorted({*FEATURES, *INTERRUPTIONS, "audit", "leader.changed", "season.settled"})
+
+
+def seeds(text: str) -> list[int]:
+    spans = [part.split("-") for part in text.split(",")]
+    if not (chosen := {seed for span in spans for seed in range(int(span[0]), int(span[-1]) + 1)}):
+        raise ValueError(text)
+    return sorted(chosen)
+
+
+def positive(text: str) -> int:
+    if int(text) < 1:
+        raise ValueError(text)
+    return int(text)
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(prog="twin", description=__doc__)
+    parser.add_argument("--seeds", type=seeds, required=True, help="such as 7,100-199")
+    parser.add_argument("--steps", type=positive, default=125, help="for each seed (default %(default)s)")
+    parser.add_argument("--cluster", action="store_true", help="use three nodes with NATS and Postgres")
+    parser.add_argument("--without", nargs="+", default=[], choices=OPTIONAL, metavar="NAME",
+                        help="omit these features, interruptions or checks: %(choices)s")
+    parser.add_argument("--thorough", action="store_true", help="read every ranking and wait for the events after every step")
+    parser.add_argument("--full", action="store_true", help="print a failure's whole history")
+    parser.add_argument("--batch", type=positive, default=50, help="seeds that share a server (default %(default)s)")
+    parser.add_argument("--workers", type=positive, default=5, help="servers that run at once (default %(default)s)")
+    options = parser.parse_args()
+    batches = [Batch(options.seeds[first:first + options.batch], options.steps, set(options.without), options.cluster, options.thorough,
+                     options.full) for first in range(0, len(options.seeds), options.batch)]
+    start, played, failed, seen = time.monotonic(), 0, [], Counter[str]()
+    with ProcessPoolExecutor(min(options.workers, len(batches))) as workers:
+        for batch in workers.map(Batch.play, batches):
+            for seed, story in sorted(batch.failures.items()):
+                failed.append(str(seed))
+                print(story, end="\n\n" if story else "")
+            played, seen = played + len(batch.seeds), seen + batch.seen
+            print(f"{played} seeds, {len(failed)} failed, {time.monotonic() - start:.0f} s", flush=True)
+    print("Outcomes:", ", ".join(f"{name} {count}" for name, count in sorted(seen.items())))
+    if failed:
+        print(f"To repeat the failures, use the same options with --seeds {','.join(failed)}")
+    return 1 if failed else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

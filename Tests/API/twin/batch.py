@@ -1,0 +1,75 @@
+"""Plays many histories at once on one server, so that their waits overlap and each interruption hits them all."""
+
+import contextlib
+import math
+import tempfile
+import traceback
+from collections import Counter
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass, field
+from functools import partial
+from itertools import pairwise
+from pathlib import Path
+
+from twin.client import Client
+from twin.history import History
+from twin.servers import Cluster, Standalone
+from twin.session import MismatchError
+
+INTERRUPTIONS = ["kill", "restart", "kill", "restore"]
+
+
+@dataclass
+class Batch:
+    seeds: list[int]
+    steps: int
+    without: set[str] = field(default_factory=set)
+    is_cluster: bool = False
+    is_thorough: bool = False
+    is_full: bool = False
+    seen: Counter[str] = field(default_factory=Counter)
+    failures: dict[int, str] = field(default_factory=dict)
+
+    def play(self) -> "Batch":
+        with contextlib.ExitStack() as stack:
+            folder = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="laurel-twin-")))
+            server = stack.enter_context(contextlib.closing(Cluster(folder) if self.is_cluster else Standalone(folder)))
+            try:
+                self.play_rounds(server, stack)
+            except Exception:
+                self.failures = dict.fromkeys(self.seeds, "") | self.failures
+                self.failures[max(self.seeds)] += f"\n\nThe server failed, and with it all its seeds:\n{traceback.format_exc(-3)}"
+            if self.failures and (complaints := server.complaints()):
+                self.failures[max(self.failures)] += "\n  ".join(["\n\nThe server logged:", *complaints])
+        return self
+
+    def play_rounds(self, server: Standalone, stack: contextlib.ExitStack) -> None:
+        threads = stack.enter_context(ThreadPoolExecutor(len(self.seeds)))
+        server.open()
+        histories = [History(server, seed, self.without) for seed in self.seeds]
+        for history in histories:
+            history.is_thorough = self.is_thorough
+            history.create_project()
+        rounds = list(pairwise([None, *(name for name in INTERRUPTIONS if name not in self.without), None]))
+        for number, (previous, following) in enumerate(rounds):
+            for history in histories:
+                port = server.ports[(history.seed + number) % server.size]
+                history.client = stack.enter_context(contextlib.closing(Client(port, history.key)))
+            list(threads.map(partial(self.play_round, math.ceil(self.steps / len(rounds)), previous, following), histories))
+            assert not server.crashes(), server.crashes()
+            if not (histories := [history for history in histories if history.seed not in self.failures]) or not following:
+                break
+            if following == "kill":
+                for history in histories:
+                    history.send_before_kill()
+            getattr(server, following)()
+        self.seen = sum((history.seen for history in histories), self.seen)
+
+    def play_round(self, steps: int, previous: str | None, following: str | None, history: History) -> None:
+        try:
+            history.recover(previous) if previous else history.begin()
+            history.play(steps)
+            history.prepare(following) if following else history.end()
+        except Exception as error:
+            problem = str(error) if isinstance(error, MismatchError) else f"{error!r}\n{traceback.format_exc(-4)}"
+            self.failures[history.seed] = history.story(f"{history.step}: {problem}", is_full=self.is_full)

@@ -1,0 +1,75 @@
+"""A minimal keep-alive HTTP client. `http.client` costs more per request than the server and the model together."""
+
+import json
+import re
+import socket
+import time
+
+from stage import PATIENCE, Document
+
+LENGTH = re.compile(rb"content-length: *(\d+)", re.IGNORECASE)
+
+
+class Client:
+    def __init__(self, port: int, key: str) -> None:
+        self.key = key
+        self.socket = socket.create_connection(("127.0.0.1", port), PATIENCE)
+        self.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        self.buffer = b""
+
+    def close(self) -> None:
+        self.socket.close()
+
+    def ask(self, request: str, body: object = None, *, key: str | None = None, once: str | None = None) -> Document:
+        """`request` is a method and a path, and `once` the idempotency key. Retries the errors that promise that nothing happened."""
+        end = time.monotonic() + PATIENCE
+        while True:
+            self.send(request, body, key=key, once=once)
+            response = self.receive()
+            if response.get("code") not in ("unavailable", "overloaded") or time.monotonic() > end:
+                return response
+            time.sleep(0.3)
+
+    def read_all(self, requests: list[str]) -> list[Document]:
+        """Pipelines the requests."""
+        self.socket.sendall(b"".join(map(self.encode, requests)))
+        responses = [self.receive() for _ in requests]
+        return [self.ask(request) if response.get("status") == 503 else response for request, response in zip(requests, responses)]
+
+    def send(self, request: str, body: object = None, *, key: str | None = None, once: str | None = None) -> None:
+        self.socket.sendall(self.encode(request, body, key, once))
+
+    def encode(self, request: str, body: object = None, key: str | None = None, once: str | None = None) -> bytes:
+        head = f"{request} HTTP/1.1\r\nHost: 127.0.0.1\r\nAuthorization: Bearer {key or self.key}\r\n"
+        if once:
+            head += f"Idempotency-Key: {once}\r\n"
+        if content := "" if body is None else json.dumps(body):
+            head += f"Content-Type: application/json\r\nContent-Length: {len(content)}\r\n"
+        return f"{head}\r\n{content}".encode()
+
+    def receive(self) -> Document:
+        head, body = self.take_until(b"\r\n\r\n"), b""
+        if length := LENGTH.search(head):
+            body = self.take(int(length[1]))
+        elif b"chunked" in head:
+            while chunk := self.take(int(self.take_until(b"\r\n"), 16) + 2)[:-2]:
+                body += chunk
+        document: Document = json.loads(body.decode() or "{}")
+        return document
+
+    def take_until(self, separator: bytes) -> bytes:
+        while separator not in self.buffer:
+            self.fill()
+        taken, _, self.buffer = self.buffer.partition(separator)
+        return taken
+
+    def take(self, count: int) -> bytes:
+        while len(self.buffer) < count:
+            self.fill()
+        taken, self.buffer = self.buffer[:count], self.buffer[count:]
+        return taken
+
+    def fill(self) -> None:
+        if not (data := self.socket.recv(65536)):
+            raise ConnectionError("the server closed the connection")
+        self.buffer += data

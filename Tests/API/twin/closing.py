@@ -1,0 +1,42 @@
+"""The changes that time makes to a leaderboard: seasons close, results settle, and old seasons and idle players expire."""
+
+from datetime import UTC, datetime, time, timedelta
+
+from twin.board import Board
+from twin.rewards import Payout
+from twin.seasons import Season
+
+
+def pass_time(board: Board, now: datetime) -> None:
+    due = {season: season.seals_at for season in board.seasons() if not season.is_sealed and season.seals_at and season.seals_at <= now}
+    for season in sorted(due, key=lambda season: due[season]):
+        close(board, season, now)
+        expire_seasons(board, season.window)
+    if days := board.definition.get("expire", {}).get("idle_days"):
+        unsealed = [season for season in board.seasons() if not season.is_sealed]
+        for user in list(board.all_time.entries):
+            deadline = datetime.combine(board.last_days[user] + timedelta(days + 1), time(), UTC)
+            if now < deadline or any(season.end <= deadline and user in season.table.entries for season in unsealed):
+                continue
+            for table in [board.all_time] + [season.table for season in unsealed]:
+                table.remove(user)
+            board.journal.add("entry.expired", user=user)
+
+
+def close(board: Board, season: Season, now: datetime) -> None:
+    season.definition, season.review_count = dict(board.definition), board.moderation.count
+    first = [{name: row[name] for name in row if name != "updated_at"} for row in board.rows(season.table)]
+    board.journal.add("season.closed", **season.query, first=first, backfill=season.is_backfill or None)
+    if board.has_result(season) or (board.windows[season.window].duration and not season.is_backfill):
+        season.hold = board.definition.get("hold_claims")
+        if not (payout := Payout(board, season, now)).must_wait():
+            payout.settle("closing")
+
+
+def expire_seasons(board: Board, name: str) -> None:
+    if kept := board.definition.get("expire", {}).get("seasons_kept"):
+        closed = [season for season in board.seasons() if season.window == name and season.is_sealed]
+        for season in sorted(closed, key=lambda season: season.start)[:-kept]:
+            if not season.hold:
+                season.seals_at = None
+                board.journal.add("season.removed", **season.query)

@@ -1,0 +1,119 @@
+"""Steps of tournaments, groups, definitions, time and rewards."""
+
+from datetime import timedelta
+
+from stage import Document
+
+from twin.closing import pass_time
+from twin.definitions import VALUES, changeable_rules, some
+from twin.entries import RefusedError, text
+from twin.rewards import Payout
+from twin.session import Session
+
+
+class ContestSteps(Session):
+    def standing(self, *, joins: bool = False, match: str | None = None, extra: int | None = None) -> Document:
+        if not (tournament := self.board.tournament):
+            raise RefusedError("no_tournament")
+        if joins:
+            tournament.join(self.user, match or self.board.values[self.user].get("country") or None, self.now)
+        if extra is not None:
+            if not (seat := tournament.seat(self.user, self.now)):
+                raise RefusedError("not_joined")
+            seat.extra = extra
+        return tournament.standing(self.user, self.now)
+
+    def join(self) -> None:
+        match = self.chance.choice([None, *VALUES["country"]])
+        self.check(f"PUT /tournament/players/{self.user}", lambda: self.standing(joins=True, match=match), match=match)
+
+    def grant_attempts(self) -> None:
+        extra = self.chance.randrange(3)
+        self.check(f"PUT /tournament/players/{self.user}/attempts", lambda: self.standing(extra=extra), extra=extra)
+
+    def read_standing(self) -> None:
+        self.check("GET /tournament", self.standing, user=self.user)
+
+    def set_group(self) -> None:
+        by = self.chance.choice(self.board.definition["groups"])["dimension"]
+        group = self.chance.choice([*VALUES[by], None])
+        self.check(f"{'PUT' if group else 'DELETE'} /memberships/{self.user}",
+                   lambda: self.board.set_values(self.user, {by: group or ""}, self.now), by=by, group=group)
+
+    # Definitions
+
+    def change_rules(self) -> None:
+        patch = changeable_rules(self.chance, self.board.definition, self.features)
+        if self.name in self.replays and "builds" in self.replays[self.name].body:
+            del patch["builds"]
+        self.check("PATCH", lambda: self.board.definition.update(patch), patch)
+        if (tournament := self.board.tournament) and "leagues" in tournament.rules:
+            leagues = {"names": ["wood", "tin", "iron", "silver", "gold"], "promote": 1 + self.count % 2, "demote": self.count % 3,
+                       **some(self.chance, 0.3 * ("options" in self.features), min_score=1)}
+            self.check("PATCH", lambda: tournament.change_leagues(leagues, self.now), {"tournament": {"leagues": leagues}})
+
+    def move_event(self) -> None:
+        window = self.board.windows.get("event")
+        if not window or window.is_over(season := window.seasons[0], self.now) or text(season.end) != window.rule["until"]:
+            return
+        hour = self.now.replace(minute=0, second=0, microsecond=0)
+        start = season.start if season.seals_at else hour + timedelta(hours=self.chance.choice([-2, 3]))
+        window.move(start, max(start, hour) + timedelta(hours=self.chance.choice([1, 9, 40])))
+        self.check("PATCH", dict, {"windows": [each.rule for each in self.board.windows.values()]})
+        self.seen["event moved"] += 1
+
+    # Time
+
+    def move_clocks(self, hours: int) -> None:
+        """Skips an hour in which a season is sealed at about this minute."""
+        self.now += timedelta(hours=hours)
+        sealings = [season.seals_at for board in self.boards.values() for season in board.seasons() if season.seals_at]
+        while any(abs(time - self.now) < timedelta(minutes=5) for time in sealings):
+            self.now += timedelta(hours=1)
+        for name, board in self.boards.items():
+            pass_time(board, self.now)
+            self.check(f"POST /v1/leaderboards/{name}/clock", lambda: {"now": text(self.now)}, to=text(self.now))
+
+    def wait(self) -> None:
+        self.move_clocks(self.chance.choice([1, 2, 5, 7, 11, 20, 24, 24, 50]))
+
+    def end_season(self) -> None:
+        """The clocks move afterwards, because the node seals the season a moment after its answer."""
+        name, window = self.chance.choice(list(self.board.windows.items()))
+        season = window.at(self.now)
+        if season.seals_at and not season.is_sealed and self.now < season.end:
+            self.check("POST /seasons/end", lambda: window.end_early(season, self.now), window=name)
+            self.audited["season.end"] += 1
+            self.move_clocks(1)
+
+    # Rewards
+
+    def some_payout(self) -> Payout:
+        sealed = [season for season in self.board.seasons() if season.is_sealed]
+        claimed = [season for season in sealed if season.claims]
+        return Payout(self.board, self.chance.choice([self.some_season()[0], *sealed[-3:], *claimed]), self.now)
+
+    def claim(self) -> None:
+        payout = self.some_payout()
+        user = self.chance.choice([self.user, *payout.season.claims, *list(payout.places)[:3]])
+        key = self.chance.choice([None, "other", "usual", "usual", "usual"])
+        self.check(f"POST /rewards/{user}/claim", lambda: payout.claim(user, key), once=key, **payout.season.query)
+
+    def upgrade(self) -> None:
+        payouts = [Payout(self.board, season, self.now) for season in self.board.seasons()]
+        if claims := [(payout, user) for payout in payouts for user in payout.season.claims]:
+            moved = [(payout, user) for payout, user in claims
+                     if payout.places.get(user, {}).get("rank", 9) < payout.season.claims[user][-1][1]["rank"]]
+            payout, user = self.chance.choice(moved or claims)
+            answer = self.check(f"POST /rewards/{user}/upgrade", lambda: payout.upgrade(user), **payout.season.query)
+            self.audited["player.upgrade-reward"] += "code" not in answer
+
+    def confirm(self) -> None:
+        payout = self.some_payout()
+        self.audited["season.confirm"] += bool(payout.season.hold)
+        self.check("POST /result/confirm", payout.confirm, **payout.season.query)
+
+    def read_rewards(self) -> None:
+        season, name = self.some_season()
+        user = self.chance.choice([None, None, self.user])
+        self.check("GET /rewards", lambda: Payout(self.board, season, self.now).winners(user), window=season.window, season=name, user=user)

@@ -1,0 +1,81 @@
+"""The events that a leaderboard owes, and their comparison with the history."""
+
+from collections import defaultdict
+from dataclasses import dataclass
+
+from stage import Document
+
+from twin.comparison import difference
+from twin.entries import Score
+
+MODELLED = {"score.changed", "score.kept", "score.struck", "score.restored", "entry.removed", "entry.expired", "entry.hidden",
+            "entry.shown", "season.opened", "season.closed", "season.settled", "season.removed", "reward.claimed", "reward.upgraded",
+            "leaderboard.deleted"}
+
+
+@dataclass
+class Event:
+    type: str
+    data: Document
+    is_required: bool
+    score: Score | None = None
+    id: str | None = None
+
+
+def subject(kind: str, data: Document) -> str:
+    return " ".join(filter(None, [kind, data.get("user"), data.get("window"), data.get("season"), data.get("metadata", {}).get("run")]))
+
+
+class Journal:
+    """`history` is the project's setting. An event that it doesn't keep may still appear after the setting changes, but only once."""
+
+    def __init__(self, history: str) -> None:
+        self.history = history
+        self.events: list[Event] = []
+
+    def add(self, kind: str, source: Score | None = None, **data: object) -> None:
+        self.events.append(Event(kind, data, self.history == "all" or (self.history == "changes" and kind != "score.kept"), source))
+        if source:
+            source.is_recorded, source.is_lost = self.events[-1].is_required, self.history == "none"
+
+    def erase(self, user: str) -> None:
+        self.events = [event for event in self.events if event.data.get("user") != user]
+        for event in self.events:
+            if "first" in event.data:
+                event.data["first"] = [row for row in event.data["first"] if row["user"] != user]
+
+    def restore(self) -> None:
+        """The new history may derive events again. Studios pay on a season's closing, so that must keep its ID."""
+        for event in self.events:
+            event.is_required = False
+            event.id = event.id if event.type in ("season.closed", "season.settled") else None
+            if event.score:
+                event.score.id, event.score.is_recorded, event.score.is_lost = None, False, True
+
+    def difference(self, listed: list[Document]) -> str | None:
+        """Also learns the IDs, which must not change afterwards."""
+        found = defaultdict(list)
+        for each in listed:
+            found[subject(each["type"], each["data"])].append(each)
+        pairs = []
+        for event in [event for wanted in (True, False) for event in reversed(self.events) if event.is_required == wanted]:
+            name = subject(event.type, event.data)
+            if found[name]:
+                pairs.append((event, found[name].pop()))
+                if problem := difference(pairs[-1][1]["data"], event.data):
+                    return f"wrong event {name}: {problem}"
+            elif event.is_required:
+                return f"missing event {name}"
+        for name, others in found.items():
+            if others and others[0]["type"] in MODELLED:
+                return f"extra event {name}"
+        ids = {each["id"] for each in listed}
+        if len(ids) < len(listed):
+            return "two events have the same ID"
+        for event, each in pairs:
+            if event.id and event.id not in ids:
+                return f"event {subject(event.type, event.data)} had the ID {event.id}, and now has {each['id']}"
+            event.id = each["id"]
+            if event.score:
+                event.score.id = event.id
+        return None

@@ -1,0 +1,106 @@
+"""A replay changes the rules by which tables fold their scores, and nothing else."""
+
+from dataclasses import dataclass, field
+
+from stage import Document
+
+from twin.board import Board
+from twin.entries import Entry, Score, rounded, text
+from twin.tables import Table
+
+
+@dataclass
+class Replay:
+    board: Board
+    body: Document
+    id: str = ""
+    is_adopted: bool = False
+    other: Document = field(default_factory=dict)
+    """The fields of the definition that the next exchange sets."""
+    former: dict[Table, tuple[Document, set[Score]]] = field(default_factory=dict)
+    """The order and exclusions of each table before the adoption."""
+    results: set[Table] = field(default_factory=set)
+    """The tables that were final at the adoption."""
+    erased: list[tuple[Table, str, Entry, dict[str, str]]] = field(default_factory=list)
+    """The places that an undo returns to players who were left out and then erased."""
+
+    def __post_init__(self) -> None:
+        self.other = {name: self.body[name] for name in ("columns", "tie", "builds") if name in self.body}
+
+    @property
+    def needs_history(self) -> bool:
+        return bool(self.body.keys() & {"columns", "builds", "until", "closed_results"})
+
+    @property
+    def action(self) -> str:
+        return "undo" if self.is_adopted else "adopt"
+
+    def protected(self) -> set[Table]:
+        return {season.table for season in self.board.seasons() if self.board.has_result(season) and "closed_results" not in self.body}
+
+    def refuses(self, score: Score) -> bool:
+        """During the adoption. A bound that the leaderboard already had isn't applied again."""
+        column = self.body["columns"][0] if "columns" in self.body and "max" not in self.other["columns"][0] else {}
+        return bool(score.body.get("build") in self.body.get("builds", {}).get("refused", [])
+                    or text(score.at) > self.body.get("until", "9") or rounded(score.body["scores"][0], column) > column.get("max", 1000))
+
+    def can_predict_erasure(self, user: str) -> bool:
+        """Otherwise the player's place in a result depends on how far the replay has come."""
+        return "closed_results" not in self.body and (self.is_adopted or user not in self.body.get("without_users", []))
+
+    def erase(self, user: str) -> None:
+        without, protected = self.body.get("without_users", []), self.protected()
+        for season in self.board.seasons():
+            table = season.table
+            if season.is_sealed and table not in protected and user in table.scores:
+                table.has_vague_places |= self.needs_history or user in without
+            elif user in without and table in self.results and user not in self.board.moderation.disqualified(season.review_count):
+                scores = [score for score in table.scores.get(user, []) if not score.is_struck and score not in self.former[table][1]]
+                if entry := table.fold(scores):
+                    self.erased.append((table, user, entry, table.values[user]))
+        if user in without:
+            self.body = self.body | {"without_users": []}
+
+    def exchange(self) -> None:
+        """Adopts or undoes."""
+        board, protected = self.board, self.protected()
+        for name, value in self.other.items():
+            board.definition[name], self.other[name] = value, board.definition[name]
+        order = {name: board.definition[name] for name in ("columns", "tie")}
+        self.is_adopted = not self.is_adopted
+        if self.is_adopted:
+            self.former, self.results = {table: (table.order, table.excluded) for table in board.tables()}, protected
+            without = {score for score in board.scores if score.user in self.body.get("without_users", [])}
+            refused = board.all_time.excluded | set(filter(self.refuses, board.scores))
+            for table in board.tables():
+                table.excluded = table.excluded | without
+                if table not in protected:
+                    table.order, table.excluded = order, without | refused
+        else:
+            for table in set(board.tables()) - (protected - self.results):
+                table.order, table.excluded = self.former.get(table, (order, set()))
+            for table in protected - self.results:
+                board.half_restored |= table.scores.keys() & self.body.get("without_users", [])
+            while self.erased:
+                Table.keep_place(*self.erased.pop())
+        for table in board.tables():
+            for user in table.scores:
+                table.recompute(user)
+
+    def adopt_with_gaps(self) -> None:
+        """An entry that the recorded scores don't reproduce is carried over. This breaks the tables' invariant until the undo."""
+        def recorded(table: Table, user: str) -> list[Score]:
+            return [score for score in table.counted(user) if score.id]
+
+        def is_explained(table: Table, user: str) -> bool:
+            entry, first = table.fold(recorded(table, user)), next((score for score in table.scores[user] if score.id), None)
+            return first in table.founders and (entry and entry.score) == (table.entries[user].score if user in table.entries else None)
+
+        tables = set(self.board.tables()) - self.protected()
+        carried = {(table, user): table.entries.get(user) for table in tables for user in table.scores
+                   if not is_explained(table, user) and user not in self.body.get("without_users", [])}
+        self.board.seen["entry carried over"] += len(carried)
+        self.exchange()
+        for table in tables:
+            entries = {user: carried.get((table, user), table.fold(recorded(table, user))) for user in table.scores}
+            table.entries = {user: entry for user, entry in entries.items() if entry}

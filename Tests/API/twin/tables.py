@@ -1,0 +1,60 @@
+"""A ranking and the scores behind it. Invariant: a player's entry is the fold of their scores that count, in order of arrival."""
+
+from collections import defaultdict
+from collections.abc import Iterable
+from dataclasses import dataclass, field
+
+from stage import Document
+
+from twin.entries import Entries, Entry, Score, combine, ranked
+
+
+@dataclass(eq=False)
+class Table:
+    """The entries for all time, or of one season."""
+
+    order: Document
+    """`columns` and `tie`. A closed season can keep older ones than its leaderboard."""
+    entries: Entries = field(default_factory=dict)
+    runs: dict[str, Entries] = field(default_factory=lambda: defaultdict(dict))
+    """For each car, the dimension of the run."""
+    scores: dict[str, list[Score]] = field(default_factory=dict)
+    values: dict[str, dict[str, str]] = field(default_factory=dict)
+    """The player dimensions of each entry. They outlive it while its scores are struck or excluded."""
+    excluded: set[Score] = field(default_factory=set)
+    """By adopted replays."""
+    struck_out: set[str] = field(default_factory=set)
+    """The players whose entry a strike has removed."""
+    founders: set[Score] = field(default_factory=set)
+    """The scores that created an entry when they arrived."""
+    erased: Entries = field(default_factory=dict)
+    """The places that erased players keep in a closed season."""
+    has_vague_places: bool = False
+    """A player was erased while a replay recomputed the table, so their place may follow either rules."""
+
+    def rows(self, unseen: set[str]) -> list[Document]:
+        return ranked({user: entry for user, entry in self.entries.items() if user not in unseen}, self.order)
+
+    def counted(self, user: str) -> list[Score]:
+        return [score for score in self.scores.get(user, []) if not score.is_struck and score not in self.excluded]
+
+    def fold(self, scores: Iterable[Score]) -> Entry | None:
+        entry = None
+        for score in scores:
+            entry = combine(entry, score, self.order["columns"]) or entry
+        return entry
+
+    def recompute(self, user: str) -> None:
+        for car, entries in [(None, self.entries), *self.runs.items()]:
+            entries.pop(user, None)
+            if entry := self.fold(score for score in self.counted(user) if car in (None, score.car)):
+                entries[user] = entry
+
+    def remove(self, user: str) -> None:
+        self.scores.pop(user, None)
+        self.values.pop(user, None)
+        self.recompute(user)
+
+    def keep_place(self, user: str, entry: Entry, values: dict[str, str]) -> None:
+        """The placeholder sorts like the name, which may return as a new player."""
+        self.erased[user + " "], self.values[user + " "] = entry, values

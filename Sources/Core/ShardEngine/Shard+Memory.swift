@@ -7,12 +7,15 @@ extension Shard {
         requests.memoryBytes + deadlines.memoryBytes + usage.memoryBytes + usage.roster.memoryBytes
             + numbers.memoryBytes
             + leaderboards.capacity * (MemoryLayout<UInt32>.stride + MemoryLayout<Residency>.stride)
-            + storedCount * StoredLeaderboard.memoryBytes
+            + storedCount * StoredLeaderboard.memoryBytes + evictedPaceBytes
     }
+
+    private var evictedPaceBytes: Int { evictedCheckers.values.reduce(0) { $0 + ($1.pace?.memoryBytes ?? 0) } }
 
     /// Folds small leaderboards that haven't been used for a second, and measures the others.
     package func settleDown(at now: Timestamp) {
         usage.roster.lookAtUnused(since: max(now, time).advanced(by: .seconds(-1)))
+        evictedCheckers = evictedCheckers.filter { $0.value.pace?.hasScores(at: max(now, time)) == true }
     }
 
     /// Folds all small leaderboards. Call this after a checkpoint, during which those in use stay unfolded.
@@ -30,7 +33,16 @@ extension Shard {
         candidates.sort { ($0.lastUse, $0.number) < ($1.lastUse, $1.number) }
         var freed = 0
         for leaderboard in candidates where freed < byteCount {
-            freed += max(leaderboard.memoryBytes - StoredLeaderboard.memoryBytes, 1)
+            var kept = StoredLeaderboard.memoryBytes
+            // A leaderboard that moves away and back gets its number again.
+            evictedCheckers[leaderboard.number] = nil
+            if leaderboard.hasNotes, let checker = leaderboard.members.reviews?.checker, let pace = checker.pace,
+                pace.hasScores(at: time)
+            {
+                evictedCheckers[leaderboard.number] = checker
+                kept += pace.memoryBytes
+            }
+            freed += max(leaderboard.memoryBytes - kept, 1)
             leaderboards[leaderboard.number] = .stored(leaderboard.entry(manifest: leaderboard.stored!.manifest))
             storedCount += 1
             evictionCount += 1

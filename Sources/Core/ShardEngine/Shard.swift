@@ -60,6 +60,8 @@ package final class Shard {
     var storedCount = 0
     /// Increases whenever a leaderboard leaves memory.
     var evictionCount = 0
+    /// By number: the checkers of evicted leaderboards, while their pace windows have scores.
+    var evictedCheckers: [UInt32: RuleChecker] = [:]
     /// By project: the leaderboards that may have review rules or reviews.
     var reviewed: [String: Set<LeaderboardKey>] = [:]
     var snapshot: ShardSnapshot?

@@ -41,6 +41,23 @@ struct ScreeningTests {
         #expect(hidden == [false, false, false, true])
     }
 
+    @Test func `Pace counts survive an eviction, and are released when their window has passed`() throws {
+        func evict() throws {
+            harness.checkpoint()
+            _ = harness.shard.evict(byteCount: .max)
+            try #require(harness.shard.hasStored)
+        }
+        try set(ReviewRule(.pace, 2, seconds: 10, .hide))
+        for isHidden in [false, false, true] {
+            #expect(try submit("ann") == isHidden)
+            try evict()
+            harness.shard.settleDown(at: harness.now)
+        }
+        let before = harness.shard.memoryBytes
+        harness.shard.settleDown(at: harness.now.advanced(by: .seconds(10)))
+        #expect(harness.shard.memoryBytes < before)
+    }
+
     @Test func `Rules add no bytes to the record of an honest score`() throws {
         for _ in 0..<2 { _ = try submit("ann") }
         let unchecked = harness.payloads.last

@@ -50,6 +50,9 @@ extension Shard {
         loaded.leaderboard.countedSize = stored.size
         loaded.leaderboard.join(usage.account(of: stored.key.project))
         loaded.leaderboard.followBans()
+        if let checker = evictedCheckers.removeValue(forKey: number) {
+            loaded.leaderboard.members.reviews?.checker = checker
+        }
         loaded.leaderboard.settle()
         leaderboards[number] = .resident(loaded.leaderboard)
         storedCount -= 1

@@ -24,6 +24,10 @@ final class PaceWindow {
 
     var memoryBytes: Int { counters.memoryBytes + queue.count * MemoryLayout<Arrival>.stride }
 
+    func hasScores(at now: Timestamp) -> Bool {
+        !queue.isEmpty && queue[queue.count - 1].time > now.milliseconds - milliseconds
+    }
+
     func count(of member: UInt32?, at now: Timestamp) -> Int {
         while !queue.isEmpty, queue[0].time <= now.milliseconds - milliseconds { dropOldest() }
         guard let member else { return 0 }

@@ -37,11 +37,9 @@ struct FeedFold {
         case .score(let run):
             if run.outcome.status == .accepted { boards[event.key]!.entries[run.user] = run.outcome.score }
         case .removal(let removal): boards[event.key]!.entries[removal.user] = nil
-        case .seasonSettled, .upgrade: break
         case .seasonClosed(let end): boards[event.key]!.closed["\(end.window) \(end.season)"] = end.entryCount
         case .seasonRemoved(let window, let season): boards[event.key]!.closed["\(window) \(season)"] = nil
         case .definition: if event.type == .leaderboardCreated { boards[event.key] = Board() }
-        case .review: break
         case .deletion: boards[event.key] = nil
         case .mark(let user):
             if event.type == .entryHidden { boards[event.key]!.hidden.insert(user) }
@@ -54,7 +52,7 @@ struct FeedFold {
                 boards[key]!.entries[user] = nil
                 boards[key]!.hidden.remove(user)
             }
-        case .leader, .seasonOpened, .claim, .membership: break
+        case .leader, .seasonOpened, .seasonSettled, .claim, .upgrade, .membership, .review, .strike: break
         }
     }
 }

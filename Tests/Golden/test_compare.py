@@ -75,6 +75,10 @@ class Comparing(unittest.TestCase):
             self.assertTrue(corrections.cover(Difference("a question", "answer.json.rank", 1, 2)))
             self.assertEqual(corrections.unused(), [])
 
+    def test_an_added_element_excuses_no_other_change(self) -> None:
+        for found in ([1, 2, 3], [1, 9, 3], [1, 2, 4], [2, 1, 3], [1, 2, 2, 3], None):
+            self.assertEqual(Difference("a question", "answer.json", [1, 3], found).only_adds(2, 1), found == [1, 2, 3])
+
 
 if __name__ == "__main__":
     unittest.main()

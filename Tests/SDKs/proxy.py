@@ -12,6 +12,7 @@ redirect  it is sent elsewhere
 
 import contextlib
 import http.client
+import re
 import select
 import ssl
 import threading
@@ -86,7 +87,7 @@ class Handler(BaseHTTPRequestHandler):
             seen.is_open = False
 
     def forward(self, node: http.client.HTTPConnection, seen: Seen, fault: str) -> None:
-        path = "/".join(self.server.names.get(step, step) for step in self.path.split("/"))
+        path = re.sub(r"[^/?]+", lambda step: self.server.names.get(step[0], step[0]), self.path)
         node.request(self.command, path, seen.body or None, dict(self.headers.items()))
         answer = node.getresponse()
         seen.status = answer.status

@@ -10,7 +10,8 @@ ANN = "a/n n"
 BIG = 2**53 + 1
 # Clients convert such names in the server's own fields.
 GOLD, SILVER = {"gold_coins": 5, "score": "x"}, {"gold_coins": 1}
-WEEK = {"window": "weekly", "season": "2031-W10"}
+LAST = {"window": "weekly"}
+WEEK = LAST | {"season": "2031-W10"}
 CONTEST = SUM | {
     "windows": [{"name": "weekly", "every": "week"}], "hold_claims": "confirmation",
     "tournament": {"cohort_size": 5, "leagues": {"names": ["tin", "iron"], "promote": 1}},
@@ -40,10 +41,10 @@ class Results(Stage):
     def test_a_held_result_is_read_and_then_claimed_once(self) -> None:
         self.close_a_week()
         first = self.check(
-            "result", {"window": "weekly", "limit": 1}, summary=["2031-W10", "held", None, 2, 0, ["2031-W10"]], hold="confirmation",
+            "result", LAST | {"limit": 1}, summary=["2031-W10", "held", None, 2, 0, ["2031-W10"]], hold="confirmation",
             places=[[f"1 {ANN} {BIG}", 1, "tin", "iron", "gold", None, False]])
-        self.check("result", WEEK | {"cursor": first["cursor"]}, places=[["2 bob 7", 1, "tin", "tin", "silver", None, False]], cursor=None)
-        first = self.check("rewards", {"window": "weekly", "limit": 1}, final=False, winners=[[ANN, "gold", 1, GOLD, False]])
+        self.check("result", LAST | {"cursor": first["cursor"]}, places=[["2 bob 7", 1, "tin", "tin", "silver", None, False]], cursor=None)
+        first = self.check("rewards", LAST | {"limit": 1}, final=False, winners=[[ANN, "gold", 1, GOLD, False]])
         self.check("claim", WEEK | {"user": ANN}, error="claims_held")
 
         self.ask("POST", f"{BOARD}/result/confirm?window=weekly&season=2031-W10")
@@ -59,7 +60,7 @@ class Results(Stage):
         self.check("claim", WEEK | {"user": "bob", "key": key}, winner=["bob", "silver", 2, SILVER, True])
         path = f"{BOARD}/rewards/bob/claim?window=weekly&season=2031-W10"
         self.check("request", {"method": "POST", "path": path, "headers": {"Idempotency-Key": key}}, error=None)
-        self.check("rewards", WEEK | {"cursor": first["cursor"]}, final=True, winners=[["bob", "silver", 2, SILVER, True]])
+        self.check("rewards", LAST | {"cursor": first["cursor"]}, final=True, winners=[["bob", "silver", 2, SILVER, True]])
 
 
 class Moderation(Results):

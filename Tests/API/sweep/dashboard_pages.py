@@ -23,7 +23,7 @@ def least_role(form: Form) -> str:
     if form.path == "/service":
         return "operator"
     if form.method == "GET":
-        return "developer" if form.path.endswith("/player/export") else "viewer"
+        return "developer" if form.path.endswith("/player/export") and "user" in form.fields else "viewer"
     return "admin" if section in ("members", "name") or {"budget", "key", "can"} & set(form.fields) else "developer"
 
 

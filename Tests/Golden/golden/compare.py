@@ -72,6 +72,10 @@ class Difference:
     def __str__(self) -> str:
         return f"{self.step}\n    {self.path}: was {self.recorded!r}, is {self.found!r}"
 
+    def only_adds(self, element: Any, index: int) -> bool:
+        old = self.recorded
+        return isinstance(old, list) and not any(unlike([*old[:index], element, *old[index:]], self.found, ""))
+
 
 Times = dict[str, tuple[float, float]]
 """Names for spans of time, in seconds since 1970."""
@@ -161,6 +165,7 @@ class Corrections:
 
     The file is a list of `{"reason", "steps"}` with patterns of titles, and `now`, which has for each path of an answer what stands
     there, or `paths`, patterns of those where anything may. One that no answer needs any more is named, so that it can go.
+    `added` is one element that a list has gained at the index `at`, while the rest is as recorded.
     With `recordings` it applies only to those.
     """
 
@@ -176,6 +181,7 @@ class Corrections:
         for index, entry in enumerate(self.entries):
             now = entry.get("now", {})
             is_named = difference.path in now and now[difference.path] == difference.found
+            is_named = is_named or ("added" in entry and difference.only_adds(entry["added"], entry["at"]))
             if matches(difference.step, entry["steps"]) and (is_named or matches(difference.path, entry.get("paths", []))):
                 self.used.add(index)
                 return True

@@ -49,7 +49,7 @@ def reviews() -> Iterator[Step]:
 def events() -> Iterator[Step]:
     """The id of an event is a place in the log."""
     wanted = "leaderboard=judged&type=entry.hidden"
-    yield http(f"GET /v1/events?{wanted}", until={"json.events.0.data.user": "suspect-1", "json.events.2.data.user": "cheat"}, loose=True)
+    yield http(f"GET /v1/events?{wanted}", until={"json.events.2.data.user": "cheat"}, loose=True)
     yield http(f"GET /v1/events/export?{wanted}&format=csv")
     yield admin(f"GET /projects/default/events?{wanted}", loose=True)
     yield admin("GET /feed", loose=True)

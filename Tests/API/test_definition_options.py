@@ -149,6 +149,24 @@ class Dashboard(Stage):
         self.assertEqual(self.post("leaderboards/race/rules?see=1&hold=confirmation", {"version": "1"}), 303)
         self.assertEqual(self.ask("GET", "/v1/leaderboards/race")["hold_claims"], "confirmation")
 
+    def test_the_rules_page_changes_minimum_scores_and_the_closing(self) -> None:
+        def options() -> list[object]:
+            board = self.ask("GET", "/v1/leaderboards/cup")
+            rules = board["tournament"]
+            return [board["rewards"][0].get("min_score"), rules["leagues"].get("min_score"), rules.get("close_after_duration")]
+
+        self.create("cup", {"windows": [{"name": "day", "every": "day"}], "rewards": [{"name": "gold", "rank": 1}],
+                            "tournament": {"duration_seconds": 60, "cohort_size": 3, "leagues": {"names": ["tin", "iron"]}}})
+        preview = "leaderboards/cup/rules?see=1"
+        self.assertEqual(self.post(f"{preview}&reward-0-gold=5&promotion=7&closing=duration", {"version": "1"}), 303)
+        self.assertEqual(options(), [5, 7, True])
+        for wrong in ({"promotion": "many"}, {"closing": "never"}):
+            self.assertEqual(self.post(f"{preview}&promotion=", {"version": "2"} | wrong), 422)
+        self.assertEqual(self.post(f"{preview}&promotion=&closing=window", {"version": "2"}), 303)
+        self.assertEqual(options(), [5, None, None])
+        self.assertEqual(self.post("leaderboards/cup?done=change&promotion=7&closing=duration", {"promotion": "7"}), 303)
+        self.assertEqual(options(), [5, 7, True])
+
     def test_sums_over_redis_are_exact_and_shown_with_their_decimals(self) -> None:
         self.create("race", {"columns": CENTS})
         with redis.Redis("127.0.0.1", self.redis, password=self.key) as client:

@@ -143,6 +143,49 @@ class Results(NodeTest):
                          [(2, "iron", "iron"), (3, "iron", "tin")])
         self.assertEqual(self.do("GET /result", **DAY)["rules"]["leagues"]["promote"], 3)
 
+    def test_a_season_without_leagues_promotes_nobody(self) -> None:
+        self.start("added", tournament={"cohort_size": 3})
+        for _ in range(2):
+            self.play(ann=3, bob=2)
+            self.next_day()
+            self.do("PATCH ", {"tournament": {"leagues": LEAGUES}})
+            self.assertEqual(self.league("ann"), "tin")
+            self.play(ann=3, bob=2)
+            self.next_day()
+            self.assertEqual(self.league("ann"), "iron")
+            self.do("PATCH ", {"tournament": {"leagues": None}})
+
+    def test_a_strike_reaches_the_seasons_of_a_removed_window(self) -> None:
+        """An entry that stayed behind would outlive its member, and pass to the next new player."""
+        windows = [*DAYS["windows"], {"name": "month", "every": "month"}]
+        self.start("returning", windows=windows, rewards=[], expire={"idle_days": 60, "seasons_kept": 1})
+        self.play(eve=90, ann=1)
+        self.do("PATCH ", {"windows": windows[:1]})
+        (cheat,) = eventually(lambda: self.do("GET /scores/eve")["scores"])
+        self.do(f"PUT /strikes/{cheat['id']}")
+        for _ in range(3):
+            self.next_day()
+            self.play(ann=1)
+        self.play(zed=1)
+        self.do("PATCH ", {"windows": windows})
+        self.assertEqual(self.scores("returning", window="month"), {"ann": 1})
+
+    def test_kept_places_follow_the_cause_of_a_hiding(self) -> None:
+        def rank() -> int:
+            return int(self.do("GET /result", user="bob", **DAY)["places"][0]["rank"])
+
+        self.start("causes")
+        self.hide_beyond(500)
+        self.play(eve=900, ann=50, bob=40)
+        (early,) = self.node.ask("GET", "/v1/reviews?leaderboard=causes")["reviews"]
+        self.next_day()
+        self.play(eve=901, ann=600)
+        self.assertEqual(rank(), 2)
+        self.do("PUT /hidden/ann")
+        self.assertEqual(rank(), 1)
+        self.node.ask("POST", f"/v1/reviews/{early['id']}", {"decision": "keep"})
+        self.assertEqual(rank(), 2)
+
     def test_a_later_rule_frees_no_place_until_a_moderator_decides(self) -> None:
         self.start("later")
         self.hide_beyond(500)

@@ -88,6 +88,7 @@ extension Leaderboard {
         let member = user.withUnsafeBytes { members.table.find($0) ?? addMember(named: $0) }
         let (count, content, wasRanked) = (board.count, board.content, allTime.slot(of: member) != nil)
         if let entry { board.set(entry, of: member) } else { _ = board.remove(member) }
+        board.keptCache = nil
         // A draft copies the places of erased members.
         if members.withdrawn[member] != nil, let slot = board.slot(of: member) { board.keepPlace(at: slot) }
         // The day starts the idle time of a new entry, and keeps a name that only sealed seasons refer to.

@@ -38,6 +38,7 @@ final class Board {
     var slotCount: UInt32 = 0
     /// Whether names decide ties, and it has rows of erased members.
     var hasNamelessTies = false
+    var keptCache: Standings.KeptCache?
     private var freeSlots: [UInt32] = []
     private var metadataBytes = 0
 

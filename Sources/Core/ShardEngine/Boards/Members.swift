@@ -21,6 +21,8 @@ final class Members {
     private(set) var marks: [UInt32: UInt8] = [:]
     /// Whether anyone is hidden. A stored property, since every change of an entry asks for it.
     private(set) var hasMarks = false
+    /// Increases when a mark or a review changes. Not stored.
+    var hidingVersion: UInt64 = 0
     /// When each member was last here, if entries expire: see `Members+Days.swift`.
     var days = PagedColumn<UInt16>(absent: 0)
     /// Whether any day is known.
@@ -74,6 +76,7 @@ final class Members {
 
     func setMark(_ mark: UInt8, of member: UInt32) {
         marks[member] = mark == 0 ? nil : mark
+        hidingVersion &+= 1
         hasMarks = !marks.isEmpty
     }
 

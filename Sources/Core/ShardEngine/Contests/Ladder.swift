@@ -70,9 +70,9 @@ extension Shard {
         guard leaderboard.hasNotes else { return }
         let (old, new) = (leaderboard.definition.contest.tournament, definition.contest.tournament?.leagues)
         let stored = leaderboard[Note.ladder]
-        guard old?.leagues != new, areNodesCurrent || stored != nil, let ladder = leaderboard.ladder ?? stored else {
-            return
-        }
+        guard old?.leagues != new, areNodesCurrent || stored != nil,
+            let ladder = leaderboard.ladder ?? stored ?? new.map({ Ladder(leagues: $0) })
+        else { return }
         if let new, ladder.changed(to: new).addedCount > Ladder.addedCountMax {
             throw .limitReached(what: "leagues ever added to a tournament", limit: Ladder.addedCountMax)
         }
@@ -81,6 +81,9 @@ extension Shard {
         let ended = leaderboard.seasons.last {
             $0.window == old?.window && ($0.isClosed || $0.season.end ?? .never <= now)
         }
-        if let key = ended?.note.ladder, leaderboard[key] == nil { note(key, ladder, in: leaderboard, &record) }
+        guard let key = ended?.note.ladder, leaderboard[key] == nil else { return }
+        // Nobody moves after a season that had no leagues.
+        let applied = old?.leagues == nil ? ladder.changed(to: Leagues(names: ladder.leagues.names)) : ladder
+        note(key, applied, in: leaderboard, &record)
     }
 }

@@ -16,10 +16,27 @@ final class Standings {
     }
 
     /// The kept places of one tree, in order.
-    private struct Kept {
+    struct Kept {
         let slots: [UInt32]
         /// Those that take up a rank. With dense ranks, that is one for each score that no visible entry has.
         let ranked: [UInt32]
+    }
+
+    /// The kept places of a sealed board, saved between steps so that a claim needn't visit its hidden rows.
+    final class KeptCache {
+        /// Everything that kept places depend on.
+        struct Version: Equatable {
+            let content: ContentHash
+            /// Also changes when a row is hidden, shown, removed or reordered.
+            let edges: UInt64
+            let hiding: UInt64
+            let clockOffset: Int64
+        }
+
+        let version: Version
+        let kept: Kept
+
+        init(_ kept: Kept, version: Version) { (self.kept, self.version) = (kept, version) }
     }
 
     private let leaderboard: Leaderboard
@@ -113,15 +130,29 @@ final class Standings {
 
     private func kept(in tree: UInt32) -> Kept {
         if let kept = keptByTree[tree] { return kept }
+        let kept = season.isClosed && cohortDimension == nil ? keptInWholeRanking() : findKept(in: tree)
+        keptByTree[tree] = kept
+        return kept
+    }
+
+    private func keptInWholeRanking() -> Kept {
+        let version = KeptCache.Version(
+            content: board.content, edges: board.edgeVersion, hiding: board.members.hidingVersion,
+            clockOffset: leaderboard.form.definition.clockOffsetMilliseconds)
+        if let cache = board.keptCache, cache.version == version { return cache.kept }
+        let kept = findKept(in: 0)
+        board.keptCache = KeptCache(kept, version: version)
+        return kept
+    }
+
+    private func findKept(in tree: UInt32) -> Kept {
         let slots = leaderboard.keptSlots(in: tree, of: ranking, season)
         var ranked = slots
         if board.rules.tie == .sharedDense {
             ranked = slots.indices.filter { $0 == 0 || !shareRank(slots[$0 - 1], slots[$0]) }.map { slots[$0] }
             ranked.removeAll { ranking.hasVisibleEqual(of: $0, in: board) }
         }
-        let kept = Kept(slots: slots, ranked: ranked)
-        keptByTree[tree] = kept
-        return kept
+        return Kept(slots: slots, ranked: ranked)
     }
 
     private func count(of slots: [UInt32], aheadOf slot: UInt32) -> Int {

@@ -47,6 +47,7 @@ struct ReviewOperation: SimpleOperation {
             if change != .remove { notes.set(review, isStored: true) }
         }
         let members = leaderboard.members
+        members.hidingVersion &+= 1
         if members.reviews == nil { leaderboard.indexRules() }
         members.reviews?.update(review.user, members.notes.reviews(of: review.user))
     }

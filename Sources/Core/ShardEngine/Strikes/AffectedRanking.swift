@@ -25,6 +25,14 @@ struct AffectedRanking {
         return slot.map { !$0.isClosed || removedAt < leaderboard.closing(of: $0) } ?? true
     }
 
+    /// Seasons of a removed window count too: they keep their entries, and the window may return.
+    fileprivate func mayCount(_ score: RecordedScore, windows: [String]) -> Bool {
+        guard let slot else { return true }
+        if isSnapshot { return slot.isClosed && wasOpen(for: score) }
+        // A sealed season of a removed window may have been a snapshot.
+        return isNamed(by: score) || (spans(score) && (!slot.isClosed || windows.contains(slot.window)))
+    }
+
     /// Whether the score's event says that it counted in the season.
     func isNamed(by score: RecordedScore) -> Bool {
         score.seasons.contains { $0.name == slot?.name && $0.result != nil }
@@ -68,12 +76,9 @@ extension Shard {
         var owners: [(Leaderboard, FeedEvent.Dimension?)] = [(whole, nil)]
         for (number, part) in parts(of: score, in: whole) { owners.append((residentLeaderboard(number), part)) }
         return owners.flatMap { leaderboard, part in
-            let seasons = leaderboard.seasons.filter { whole.form.windowNames.contains($0.window) }
+            let seasons = leaderboard.seasons.filter { !$0.isDraft }
                 .map { AffectedRanking(leaderboard: leaderboard, part: part, slot: $0) }
-                .filter {
-                    $0.isSnapshot
-                        ? $0.slot?.isClosed == true && $0.wasOpen(for: score) : $0.isNamed(by: score) || $0.spans(score)
-                }
+                .filter { $0.mayCount(score, windows: whole.form.windowNames) }
             return ([AffectedRanking(leaderboard: leaderboard, part: part, slot: nil)] + seasons)
                 .filter { !$0.hasLost(score) }
         }

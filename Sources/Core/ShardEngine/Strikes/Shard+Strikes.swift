@@ -109,7 +109,7 @@ extension Shard {
         // An entry in an open season proves a remaining score, and needs an all-time entry.
         for (index, ranking) in rankings.enumerated() where ranking.slot == nil && changes[index].after == nil {
             let leaderboard = ranking.leaderboard
-            for slot in leaderboard.seasons where !slot.isClosed && leaderboard.form.windowNames.contains(slot.window) {
+            for slot in leaderboard.seasons where !slot.isClosed && !slot.isDraft {
                 var entry = leaderboard.storedEntry(of: evidence.user, in: slot.name)
                 if let change = changes.first(where: { $0.season == slot.name && $0.part == ranking.part }) {
                     entry = change.after

@@ -305,7 +305,7 @@ struct LeaderboardPage: DashboardPage {
     /// Says so, and has the rules as they were.
     private func changeDone(on id: String) -> HTML? {
         guard query["done"] == "change" else { return nil }
-        let old = ["lowest", "highest", "idle", "seasons", "hold"].map { ($0, query[$0] ?? "") }
+        let old = BoardRules(of: summary.definition).fields.map(\.name).filter(query.has).map { ($0, query[$0] ?? "") }
         return toast("The new rules hold on \(id).", undo: button("Undo", to: boardPath, old + [("do", "change")]))
     }
 }

@@ -42,10 +42,9 @@ struct RulesPage: DashboardPage {
             <div class="input"><label for="\(name)">\(label)</label><input id="\(name)" name="\(name)" inputmode="decimal" value="\(values[name] ?? "")" autocomplete="off" aria-describedby="\(name)-hint"><p class="hint" id="\(name)-hint">\(hint)</p></div>
             """
         }
-        let holds: [HTML] = BoardRules.claimHolds.map { name, _, words in
-            let mark: HTML = name == values["hold"] ? " selected" : ""
-            return "<option value=\"\(name)\"\(mark)>\(words)</option>"
-        }
+        let minimums = wanted.minimums.map { input($0.field, "Minimum score for \($0.subject)", "Empty: any score.") }
+        let closing = menu("closing", "A season closes", BoardRules.closings.map { ($0.name, $0.words) }, values)
+        let hold = menu("hold", "Rewards can be claimed", BoardRules.claimHolds.map { ($0.name, $0.words) }, values)
         let title: HTML =
             changes.isEmpty
             ? "What should <strong>hold</strong> on \(id)?"
@@ -65,7 +64,7 @@ struct RulesPage: DashboardPage {
                   \(input("highest", "The highest possible score", "A player who sends more has cheated, or found a mistake."))
                   \(input("idle", "Days without a score until somebody leaves the board", "Empty: everybody stays."))
                   \(input("seasons", "How many past seasons are kept", "Empty: all of them."))
-                  <div class="input"><label for="hold">Rewards can be claimed</label><select id="hold" name="hold">\(holds)</select></div>
+                  \(minimums)\(closing)\(hold)
                   <p class="acts"><button class="button\(changes.isEmpty ? " first" : "")">See what would change</button></p></form></section>
               <div class="beside">\(proposal(changes, wanted, definition.version))
                 <section><h2>Not needed any more?</h2><p><a class="button danger" href="#delete">Delete \(id)…</a></p></section></div>
@@ -75,6 +74,20 @@ struct RulesPage: DashboardPage {
     }
 
     var response: Response { .page(render(), status: problem?.code.status ?? 200) }
+
+    /// Nil if the leaderboard has no such rule.
+    private func menu(_ field: String, _ label: String, _ choices: [(String, String)], _ values: [String: String])
+        -> HTML?
+    {
+        guard let chosen = values[field] else { return nil }
+        let options: [HTML] = choices.map { name, words in
+            let mark: HTML = name == chosen ? " selected" : ""
+            return "<option value=\"\(name)\"\(mark)>\(words)</option>"
+        }
+        return """
+            <div class="input"><label for="\(field)">\(label)</label><select id="\(field)" name="\(field)">\(options)</select></div>
+            """
+    }
 
     private func proposal(_ changes: [String], _ wanted: BoardRules, _ version: UInt32) -> HTML? {
         if changes.isEmpty { return nil }

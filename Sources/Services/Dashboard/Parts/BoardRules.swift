@@ -11,6 +11,21 @@ struct BoardRules: Equatable, Sendable {
     var idleDays: Int?
     var seasonsKept: Int?
     var claimHold: ClaimHold?
+    /// One for each reward, then one for promotion if there are leagues.
+    var minimums: [Minimum]
+    /// Nil unless a tournament has a duration.
+    var closesAfterDuration: Bool?
+
+    /// The worst score that earns a reward or a promotion.
+    struct Minimum: Equatable, Sendable {
+        let field: String
+        let subject: String
+        var score: Column.Value?
+    }
+
+    static let closings: [(name: String, isEarly: Bool, words: String)] = [
+        ("window", false, "at the end of its window"), ("duration", true, "when play ends"),
+    ]
 
     static let claimHolds: [(name: String, hold: ClaimHold?, words: String)] = [
         ("none", nil, "as soon as a season closes"), ("reviews", .reviews, "once open reviews are decided"),
@@ -23,6 +38,16 @@ struct BoardRules: Equatable, Sendable {
         idleDays = definition.expiry.idleDays
         seasonsKept = definition.expiry.seasonsKept
         claimHold = definition.contest.claimHold
+        minimums = definition.contest.rewards.enumerated().map { index, reward in
+            Minimum(
+                field: "reward-\(index)-\(reward.name)", subject: "the reward \(reward.name) (\(reward.window))",
+                score: reward.minimumScore)
+        }
+        guard let tournament = definition.contest.tournament else { return }
+        if let leagues = tournament.leagues {
+            minimums.append(Minimum(field: "promotion", subject: "promotion", score: leagues.minimumScore))
+        }
+        if tournament.durationSeconds != nil { closesAfterDuration = tournament.closesAfterDuration }
     }
 
     /// - Parameter form: an empty field lifts a rule
@@ -32,6 +57,15 @@ struct BoardRules: Equatable, Sendable {
         highest = try form.value("highest", definition.columns.first?.type)
         idleDays = try form.count("idle", upTo: Expiry.idleDaysMax)
         seasonsKept = try form.count("seasons", upTo: Expiry.seasonsKeptMax)
+        for (index, minimum) in minimums.enumerated() where form.has(minimum.field) {
+            minimums[index].score = try form.value(minimum.field, definition.columns.first?.type)
+        }
+        if closesAfterDuration != nil, let name = form["closing"] {
+            guard let choice = Self.closings.first(where: { $0.name == name }) else {
+                throw AdminProblem(.invalidFields, "Choose when a season closes.")
+            }
+            closesAfterDuration = choice.isEarly
+        }
         guard let name = form["hold"] else { return }
         guard let choice = Self.claimHolds.first(where: { $0.name == name }) else {
             throw AdminProblem(.invalidFields, "Choose when rewards can be claimed.")
@@ -44,16 +78,26 @@ struct BoardRules: Equatable, Sendable {
         if !changed.columns.isEmpty { (changed.columns[0].minimum, changed.columns[0].maximum) = (lowest, highest) }
         (changed.expiry.idleDays, changed.expiry.seasonsKept) = (idleDays, seasonsKept)
         changed.contest.claimHold = claimHold
+        for (index, minimum) in zip(definition.contest.rewards.indices, minimums) {
+            changed.contest.rewards[index].minimumScore = minimum.score
+        }
+        changed.contest.tournament?.leagues?.minimumScore = minimums.last?.score
+        changed.contest.tournament?.closesAfterDuration = closesAfterDuration ?? false
         return changed
     }
 
     /// As a form sends them.
     var fields: [(name: String, value: String)] {
-        [
+        var fields: [(name: String, value: String)] = [
             ("lowest", lowest.map(Words.plain) ?? ""), ("highest", highest.map(Words.plain) ?? ""),
             ("idle", idleDays.map(String.init) ?? ""), ("seasons", seasonsKept.map(String.init) ?? ""),
             ("hold", Self.claimHolds.first { $0.hold == claimHold }?.name ?? ""),
         ]
+        for minimum in minimums { fields.append((minimum.field, minimum.score.map(Words.plain) ?? "")) }
+        for choice in Self.closings where choice.isEarly == closesAfterDuration {
+            fields.append(("closing", choice.name))
+        }
+        return fields
     }
 
     /// A sentence for each difference.
@@ -83,6 +127,14 @@ struct BoardRules: Equatable, Sendable {
         }
         if claimHold != new.claimHold, let choice = Self.claimHolds.first(where: { $0.hold == new.claimHold }) {
             changes.append("Rewards can be claimed \(choice.words).")
+        }
+        for (old, minimum) in zip(minimums, new.minimums) where old != minimum {
+            let score = minimum.score.map { "A score of \(Words.exact($0)) or better" } ?? "No minimum score"
+            changes.append("\(score) is needed for \(minimum.subject).")
+        }
+        for choice in Self.closings
+        where choice.isEarly == new.closesAfterDuration && choice.isEarly != closesAfterDuration {
+            changes.append("A season closes \(choice.words).")
         }
         return changes
     }

@@ -210,6 +210,39 @@ class WithHistory(ReplayTest):
         self.switch("struck", "undo")
         self.assertEqual([self.scores("struck"), self.scores("struck", **FIRST)], [{"ann": 903}] * 2)
 
+    def test_a_season_opened_by_a_restored_score_gets_the_new_rules(self) -> None:
+        self.create("restored", now=DAYS["now"], **by("sum"))
+        self.play("restored", ann=[1])
+        score = eventually(lambda: self.node.on("restored", "GET /scores/ann")["scores"])[0]["id"]
+        self.node.on("restored", f"PUT /strikes/{score}")
+        self.replay("restored", windows=DAY)
+        self.preview("restored", tie="last")
+        self.node.on("restored", f"DELETE /strikes/{score}")
+        self.switch("restored", "adopt")
+        self.play("restored", bob=[1])
+        self.assertEqual(list(self.scores("restored", **FIRST)), ["bob", "ann"])
+
+    def test_a_restored_score_reaches_a_new_window_that_was_empty(self) -> None:
+        self.create("empty", now=DAYS["now"], **by("sum"))
+        self.play("empty", ann=[1])
+        score = eventually(lambda: self.node.on("empty", "GET /scores/ann")["scores"])[0]["id"]
+        self.node.on("empty", f"PUT /strikes/{score}")
+        self.preview("empty", windows=DAY)
+        self.node.on("empty", f"DELETE /strikes/{score}")
+        self.switch("empty", "adopt")
+        self.assertEqual(self.scores("empty", window="day"), {"ann": 1})
+
+    def test_a_preview_adds_no_group_event_to_a_backfill(self) -> None:
+        def types() -> list[str]:
+            return [event["type"] for event in self.node.ask("GET", "/v1/events?leaderboard=backfill")["events"]]
+
+        self.create("backfill", **DAYS, **by("sum"), dimensions=["clan"], groups=[{"dimension": "clan"}])
+        self.submit("backfill", "ann", 1, at="2031-03-01T10:00:00Z", dimensions={"clan": "owls"})
+        self.preview("backfill", tie="last")
+        self.submit("backfill", "ann", 1, at="2031-03-01T11:00:00Z", dimensions={"clan": "bees"})
+        eventually(lambda: types().count("score.changed") == 2)
+        self.assertNotIn("group.changed", types())
+
     def test_other_windows_keep_retries_and_announce_their_leader(self) -> None:
         self.create("moved", **DAYS, **by("sum"))
         score = {"leaderboard": "moved", "user": "ann", "score": 5}

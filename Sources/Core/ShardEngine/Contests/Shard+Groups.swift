@@ -87,7 +87,7 @@ extension Shard {
         let changes = leaderboard.groupChanges(by: operation, of: member)
         if changes.isEmpty { return }
         let now = leaderboard.time(at: record.time)
-        let ends = leaderboard.seasons.lazy
+        let ends = leaderboard.seasons.lazy.map { leaderboard.original(of: $0) }
             .filter { !$0.isClosed && $0.board?.slot(of: member) != nil && !leaderboard.isBackfill($0) }
             .compactMap(\.season.end)
         guard let end = ends.filter({ $0 <= now }).max() else { return }

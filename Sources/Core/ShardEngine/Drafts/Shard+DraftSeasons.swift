@@ -56,6 +56,15 @@ extension Shard {
         changeDraft(.score(user: score.user, entry, score.override, slots: slots), of: leaderboard, &record)
     }
 
+    /// Adds the counterpart of a real season that has opened without a new score.
+    func openInDraft(_ season: Season, of window: String, in leaderboard: Leaderboard, into record: inout RecordBuilder)
+    {
+        guard let draft = leaderboard.draft, !draft.rebuiltWindows.contains(window),
+            leaderboard.draftIndex(of: nil) != nil
+        else { return }
+        _ = draftSlot(season, of: window, in: leaderboard, &record)
+    }
+
     /// Seals a slot of the draft, or the counterpart of a real one that has just closed.
     func closeInDraft(_ slot: Leaderboard.SeasonSlot, of leaderboard: Leaderboard, into record: inout RecordBuilder) {
         guard let draft = leaderboard.draft, !draft.rebuiltWindows.contains(slot.window) else { return }

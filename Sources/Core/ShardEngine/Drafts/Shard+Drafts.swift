@@ -114,7 +114,7 @@ extension Shard {
     func refreshDraft(of user: [UInt8], in leaderboard: Leaderboard, into record: inout RecordBuilder) {
         guard
             leaderboard.seasons.contains(where: \.isDraft) || numbers[leaderboard.key.draft] != nil
-                || leaderboard.draft?.fill != nil
+                || leaderboard.draft.map({ $0.fill != nil || !$0.ownWindows.isEmpty }) == true
         else { return }
         if leaderboard.draft?.state.isFilled == true { leaderboard.draft?.fill?.forget(user) }
         note(Note.stale(user), ReplayedUser(user: user, time: record.time), in: leaderboard, &record)

@@ -89,6 +89,7 @@ extension Shard {
                 ReplayedEvent(score).counts(in: season, of: window.name)
             else { continue }
             open(season, of: window, in: leaderboard, into: &record)
+            openInDraft(season, of: window.name, in: leaderboard, into: &record)
         }
     }
 

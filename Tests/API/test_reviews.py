@@ -48,6 +48,9 @@ class Reviews(PlayerTest):
         self.node.on("causes", "DELETE /hidden/eve")
         self.assert_visible("causes", "ann")
         self.node.on("causes", "DELETE /hidden/eve")
+        self.assert_visible("causes", "ann")
+        self.decide("causes", "reopen")
+        self.node.on("causes", "DELETE /hidden/eve")
         self.assert_visible("causes", "eve", "ann")
         self.assertEqual([(r["state"], r["hidden"]) for r in self.reviews("leaderboard=causes")], [("open", False)])
 

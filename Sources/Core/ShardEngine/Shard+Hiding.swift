@@ -23,7 +23,7 @@ extension Shard {
         let (marks, ban) = (leaderboard.localMarks(of: user), HidingReason.leaderboard.rawValue)
         if isHidden, marks == 0, leaderboard.members.marks.count >= Self.hiddenCountMax { throw Self.tooManyHidden }
         if marks & ~ban != 0, !leaderboard.isPart {
-            if !isHidden, marks & ban == 0 { liftReviews(of: user, in: leaderboard, &record) }
+            if !isHidden { liftReviews(of: user, isBanned: marks & ban != 0, in: leaderboard, &record) }
             updateHiding(of: user, isBanned: isHidden, in: leaderboard, &record)
         }
         let leaders = leaders(of: leaderboard, watching: user)

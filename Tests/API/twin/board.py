@@ -115,10 +115,13 @@ class Board:
         entry = self.all_time.entries[user]
         self.journal.add("score.changed" if is_accepted else "score.kept", score, user=user, metadata=body["metadata"],
                          **written(entry.score, self.definition["columns"]))
-        is_increment = body.get("operator") == "sum" != column["operator"]
-        value = entry.score[0] if is_increment else rounded(body["scores"][0], column)
-        self.moderation.judge(user, value, previous.score[0] if previous else None, column)
+        score.checked = (rounded(body["scores"][0], column), entry.score[0])
+        self.moderation.judge(user, self.reviewed_value(score), previous.score[0] if previous else None, column)
         return answer
+
+    def reviewed_value(self, score: Score) -> float:
+        submitted, result = score.checked
+        return result if score.body.get("operator") == "sum" != self.definition["columns"][0]["operator"] else submitted
 
     def require(self, condition: Document, user: str, seasons: dict[Season, bool]) -> None:
         season = next((season for season in seasons if season.window == condition.get("window")), None)
@@ -173,12 +176,18 @@ class Board:
 
     def remove(self, user: str) -> None:
         self.values.pop(user, None)
+        for score in self.scores:
+            score.is_removed |= score.user == user
         for table in self.tables():
             table.remove(user)
 
     def strike(self, score: Score, now: datetime) -> None:
         """Or restores it, if it is struck."""
         score.is_struck = not score.is_struck
+        if score.is_struck:
+            remaining = [other for other in self.scores if other.user == score.user and not (other.is_struck or other.is_removed)]
+            self.moderation.strike(score.user, self.reviewed_value(score), [self.reviewed_value(other) for other in remaining],
+                                   self.definition["columns"][0])
         if score.user not in self.all_time.entries:
             self.last_days[score.user] = now.date()
         for table in self.tables():

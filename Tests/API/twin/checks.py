@@ -74,6 +74,8 @@ class Checks(Session):
     def check_reviews(self) -> list[Document]:
         """Returns them by user and rule, oldest first."""
         found = self.pages("GET /v1/reviews", "reviews", leaderboard=self.name)[::-1]
+        # A review that a strike opened is listed by the time of its score. Only its ID tells it from an equal one.
+        found.sort(key=lambda review: [part.zfill(9) for part in review["id"].split(".")[0].split("_")[3:] if "evt_r" in review["id"]])
         return self.compare_sets("GET /v1/reviews", found, [review.document() for review in self.board.moderation.reviews], "user", "rule")
 
     def check_events(self) -> None:

@@ -21,7 +21,9 @@ class Score:
         self.body, self.at, self.user = body, at, str(body["user"])
         self.values: dict[str, str] = dict(body.get("dimensions", {}))
         self.car = self.values.pop("car", None)
-        self.is_struck = False
+        self.is_struck = self.is_removed = False
+        self.checked = (0.0, 0.0)
+        """Its first column as submitted, and in the all-time entry afterwards."""
         self.id: str | None = None
         """Of its event, once that has been read."""
         self.is_recorded = False

@@ -58,7 +58,7 @@ class ModerationSteps(ScoreSteps):
             review, found = self.chance.choices(list(zip(reviews, self.check_reviews())), weights)[0]
             states = {"keep": "kept", "hide": "hidden", "reopen": "open"}
             decision = self.chance.choice([name for name in ("keep", "keep", "keep", "hide", "reopen") if states[name] != review.state])
-            review.state, review.is_lifted = states[decision], False
+            review.state, review.is_lifted, review.outlived_ban = states[decision], False, False
             self.check(f"POST /v1/reviews/{found['id']}", review.document, {"decision": decision})
             self.log[-1] = f"review on {self.name}: {decision}", review.document()
             self.audited[f"review.{decision}"] += 1
@@ -78,10 +78,11 @@ class ModerationSteps(ScoreSteps):
             known = {other.id: other.is_struck for other in self.board.scores if other.user == score.user and other.id}
             listed = {each["id"]: each["struck"] for each in self.pages(f"GET /scores/{score.user}", "scores")}
             self.compare(self.target(f"GET /scores/{score.user}"), listed, known)
-        # Without all of a player's scores, the server may refuse or estimate, but must then say so.
+        # Without all of a player's scores, the server may refuse or estimate, but must then say so. Which review follows is unknown too.
         if any(other.is_lost for other in self.board.scores if other.user == score.user):
             preview = self.client.ask(self.target(self.strike_request(score), dry_run="true"))
-            if preview.get("code") == "history_incomplete" or preview.get("exact") is False:
+            has_reviews = any(review.user == score.user for review in self.board.moderation.reviews)
+            if has_reviews or preview.get("code") == "history_incomplete" or preview.get("exact") is False:
                 self.seen["strike lacks history"] += 1
                 return
         request = self.strike_request(score)

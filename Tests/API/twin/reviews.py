@@ -1,7 +1,10 @@
 """Fraud rules, the reviews that they open, and why a player is hidden."""
 
 from collections import Counter
+from collections.abc import Callable
 from dataclasses import dataclass
+from functools import partial
+from math import isclose
 
 from stage import Document
 
@@ -15,15 +18,28 @@ class Review:
     rule: str
     score: float
     then: str
+    is_breach: Callable[[float, int], bool]
+    """Whether another value would have broken the rule, given the sign of the order."""
     state: str = "open"
     is_lifted: bool = False
+    outlived_ban: bool = False
+    is_struck: bool = False
 
     @property
     def hides(self) -> bool:
         return not self.is_lifted and (self.state == "hidden" or (self.state, self.then) == ("open", "hide"))
 
+    def is_about(self, value: float) -> bool:
+        return not self.is_struck and isclose(self.score, value, rel_tol=1e-15)
+
     def document(self) -> Document:
         return {"user": self.user, "rule": self.rule, "score": self.score, "state": self.state, "hidden": self.hides}
+
+
+def breaks(rule: Document, previous: float | None, value: float, sign: int) -> bool:
+    if rule["rule"] == "beyond":
+        return bool(sign * value > sign * rule["score"])
+    return bool(previous and min(value, previous) > 0 and (value / previous if sign == 1 else previous / value) >= rule["factor"])
 
 
 class Moderation:
@@ -54,36 +70,48 @@ class Moderation:
         sign, is_sum = -1 if column["order"] == "asc" else 1, column["operator"] == "sum"
         self.paces[user] += 1
         for rule in self.rules:
-            if rule["rule"] == "beyond":
-                is_broken = sign * value > sign * rule["score"]
-            elif rule["rule"] == "pace":
+            review = Review(self.count + 1, user, rule["rule"], value, rule["then"], partial(breaks, rule, previous))
+            if rule["rule"] == "pace":
                 is_broken = self.paces[user] > rule["scores"]
-            elif previous and min(value, previous) > 0:
-                is_broken = value / previous >= rule["factor"] if sign == 1 else not is_sum and previous / value >= rule["factor"]
             else:
-                is_broken = False
-            if is_broken:
-                self.flag(Review(self.count + 1, user, rule["rule"], value, rule["then"]), sign, is_sum=is_sum)
+                is_broken = review.is_breach(value, sign) and (rule["rule"], sign, is_sum) != ("jump", -1, True)
+            if is_broken and self.flag(review, sign, is_sum=is_sum):
+                self.count += 1
 
-    def flag(self, new: Review, sign: int, *, is_sum: bool) -> None:
+    def strike(self, user: str, value: float, remaining: list[float], column: Document) -> None:
+        """The best remaining breach that no review stands for gets its own."""
+        sign, is_sum = -1 if column["order"] == "asc" else 1, column["operator"] == "sum"
+        own = [review for review in self.reviews if review.user == user and review.rule != "pace" and review.is_about(value)]
+        for review in own:
+            review.is_struck = True
+        for review in own:
+            for other in sorted(remaining, reverse=sign == 1):
+                has_own = any((each.user, each.rule) == (user, review.rule) and each.is_about(other) for each in self.reviews)
+                new = Review(review.number, user, review.rule, other, review.then, review.is_breach)
+                if not has_own and review.is_breach(other, sign) and self.flag(new, sign, is_sum=is_sum):
+                    break
+
+    def flag(self, new: Review, sign: int, *, is_sum: bool) -> bool:
         earlier = [review for review in self.reviews if (review.user, review.rule) == (new.user, new.rule)]
         for review in earlier:
             is_excused = (review.state == "kept" or review.is_lifted) and new.rule != "pace" and not is_sum
             is_pending = review.hides or (review.state, new.then) == ("open", "note")
-            if (new.rule == "pace" or sign * review.score >= sign * new.score) and (is_pending or is_excused):
-                return
+            if (new.rule == "pace" or sign * review.score >= sign * new.score) and (is_pending or is_excused) and not review.is_struck:
+                return False
         if any(review.hides and review.state == "hidden" for review in earlier):
             new.state = "hidden"
         if len(earlier) == REVIEWS_PER_RULE_MAX:
             self.reviews.remove(next((review for review in earlier if review.state == "kept"), earlier[-1]))
         self.reviews.append(new)
-        self.count += 1
+        self.reviews.sort(key=lambda review: review.number)
         self.seen[f"flagged by {new.rule}"] += 1
+        return True
 
     def show(self, user: str) -> None:
         """Lifts the moderator's ban or, if there is none, the reviews' hiding."""
         for review in self.reviews:
-            review.is_lifted |= review.user == user and review.hides and user not in self.by_hand
+            if review.user == user and review.hides and not review.outlived_ban:
+                review.is_lifted, review.outlived_ban = user not in self.by_hand, user in self.by_hand
         self.by_hand.discard(user)
 
     def erase(self, user: str) -> None:

@@ -48,7 +48,7 @@ extension Notes {
     /// Oldest first.
     func reviews(of user: [UInt8]) -> [ScoreReview] {
         let reviews: [ScoreReview] = values(withPrefix: ReviewNote.reviews(of: user)).map { Note.value(validated: $0) }
-        return reviews.sorted { $0.number < $1.number }
+        return reviews.sorted { ($0.number, $0.succession) < ($1.number, $1.succession) }
     }
 
     /// Newest first.

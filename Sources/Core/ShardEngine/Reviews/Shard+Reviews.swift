@@ -49,6 +49,7 @@ extension Shard {
         let members = leaderboard.members
         guard var review = members.notes.review(id) else { return nil }
         (review.state, review.decision, review.isLifted) = (state, state == .open ? nil : decision, false)
+        review.outlivedBan = false
         if review.hides, leaderboard.localMarks(of: review.user) == 0, members.marks.count >= Self.hiddenCountMax {
             throw Self.tooManyHidden
         }
@@ -76,10 +77,11 @@ extension Shard {
         }
     }
 
-    /// Stops a player's reviews from hiding them. The caller updates the marks.
-    func liftReviews(of user: [UInt8], in leaderboard: Leaderboard, _ record: inout RecordBuilder) {
-        for var review in leaderboard.members.notes.reviews(of: user) where review.hides {
-            review.isLifted = true
+    /// Stops a player's reviews from hiding them, unless the request lifts a ban or repeats one that did.
+    /// The caller updates the marks.
+    func liftReviews(of user: [UInt8], isBanned: Bool, in leaderboard: Leaderboard, _ record: inout RecordBuilder) {
+        for var review in leaderboard.members.notes.reviews(of: user) where review.hides && !review.outlivedBan {
+            (review.isLifted, review.outlivedBan) = (!isBanned, isBanned)
             log(.store, review, in: leaderboard, &record)
         }
     }

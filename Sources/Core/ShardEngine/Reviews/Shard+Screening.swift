@@ -57,25 +57,34 @@ extension Shard {
             if earlier.contains(where: { $0.covers(finding, in: leaderboard.rules.first) }) { continue }
             var review = ScoreReview(origin, user: user, at: record.time, rule: finding.rule, score: finding.score)
             review.reference = finding.reference
-            // A banned cheater who plays on doesn't return to the queue.
-            if let verdict = earlier.last(where: { $0.state == .hidden && $0.hides }) {
-                (review.state, review.decision) = (.hidden, verdict.decision)
-            }
-            if earlier.count >= Self.reviewCountMax,
-                let old = earlier.first(where: { $0.state == .kept }) ?? earlier.last
-            {
-                if old.hides { review.rule.reaction = .hide }
-                log(.remove, old, in: leaderboard, &record)
-            }
-            log(review.state == .open ? .open : .store, review, in: leaderboard, &record)
+            add(review, after: earlier, in: leaderboard, &record)
         }
         if record.operationCount > count { updateHiding(of: user, in: leaderboard, &record) }
+    }
+
+    /// - Parameter earlier: the player's reviews for the same kind of rule
+    func add(
+        _ review: ScoreReview, after earlier: [ScoreReview], in leaderboard: Leaderboard, _ record: inout RecordBuilder
+    ) {
+        var review = review
+        // A banned cheater who plays on doesn't return to the queue.
+        if let verdict = earlier.last(where: { $0.state == .hidden && $0.hides }) {
+            (review.state, review.decision) = (.hidden, verdict.decision)
+        }
+        if earlier.count >= Self.reviewCountMax,
+            let old = earlier.first(where: { $0.state == .kept }) ?? earlier.last
+        {
+            if old.hides { review.rule.reaction = .hide }
+            log(.remove, old, in: leaderboard, &record)
+        }
+        log(review.state == .open ? .open : .store, review, in: leaderboard, &record)
     }
 }
 
 extension ScoreReview {
     /// Whether a later finding for the same player and kind of rule needs no review of its own.
-    fileprivate func covers(_ finding: RuleChecker.Finding, in column: Column) -> Bool {
+    func covers(_ finding: RuleChecker.Finding, in column: Column) -> Bool {
+        if isStruck { return false }
         let (old, new) = (score.double, finding.score.double)
         if rule.kind != .pace, column.order == .ascending ? new < old : new > old { return false }
         if hides || (state == .open && finding.rule.reaction == .note) { return true }

@@ -14,6 +14,7 @@ extension Shard {
             leaderboards[$0.number].flatMap { missingWhole($0.key) }
         }
         guard stored.isEmpty else { return stored }
+        if case let parts = missingForRules(of: whole), !parts.isEmpty { return parts }
         let rankings = rankings(affectedBy: target, of: whole)
         return rankings.compactMap { ranking in
             guard let slot = ranking.slot, slot.board == nil else { return nil }
@@ -60,8 +61,11 @@ extension Shard {
         result.subject.struckAt = command.isStriking ? record.time : nil
         if command.isDryRun { return result }
 
-        let leaders = leaders(of: whole, watching: user)
         carryOut(StrikeOperation(leaderboard: whole.number, result: result), into: &record)
+        if command.isStriking {
+            passOnReviews(of: target, among: command.scores + watch.scores, by: user, in: whole, &record)
+        }
+        let leaders = leaders(of: whole, watching: user)
         for (ranking, change) in zip(rankings, planned) where change.before != change.after {
             rewriteEntry(of: user, in: change.season, of: ranking.leaderboard, to: change.after, into: &record)
         }

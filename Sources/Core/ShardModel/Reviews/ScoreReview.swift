@@ -37,6 +37,12 @@ package struct ScoreReview: Hashable, Sendable {
     package var decision: Decision?
     /// A moderator has unhidden the player without deciding the review.
     package var isLifted = false
+    /// The player's ban was lifted while this review hid them. Repeating that request must not lift this hiding too.
+    package var outlivedBan = false
+    /// Its score was struck, so it stands for no other score.
+    package var isStruck = false
+    /// Above 0 if a strike opened it. It then shares its `number` with the review of the struck score.
+    package var succession = 0
 
     package init(_ origin: Origin, user: [UInt8], at: Timestamp, rule: ReviewRule, score: Column.Value) {
         (self.origin, self.user, self.at, self.rule, self.score) = (origin, user, at, rule, score)
@@ -53,7 +59,8 @@ package struct ScoreReview: Hashable, Sendable {
         case .history(let event, _): return event
         case .shard(let number, let tag):
             let digits = String(number, radix: 36)
-            return "evt_r\(String(tag, radix: 36))_\(String(at.milliseconds, radix: 36))_\(digits.count)\(digits)"
+            let id = "evt_r\(String(tag, radix: 36))_\(String(at.milliseconds, radix: 36))_\(digits.count)\(digits)"
+            return succession == 0 ? id : "\(id)_\(succession)"
         }
     }
 
@@ -79,7 +86,8 @@ extension LeaderboardKey {
 //   the rule, then score and reference as a score with two columns
 //   varint  state
 //   u8      1 and the decision (i64 time, run moderator, run note), or 0
-//   u8      1 if its hiding was lifted
+//   3 × u8  isLifted, outlivedBan, isStruck
+//   varint  succession
 extension ScoreReview: ByteCoded {
     package func write(to writer: inout ByteWriter) {
         writer.writeCount(number)
@@ -93,7 +101,8 @@ extension ScoreReview: ByteCoded {
         Score([score, reference]).write(to: &writer)
         state.write(to: &writer)
         writer.writeOptional(value: decision)
-        writer.write(flag: isLifted)
+        for flag in [isLifted, outlivedBan, isStruck] { writer.write(flag: flag) }
+        writer.writeCount(succession)
     }
 
     package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
@@ -115,6 +124,9 @@ extension ScoreReview: ByteCoded {
         state = try reader.readValue()
         decision = try reader.readOptionalValue()
         isLifted = try reader.readFlag()
+        outlivedBan = try reader.readFlag()
+        isStruck = try reader.readFlag()
+        succession = try reader.readCount()
     }
 }
 

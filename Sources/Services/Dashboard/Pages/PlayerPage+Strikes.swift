@@ -68,7 +68,10 @@ extension PlayerPage {
         let earlier: HTML? = list.next.map {
             "<p><a href=\"\(address)\(Form.encoded(list.board))&amp;before=\($0.description)#strikes\">Earlier scores</a></p>"
         }
-        let links: [HTML] = list.otherBoards.map { " <a href=\"\(address)\(Form.encoded($0))#strikes\">\($0)</a>" }
+        let links: [HTML] = list.otherBoards.enumerated().map { index, id in
+            let separator: String = index == 0 ? "" : ","
+            return "\(separator) <a href=\"\(address)\(Form.encoded(id))#strikes\">\(id)</a>"
+        }
         let others: HTML? = links.isEmpty ? nil : "<p class=\"small soft\">Other boards:\(links)</p>"
         return """
             <section aria-labelledby="strikes"><h2 id="strikes">Scores on \(list.board)</h2>\(confirmation(on: list.board))\(table)\(earlier)\

@@ -5,6 +5,7 @@ import HTTPConventions
 import HTTPTypes
 import JSON
 import Leaderboards
+import NIOCore
 import NodeCalls
 import ShardModel
 import UseCases
@@ -56,6 +57,10 @@ extension GatewayResponder {
     private func setStruck(_ isStruck: Bool, _ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws
         -> Response
     {
+        // Ignoring a `dry_run` there would strike for real. Some clients always send `{}`.
+        if try await body(of: inquiry).readableBytesView.contains(where: { !"{} \t\r\n".utf8.contains($0) }) {
+            throw Problem(.unknownField, "This request takes no body. Put user, force and dry_run in the query.")
+        }
         var order = StrikeOrder(striking: isStruck, try percentDecoded(match[.score]), of: try query.user())
         (order.isForced, order.isDryRun) = try (query.flag(.force), query.flag(.dryRun))
         let result = try await actions.carryOut(order, on: match.leaderboardID(), by: inquiry.principal)

@@ -1,0 +1,69 @@
+import Leaderboards
+import ShardModel
+
+// A review also stands for its player's lesser breaches of the rule. Once its score is struck, keeping it must excuse
+// neither those nor later ones.
+extension Shard {
+    /// Marks the reviews of a score that was just struck, and opens one for the best breach that each stood for.
+    ///
+    /// - Parameter scores: the player's known scores
+    func passOnReviews(
+        of target: RecordedScore, among scores: [RecordedScore], by user: [UInt8], in leaderboard: Leaderboard,
+        _ record: inout RecordBuilder
+    ) {
+        let value = target.reviewedValue(in: leaderboard.rules.first)
+        let own = leaderboard.members.notes.reviews(of: user).filter { $0.rule.kind != .pace && $0.isAbout(value) }
+        if own.isEmpty { return }
+        for var review in own {
+            review.isStruck = true
+            log(.store, review, in: leaderboard, &record)
+        }
+        let struck = Set(leaderboard.strikes(of: user).map(\.score.id))
+        let remaining = scores.filter { !struck.contains($0.id) && $0.removedAt != Timestamp(milliseconds: .min) }
+        for review in own { addSuccessor(of: review, among: remaining, in: leaderboard, &record) }
+        updateHiding(of: user, in: leaderboard, &record)
+    }
+
+    private func addSuccessor(
+        of review: ScoreReview, among scores: [RecordedScore], in leaderboard: Leaderboard,
+        _ record: inout RecordBuilder
+    ) {
+        let column = leaderboard.rules.first
+        let isAscending = column.order == .ascending
+        let earlier = leaderboard.members.notes.reviews(of: review.user).filter { $0.rule.kind == review.rule.kind }
+        var best: (value: Column.Value, at: Timestamp)?
+        for score in scores {
+            let value = score.reviewedValue(in: column)
+            if let best, isAscending ? best.value.double <= value.double : best.value.double >= value.double {
+                continue
+            }
+            let finding = RuleChecker.Finding(rule: review.rule, score: value, reference: review.reference)
+            guard review.rule.isBroken(by: value.double, reference: review.reference.double, isAscending: isAscending),
+                !earlier.contains(where: { $0.isAbout(value) || $0.covers(finding, in: column) })
+            else { continue }
+            best = (value, score.receivedAt)
+        }
+        guard let best else { return }
+        // With the same number, it holds the claims that the first review held. Migrated reviews have none.
+        let origin = ScoreReview.Origin.shard(number: max(review.number, 1), tag: leaderboard.key.reviewTag)
+        var next = ScoreReview(origin, user: review.user, at: best.at, rule: review.rule, score: best.value)
+        next.reference = review.reference
+        next.succession = (earlier.map(\.succession).max() ?? 0) + 1
+        while leaderboard.members.notes.review(next.id) != nil { next.succession += 1 }
+        add(next, after: earlier, in: leaderboard, &record)
+    }
+}
+
+extension RecordedScore {
+    /// The value that `RuleChecker` checked.
+    fileprivate func reviewedValue(in column: Column) -> Column.Value {
+        (self.override == .sum && column.operator != .sum ? result : score).value(0)
+    }
+}
+
+extension ScoreReview {
+    /// The tolerance is for increments, which are checked before their sum is rounded.
+    fileprivate func isAbout(_ value: Column.Value) -> Bool {
+        !isStruck && abs(score.double - value.double) <= 4 * value.double.ulp
+    }
+}

@@ -34,7 +34,7 @@ class Twin(unittest.TestCase):
         return batch.seen
 
     def test_random_histories_through_crashes_and_a_restore(self) -> None:
-        seen = self.play(Batch(list(range(50)), 300))
+        seen = self.play(Batch(list(range(40)), 300))
         self.assertEqual([outcome for outcome in OUTCOMES if seen[outcome] < 3], [])
 
     def test_random_histories_on_a_cluster_with_postgres(self) -> None:

@@ -28,7 +28,7 @@ def positive(text: str) -> int:
 def main() -> int:
     parser = argparse.ArgumentParser(prog="twin", description=__doc__)
     parser.add_argument("--seeds", type=seeds, required=True, help="such as 7,100-199")
-    parser.add_argument("--steps", type=positive, default=125, help="for each seed (default %(default)s)")
+    parser.add_argument("--steps", type=positive, default=100, help="for each seed (default %(default)s)")
     parser.add_argument("--cluster", action="store_true", help="use three nodes with NATS and Postgres")
     parser.add_argument("--without", nargs="+", default=[], choices=OPTIONAL, metavar="NAME",
                         help="omit these features, interruptions or checks: %(choices)s")

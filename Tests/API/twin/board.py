@@ -168,9 +168,10 @@ class Board:
         locked = {season.table for season in self.seasons()
                   if season.is_sealed or (name in groups and not season.is_backfill and season.end <= now)}
         for table in set(tables) - locked:
-            stays = table is not self.all_time and groups.get(name) == "next_season" and table.values[user].get(name)
-            table.values[user][name] = stays or self.values[user][name]
-            self.seen["stayed in group" if stays else "switched group"] += 1
+            for values in [side[user] for side in (table.values, table.former_values) if user in side]:
+                stays = table is not self.all_time and groups.get(name) == "next_season" and values.get(name)
+                values[name] = stays or self.values[user][name]
+                self.seen["stayed in group" if stays else "switched group"] += 1
 
     # Removals
 

@@ -79,13 +79,16 @@ class Replay:
         else:
             for table in set(board.tables()) - (protected - self.results):
                 table.order, table.excluded = self.former.get(table, (order, set()))
+                table.values |= table.former_values
             for table in protected - self.results:
                 board.half_restored |= table.scores.keys() & self.body.get("without_users", [])
             while self.erased:
                 Table.keep_place(*self.erased.pop())
         for table in board.tables():
+            ranked = set(table.entries)
             for user in table.scores:
                 table.recompute(user)
+            table.former_values = {user: dict(table.values[user]) for user in ranked - table.entries.keys()}
 
     def adopt_with_gaps(self) -> None:
         """An entry that the recorded scores don't reproduce is carried over. This breaks the tables' invariant until the undo."""

@@ -23,6 +23,8 @@ class Table:
     """The player dimensions of each entry. They outlive it while its scores are struck or excluded."""
     excluded: set[Score] = field(default_factory=set)
     """By adopted replays."""
+    former_values: dict[str, dict[str, str]] = field(default_factory=dict)
+    """Of the entries that the last adoption left out. An undo returns them, even if the player has a new entry."""
     struck_out: set[str] = field(default_factory=set)
     """The players whose entry a strike has removed."""
     founders: set[Score] = field(default_factory=set)
@@ -53,6 +55,7 @@ class Table:
     def remove(self, user: str) -> None:
         self.scores.pop(user, None)
         self.values.pop(user, None)
+        self.former_values.pop(user, None)
         self.recompute(user)
 
     def keep_place(self, user: str, entry: Entry, values: dict[str, str]) -> None:

@@ -70,6 +70,24 @@ class Results(NodeTest):
         arguments = f"{command} {options}".split()
         return subprocess.check_output([PROGRAMS / "laurel", *arguments], cwd=self.node.folder, text=True, timeout=PATIENCE)
 
+    def test_the_cli_points_out_a_wrong_season_and_outdated_prizes(self) -> None:
+        def laurel(command: str) -> subprocess.CompletedProcess[str]:
+            arguments = f"{command} --http http://127.0.0.1:{self.node.port} --key @play.key".split()
+            return subprocess.run([PROGRAMS / "laurel", *arguments], cwd=self.node.folder, text=True, timeout=PATIENCE,
+                                  capture_output=True, check=False)
+
+        (self.node.folder / "play.key").write_text(self.node.key)
+        self.start("slips", hold_claims="confirmation")
+        self.play(ann=50)
+        self.next_day()
+        wrong = laurel("results confirm slips --window day --season 2031-03-02")
+        self.assertNotEqual(wrong.returncode, 0)
+        self.assertIn(DAY["season"], wrong.stderr)
+        (self.node.folder / "boards.json").write_text(laurel("boards export").stdout)
+        self.assertNotIn("also changes", laurel("replays start slips boards.json").stderr)
+        self.do("PATCH ", {"rewards": [{"name": "crown", "rank": 1}]})
+        self.assertRegex(laurel("replays start slips boards.json").stderr, "also changes rewards from .*crown.* to .*gold")
+
     def test_an_erased_winner_keeps_the_place_unless_banned(self) -> None:
         self.start("erased")
         self.play(eve=90, ann=50, bob=40, cid=30)

@@ -32,6 +32,17 @@ struct Replays: ParsableCommand {
                 let replay = try await waiting.wait(for: "ready", of: started.content, client)
                 Output.say(replay.text)
                 for sentence in replay.missing { Output.remark(sentence + "\n") }
+                let current: Answer<JSONValue> = try await client.send(.get, "leaderboards/\(escaped(id))")
+                reportChanges(from: current.document, to: started.document[field: "rules"])
+            }
+        }
+
+        /// An outdated file can change prizes without moving anybody.
+        private func reportChanges(from old: JSONValue, to new: JSONValue) {
+            for name in ["rewards", "hold_claims", "tournament", "groups", "expire"]
+            where old[field: name] != new[field: name] {
+                let change = "\(name) from \(old[field: name]) to \(new[field: name])"
+                Output.remark("Adopting also changes \(Output.printable(change)).\n")
             }
         }
     }

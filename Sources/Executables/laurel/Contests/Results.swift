@@ -35,6 +35,7 @@ struct Results: ParsableCommand {
                 ["rank", "user", "score"] + optional.filter { name in rows.contains { $0[field: name] != .null } }
             Output.say("\n" + Table(columns: names.map(Column.init(member:)), items: rows).text)
             if page[field: "next"] != .null { Output.remark("There are more places: raise --limit.\n") }
+            if let held = page.heldSeasons { Output.remark(held + "\n") }
         }
     }
 
@@ -47,7 +48,20 @@ struct Results: ParsableCommand {
 
         func run() async throws {
             let result = try await board.ask(.post, "result/confirm", [("window", window), ("season", season)])
+            if result[field: "players"] == .integer(0), result[field: "settled_at"] == .null,
+                let held = result.heldSeasons
+            {
+                throw Failure(.notFound, "This season has no result to confirm. \(held)")
+            }
             try board.show(result, "season", "state", "settled_at", "settled_by", "open_reviews", "players")
         }
+    }
+}
+
+extension JSONValue {
+    /// A sentence with the held seasons of a result's window, if there are any.
+    fileprivate var heldSeasons: String? {
+        let ids = self[field: "held_seasons"].elements.map(\.description)
+        return ids.isEmpty ? nil : "Claims are held for \(ids.joined(separator: ", "))."
     }
 }

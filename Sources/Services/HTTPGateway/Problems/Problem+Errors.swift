@@ -24,7 +24,9 @@ extension Problem {
         case .blocked(let verdict): self.init(verdict) { _ in "id" }
         case .unknownScore:
             self.init(
-                .unknownScore, "The history has no such score on this leaderboard. To find an old one, add its user.")
+                .unknownScore,
+                "The history has no such score on this leaderboard. "
+                    + "To find an old one, add its user. After a restore, refill the history first.")
         case .foreignHistory(let region):
             self.init(.noHistory, "The leaderboard's scores are in the history of region \(region). Ask a node there.")
         case .liveProject: self.init(.liveProject, "Use a key of a project whose environment is test.")

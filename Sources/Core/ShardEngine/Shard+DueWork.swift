@@ -30,7 +30,9 @@ extension Shard {
         return dueNumbers.suffix(Self.dueCountMax).reversed().compactMap { number in
             switch leaderboards[number] {
             case .stored(let stored): .leaderboard(stored)
-            case .resident(let leaderboard): leaderboard.missingSeasonToCheck
+            case .resident(let leaderboard):
+                leaderboard.missingSeasonToCheck
+                    ?? (leaderboard.form.expires ? missingWhole(whole(of: leaderboard.key)) : nil)
             case nil: nil
             }
         }

@@ -60,12 +60,25 @@ extension Shard {
     /// Removes entries of members who have sent no score for long, until the record is large enough. Returns how many.
     func removeExpired(from leaderboard: Leaderboard, into record: inout RecordBuilder) -> Int {
         if leaderboard.isShelf { return removeExpiredValues(from: leaderboard, into: &record) }
-        let expired = leaderboard.expiredMembers(at: leaderboard.time(at: record.time))
+        let now = leaderboard.time(at: record.time)
+        var whole: Leaderboard?
+        if usesCurrentLog, leaderboard.isPart, leaderboard.form.expires,
+            let number = numbers[self.whole(of: leaderboard.key)]
+        {
+            guard case .resident(let loaded)? = leaderboards[number] else { return 0 }
+            whole = loaded
+        }
+        let expired = leaderboard.expiredMembers(at: now)
         let leaders = leaders(of: leaderboard)
         defer { announceLeaders(since: leaders, into: &record) }
         for (count, member) in expired.enumerated() {
             if record.byteCount >= RecordBuilder.closingByteCountMax { return count }
-            leaderboard.members.name(of: member).withUnsafeBytes { user in
+            let name = leaderboard.members.name(of: member)
+            if let day = whole?.lastDay(ofActive: name, at: now), day > leaderboard.members.days[Int(member)] {
+                carryOut(PostponeExpiryOperation(leaderboard: leaderboard.number, user: name, day: day), into: &record)
+                continue
+            }
+            name.withUnsafeBytes { user in
                 let operation = WithdrawalOperation(
                     leaderboard: leaderboard.number, user: user, loss: leaderboard.loss(of: member), .expired)
                 begin(.withdraw, in: &record)

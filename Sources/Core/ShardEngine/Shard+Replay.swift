@@ -147,6 +147,7 @@ extension Shard {
             guard apply(operation) else { throw ReplayError.outOfOrder("renaming of set \(operation.leaderboard)") }
         case .derive: try replay(try DeriveOperation(from: &reader), load)
         case .strike: try replay(try StrikeOperation(from: &reader), load)
+        case .postponeExpiry: try replay(try PostponeExpiryOperation(from: &reader), load)
         case .feedBarrier: break
         case .rewrite:
             let operation = try RewriteOperation(from: &reader)

@@ -71,11 +71,16 @@ class Checks(Session):
         self.compare(self.target(request), {"items": found}, {"items": expected})
         return found
 
+    def in_opening_order(self, reviews: list[Document]) -> list[Document]:
+        """A review that a strike opened is listed by the time of its score. Only its ID tells it from an equal one."""
+        def number(name: str) -> list[str]:
+            return [part.zfill(9) for part in name.split(".")[0].split("_")[3:]] if name.startswith("evt_r") else []
+
+        return sorted((each for each in reviews[::-1] if each["leaderboard"] == self.name), key=lambda each: number(each["id"]))
+
     def check_reviews(self) -> list[Document]:
         """Returns them by user and rule, oldest first."""
-        found = self.pages("GET /v1/reviews", "reviews", leaderboard=self.name)[::-1]
-        # A review that a strike opened is listed by the time of its score. Only its ID tells it from an equal one.
-        found.sort(key=lambda review: [part.zfill(9) for part in review["id"].split(".")[0].split("_")[3:] if "evt_r" in review["id"]])
+        found = self.in_opening_order(self.pages("GET /v1/reviews", "reviews", leaderboard=self.name))
         return self.compare_sets("GET /v1/reviews", found, [review.document() for review in self.board.moderation.reviews], "user", "rule")
 
     def check_events(self) -> None:

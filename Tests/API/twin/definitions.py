@@ -46,7 +46,7 @@ def definition(chance: Random, name: str, tie: str, features: set[str]) -> Docum
         made["windows"].append({"name": "event", "from": text(start), "until": text(start + timedelta(hours=40)),
                                 "grace": chance.choice([0, hours(chance, 9)])})
     expire = some(chance, 0.4, idle_days=chance.randint(1, 2), seasons_kept=3) if "expiry" in features else {}
-    # Not modelled: each value of a run dimension counts idle days separately.
+    # Not modelled: during a grace period, each value of a run dimension waits only for its own season.
     if expire and not (has_cars and "idle_days" in expire):
         made["expire"] = expire
     if "options" in features:

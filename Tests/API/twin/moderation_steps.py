@@ -129,5 +129,5 @@ class ModerationSteps(ScoreSteps):
         struck = [{"metadata": score.body["metadata"]} for score in board.scores if score.is_struck and score.user == user]
         self.compare_sets(request, found["strikes"], struck, "metadata")
         reviews = [review.document() for review in board.moderation.reviews if review.user == user]
-        self.compare_sets(request, [each for each in export["reviews"][::-1] if each["leaderboard"] == self.name], reviews, "rule")
+        self.compare_sets(request, self.in_opening_order(export["reviews"]), reviews, "rule")
         self.audited["player.export"] += 1

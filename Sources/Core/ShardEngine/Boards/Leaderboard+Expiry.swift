@@ -19,6 +19,14 @@ extension Leaderboard {
         return Timestamp(day: last + (expiry.idleDays ?? 0) + 1)
     }
 
+    /// The day of a player's last score, unless they have been idle for too long.
+    func lastDay(ofActive user: [UInt8], at now: Timestamp) -> UInt16? {
+        guard form.expires, let member = user.withUnsafeBytes({ members.table.find($0) }),
+            allTime.slot(of: member) != nil, idleDeadline(of: member) > now
+        else { return nil }
+        return members.days[Int(member)]
+    }
+
     /// A season that has ended by the deadline keeps its entry, so the expiry waits until it is sealed.
     private func expiry(of member: UInt32, waitingFor slots: [SeasonSlot]) -> Timestamp {
         let deadline = idleDeadline(of: member)

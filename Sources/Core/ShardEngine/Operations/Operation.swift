@@ -54,6 +54,7 @@ enum OperationTag: UInt8 {
     case rewrite = 52
     case strike = 53
     case feedBarrier = 54
+    case postponeExpiry = 55
 }
 
 /// The start of a data record's payload.

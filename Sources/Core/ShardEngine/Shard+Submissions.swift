@@ -85,6 +85,7 @@ extension Shard {
             score = try leaderboard.typed(score)
         }
 
+        if let draft = leaderboard.draft { draft.keepCountedValues(of: submission.score, in: &score, leaderboard) }
         var operation = SubmissionOperation(
             leaderboard: leaderboard.number, version: leaderboard.form.definition.version,
             at: submission.at ?? now, user: bytes[submission.user], score: score)

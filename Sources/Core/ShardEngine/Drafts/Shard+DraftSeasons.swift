@@ -158,6 +158,17 @@ extension Shard {
     }
 }
 
+extension Draft {
+    /// A `count` column logs 1 for any value, but the draft's operator needs the submitted one.
+    func keepCountedValues(of submitted: Score, in score: inout Score, _ leaderboard: Leaderboard) {
+        let (real, own) = (leaderboard.form.definition.columns, scoring.definition.columns)
+        guard submitted.count == real.count, own.count == real.count else { return }
+        for index in real.indices where real[index].operator == .count && own[index].operator != .count {
+            if let bits = real[index].bits(of: submitted.value(index)) { score[index] = bits }
+        }
+    }
+}
+
 extension ReplayedEvent {
     fileprivate init(_ operation: SubmissionOperation, _ outcome: SubmissionOutcome, at time: Timestamp) {
         self.init(user: Array(operation.user), order: 0, arrivedAt: time)

@@ -80,8 +80,12 @@ package struct Reviewer: Sendable {
             guard let rules = rules[key], event.at <= handovers[key]?.at ?? event.at else { continue }
             if judges[key] == nil { judges[key] = try await judge(rules, key, before: start) }
             if updated.insert(key).inserted {
-                // A replay may have changed the order.
-                if let current = try await ScoreJudge(rules, of: key, service) { judges[key]?.column = current.column }
+                // A replay may have changed the order. That of a sorted set under the same id doesn't apply.
+                if let current = try await ScoreJudge(rules, of: key, service),
+                    current.column != LeaderboardDefinition.plainSet.columns[0]
+                {
+                    judges[key]?.column = current.column
+                }
                 try await judges[key]?.update(from: service, key)
             }
             reviews += judges[key]?.findings(in: event).map { Review($0, on: key) } ?? []

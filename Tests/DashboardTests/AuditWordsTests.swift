@@ -10,7 +10,7 @@ import Testing
     private func actionsInSources() throws -> Set<String> {
         var actions: Set<String> = []
         let action = /"([a-z]+\.(?:[a-z_-]+|\\\([^"]*))"/
-        for folder in ["Runtime/UseCases", "Services/Dashboard", "Executables"] {
+        for folder in ["Runtime/UseCases", "Runtime/Jobs", "Services/Dashboard", "Executables"] {
             let root = Self.sources + "/" + folder
             for path in try FileManager.default.subpathsOfDirectory(atPath: root) where path.hasSuffix(".swift") {
                 let isChange = ["Decisions/", "Administration/", "Leaderboards/"].contains { path.hasPrefix($0) }

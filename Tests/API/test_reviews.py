@@ -38,6 +38,13 @@ class Reviews(PlayerTest):
         self.assertEqual([review["user"] for review in self.reviews("leaderboard=cup")], ["gus", "fay", "eve"])
         self.assertNotIn("review.opened", [event["type"] for event in self.events("leaderboard=cup")])
 
+    def test_an_increment_is_rounded_before_it_is_checked(self) -> None:
+        self.create("tenths", columns=[{"decimals": 1}])
+        self.node.on("tenths", "PUT /rules", {"rules": [{"rule": "beyond", "score": 0.3, "then": "hide"}]})
+        for score in (0.1, 0.2):
+            self.submit("tenths", "ann", score, operator="sum")
+        self.assert_visible("tenths", "ann")
+
     def test_each_cause_is_lifted_separately(self) -> None:
         self.checked("causes")
         self.submit("causes", "eve", 600)

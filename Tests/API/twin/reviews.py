@@ -4,7 +4,6 @@ from collections import Counter
 from collections.abc import Callable
 from dataclasses import dataclass
 from functools import partial
-from math import isclose
 
 from stage import Document
 
@@ -30,7 +29,7 @@ class Review:
         return not self.is_lifted and (self.state == "hidden" or (self.state, self.then) == ("open", "hide"))
 
     def is_about(self, value: float) -> bool:
-        return not self.is_struck and isclose(self.score, value, rel_tol=1e-15)
+        return not self.is_struck and self.score == value
 
     def document(self) -> Document:
         return {"user": self.user, "rule": self.rule, "score": self.score, "state": self.state, "hidden": self.hides}

@@ -40,7 +40,8 @@ final class RuleChecker {
         var score = operation.score.value(0)
         // Otherwise small increments could raise a best score to any value.
         if !operation.terms.isEmpty, column.operator != .sum, operation.isIncrement {
-            score = .decimal(score.double + value(of: member, in: board).double)
+            let sum = score.double + value(of: member, in: board).double
+            score = .decimal(column.fixedPoint?.rounded(sum) ?? sum)
         }
         let (number, isAscending) = (score.double, column.order == .ascending)
         var findings: [Finding] = []

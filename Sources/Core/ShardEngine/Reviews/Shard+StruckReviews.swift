@@ -62,8 +62,7 @@ extension RecordedScore {
 }
 
 extension ScoreReview {
-    /// The tolerance is for increments, which are checked before their sum is rounded.
     fileprivate func isAbout(_ value: Column.Value) -> Bool {
-        !isStruck && abs(score.double - value.double) <= 4 * value.double.ulp
+        !isStruck && score.double == value.double
     }
 }

@@ -81,10 +81,10 @@ extension Leaderboard {
             .map { .season(leaderboard: number, window: $0.window, season: $0.season.id) }
     }
 
-    /// Changes when a review stops being open or a player leaves the season. O(1), and needs no board.
+    /// Changes when a review opens or is decided, or a player leaves the season. O(1), and needs no board.
     fileprivate func reviewProgress(of slot: SeasonSlot) -> [UInt8] {
         var writer = ByteWriter()
-        for count in [reviewCount - openReviewCount, members.withdrawn.count, slot.entryCount] {
+        for count in [reviewCount, openReviewCount, members.withdrawn.count, slot.entryCount] {
             writer.writeCount(count)
         }
         return writer.bytes

@@ -71,6 +71,7 @@ extension Shard {
         }
         refreshDraft(of: user, in: whole, into: &record)
         announceLeaders(since: leaders, into: &record)
+        settleResults(of: whole, into: &record)
         return result
     }
 

@@ -3,16 +3,6 @@ package import ShardModel
 
 // Submissions that count once, however often they are sent.
 extension Shard {
-    func remembered(
-        _ operation: SubmissionOperation, project: String, at now: Timestamp
-    ) throws(Refusal) -> SubmissionOutcome? {
-        guard let answer = requests.answer(to: requestName(operation.requestKey, project: project), at: now) else {
-            return nil
-        }
-        guard answer.fingerprint == operation.fingerprint else { throw .requestKeyReused }
-        return try outcome(of: answer)
-    }
-
     /// The outcome of the submission that had a request key, as long as it is remembered.
     package func receipt(_ requestKey: [UInt8], of key: LeaderboardKey, now: Timestamp) throws(Refusal)
         -> SubmissionOutcome
@@ -26,7 +16,7 @@ extension Shard {
         return outcome
     }
 
-    private func outcome(of answer: RequestTable.Answer) throws(Refusal) -> SubmissionOutcome? {
+    func outcome(of answer: RequestTable.Answer) throws(Refusal) -> SubmissionOutcome? {
         guard case .resident(let leaderboard)? = leaderboards[answer.leaderboard] else { return nil }
         let outcome = answer.outcome.withUnsafeBytes { bytes -> SubmissionOutcome? in
             var reader = ByteReader(bytes)

@@ -75,6 +75,16 @@ extension Shard {
         // No member can have such a name. Services check this first, with better error messages.
         guard 1...LeaderboardDefinition.userByteCountMax ~= Int(submission.user.count) else { throw .unknownUser }
         let now = leaderboard.time(at: record.time)
+        // First, because a retry must succeed even if the definition would refuse the score by now.
+        let fingerprint = submission.requestKey.isEmpty ? 0 : fingerprint(of: submission, in: bytes)
+        var isKeyReused = false
+        if !submission.requestKey.isEmpty, passage.isChecked,
+            let answer = requests.answer(
+                to: requestName(bytes[submission.requestKey], project: project), at: record.time)
+        {
+            isKeyReused = answer.fingerprint != fingerprint
+            if !isKeyReused, let outcome = try outcome(of: answer) { return outcome }
+        }
         if let at = submission.at, at > now.advanced(by: settings.futureTolerance), passage.isChecked {
             throw .timeInFuture
         }
@@ -93,12 +103,10 @@ extension Shard {
         operation.attributes = bytes[submission.attributes]
         operation.terms = bytes[submission.terms]
         if !operation.attributes.isEmpty { try check(operation.attributes, leaderboard) }
+        if isKeyReused { throw .requestKeyReused }
         if !submission.requestKey.isEmpty {
             operation.requestKey = bytes[submission.requestKey]
-            operation.fingerprint = fingerprint(of: submission, in: bytes)
-            if passage.isChecked, let outcome = try remembered(operation, project: project, at: record.time) {
-                return outcome
-            }
+            operation.fingerprint = fingerprint
         }
         if mayHaveNotes, submission.at != nil, passage.isChecked, leaderboard.isStruck(operation) {
             throw .objection(.scoreStruck)

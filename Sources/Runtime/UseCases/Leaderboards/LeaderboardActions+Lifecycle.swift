@@ -32,7 +32,24 @@ extension LeaderboardActions {
         let key = try principal.authorize(id)
         let action = new.auditAction(replacing: current)
         return try await audited(action ?? "leaderboard.change", id, by: principal, if: { _ in action != nil }) {
-            try await service.update(key, new, replacing: version ?? current.version)
+            if let version { return try await service.update(key, new, replacing: version) }
+            return try await update(key, from: current, to: new)
+        }
+    }
+
+    /// A replay raises the version without changing the definition, which is no conflict.
+    private func update(_ key: LeaderboardKey, from current: LeaderboardDefinition, to new: LeaderboardDefinition)
+        async throws -> Positioned<LeaderboardDescription>
+    {
+        var current = current
+        while true {
+            do { return try await service.update(key, new, replacing: current.version) } catch {
+                guard case ServiceError.refused(.versionConflict) = error else { throw error }
+                let latest = try await service.describe(key).value.definition
+                guard latest.version > current.version else { throw error }
+                current.version = latest.version
+                guard latest == current else { throw error }
+            }
         }
     }
 

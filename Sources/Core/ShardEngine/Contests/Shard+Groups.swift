@@ -70,6 +70,11 @@ extension Shard {
                 leaderboard: leaderboard.number, user: membership.user, dimension: dimension, group: membership.group,
                 at: membership.at ?? leaderboard.time(at: record.time)),
             into: &record)
+        // An expired player who joins a group is back, and must not be forgotten with their last season.
+        guard usesCurrentLog, let member = membership.user.withUnsafeBytes({ leaderboard.members.table.find($0) }),
+            leaderboard.allTime.slot(of: member) == nil, leaderboard.members.days[Int(member)] != 0
+        else { return }
+        carryOut(PostponeExpiryOperation(leaderboard: leaderboard.number, user: membership.user, day: 0), into: &record)
     }
 
     /// Keeps a backdated score from taking an entry of an ended season to another group.

@@ -1,7 +1,7 @@
 import RankTrees
 import ShardModel
 
-/// Operation 55, a part learns that a player has submitted to another part: run user, u16 the day.
+/// Operation 55, sets the day (`Members+Days.swift`) of a player who is active without a score here: run user, u16 day.
 struct PostponeExpiryOperation: SimpleOperation {
     static let tag = OperationTag.postponeExpiry
     let leaderboard: UInt32

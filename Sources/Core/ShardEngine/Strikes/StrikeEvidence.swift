@@ -142,6 +142,10 @@ struct StrikeEvidence {
             !ids.contains($0.score.id) && $0.struckAt ?? .never >= first.receivedAt
         }
         guard let score, ids.contains(target.id), !hasStruckScore else { return nil }
+        // If none of them counts now, the current entry has the true time and metadata of the one before them.
+        if let current = fallback.current, current.score == score, ids.isSubset(of: struck), current.at > first.at {
+            return try fallback.recompute(rest, from: current)
+        }
         let base = StoredEntry(
             score: score, at: first.at, metadata: season != nil && score == first.score ? first.metadata : [])
         return try fallback.recompute(rest, from: base)

@@ -37,6 +37,10 @@ class Twin(unittest.TestCase):
         seen = self.play(Batch(list(range(40)), 300))
         self.assertEqual([outcome for outcome in OUTCOMES if seen[outcome] < 3], [])
 
+    def test_histories_that_have_found_faults(self) -> None:
+        """A hold that outlasted its reviews, a retry refused by new bounds, a lost clan, and a restored score's wrong time."""
+        self.play(Batch([151, 305, 732, 1581], 100))
+
     def test_random_histories_on_a_cluster_with_postgres(self) -> None:
         self.play(Batch(list(range(6)), 60, {"restart", "restore"}, is_cluster=True))
 

@@ -14,8 +14,9 @@ class ModerationSteps(ScoreSteps):
         moderation = self.board.moderation
         if (hidden := sorted(moderation.hidden_here())) and self.chance.random() < 0.5:
             user = self.chance.choice(hidden)
+            self.audited["player.show"] += user in moderation.by_hand or any(
+                review.user == user and review.hides and not review.outlived_ban for review in moderation.reviews)
             self.check(f"DELETE /hidden/{user}", lambda: moderation.show(user))
-            self.audited["player.show"] += 1
         elif self.user in self.board.all_time.entries and self.user not in moderation.by_hand:
             self.check(f"PUT /hidden/{self.user}", lambda: moderation.by_hand.add(self.user))
             self.audited["player.hide"] += 1

@@ -105,8 +105,8 @@ extension SQLHistory: ReplayStore {
 }
 
 extension SQLConnection {
-    /// Removes a person from what replays leave out.
-    func forgetInReplays(_ user: String, of project: String) throws(SQLError) {
+    /// Removes a person from what replays leave out. The feed lags, and a later replay means a new player with that id.
+    func forgetInReplays(_ user: String, of project: String, erasedAt: Timestamp?) throws(SQLError) {
         for var row in try run("SELECT leaderboard, progress FROM history_replays WHERE project = $1", .text(project)) {
             let leaderboard = try row.text()
             let text = try row.text()
@@ -119,7 +119,9 @@ extension SQLConnection {
                     .text(leaderboard))
                 continue
             }
-            guard progress.withoutUsers.contains(user) else { continue }
+            guard progress.withoutUsers.contains(user), progress.startedAt <= erasedAt?.milliseconds ?? .max else {
+                continue
+            }
             progress.withoutUsers.removeAll { $0 == user }
             // The new revision keeps a running replay from writing the name back.
             try run(

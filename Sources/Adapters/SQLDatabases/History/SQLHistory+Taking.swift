@@ -156,7 +156,7 @@ extension SQLConnection {
             try run(
                 "DELETE FROM history_players WHERE player = $1",
                 .text(PlayerDigest(of: user.name, in: user.project).text))
-            try forgetInReplays(EventDocument.text(of: user.name), of: user.project)
+            try forgetInReplays(EventDocument.text(of: user.name), of: user.project, erasedAt: user.at)
         }
         for var row in try run("SELECT number FROM history_volumes") {
             let volume = try row.integer()

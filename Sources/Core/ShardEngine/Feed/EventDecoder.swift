@@ -241,7 +241,7 @@ package struct EventDecoder: Sendable {
     private mutating func read(_ operation: UserOperation) {
         let user = Array(operation.user)
         if operation.kind == .erase {
-            erased.append(ErasedUser(project: operation.project, name: user))
+            erased.append(ErasedUser(project: operation.project, name: user, at: at))
             events.forget(erased.last!)
             reserve.forget(erased.last!)
         }

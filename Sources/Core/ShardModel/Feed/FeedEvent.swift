@@ -185,8 +185,11 @@ extension FeedEvent {
 package struct ErasedUser: Hashable, Sendable {
     package var project: String
     package var name: [UInt8]
+    /// Nil if the time of the erasure isn't known.
+    package var at: Timestamp?
 
-    package init(project: String, name: [UInt8]) {
+    package init(project: String, name: [UInt8], at: Timestamp? = nil) {
+        self.at = at
         self.project = project
         self.name = name
     }

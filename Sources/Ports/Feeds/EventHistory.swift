@@ -21,6 +21,7 @@ extension EventHistory {
         _ id: String, at place: EventPlace, of project: String
     ) async throws(FeedError) -> EventDocument? {
         var query = EventQuery(project: project)
+        query.types = Set(EventType.allCases)
         (query.after, query.limit) = (EventPlace(turn: place.turn, number: place.number - 1), 1)
         return try await events(query).events.first { $0.id == id }
     }

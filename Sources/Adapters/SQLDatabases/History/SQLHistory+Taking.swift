@@ -161,10 +161,11 @@ extension SQLConnection {
         for var row in try run("SELECT number FROM history_volumes") {
             let volume = try row.integer()
             for user in users {
+                // Every shard logs the erasure. One that lags must not take the later events of a player who is back.
                 try run(
-                    "DELETE FROM history_events_\(volume) WHERE project IN ($1, $2) AND member = $3",
+                    "DELETE FROM history_events_\(volume) WHERE project IN ($1, $2) AND member = $3 AND at <= $4",
                     .text(user.project), .text(EventQuery.reserve(of: user.project)),
-                    .text(EventDocument.text(of: user.name)))
+                    .text(EventDocument.text(of: user.name)), .integer(user.at?.milliseconds ?? .max))
                 try forget(user, in: volume)
             }
         }

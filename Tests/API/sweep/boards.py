@@ -66,6 +66,7 @@ class Board:
                 self.create(CONTEST | {"hold_claims": "confirmation"})
                 self.play()
                 self.end_season()
+                eventually(lambda: self.project.require("GET", f"{self.path}/result?window=weekly")["held_seasons"])
                 self.play()
                 for user in SCORES:
                     self.project.require("PUT", f"{self.path}/hidden/{user}")

@@ -102,7 +102,9 @@ extension RealProcess.DashboardTests {
                 return page.contains("More than 100 scores") ? page : nil
             }
             #expect(review.contains(">100+<") && review.contains("The others come up as you decide"))
-            #expect(try visitor.ask("GET", "/p/default/player?user=ann").text.contains("export all events"))
+            try eventually("the player's page offers the events that it doesn't show") {
+                try visitor.ask("GET", "/p/default/player?user=ann").text.contains("export all events") ? () : nil
+            }
         }
     }
 }

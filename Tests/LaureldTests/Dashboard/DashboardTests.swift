@@ -102,6 +102,9 @@ extension RealProcess {
             try eventually("the suspect waits for a decision") {
                 try client.get("/v1/reviews?state=open").text.contains("suspect") ? () : nil
             }
+            try eventually("the history has the scores") {
+                try client.get("/v1/events?user=suspect").text.contains("score.changed") ? () : nil
+            }
         }
 
         /// Gives the plan prices, and the tenant a budget that is nearly used. Returns the month.

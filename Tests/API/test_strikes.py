@@ -4,6 +4,7 @@ import contextlib
 import random
 import sqlite3
 import threading
+import time
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
@@ -17,6 +18,11 @@ W10: Document = {"window": "week", "season": "2031-W10"}
 
 
 class StrikeTest(NodeTest):
+    def submit(self, board: str, user: str, score: float, **more: object) -> Document:
+        """Each in a millisecond of its own, so that an entry's time identifies its score."""
+        time.sleep(0.002)
+        return super().submit(board, user, score, **more)
+
     def ids(self, board: str, count: int) -> list[str]:
         """Of Eve's scores, the oldest first."""
         eventually(lambda: len(self.node.on(board, "GET /scores/eve")["scores"]) == count)

@@ -89,7 +89,10 @@ class ScoreSteps(Checks):
         receipt = {name: value for name, value in results[-1].items() if name not in ("user", "replayed")}
         self.check(f"GET /receipts/{key}" + (f"%2F{len(results) - 1}" if "results" in first else ""), lambda: receipt)
         if "user" in body:
-            self.check(request, lambda: {"code": "idempotency_key_reused"}, body | {"user": "other"}, once=key)
+            # Unlike a retry, another submission is checked against the present bounds first.
+            is_too_high = body["scores"][0] > self.board.definition["columns"][0].get("max", 1000)
+            code = "score_out_of_bounds" if is_too_high else "idempotency_key_reused"
+            self.check(request, lambda: {"code": code}, body | {"user": "other"}, once=key)
 
     def submit_without_waiting(self) -> None:
         """Just before a kill, so that the score may or may not count."""

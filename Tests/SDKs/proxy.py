@@ -5,6 +5,8 @@ drop      the request is lost
 lose      its answer is lost
 cut       its answer ends half way, or a stream after its first page
 delay     the request reaches the node only after the client has given up
+slow      the request takes 0.2 s to reach the node
+older     the node refuses `age_ms` as an unknown field, as earlier releases do
 portal    a login page answers
 redirect  it is sent elsewhere
 502       an error page with this status; "429 60" has a Retry-After too
@@ -16,10 +18,13 @@ import re
 import select
 import ssl
 import threading
+import time
 from collections.abc import Callable
 from dataclasses import dataclass
 from email.message import Message
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+
+NO_AGE = b'{"code":"unknown_field","detail":"age_ms: Unknown.","errors":[{"field":"age_ms","code":"unknown_field","message":"Unknown."}]}'
 
 
 @dataclass
@@ -76,7 +81,11 @@ class Handler(BaseHTTPRequestHandler):
         try:
             if fault == "delay":
                 select.select([self.connection], [], [])
-            if fault in ("pass", "lose", "cut", "delay"):
+            if fault == "slow":
+                time.sleep(0.2)
+            if fault == "older" and b'"age_ms"' in seen.body:
+                self.answer(422, [("Content-Type", "application/problem+json"), ("Content-Length", str(len(NO_AGE)))], NO_AGE)
+            elif fault in ("pass", "lose", "cut", "delay", "slow", "older"):
                 with contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.server.node, timeout=120)) as node:
                     self.forward(node, seen, fault)
             elif fault != "drop":

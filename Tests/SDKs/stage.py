@@ -45,11 +45,11 @@ def eventually(find: Callable[[], Any]) -> Any:
     return found
 
 
-def token(user: str, seconds: int = 3600, project: str = "default") -> str:
+def token(user: str, seconds: int = 3600, project: str | None = "default") -> str:
     def part(data: bytes) -> bytes:
         return base64.urlsafe_b64encode(data).rstrip(b"=")
 
-    claims = {"sub": user, "prj": project, "exp": int(time.time()) + seconds}
+    claims = {"sub": user, "exp": int(time.time()) + seconds} | ({"prj": project} if project else {})
     signed = part(b'{"alg":"HS256","kid":"k"}') + b"." + part(json.dumps(claims).encode())
     return (signed + b"." + part(hmac.digest(SECRET.encode(), signed, "sha256"))).decode()
 

@@ -10,6 +10,7 @@ import time
 from concurrent.futures import Future
 from contextlib import ExitStack, suppress
 from pathlib import Path
+from string import Template
 
 from languages import Driver
 from proxy import Proxy, Seen
@@ -22,10 +23,12 @@ CASES = json.loads((REPOSITORY / "sdks/cases.json").read_text())["cases"]
 class Rules(Results):
     def options(self, **more: object) -> Document:
         self.store = Path(tempfile.mkdtemp(dir=self.folder))
-        return {"url": self.proxy.url, "store": str(self.store), **({} if "tokens" in more else {"key": self.key}), **more}
+        return {"url": self.proxy.url, "store": str(self.store), **({} if more.keys() & {"tokens", "publishable_key"} else {"key": self.key}), **more}
 
     def test_cases(self) -> None:
-        for case in CASES:
+        for case in sorted(CASES, key=lambda case: "clock" in case):
+            if "clock" in case and self.project == "default":
+                self.enter_test_project()
             with self.subTest(case["title"]):
                 self.play(case)
 
@@ -33,22 +36,33 @@ class Rules(Results):
         self.renew_proxy()
         self.create("race", case.get("race", SUM))
         self.create("best")
+        if "clock" in case:
+            self.ask("POST", f"/v1/leaderboards/race/clock?to={case['clock']}")
+        self.kept = {"login": token("login")}
         options = self.options(**case.get("options", {}))
         if "tokens" in options:
-            options["tokens"] = [seconds and token("ann", seconds) for seconds in options["tokens"]]
+            project = None if "project" in options else self.project
+            options["tokens"] = [seconds and token("ann", seconds, project) for seconds in options["tokens"]]
+        if "publishable_key" in options:
+            options |= {"publishable_key": self.make_key("sign_in"), "project": self.project}
         with ExitStack() as stack:
             driver = stack.enter_context(Driver(self.client, options))
-            for step in case["steps"]:
+            for step in map(self.with_kept, case["steps"]):
                 if "restart" in step:
                     stack.close()
                     self.proxy.otherwise = lambda _: "pass"
                     self.age_records(step["restart"].get("hours", 0))
-                    driver = stack.enter_context(Driver(self.client, options | step["restart"]))
+                    store = Path(f"{self.store}{step['restart'].get('device', '')}")
+                    store.mkdir(exist_ok=True)
+                    driver = stack.enter_context(Driver(self.client, options | step["restart"] | {"store": str(store)}))
                 self.take(step, driver)
             driver.end()
         if "scores" in case:
             eventually(lambda: not any(seen.is_open and seen.body for seen in self.proxy.seen))
-            self.assertEqual(self.scores("race"), case["scores"])
+            self.assertEqual(self.scores("race"), self.with_kept(case["scores"]))
+
+    def with_kept(self, document: Document) -> Document:
+        return dict(json.loads(Template(json.dumps(document)).substitute(self.kept)))
 
     def take(self, step: Document, driver: Driver) -> None:
         before = len(self.proxy.seen)
@@ -65,6 +79,7 @@ class Rules(Results):
             answer, expected = driver.call(**step), {"error": None, **step.get("expect", {})}
             self.assertEqual({name: answer.get(name) and "…" if value == "…" else answer.get(name) for name, value in expected.items()},
                              expected, f"{step} returned {answer}")
+            self.kept |= {name: answer[field] for name, field in step.get("keep", {}).items()}
         if "requests" in step:
             self.assertEqual(len(self.proxy.seen) - before, step["requests"], step)
         if "handled" in step:

@@ -13,7 +13,7 @@ import PackagePlugin
     /// Files outside `docs/` that nodes serve below `/docs/source/`.
     private let sources = [
         "cluster/README.md", "cluster/faults/README.md", "cluster/jetstream/server.conf", "cluster/regions.yaml",
-        "deploy/README.md", "deploy/systemd/laurel.service", "loadtest/README.md",
+        "deploy/README.md", "deploy/systemd/laurel.service", "loadtest/README.md", "sdks/javascript/laurel.js",
     ]
 
     func createBuildCommands(context: PluginContext, target: any Target) throws -> [Command] {

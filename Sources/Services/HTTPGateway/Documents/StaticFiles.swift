@@ -9,7 +9,7 @@ import NIOCore
 import Synchronization
 
 /// The documentation, public and without a key: HTML pages for browsers, their Markdown for other clients, and the
-/// files that they link to.
+/// files that they link to. Also the JavaScript SDK, which pages of any origin may import.
 ///
 /// Each file is cached after its first request, plain and compressed: at most once as HTML and once as it is.
 final class StaticFiles: Sendable {
@@ -46,7 +46,9 @@ final class StaticFiles: Sendable {
     func answer(to request: Request, at path: Substring, _ exchange: RequestNotes?) throws(Problem) -> Response? {
         let address = String(path.dropFirst())
         let isHTML = request.headers.value(of: .accept)?.contains("text/html") ?? false
-        let resource = address.hasPrefix("docs") ? manual.resource(at: address, acceptsHTML: isHTML) : nil
+        let isSDK = address == "sdk/laurel.js"
+        let name = isSDK ? "docs/source/sdks/javascript/laurel.js" : address
+        let resource = name.hasPrefix("docs") ? manual.resource(at: name, acceptsHTML: isHTML) : nil
         guard resource != nil || address.isEmpty else { return nil }
         guard request.method == .get || request.method == .head else { throw Problem(allowing: [.get]) }
         exchange?.note { $0.page = String(path) }
@@ -58,6 +60,10 @@ final class StaticFiles: Sendable {
                 status: .permanentRedirect,
                 headers: [.location: target, .cacheControl: Self.freshness, .vary: "Accept"])
         case .page(let page)?: file = cached(page.path, Manual.htmlType) { Array(manual.html(of: page).utf8) }
+        case .file(let source)? where isSDK:
+            var script = cached(source.path, "text/javascript; charset=utf-8") { source.bytes }
+            script.headers[.accessControlAllowOrigin] = "*"
+            file = script
         case .file(let source)?: file = cached(source.path, source.contentType) { source.bytes }
         case nil where isHTML: file = cached("", Manual.htmlType) { Array(manual.welcome().utf8) }
         case nil: file = cached("", "application/json") { Array(summary.utf8) }

@@ -34,29 +34,29 @@ import Testing
         #expect(texts(0.3, 0.1 + 0.2, 2.0 / 3) == ["0.3", "0.3", "0.666667"])
         #expect(texts(1.00000000001, 1.00000000002, 2000.0 / 3) == ["1.00000000001", "1.00000000002", "666.666666667"])
         #expect(texts(1.000000000001, 1.000000000002) == ["1.0", "1.0"])
-        #expect(Words.exact(.decimal(1.000000000001)) == "1.000000000001")
+        #expect(Numerals.exact(.decimal(1.000000000001)) == "1.000000000001")
         #expect(texts(1.1e-20, 1.2e-20, .infinity) == ["1.1e-20", "1.2e-20", "inf"])
         let pairs = [Score([.decimal(1.00011), .decimal(2.00011)]), Score([.decimal(1.00021), .decimal(3.5)])]
         #expect(ScoreFormat(pairs).text(pairs[0]) == "1.0001 · 2.0")
-        #expect(Words.exact(.decimal(1234.00005)) == "1,234.00005")
+        #expect(Numerals.exact(.decimal(1234.00005)) == "1,234.00005")
     }
 
     @Test("Only zero shows as 0")
     func smallNumbers() {
         let numbers: [Double] = [0, 1.2e-7, -3e-12, 1e-300]
         #expect(numbers.map { Words.number(.decimal($0)) } == ["0", "0.0000001", "-0.000000000003", "1e-300"])
-        #expect(Words.difference(.decimal(5), .decimal(5.00000001)) == "0.00000001")
+        #expect(Numerals.difference(.decimal(5), .decimal(5.00000001)) == "0.00000001")
     }
 
     @Test("Any two scores have a difference")
     func differences() {
-        #expect(Words.difference(.integer(3), .integer(1203)) == "1,200")
-        #expect(Words.difference(.decimal(0.3), .decimal(0.1 + 0.2)) == "0")
-        #expect(Words.difference(.integer(0), .integer(.max)) == "9,223,372,036,854,775,807")
-        #expect(Words.difference(.integer(.min), .integer(0)) == Words.number(.decimal(0x1p63)))
-        #expect(Words.difference(.integer(-1), .integer(.max)) == Words.number(.decimal(0x1p63)))
-        #expect(Words.difference(.integer(.max), .integer(.min)) == Words.number(.decimal(0x1p64)))
-        #expect(Words.difference(.decimal(.infinity), .decimal(.infinity)) == "0")
+        #expect(Numerals.difference(.integer(3), .integer(1203)) == "1,200")
+        #expect(Numerals.difference(.decimal(0.3), .decimal(0.1 + 0.2)) == "0")
+        #expect(Numerals.difference(.integer(0), .integer(.max)) == "9,223,372,036,854,775,807")
+        #expect(Numerals.difference(.integer(.min), .integer(0)) == Words.number(.decimal(0x1p63)))
+        #expect(Numerals.difference(.integer(-1), .integer(.max)) == Words.number(.decimal(0x1p63)))
+        #expect(Numerals.difference(.integer(.max), .integer(.min)) == Words.number(.decimal(0x1p64)))
+        #expect(Numerals.difference(.decimal(.infinity), .decimal(.infinity)) == "0")
     }
 
     @Test("Times have their two largest units")

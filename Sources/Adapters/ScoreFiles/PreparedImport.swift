@@ -11,6 +11,11 @@ package final class PreparedImport {
         /// The columns with a fraction, and those with a whole number that a double would round.
         package var fractions: Set<Int> = []
         package var longIntegers: Set<Int> = []
+        /// The columns with a duration such as 1:23.456, and those with a plain number.
+        package var durations: Set<Int> = []
+        package var numbers: Set<Int> = []
+        /// The columns with a workbook's number below 1, which is how it stores a cell formatted as a time.
+        package var dayFractions: Set<Int> = []
         /// The minutes since 1970 in which rows are dated. No season is shorter.
         package var minutes: Set<Int64> = []
     }
@@ -32,6 +37,7 @@ package final class PreparedImport {
     package var dimensions: [String] { reader.map.dimensions.map(\.name) }
 
     private let reader: RowReader
+    private let columnsInSeconds: [String: Set<Int>]
     private let spool: UnsafeMutablePointer<FILE>
     private var partSizes: [Int] = []
     private var hash = SHA256()
@@ -41,6 +47,7 @@ package final class PreparedImport {
     /// - Parameter usualName: the leaderboard, if neither the options nor the rows name one
     package init(_ source: any ScoreSource, _ options: ImportOptions, usualName: String) throws {
         reader = try RowReader(source, options)
+        columnsInSeconds = options.columnsInSeconds
         guard let file = tmpfile() else { throw systemProblem("There is no room for a temporary file") }
         spool = file
         report = [("format", source.kind)] + reader.map.report
@@ -61,6 +68,12 @@ package final class PreparedImport {
                 badRowCount += 1
                 if problems.count < Self.shownCountMax { problems.append("row \(number): \(problem)") }
             }
+        }
+        // Among lap times, 59.870 is seconds and 59870 is milliseconds.
+        if let index = boards.values.flatMap({ $0.durations.intersection($0.numbers) }).min() {
+            throw ImportProblem(
+                "Column \(quoted(reader.map.names[reader.map.scores[index]])) mixes durations and plain numbers. Write every duration with minutes, as in 0:59.870."
+            )
         }
         guard fflush(spool) == 0, ferror(spool) == 0 else { throw systemProblem("The temporary file can't be written") }
         rewind(spool)
@@ -100,7 +113,7 @@ package final class PreparedImport {
     }
 
     private func add(_ row: [Cell], _ number: Int, to id: String) throws {
-        let (scores, members) = try (reader.scores(row), reader.members(row))
+        let (scores, members) = try (reader.scores(row, inSeconds: columnsInSeconds[id] ?? []), reader.members(row))
         let user = row[cell: reader.map.user].text
         try refuseTotal(user, scores[0])
         if user.first?.isWhitespace == true || user.last?.isWhitespace == true { paddedUser = paddedUser ?? user }
@@ -110,6 +123,9 @@ package final class PreparedImport {
             boards[id]!.minutes.insert(at.milliseconds / 60_000)
         }
         for (index, score) in scores.enumerated() {
+            let cell = row[cell: reader.map.scores[index]]
+            if cell.looksLikeDuration { boards[id]!.durations.insert(index) } else { boards[id]!.numbers.insert(index) }
+            if case .serial = cell, case .decimal(let days) = score, days < 1 { boards[id]!.dayFractions.insert(index) }
             if case .decimal = score { boards[id]!.fractions.insert(index) }
             if case .integer(let whole) = score, whole.magnitude > 1 << 53 { boards[id]!.longIntegers.insert(index) }
         }

@@ -48,6 +48,8 @@ package struct ImportOptions {
     package var decimalMark: DecimalMark?
     package var dateOrder: DateOrder?
     package var timeZone = TimeZoneRules.utc
+    /// By leaderboard, the columns that take `1:23.456` in seconds. Others take it in milliseconds.
+    package var columnsInSeconds: [String: Set<Int>] = [:]
 
     package init() {}
 }

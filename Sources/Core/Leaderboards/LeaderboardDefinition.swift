@@ -61,6 +61,10 @@ package struct LeaderboardDefinition: Hashable, Sendable {
     package var runDimensions: Set<String>
     package var expiry: Expiry
     package var contest = Contest()
+    /// The name that people see in place of the id.
+    package var title: String?
+    /// By column index.
+    package var notations: [Int: Notation] = [:]
     /// How far the test clock is ahead of the real one. Only `Shard.setClock` changes it.
     package var clockOffsetMilliseconds: Int64 = 0
     /// 1 at creation, incremented with each change.
@@ -157,7 +161,7 @@ extension LeaderboardDefinition {
                 problem("dimensions[\(index)]", "duplicate", "Another dimension has the same name.")
             }
         }
-        return problems + expiry.problems() + contest.problems(in: self)
+        return problems + expiry.problems() + contest.problems(in: self) + displayProblems()
     }
 
     /// The first field in use that nodes with an older log revision can't read.
@@ -168,7 +172,7 @@ extension LeaderboardDefinition {
         }
         if contest.tournament?.leagues?.minimumScore != nil { return "tournament.leagues.min_score" }
         if contest.tournament?.closesAfterDuration == true { return "tournament.close_after_duration" }
-        return contest.claimHold == nil ? nil : "hold_claims"
+        return contest.claimHold == nil ? firstDisplayField : "hold_claims"
     }
 
     func isName(_ name: String) -> Bool {

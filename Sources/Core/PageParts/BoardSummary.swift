@@ -35,7 +35,7 @@ package struct BoardSummary: Sendable {
     package var ground: HTML? {
         guard let last = page.entries.last, let spread, spread != "0" else { return nil }
         let (first, count) = (page.entries[0], page.entries.count)
-        let format = ScoreFormat(page.entries.map(\.score), columns: definition.columns)
+        let format = ScoreFormat(page.entries.map(\.score), of: definition)
         return Charts.sprouts(
             "first-ten", scores, first: "1st \(format.text(first.score, column: 0))",
             last: "\(Words.ordinal(count)) \(format.text(last.score, column: 0))",
@@ -43,19 +43,7 @@ package struct BoardSummary: Sendable {
     }
 
     private func gap(_ first: Int, _ second: Int) -> String {
-        Words.difference(page.entries[first].score.value(0), page.entries[second].score.value(0))
-    }
-}
-
-extension Words {
-    package static func difference(_ first: Column.Value, _ second: Column.Value) -> String {
-        if case .integer(let first) = first, case .integer(let second) = second {
-            let (difference, overflows) = first.subtractingReportingOverflow(second)
-            if !overflows, difference != .min { return number(.integer(abs(difference))) }
-        }
-        // Infinite scores of a sorted set can't be subtracted from each other.
-        if withoutNoise(first.double) == withoutNoise(second.double) { return "0" }
-        return number(.decimal(abs(first.double - second.double)))
+        definition.formatter().gap(page.entries[first].score.value(0), page.entries[second].score.value(0))
     }
 }
 
@@ -77,7 +65,7 @@ extension LeaderboardDefinition {
             case .first: "In a tie, whoever got there first is ahead."
             case .last: "In a tie, whoever got there last is ahead."
             case .sharedWithGap, .sharedDense: "Equal scores share a place."
-            case .member: "In a tie, names decide."
+            case .member: "In a tie, user ids decide."
             }
         let rounding = columns.prefix(1).compactMap(\.decimals).map {
             "Scores are rounded to \(Words.count($0, "decimal"))."

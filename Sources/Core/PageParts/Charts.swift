@@ -1,4 +1,4 @@
-import Leaderboards
+package import Leaderboards
 
 /// Pictures of figures, as SVG.
 ///
@@ -95,7 +95,9 @@ package enum Charts {
     /// - Parameters:
     ///   - own: other scores of the same player
     ///   - best: those of the best others
-    package static func evidence(_ id: String, _ score: Double, own: [Double], best: [Double]) -> HTML? {
+    package static func evidence(
+        _ id: String, _ score: Double, own: [Double], best: [Double], formatter: ValueFormatter = ValueFormatter()
+    ) -> HTML? {
         let all = [score] + own + best
         let (low, high) = (all.min()!, all.max()!)
         // From 0, unless that would press all into one end.
@@ -106,11 +108,11 @@ package enum Charts {
         func dots(_ values: [Double], _ kind: HTML, y: Int) -> [HTML] {
             values.map { "<circle class=\"\(kind)\" cx=\"\(place($0))\" cy=\"\(y)\" r=\"4\"/>" }
         }
-        let ticks = steps(start, high)
-        let (decimals, tickDecimals) = (Words.decimals(toTellApart: all), Words.decimals(toTellApart: ticks))
-        func text(_ value: Double) -> String { Words.number(.decimal(value), decimals: decimals) }
+        let ticks = steps(start, high, unitsPerSecond: formatter.unitsPerSecond)
+        let (decimals, tickDecimals) = (Numerals.decimals(toTellApart: all), Numerals.decimals(toTellApart: ticks))
+        func text(_ value: Double) -> String { formatter.text(.decimal(value), decimals: decimals) }
         let marks: [HTML] = ticks.map { value in
-            "<line x1=\"\(place(value))\" x2=\"\(place(value))\" y2=\"104\"/><text x=\"\(place(value))\" y=\"120\">\(Words.number(.decimal(value), decimals: tickDecimals))</text>"
+            "<line x1=\"\(place(value))\" x2=\"\(place(value))\" y2=\"104\"/><text x=\"\(place(value))\" y=\"120\">\(formatter.tick(value, decimals: tickDecimals))</text>"
         }
         func range(_ name: String, _ values: [Double]) -> String {
             guard let low = values.min(), let high = values.max() else { return "" }
@@ -131,11 +133,17 @@ package enum Charts {
             """
     }
 
-    /// Three to six round numbers.
-    private static func steps(_ start: Double, _ end: Double) -> [Double] {
+    /// Three to six round numbers, or round times.
+    private static func steps(_ start: Double, _ end: Double, unitsPerSecond: Double?) -> [Double] {
         var power = 1e-9
         while power * 50 < end - start { power *= 10 }
-        let size = power * ([1.0, 2, 5].first { power * $0 * 5 >= end - start } ?? 10)
+        var size = power * ([1.0, 2, 5].first { power * $0 * 5 >= end - start } ?? 10)
+        if let unitsPerSecond, size > 10 * unitsPerSecond {
+            let seconds: [Double] = [15, 30, 60, 120, 300, 600, 900, 1800]
+            let least = (end - start) / 5 / unitsPerSecond
+            let hours = (least / 3600).rounded(.up)
+            size = unitsPerSecond * (seconds.first { $0 >= least } ?? hours * 3600)
+        }
         let first = (start / size).rounded(.up)
         return (0..<6).map { (first + Double($0)) * size }.filter { $0 <= end }
     }

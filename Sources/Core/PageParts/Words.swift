@@ -3,15 +3,7 @@ package import Leaderboards
 /// Numbers and times as people read them, in English.
 package enum Words {
     /// 1,204
-    package static func number(_ number: Int) -> String {
-        let digits = String(number.magnitude)
-        var text = ""
-        for (index, digit) in digits.enumerated() {
-            if index > 0, (digits.count - index).isMultiple(of: 3) { text += "," }
-            text.append(digit)
-        }
-        return number < 0 ? "-" + text : text
-    }
+    package static func number(_ number: Int) -> String { Numerals.number(number) }
 
     /// 1.9 GB
     package static func size(_ bytes: Int) -> String {

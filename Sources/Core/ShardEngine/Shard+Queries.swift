@@ -39,6 +39,7 @@ extension Shard {
             nextReset: view.season?.end, columns: leaderboard.definition.columns.map(\.name))
         page.isOverByTestClock = isOverByTestClock(view.season, of: key, now: now)
         page.entries = view.entries(range, metadata: metadata)
+        leaderboard.addDisplay(to: &page.entries)
         return page
     }
 
@@ -51,8 +52,10 @@ extension Shard {
         let view = try view(of: leaderboard, selector, now: now)
         let entries = users.map { user -> Entry? in
             guard let slot = view.slot(of: user), let board = view.board, !view.isHidden(slot) else { return nil }
-            return BoardView.entry(
+            var entry = BoardView.entry(
                 slot, rank: view.ranking(in: board).rank(of: slot, in: board), metadata, in: board)
+            entry.display = leaderboard.form.definition.display(of: entry.score)
+            return entry
         }
         return (entries, view.total, view.season)
     }
@@ -170,6 +173,11 @@ struct BoardView {
 }
 
 extension Leaderboard {
+    func addDisplay(to entries: inout [Entry]) {
+        if form.definition.notations.isEmpty { return }
+        for index in entries.indices { entries[index].display = form.definition.text(of: entries[index].score) }
+    }
+
     /// The first entries of a season that ends, as others see them, without times and metadata.
     func firstEntries(of board: Board) -> [Entry] {
         let view = BoardView(board: board, season: nil, sharesRanks: !board.rules.ranksAreUnique)

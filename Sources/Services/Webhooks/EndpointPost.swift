@@ -170,6 +170,7 @@ final class EndpointPost: Sendable {
             return Answer(result: .init(status: nil, milliseconds: 0, problem: "The signing secret isn't valid."))
         }
         let signatures = secrets.map { $0.signature(of: body, id: delivery.event, at: now) }
+        let leaderboard = LeaderboardKey(project: key.project, id: delivery.leaderboard)
         return try await messenger.send(
             Message(
                 url: endpoint.url,
@@ -177,7 +178,7 @@ final class EndpointPost: Sendable {
                     ("content-type", "application/json"), ("user-agent", "Laurel"), ("webhook-id", delivery.event),
                     ("webhook-timestamp", String(now.milliseconds / 1000)),
                     ("webhook-signature", signatures.joined(separator: " ")),
-                ], body: body))
+                ], body: body, chat: ChatService(endpoint.format).map { (service: $0, leaderboard: leaderboard) }))
     }
 
     private func finish(_ sending: DeliveryQueue.Sending, _ answer: Answer, at now: Timestamp, jitter: Double) {
@@ -188,6 +189,7 @@ final class EndpointPost: Sendable {
             state.results.append((delivery, attempt))
             state.unnoted.insert(delivery.event)
             if answer.isSuccess {
+                if answer.isThrottled, let rest = answer.retryAfter { state.queue.rest(until: rest) }
                 guard state.failingSince != nil else { return }
                 state.failingSince = nil
                 // What has waited for this endpoint needn't wait for its time.

@@ -97,6 +97,12 @@ final class HTTPMessenger: Messenger {
             answer.retryAfter = response.headers["Retry-After"].first.flatMap {
                 HTTPDate.time(retryAfter: $0, at: clock.now())
             }
+            if response.headers["X-RateLimit-Remaining"].first == "0",
+                let seconds = response.headers["X-RateLimit-Reset-After"].first.flatMap({ Double($0) }),
+                (0...3600).contains(seconds)
+            {
+                answer.limitResetsAt = clock.now().advanced(by: .milliseconds(Int(seconds * 1000) + 1))
+            }
             return answer
         } catch {
             if Task.isCancelled { throw CancellationError() }

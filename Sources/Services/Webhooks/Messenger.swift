@@ -11,4 +11,6 @@ struct Message: Sendable {
     var url: String
     var headers: [(name: String, value: String)]
     var body: [UInt8]
+    /// Set if the endpoint is a chat channel.
+    var chat: (service: ChatService, leaderboard: LeaderboardKey)?
 }

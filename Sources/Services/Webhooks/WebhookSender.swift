@@ -47,13 +47,16 @@ package struct WebhookSender: Service {
     package init(
         _ history: any History, changes: @escaping @Sendable () -> Wakeup,
         endpoints: @escaping @Sendable () -> Endpoints,
+        leaderboards: any LeaderboardService,
         rules: TargetRules, trust: OutboundTrust, trace: @escaping @Sendable (_ event: String) async -> TraceContext?,
         clock: any NodeClock,
         isResponsible: @escaping @Sendable () async -> Bool, logger: Logger
     ) {
         self.init(
             history, changes: changes, endpoints: endpoints,
-            messenger: WatchedMessenger(base: HTTPMessenger(rules, trust: trust, clock: clock), trace: trace),
+            messenger: ChatMessenger(
+                base: WatchedMessenger(base: HTTPMessenger(rules, trust: trust, clock: clock), trace: trace),
+                leaderboards: leaderboards, clock: clock),
             clock: clock,
             isResponsible: isResponsible, logger: logger)
     }
@@ -205,7 +208,9 @@ package struct WebhookSender: Service {
         guard let ended = all.first(where: { $0.id.text == key.id }) else { return }
         let notice = Notice(
             .endpointDisabled, id: "evt_\(key.id)_\(pause.at.milliseconds)", project: key.project, at: pause.at,
-            data: ["endpoint": .string(key.id), "url": .string(ended.url), "reason": .string(pause.reason.rawValue)])
+            data: [
+                "endpoint": .string(key.id), "url": .string(ended.shownURL), "reason": .string(pause.reason.rawValue),
+            ])
         try await post([notice], to: [key.project: all.filter { $0.id != ended.id }])
     }
 

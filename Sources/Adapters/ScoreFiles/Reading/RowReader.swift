@@ -37,13 +37,22 @@ struct RowReader {
         row.allSatisfy(\.text.isEmpty) || [map.user, map.scores[0]].allSatisfy { row[cell: $0].text == map.names[$0] }
     }
 
-    func scores(_ row: [Cell]) throws -> [JSONValue] {
+    /// - Parameter inSeconds: the columns whose durations aren't in milliseconds
+    func scores(_ row: [Cell], inSeconds: Set<Int>) throws -> [JSONValue] {
         if row.dropFirst(map.names.count).contains(where: { !$0.text.isEmpty }) {
             throw ImportProblem(
                 "There are \(row.count) cells for \(map.names.count) columns. A text with the separator in it needs quotes."
             )
         }
-        return try map.scores.map { index in
+        return try map.scores.enumerated().map { column, index -> JSONValue in
+            if row[cell: index].looksLikeDuration {
+                let format: Notation.Format = inSeconds.contains(column) ? .seconds : .milliseconds
+                switch format.value(ofDuration: row[index].text.filter { !$0.isWhitespace }) {
+                case .integer(let whole)?: return .integer(whole)
+                case .decimal(let decimal)?: return .decimal(decimal)
+                case nil: return try value(row, index, "a number, or a duration such as 1:23.456", "", [JSONValue]())
+                }
+            }
             let marks = prefersPoints && !row[cell: index].text.contains(",") ? [.point] : marks
             return try value(
                 row, index, "a number", "--decimal point or --decimal comma",
@@ -141,6 +150,10 @@ struct RowReader {
     }
 
     private func parsed(_ text: String) -> JSONValue? { Array(text.utf8).withUnsafeBytes { try? JSONValue($0) } }
+}
+
+extension Cell {
+    var looksLikeDuration: Bool { text.utf8.contains(UInt8(ascii: ":")) }
 }
 
 extension [Cell] {

@@ -33,11 +33,13 @@ for (const table of document.querySelectorAll('[data-board]')) {
   const columns = entry => entry.scores ?? [entry.score]
   const number = (value, column = 0) =>
     fixed[column]?.format(value) ?? (Number.isInteger(value) ? whole.format(value) : rounded(withoutNoise(value), decimals[column]))
-  const words = entry => columns(entry).map(number).join(' · ')
+  const words = entry => entry.display ?? columns(entry).map(number).join(' · ')
+  const firstColumn = entry => words(entry).split(' · ')[0]
   const make = (tag, className, textContent = '') => Object.assign(document.createElement(tag), { className, textContent })
 
   const fill = (row, entry) => {
-    const [place, , score] = row.cells
+    const [place, player, score] = row.cells
+    player.firstChild.textContent = entry.name ?? entry.user
     const rank = entry.rank > 3 ? [whole.format(entry.rank)] : [make('span', `medal m${entry.rank}`, entry.rank)]
     place.replaceChildren(...rank)
     const text = words(entry)
@@ -50,7 +52,7 @@ for (const table of document.querySelectorAll('[data-board]')) {
     row.dataset.user = entry.user
     const player = make('th', '')
     player.scope = 'row'
-    player.append(make('bdi', '', entry.user))
+    player.append(make('bdi', ''))
     row.append(make('td', 'place'), player, make('td', 'num score'))
     return row
   }
@@ -77,7 +79,7 @@ for (const table of document.querySelectorAll('[data-board]')) {
     shown = entries
     fillAll()
     for (const place of document.querySelectorAll('[data-total]')) place.textContent = whole.format(total)
-    grow(entries.slice(0, 10).map(entry => columns(entry)[0]))
+    grow(entries.slice(0, 10))
     if (still.matches) return
     for (const [row, top] of tops) {
       const way = row.isConnected && top - row.getBoundingClientRect().top
@@ -86,7 +88,8 @@ for (const table of document.querySelectorAll('[data-board]')) {
   }
 
   // The sprouts stand as far apart as the scores.
-  const grow = scores => {
+  const grow = entries => {
+    const scores = entries.map(entry => columns(entry)[0])
     const sprouts = table.dataset.chart && document.getElementById(table.dataset.chart)
     const [first, last] = [scores[0], scores.at(-1)]
     const lines = sprouts ? [...sprouts.querySelectorAll('line:not(.at)')].reverse() : []
@@ -97,8 +100,8 @@ for (const table of document.querySelectorAll('[data-board]')) {
       body.rows[i].dataset.x = x
     })
     const texts = sprouts.querySelectorAll('text')
-    texts[0].textContent = texts[0].textContent.replace(/ .*/, ` ${number(last)}`)
-    texts[1].textContent = texts[1].textContent.replace(/ .*/, ` ${number(first)}`)
+    texts[0].textContent = texts[0].textContent.replace(/ .*/, () => ` ${firstColumn(entries.at(-1))}`)
+    texts[1].textContent = texts[1].textContent.replace(/ .*/, () => ` ${firstColumn(entries[0])}`)
   }
 
   // Nothing runs away from under somebody's hands, and a page that nobody sees asks for nothing.

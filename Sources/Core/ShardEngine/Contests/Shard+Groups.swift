@@ -32,6 +32,7 @@ extension Shard {
             numbers = groups.groups(at: places)
         } else {
             page.members = view.entries(places.clamped(to: 0..<view.total), metadata: false)
+            leaderboard.addDisplay(to: &page.members)
         }
         page.groups = numbers.compactMap { board.row(of: $0, in: groups, dimension: dimension) }
         return page

@@ -17,6 +17,8 @@ extension LeaderboardDefinition {
             draft.contest.groups, since: base.contest.groups, by: \.dimension)
         merged.contest.builds.refused = contest.builds.refused.merging(
             draft.contest.builds.refused, since: base.contest.builds.refused, by: \.self)
+        take(\.title)
+        take(\.notations)
         take(\.expiry.idleDays)
         take(\.expiry.seasonsKept)
         take(\.contest.builds.isRequired)
@@ -32,6 +34,9 @@ extension LeaderboardDefinition {
     /// The API's names of the fields that differ without showing in a comparison of rankings.
     package func otherFieldsChanged(by new: LeaderboardDefinition) -> [String] {
         let fields: [(name: String, isSame: Bool)] = [
+            ("title", title == new.title),
+            ("format", notations.compactMapValues(\.format) == new.notations.compactMapValues(\.format)),
+            ("unit", notations.compactMapValues(\.unit) == new.notations.compactMapValues(\.unit)),
             ("rewards", contest.rewards == new.contest.rewards),
             ("hold_claims", contest.claimHold == new.contest.claimHold),
             ("tournament", contest.tournament == new.contest.tournament),

@@ -2,7 +2,7 @@ import Leaderboards
 
 // A definition, in operations and manifests:
 //
-//   u8      layout version (1, or 2 or 3 if the last parts are needed)
+//   u8      layout version (1, or 2 to 4 if the last parts are needed)
 //   varint  definition version
 //   u8      tie rule
 //   u8      columns, then for each: run name, u8 type (or 128 plus its fixed decimals), u8 order, u8 operator,
@@ -16,14 +16,17 @@ import Leaderboards
 //   u8      dimensions, then for each: run name, followed by a byte 1 if it describes the run
 //   from version 2 on: varint days after which idle members expire, varint the day since when that holds, varint seasons kept;
 //           0 for none
-//   in version 3: the contest (Contest+Codec), i64 milliseconds that the test clock is ahead
+//   from version 3 on: the contest (Contest+Codec), i64 milliseconds that the test clock is ahead
+//   in version 4: the title, then each column's format and unit; each u8 1 and a run, or 0
 extension LeaderboardDefinition {
     private static let plainVersion: UInt8 = 1
-    private static let layoutVersion: UInt8 = 3
+    private static let layoutVersion: UInt8 = 4
 
     package func write(to writer: inout ByteWriter) {
-        let hasLastPart = !contest.isEmpty || clockOffsetMilliseconds != 0
-        writer.write(hasLastPart ? Self.layoutVersion : expiry.isEmpty ? Self.plainVersion : 2)
+        let hasDisplay = firstDisplayField != nil
+        let hasContest = hasDisplay || !contest.isEmpty || clockOffsetMilliseconds != 0
+        let layout: UInt8 = hasDisplay ? Self.layoutVersion : hasContest ? 3 : expiry.isEmpty ? Self.plainVersion : 2
+        writer.write(layout)
         writer.writeVarint(UInt64(version))
         writer.write(tie.rawValue)
         writer.write(UInt8(columns.count))
@@ -34,10 +37,11 @@ extension LeaderboardDefinition {
         for dimension in dimensions {
             writer.writeRun(runDimensions.contains(dimension) ? dimension + Self.runMark : dimension)
         }
-        if hasLastPart || !expiry.isEmpty { expiry.write(to: &writer) }
-        guard hasLastPart else { return }
+        if hasContest || !expiry.isEmpty { expiry.write(to: &writer) }
+        guard hasContest else { return }
         contest.write(to: &writer)
         writer.write(clockOffsetMilliseconds)
+        if hasDisplay { writeDisplay(to: &writer) }
     }
 
     package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
@@ -50,9 +54,10 @@ extension LeaderboardDefinition {
         for _ in 0..<(try reader.read(UInt8.self)) { windows.append(try WindowDefinition(from: &reader)) }
         for _ in 0..<(try reader.read(UInt8.self)) { try readDimension(from: &reader) }
         if layout > Self.plainVersion { expiry = try Expiry(from: &reader) }
-        if layout == Self.layoutVersion {
+        if layout >= 3 {
             (contest, clockOffsetMilliseconds) = (try reader.readValue(), try reader.read())
         }
+        if layout == Self.layoutVersion { try readDisplay(from: &reader) }
         // Other checks may depend on the version of the time zone data; these never do.
         guard 1...Score.columnCountMax ~= columns.count, windows.count <= Self.windowCountMax,
             dimensions.count <= Self.dimensionCountMax
@@ -72,6 +77,24 @@ extension LeaderboardDefinition {
             runDimensions.insert(name)
         }
         dimensions.append(name)
+    }
+
+    private func writeDisplay(to writer: inout ByteWriter) {
+        writer.writeOptional(title)
+        for index in columns.indices {
+            writer.writeOptional(notations[index]?.format?.rawValue)
+            writer.writeOptional(notations[index]?.unit)
+        }
+    }
+
+    private mutating func readDisplay(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        title = try reader.readOptionalString()
+        for index in columns.indices {
+            let name = try reader.readOptionalString()
+            let format = name.flatMap { Notation.Format(rawValue: $0) }
+            guard name == nil || format != nil else { throw .invalid("format") }
+            notations[index] = Notation(format: format, unit: try reader.readOptionalString())
+        }
     }
 }
 

@@ -34,6 +34,8 @@ package struct Entry: Sendable, Hashable {
     /// The member's name in UTF-8, as submitted.
     package var user: [UInt8]
     package var score: Score
+    /// The score as people read it. Nil unless a column has a format or a unit.
+    package var display: String?
     /// Nil in a plain sorted set, which stores no times.
     package var updatedAt: Timestamp?
     /// A JSON object, if one was submitted and requested.
@@ -117,19 +119,27 @@ package struct LeaderboardDescription: Sendable, Hashable {
 }
 
 // A row: varint rank, run user, the score, u8 1 and i64 milliseconds or 0, u8 1 and the metadata as a run or 0.
+// The time's flag has 2 added if `display` follows the time as a run.
 extension Entry: ByteCoded {
     package func write(to writer: inout ByteWriter) {
         writer.writeCount(rank.number)
         writer.writeRun(user)
         score.write(to: &writer)
-        writer.writeOptional(updatedAt)
+        writer.write(UInt8(updatedAt == nil ? 0 : 1) | UInt8(display == nil ? 0 : 2))
+        if let updatedAt { writer.write(updatedAt.milliseconds) }
+        if let display { writer.writeRun(display) }
         writer.writeOptional(metadata)
     }
 
     package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         self.init(
             rank: Rank(try reader.readCount()), user: try reader.readArray(), score: try Score(from: &reader),
-            updatedAt: try reader.readOptionalTime(), metadata: try reader.readOptionalArray())
+            updatedAt: nil, metadata: nil)
+        let present: UInt8 = try reader.read()
+        guard present < 4 else { throw .invalid("flag") }
+        if present & 1 != 0 { updatedAt = try reader.readTime() }
+        if present & 2 != 0 { display = try reader.readString() }
+        metadata = try reader.readOptionalArray()
     }
 }
 

@@ -26,7 +26,7 @@ struct BoardDifference {
             )
         }
         tournament(old[field: "tournament"], new[field: "tournament"])
-        for name in ["builds", "rewards", "hold_claims", "groups"] {
+        for name in ["title", "builds", "rewards", "hold_claims", "groups"] {
             compare(name, old[field: name], new[field: name], isPossible: true)
         }
     }
@@ -51,7 +51,7 @@ struct BoardDifference {
             for field in ["type", "order", "operator", "decimals"] {
                 compare("\(old[field: "name"].cell).\(field)", old[field: field], new[field: field], isPossible: false)
             }
-            for field in ["min", "max"] {
+            for field in ["min", "max", "format", "unit"] {
                 compare("\(old[field: "name"].cell).\(field)", old[field: field], new[field: field], isPossible: true)
             }
         }

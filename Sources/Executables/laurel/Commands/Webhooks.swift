@@ -9,7 +9,10 @@ struct Webhooks: AsyncParsableCommand {
             Test.self, Replay.self, Deliveries.self, ShowDelivery.self, Retry.self,
         ])
 
-    private static let types = JSONColumn("types") { $0[field: "types"].elements.isEmpty ? "all" : $0["types"].cell }
+    private static let types = JSONColumn("types") { endpoint in
+        let types: String = endpoint[field: "types"].elements.isEmpty ? "all" : endpoint["types"].cell
+        return endpoint["format"] == nil ? types : "\(types) (\(endpoint["format"].cell))"
+    }
     private static let lastWeek = JSONColumn("last_week") { endpoint in
         ["delivered", "waiting", "failed"].map { "\(endpoint[field: "last_week"][$0].cell) \($0)" }.joined(
             separator: ", ")
@@ -161,12 +164,14 @@ struct EventChoice: ParsableArguments {
     @Option(help: "Whether the events of a leaderboard wait for one another: true or false. Default true.")
     var ordered: Bool?
     @Option(help: "How many first places top.entered is about, 1 to 1000. At first 10.") var top: Int64?
+    @Option(help: "standard for signed JSON (the default), or discord or slack for chat messages.") var format: String?
 
     var body: JSONValue {
         .members(
             ("types", type.values.map { .strings($0 == ["all"] ? [] : $0) }),
             ("leaderboards", leaderboards.isEmpty ? nil : leaderboards == ["all"] ? .null : .strings(leaderboards)),
-            ("ordered", ordered.map(JSONValue.boolean)), ("top", top.map(JSONValue.integer)))
+            ("ordered", ordered.map(JSONValue.boolean)), ("top", top.map(JSONValue.integer)),
+            ("format", format.map(JSONValue.string)))
     }
 }
 

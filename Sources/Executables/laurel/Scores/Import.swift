@@ -35,7 +35,7 @@ struct Import: AsyncParsableCommand {
 
     func run() async throws {
         do {
-            let prepared = try prepare()
+            let prepared = try await prepare()
             try show(prepared)
             if dryRun { return }
             try await project.run { client in
@@ -46,7 +46,7 @@ struct Import: AsyncParsableCommand {
         }
     }
 
-    private func prepare() throws -> PreparedImport {
+    private func prepare() async throws -> PreparedImport {
         if timeZone != "UTC" {
             for remark in SystemTimeZones.install().remarks { Output.remark(remark + "\n") }
         }
@@ -67,7 +67,12 @@ struct Import: AsyncParsableCommand {
             if role == .user { options.user = name } else { options.scores = [name] }
         }
         let stem = URL(filePath: source).lastPathComponent.prefix { $0 != "." }.replacing(" ", with: "-")
-        return try PreparedImport(rows, options, usualName: source == "-" ? "" : String(stem))
+        let name = source == "-" ? "" : String(stem)
+        let prepared = try PreparedImport(rows, options, usualName: name)
+        let timed = prepared.boards.filter { !$0.value.durations.isEmpty }.keys.sorted()
+        if dryRun || timed.isEmpty { return prepared }
+        options.columnsInSeconds = try await project.run { try await $0.columnsInSeconds(of: timed) }
+        return try options.columnsInSeconds.isEmpty ? prepared : PreparedImport(rows, options, usualName: name)
     }
 
     private func show(_ prepared: PreparedImport) throws {

@@ -69,6 +69,13 @@ struct ImportUpload {
             return
                 "takes \(board.columns.count) values a score, and the rows have \(prepared.columnCount). Name their columns with --score."
         }
+        if found.durations.contains(where: { !board.columns[$0].isDuration }) {
+            return
+                "takes plain numbers, and the rows have durations. Set the column's format to duration_ms or duration_s."
+        }
+        if found.dayFractions.contains(where: { board.columns[$0].isDuration }) {
+            return "takes durations, which a workbook stores as fractions of a day. Save the sheet as CSV."
+        }
         if found.fractions.contains(where: { board.columns[$0].type == "integer" }) {
             return "takes whole numbers, and some scores have fractions."
         }
@@ -84,10 +91,12 @@ struct ImportUpload {
             let type =
                 !isRedis && found.longIntegers.contains(index) && !found.fractions.contains(index)
                 ? "integer" : "decimal"
-            return [
+            let column: JSONValue = [
                 "name": .string(index == 0 ? "score" : "score\(index + 1)"), "type": .string(type),
                 "operator": .string(rule),
             ]
+            guard found.durations.contains(index) else { return column }
+            return column.merged(with: ["order": .string("asc"), "format": .string("duration_ms")])
         }
         let definition: JSONValue = [
             "id": .string(id), "columns": .array(columns),
@@ -96,7 +105,8 @@ struct ImportUpload {
         let board: DescribedBoard = try await patiently {
             try await client.send(.post, "leaderboards", body: definition).content
         }
-        Output.say("Created \(id): each user's \(rule) score counts, and the highest leads.")
+        let leader = found.durations.contains(0) ? "shortest time" : "highest"
+        Output.say("Created \(id): each user's \(rule) score counts, and the \(leader) leads.")
         return board
     }
 

@@ -2,8 +2,14 @@ package import Leaderboards
 
 /// Where a project's events are sent, after Standard Webhooks 1.0.0. It is part of the project's settings.
 package struct WebhookEndpoint: Hashable, Sendable {
+    /// What a request's body is: the event's document, or a sentence for a chat channel.
+    package enum Format: String, Codable, CaseIterable, Sendable {
+        case standard, discord, slack
+    }
+
     package var id: EndpointID
     package var url: String
+    package var format = Format.standard
     /// Names of types. Empty: all but `top.entered`.
     package var types: [String] = []
     /// By id, or by prefix with `*` at the end. Nil: all.
@@ -28,6 +34,18 @@ package struct WebhookEndpoint: Hashable, Sendable {
         self.createdAt = createdAt
     }
 
+    /// The address for pages, responses and the audit log. That of a chat service ends with a secret, which is left out.
+    package var shownURL: String {
+        if format == .standard { return url }
+        let parts = url.prefix { $0 != "?" && $0 != "#" }.split(separator: "/").map { String($0) }
+        // Slack's secret is the last segment. Discord's is the second after `webhooks`, and others can follow it.
+        let end = min(parts.firstIndex(of: "webhooks").map { $0 + 2 } ?? parts.count, parts.count - 1)
+        let kept = parts.prefix(max(2, end)).dropFirst().joined(separator: "/")
+        return "\(parts.first ?? "")//\(kept)\(Self.omission)"
+    }
+
+    package static let omission = "/…"
+
     /// The secrets that count at a time, the newest first.
     package func secrets(at now: Timestamp) -> [String] {
         guard let lastSecret, let lastSecretEnd, now < lastSecretEnd else { return [secret] }
@@ -45,7 +63,7 @@ package struct WebhookEndpoint: Hashable, Sendable {
 
 extension WebhookEndpoint: Codable {
     private enum CodingKeys: String, CodingKey {
-        case id, url, types, leaderboards, secret
+        case id, url, format, types, leaderboards, secret
         case isOrdered = "ordered"
         case topCount = "top"
         case lastSecret = "last_secret"
@@ -59,6 +77,7 @@ extension WebhookEndpoint: Codable {
             id: try members.decode(EndpointID.self, forKey: .id), url: try members.decode(String.self, forKey: .url),
             secret: try members.decode(String.self, forKey: .secret),
             createdAt: Timestamp(milliseconds: try members.decode(Int64.self, forKey: .createdAt)))
+        format = try members.decodeIfPresent(Format.self, forKey: .format) ?? .standard
         types = try members.decodeIfPresent([String].self, forKey: .types) ?? []
         leaderboards = try members.decodeIfPresent([String].self, forKey: .leaderboards)
         isOrdered = try members.decodeIfPresent(Bool.self, forKey: .isOrdered) ?? true
@@ -72,6 +91,7 @@ extension WebhookEndpoint: Codable {
         var members = encoder.container(keyedBy: CodingKeys.self)
         try members.encode(id, forKey: .id)
         try members.encode(url, forKey: .url)
+        if format != .standard { try members.encode(format, forKey: .format) }
         try members.encode(types, forKey: .types)
         try members.encodeIfPresent(leaderboards, forKey: .leaderboards)
         try members.encode(isOrdered, forKey: .isOrdered)

@@ -1,4 +1,4 @@
-import ControlPlane
+package import ControlPlane
 import EventDocuments
 import HTTPConventions
 import Leaderboards
@@ -6,6 +6,7 @@ import Leaderboards
 /// What an endpoint gets, and where. Nil leaves a field as it is, or as it usually is.
 package struct EndpointEdit: Sendable {
     package var url: String?
+    package var format: WebhookEndpoint.Format?
     package var types: [String]?
     /// `.some(nil)` for all.
     package var leaderboards: [String]??
@@ -17,14 +18,31 @@ package struct EndpointEdit: Sendable {
         self.types = types
     }
 
-    func applied(to endpoint: WebhookEndpoint) -> WebhookEndpoint {
+    func applied(to endpoint: WebhookEndpoint) throws(AdminProblem) -> WebhookEndpoint {
         var changed = endpoint
-        if let url { changed.url = url }
+        // Clients send back the address that they were shown.
+        if let url, url != endpoint.shownURL { changed.url = url }
+        if let format { changed.format = format }
         if let types { changed.types = types }
         if let leaderboards { changed.leaderboards = leaderboards }
         if let isOrdered { changed.isOrdered = isOrdered }
         if let topCount { changed.topCount = topCount }
+        if changed.format == .standard { return changed }
+        if changed.url.hasSuffix(WebhookEndpoint.omission) {
+            throw AdminProblem(field: "url", "The address is shortened. Copy the whole one from Discord or Slack.")
+        }
+        if changed.types.isEmpty { changed.types = Announcement.defaultTypes }
+        guard changed.types.allSatisfy({ Announcement.types.contains($0) }) else {
+            throw AdminProblem(
+                field: "types", "Discord and Slack can get \(Announcement.types.joined(separator: ", ")).")
+        }
         return changed
+    }
+}
+
+extension AdminProblem {
+    fileprivate init(field: String, _ message: String) {
+        self.init(fields: [DefinitionProblem(field: field, code: Findings.Code.value.rawValue, message: message)])
     }
 }
 
@@ -46,7 +64,7 @@ extension Project {
 
     func changing(_ id: EndpointID, by edit: EndpointEdit) throws(AdminProblem) -> Change<Project> {
         let endpoint = try endpoint(id)
-        let changed = edit.applied(to: endpoint)
+        let changed = try edit.applied(to: endpoint)
         guard changed != endpoint else { return .none(self) }
         return change("endpoint.change", id, "\(endpoint.summary) → \(changed.summary)") { endpoints in
             endpoints[endpoints.firstIndex { $0.id == id }!] = changed
@@ -85,9 +103,10 @@ extension Project {
 
 extension WebhookEndpoint {
     fileprivate var summary: String {
-        var parts = [url, types.isEmpty ? "all types" : types.joined(separator: "+")]
+        var parts = [shownURL, types.isEmpty ? "all types" : types.joined(separator: "+")]
         if let leaderboards { parts.append("leaderboards \(leaderboards.joined(separator: " "))") }
         if types.contains(TopEntry.type) { parts.append("top \(topCount)") }
+        if format != .standard { parts.append("for \(format.rawValue)") }
         if !isOrdered { parts.append("in any order") }
         return parts.joined(separator: ", ")
     }

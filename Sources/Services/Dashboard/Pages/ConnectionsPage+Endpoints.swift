@@ -12,6 +12,10 @@ extension ConnectionsPage {
         (types: "", words: "Everything"),
     ]
 
+    private static let formats = [
+        ("standard", "Signed JSON"), ("discord", "Discord message"), ("slack", "Slack message"),
+    ]
+
     /// A title if something doesn't arrive.
     func trouble(among endpoints: [EndpointSummary]) -> HTML? {
         let troubled = endpoints.filter { $0.standing.pause != nil || $0.standing.failingSince != nil }
@@ -86,6 +90,7 @@ extension ConnectionsPage {
                 <div class="input\(mistake.mark)"><label for="url">Address</label>
                 <input id="url" name="url" type="url" value="\(mistake.typed["url"] ?? "")" placeholder="https://hooks.example.com/laurel" required maxlength="2000" autocomplete="off"\(mistake.state())>\(mistake.message)</div>
                 <div class="input"><label for="of">Send</label><select id="of" name="types">\(options)</select></div>
+                \(select("format", "As", Self.formats, chosen: mistake.typed["format"] ?? ""))
                 <button class="button">Add</button></form></section>
             """
     }
@@ -97,9 +102,14 @@ extension ConnectionsPage {
         let choice = context.form["types"] ?? ""
         guard choices.contains(where: { $0.types == choice }) else { throw AdminProblem.notFound }
         let types = choice.isEmpty ? [] : [choice]
+        guard let format = WebhookEndpoint.Format(rawValue: context.form["format"] ?? "standard") else {
+            throw AdminProblem(.invalidFields, "Choose a format.")
+        }
         do {
-            let new = EndpointEdit(url: url, types: types)
-            let secret = try await context.admin.createEndpoint(new, in: context.project.id, context.call).secret
+            var new = EndpointEdit(url: url, types: types)
+            new.format = format
+            let (report, secret) = try await context.admin.createEndpoint(new, in: context.project.id, context.call)
+            if format != .standard { return .redirect(to: "\(context.home)/connections/\(report.endpoint.id.text)") }
             return try await reveal(context, secret, of: url)
         } catch let problem as AdminProblem where problem.code.status == 422 {
             throw AdminProblem(.invalidFields, String(problem.detail.trimmingPrefix("url: ")))

@@ -69,7 +69,7 @@ struct EndpointPage: DashboardPage {
         // Receivers that write the body again before they verify it see another signature.
         let isRefused = attempts.last?.result.status.map { [400, 401, 403].contains($0) } ?? false
         let hint: HTML? =
-            isRefused
+            isRefused && endpoint.endpoint.format == .standard
             ? "<p class=\"small\">If your server says that the signature is wrong, let it verify the bytes as they came, before it reads the JSON.</p>"
             : nil
         return """
@@ -83,6 +83,7 @@ struct EndpointPage: DashboardPage {
         let again: HTML? =
             failed == 0
             ? nil : "<button class=\"button\" name=\"do\" value=\"retry-failed\">Send all that were given up</button>"
+        let secret: HTML? = "<button class=\"button\" name=\"do\" value=\"secret\">Replace the secret</button>"
         let skip: HTML? =
             isPaused ? "<button class=\"button\" name=\"do\" value=\"skip\">Resume from now on</button>" : nil
         return """
@@ -90,9 +91,9 @@ struct EndpointPage: DashboardPage {
               <form class="acts" method="post" action="\(address)">
                 <button class="button first" name="do" value="test">Send a test</button>\(again)
                 <button class="button" name="do" value="\(isPaused ? "resume" : "pause")">\(isPaused ? "Resume" : "Pause")</button>\(skip)
-                <button class="button" name="do" value="secret">Replace the secret</button>
+                \(endpoint.endpoint.format == .standard ? secret : nil)
                 <a class="button danger" href="#delete">Delete…</a></form>
-              <p class="small soft">A test says what your server would hear if a season ended now.</p></section>
+              <p class="small soft">A test sends what it would get if a season ended now.</p></section>
             """
     }
 

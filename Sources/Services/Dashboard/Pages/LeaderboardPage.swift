@@ -202,7 +202,7 @@ struct LeaderboardPage: DashboardPage {
         var last: Entry?
         let rows: [HTML] = page.entries.map { entry in
             let name = text(of: entry.user)
-            let gap = last.map { Words.difference($0.score.value(0), entry.score.value(0)) }
+            let gap = last.map { Numerals.difference($0.score.value(0), entry.score.value(0)) }
             last = entry
             let rank = entry.rank.number
             let place: HTML = rank <= 3 ? "<span class=\"medal m\(rank)\">\(rank)</span>" : "\(Words.number(rank))"

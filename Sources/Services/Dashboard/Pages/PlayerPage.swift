@@ -169,7 +169,7 @@ struct PlayerPage: DashboardPage {
     private func table(_ events: [EventDocument]) -> HTML {
         if events.isEmpty { return "<p class=\"soft\">No events are kept about them.</p>" }
         let decimals = Dictionary(grouping: events, by: \.leaderboard).mapValues { events in
-            Words.decimals(toTellApart: events.compactMap { Details($0).score })
+            Numerals.decimals(toTellApart: events.compactMap { Details($0).score })
         }
         let rows: [HTML] = events.map { event in
             let details = Details(event)

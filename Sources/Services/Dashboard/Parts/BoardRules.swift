@@ -105,12 +105,12 @@ struct BoardRules: Equatable, Sendable {
         var changes: [String] = []
         if lowest != new.lowest {
             changes.append(
-                new.lowest.map { "Scores below \(Words.exact($0)) are refused from now on." }
+                new.lowest.map { "Scores below \(Numerals.exact($0)) are refused from now on." }
                     ?? "Scores have no lower limit any more.")
         }
         if highest != new.highest {
             changes.append(
-                new.highest.map { "Scores above \(Words.exact($0)) are refused from now on." }
+                new.highest.map { "Scores above \(Numerals.exact($0)) are refused from now on." }
                     ?? "Scores have no upper limit any more.")
         }
         if idleDays != new.idleDays {
@@ -129,7 +129,7 @@ struct BoardRules: Equatable, Sendable {
             changes.append("Rewards can be claimed \(choice.words).")
         }
         for (old, minimum) in zip(minimums, new.minimums) where old != minimum {
-            let score = minimum.score.map { "A score of \(Words.exact($0)) or better" } ?? "No minimum score"
+            let score = minimum.score.map { "A score of \(Numerals.exact($0)) or better" } ?? "No minimum score"
             changes.append("\(score) is needed for \(minimum.subject).")
         }
         for choice in Self.closings

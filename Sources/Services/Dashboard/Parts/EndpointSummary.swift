@@ -31,7 +31,7 @@ struct EndpointSummary {
 
     /// `hooks.example.com/laurel`
     var place: String {
-        let parts = endpoint.url.split(separator: "/", maxSplits: 2, omittingEmptySubsequences: false)
+        let parts = endpoint.shownURL.split(separator: "/", maxSplits: 2, omittingEmptySubsequences: false)
         let text = String(parts.last ?? "")
         return text.hasSuffix("/") ? String(text.dropLast()) : text
     }
@@ -44,6 +44,8 @@ struct EndpointSummary {
         }
         let when = Words.whenPast(pause.at, now)
         return switch pause.reason {
+        case .gone where endpoint.format != .standard:
+            "The chat service refused the webhook \(when), so Laurel stopped. Was the webhook or its channel deleted?"
         case .gone:
             "It answered <strong>410 Gone</strong> \(when). That means “never ask again”, so Laurel stopped. Has the address moved?"
         case .failing: "It took nothing for five days, so Laurel stopped \(when). Is the server still there?"

@@ -11,9 +11,9 @@ struct DefinitionReader {
         var fields = fields(of: document, at: "")
         let id = text(fields.take("id"), at: "id")
         let columns = elements(fields.take("columns"), at: "columns", countMax: Score.columnCountMax)
+        let described = columns?.enumerated().map { column($1, at: "columns[\($0)]", isOnly: columns?.count == 1) }
         var definition = LeaderboardDefinition(
-            columns: columns?.enumerated().map { column($1, at: "columns[\($0)]", isOnly: columns?.count == 1) }
-                ?? [Self.defaultColumn],
+            columns: described?.map { $0.column } ?? [Self.defaultColumn],
             tie: choice(fields.take("tie"), at: "tie", Self.ties) ?? .first,
             windows: elements(
                 fields.take("windows"), at: "windows", countMax: LeaderboardDefinition.windowCountMax)?.enumerated()
@@ -25,6 +25,8 @@ struct DefinitionReader {
         for (index, value) in (dimensions ?? []).enumerated() {
             dimension(value, at: "dimensions[\(index)]", in: &definition)
         }
+        definition.title = text(fields.take("title"), at: "title")
+        for (index, part) in (described ?? []).enumerated() { definition.notations[index] = part.notation }
         definition.expiry = expiry(fields.take("expire"), at: "expire")
         readContest(&fields, into: &definition)
         // Clients send the response of a dry run back as a definition.
@@ -45,6 +47,7 @@ struct DefinitionReader {
     static let defaultColumn = Column(name: "score", type: .decimal, order: .descending, operator: .best)
 
     static let types: [(String, Column.ValueType)] = [("integer", .integer), ("decimal", .decimal)]
+    static let formats: [(String, Notation.Format)] = Notation.Format.allCases.map { ($0.rawValue, $0) }
     static let orders: [(String, Column.Order)] = [("desc", .descending), ("asc", .ascending)]
     static let operators: [(String, Column.Operator)] = [
         ("best", .best), ("latest", .latest), ("sum", .sum), ("min", .min), ("max", .max), ("count", .count),
@@ -64,7 +67,9 @@ struct DefinitionReader {
 
 extension DefinitionReader {
     /// A single column needs no name.
-    private mutating func column(_ value: JSONValue, at path: String, isOnly: Bool) -> Column {
+    private mutating func column(_ value: JSONValue, at path: String, isOnly: Bool) -> (
+        column: Column, notation: Notation?
+    ) {
         var fields = fields(of: value, at: path)
         let name = text(fields.take("name"), at: "\(path).name") ?? (isOnly ? Self.defaultColumn.name : nil)
         let type = choice(fields.take("type"), at: "\(path).type", Self.types) ?? .decimal
@@ -75,8 +80,10 @@ extension DefinitionReader {
             minimum: bound(fields.take("min"), at: "\(path).min", type),
             maximum: bound(fields.take("max"), at: "\(path).max", type),
             decimals: integer(fields.take("decimals"), at: "\(path).decimals"))
+        let format = choice(fields.take("format"), at: "\(path).format", Self.formats)
+        let unit = text(fields.take("unit"), at: "\(path).unit")
         refuse(fields, at: path)
-        return column
+        return (column, Notation(format: format, unit: unit))
     }
 
     /// The lowest or highest value of a column. Like a score it may be a string, and a decimal column rounds it.

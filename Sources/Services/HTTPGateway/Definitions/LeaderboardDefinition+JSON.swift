@@ -9,12 +9,21 @@ extension LeaderboardDefinition {
     var json: JSONValue { .object(members) }
 
     fileprivate var members: [JSONValue.Member] {
-        [
-            JSONValue.Member("columns", .array(columns.map(\.json))),
+        var members: [JSONValue.Member] = [
+            JSONValue.Member("columns", .array(columns.indices.map(json(ofColumn:)))),
             JSONValue.Member("tie", word(tie, DefinitionReader.ties)),
             JSONValue.Member("windows", .array(windows.map(\.json))),
             JSONValue.Member("dimensions", .array(dimensions.map(json(ofDimension:)))),
-        ] + (expiry.isEmpty ? [] : [JSONValue.Member("expire", expiry.json)]) + contest.members
+        ]
+        if let title { members.insert(JSONValue.Member("title", .string(title)), at: 0) }
+        if !expiry.isEmpty { members.append(JSONValue.Member("expire", expiry.json)) }
+        return members + contest.members
+    }
+
+    private func json(ofColumn index: Int) -> JSONValue {
+        guard let notation = notations[index] else { return columns[index].json }
+        return columns[index].json.adding("format", notation.format.map { JSONValue.string($0.rawValue) })
+            .adding("unit", notation.unit.map { JSONValue.string($0) })
     }
 
     /// Nil if there are none.

@@ -83,6 +83,7 @@ extension JSONWriter {
         name("user")
         user(entry.user[...])
         score(entry.score)
+        if let display = entry.display { member("display", display) }
         member("updated_at", entry.updatedAt)
         guard options.metadata else { return }
         name("metadata")

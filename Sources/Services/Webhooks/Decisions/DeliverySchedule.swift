@@ -33,6 +33,10 @@ extension Delivery {
     func after(_ answer: Answer, at time: Timestamp, jitter: Double) -> Delivery {
         var next = self
         next.last = answer.result
+        if answer.isThrottled, !answer.isSuccess {
+            next.nextAttempt = DeliverySchedule.rest(answer, at: time)
+            return next
+        }
         if let due = nextAttempt, time < due, !answer.isSuccess, !answer.isFinal {
             next.nextAttempt = max(due, DeliverySchedule.rest(answer, at: time) ?? due)
             return next
@@ -60,8 +64,14 @@ struct Answer: Hashable, Sendable {
     var retryAfter: Timestamp?
     /// Another attempt can't change anything.
     var isFinal = false
+    /// When the rate limit resets, if Discord's headers say that it is used up.
+    var limitResetsAt: Timestamp?
+    /// A chat service's rate limit is reached. That is routine, and doesn't advance the schedule.
+    var isThrottled = false
+    /// A chat service no longer knows the webhook.
+    var isRevoked = false
 
     var isSuccess: Bool { result.status.map { 200..<300 ~= $0 } ?? false }
     /// The endpoint doesn't want to be asked again, ever.
-    var isGone: Bool { result.status == 410 }
+    var isGone: Bool { result.status == 410 || isRevoked }
 }

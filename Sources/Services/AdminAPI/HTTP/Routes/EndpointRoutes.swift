@@ -149,6 +149,7 @@ extension ObjectReader {
     fileprivate func endpoint(isNew: Bool) -> EndpointEdit {
         var edit = EndpointEdit()
         if isNew || has("url") { edit.url = text("url", byteCount: 1...2000, required: true) ?? "" }
+        edit.format = choice("format", of: WebhookEndpoint.Format.self)
         edit.types = types
         if has("leaderboards") {
             edit.leaderboards = .some(
@@ -178,7 +179,8 @@ extension EndpointReport {
         if let secret { members.append(JSONValue.Member("secret", .string(secret))) }
         func add(_ name: String, _ value: JSONValue) { members.append(JSONValue.Member(name, value)) }
         add("project", .string(project.id.text))
-        add("url", .string(endpoint.url))
+        add("url", .string(endpoint.shownURL))
+        if endpoint.format != .standard { add("format", .string(endpoint.format.rawValue)) }
         add("types", .strings(endpoint.types))
         add("leaderboards", endpoint.leaderboards.map(JSONValue.strings) ?? .null)
         add("ordered", .boolean(endpoint.isOrdered))

@@ -6,7 +6,7 @@ import Tenancy
 extension OpenNode {
     /// The pages that everybody may open.
     var site: Site {
-        let pages = BoardPages(of: service, clock: SystemClock(), demonstration: demonstration) {
+        let pages = BoardPages(of: service, names: names, clock: SystemClock(), demonstration: demonstration) {
             [directory = control.directory] slug in
             directory.publicBoard(slug)
         }

@@ -32,5 +32,9 @@ protocol DashboardPage: Resource, View {
 }
 
 extension DashboardPage {
-    static func respond(_ context: RequestContext) async throws -> Response { try await load(context).response }
+    static func respond(_ context: RequestContext) async throws -> Response {
+        let view = try await load(context)
+        let first = view.response
+        return await context.loadLabels() ? view.response : first
+    }
 }

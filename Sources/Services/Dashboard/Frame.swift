@@ -45,6 +45,7 @@ extension View {
         }
         if state.menu.next != nil { links.append("<li><a href=\"/p\">All projects…</a></li>") }
         if own != nil { links.append("<li><a href=\"\(home)/members\">Members…</a></li>") }
+        if own != nil { links.append("<li><a href=\"\(home)/names\">Player names…</a></li>") }
         if own != nil { links.append("<li><a href=\"\(home)/deleted\">Recently deleted…</a></li>") }
         if let own, state.administrator.may(.manage, in: own.tenant) {
             links.append("<li><a href=\"\(home)/name\">Rename this project…</a></li>")
@@ -100,6 +101,17 @@ extension View {
             "<form method=\"post\" action=\"\(address)\">\(hidden)<button class=\"\(kind)\"\(key)>\(label)</button></form>"
     }
 
+    /// - Parameter choices: the value and the words of each option
+    func select(_ field: String, _ label: String, _ choices: [(String, String)], chosen: String) -> HTML {
+        let options: [HTML] = choices.map { name, words in
+            let mark: HTML = name == chosen ? " selected" : ""
+            return "<option value=\"\(name)\"\(mark)>\(words)</option>"
+        }
+        return """
+            <div class="input"><label for="\(field)">\(label)</label><select id="\(field)" name="\(field)">\(options)</select></div>
+            """
+    }
+
     /// A dialog that confirms an action on the record that `field` names.
     func dialog(
         _ action: String, on field: (name: String, id: String), to address: String, _ title: HTML, _ body: HTML,
@@ -115,12 +127,14 @@ extension View {
     }
 
     func link(to player: String) -> HTML {
-        "<a href=\"\(home)/player?user=\(Form.encoded(player))\"><bdi>\(player)</bdi></a>"
+        "<a href=\"\(home)/player?user=\(Form.encoded(player))\"><bdi>\(playerLabel(player))</bdi></a>"
     }
 
     var hiddenLink: HTML { "<a href=\"\(home)/hidden\">Hidden and banned players</a>" }
 
-    func link(toBoard id: String) -> HTML { "<a href=\"\(home)/leaderboards/\(Form.encoded(id))\">\(id)</a>" }
+    func link(toBoard id: String) -> HTML {
+        "<a href=\"\(home)/leaderboards/\(Form.encoded(id))\">\(boardLabel(id))</a>"
+    }
 
     var earlierEvents: HTML {
         "<p class=\"small soft\">These are the latest. A developer can <a href=\"/docs/build/events#read-events\">export all events</a>.</p>"

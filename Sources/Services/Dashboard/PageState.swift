@@ -26,6 +26,7 @@ struct PageState: Sendable {
     var hasMoreReviews = false
     /// Why the submitted form was refused, when its page is shown again.
     var refusal: AdminProblem?
+    let labels = Labels()
 }
 
 /// Shorthands for the state, shared by pages and the request context.

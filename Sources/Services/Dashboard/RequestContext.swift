@@ -43,7 +43,11 @@ struct RequestContext: RequestScoped, Sendable {
 
 /// Reads that several pages share.
 extension RequestContext {
-    func leaderboard() async throws -> LeaderboardDescription { try await service.describe(key).value }
+    func leaderboard() async throws -> LeaderboardDescription {
+        let found = try await service.describe(key).value
+        state.labels.remember([found])
+        return found
+    }
 
     /// Part of a ranking in display order. Nil if the leaderboard is gone, or doesn't have the player.
     func page(of board: LeaderboardDescription, _ ranking: BoardSelector, _ part: PageRequest) async throws -> Page? {
@@ -59,6 +63,7 @@ extension RequestContext {
     func leaderboards(after id: String?, limit: Int) async throws -> AdminPage<LeaderboardDescription> {
         if let id, !LeaderboardDefinition.isID(Array(id.utf8)) { throw AdminProblem.notFound }
         let found = try await service.list(project: project.id.text, after: id, limit: limit + 1)
+        state.labels.remember(found)
         return AdminPage(found, limit: limit) { $0.key.id }
     }
 

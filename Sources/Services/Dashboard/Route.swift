@@ -21,10 +21,13 @@ struct Route: Sendable {
         Route(get: "", page: TodayPage.self),
         Route(get: "/pulse", page: Pulse.self),
         Route(get: "/name", page: NamePage.self, post: "/name"),
+        Route(get: "/names", page: PlayerNamesPage.self, post: "/names"),
         Route(get: "/members", page: MembersPage.self, post: "/members"),
         Route(get: "/new", page: NewLeaderboardPage.self, post: "/leaderboards"),
         Route(get: "/leaderboards", page: LeaderboardsPage.self),
         Route(get: "/leaderboards/*/table.csv", page: RankingTable.self),
+        Route(get: "/leaderboards/*/attachment", page: AttachmentDownload.self),
+        Route(get: "/leaderboards/*/display", page: DisplayPage.self, post: "/leaderboards/*/display"),
         Route(
             get: "/leaderboards/*/result", page: SeasonResultPage.self, post: "/leaderboards/*",
             actions: ["confirm-result"]),

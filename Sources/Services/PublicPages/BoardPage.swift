@@ -23,8 +23,8 @@ extension BoardPages {
         }
         var shown = found
         shown.entries = Array(found.entries.prefix(rows))
-        let columns = description.definition.columns
-        if query.has("overlay") { return overlay(board, shown, rows, columns) }
+        let definition = description.definition
+        if query.has("overlay") { return overlay(board, shown, rows, definition) }
         var first = found
         first.entries = Array(found.entries.prefix(10))
         let summary = BoardSummary(description: description, page: first)
@@ -35,16 +35,19 @@ extension BoardPages {
         {
             own = try await page(of: description, selector, .around(user: name, radius: 0))?.entries.first
         }
-        let title = board.title ?? board.leaderboard
+        var search = NameSearch()
+        if own == nil, let typed = query.trimmed("user") {
+            search = await NameSearch(for: typed, on: description, selector, in: service)
+            own = search.only
+        }
+        let title = board.title ?? definition.title ?? board.leaderboard
         let end: HTML? = summary.end.map { end -> HTML in
             if summary.isOver(at: clock.now()) { return " It is over." }
             let left = Words.seconds(from: clock.now(), to: end)
             return
                 " It ends in <strong><time datetime=\"\(end.description)\" data-left=\"long\">\(Words.span(left))</time></strong>."
         }
-        let missing: HTML? =
-            wanted != nil && own == nil
-            ? "<p class=\"hint\" role=\"status\"><bdi>\(wanted!)</bdi> isn’t on it.</p>" : nil
+        let missing: HTML? = own == nil ? wanted.map { outcome(of: search, for: $0, on: board) } : nil
         let ground: HTML? = summary.ground.map { "<div class=\"ground\"><div class=\"wide\">\($0)</div></div>" }
         return HTML.document(
             "\(title) · \(project.name)", at: clock.now(), scripts: ["laurel.js", "board.js"], kind: "stage",
@@ -57,33 +60,49 @@ extension BoardPages {
                 <p class="also"><strong><span data-total>\(Words.number(found.total))</span></strong> \(found.total == 1 ? "player is" : "players are") on it.\(end)</p>
                 <form class="input joined" action="/b/\(board.slug)">
                   <label for="who">Where am I?</label>
-                  <input id="who" name="user" value="\(wanted ?? "")" autocomplete="off">
+                  <input id="who" name="user" value="\(own?.name ?? wanted ?? "")" autocomplete="off">
                   <button class="button">Find me</button>
                 </form>\(missing)
               </header>
-              \(table(board, shown, of: own, summary, rows, columns))
+              \(table(board, shown, of: own, summary, rows, definition))
             </main>
             \(ground)
             <footer><p class="wide"><a href="/docs/"><img src="\(PageFile.path)/laurel.svg" alt="Laurel" width="60" height="20"></a> counts every place exactly, and at once.</p></footer>
             """)
     }
 
+    /// What a search says that didn't lead to one player.
+    private func outcome(of search: NameSearch, for text: String, on board: PublicBoard) -> HTML {
+        if search.isUnavailable {
+            return "<p class=\"hint\" role=\"status\">Search is unavailable. Try again in a moment.</p>"
+        }
+        if search.entries.isEmpty { return "<p class=\"hint\" role=\"status\"><bdi>\(text)</bdi> isn’t on it.</p>" }
+        let items: [HTML] = search.entries.map { entry in
+            let user = EventDocument.text(of: entry.user)
+            return
+                "<li><a href=\"/b/\(board.slug)?user=\(Form.encoded(user))\"><bdi>\(entry.name ?? user)</bdi></a> \(Words.ordinal(entry.rank.number))</li>"
+        }
+        return "<p class=\"hint\" role=\"status\">Which one are you?</p><ul class=\"marks\">\(items)</ul>"
+    }
+
     /// For streams: the ranking alone, large and without a ground.
-    private func overlay(_ board: PublicBoard, _ page: Page, _ rowCount: Int, _ columns: [Column]) -> HTML {
-        let title = board.title ?? board.leaderboard
+    private func overlay(_ board: PublicBoard, _ page: Page, _ rowCount: Int, _ definition: LeaderboardDefinition)
+        -> HTML
+    {
+        let title = board.title ?? definition.title ?? board.leaderboard
         return HTML.document(
             title, at: clock.now(), scripts: ["board.js"], frame: "clear", kind: "overlay", style: board.style,
             """
             <main><h1 class="unseen">\(title)</h1>
-            \(table(board, page, of: nil, nil, rowCount, columns))</main>
+            \(table(board, page, of: nil, nil, rowCount, definition))</main>
             """)
     }
 
     private func table(
         _ board: PublicBoard, _ page: Page, of own: Entry?, _ summary: BoardSummary?, _ rowCount: Int,
-        _ columns: [Column]
+        _ definition: LeaderboardDefinition
     ) -> HTML {
-        let format = ScoreFormat(page.entries.map(\.score) + (own.map { [$0.score] } ?? []), columns: columns)
+        let format = ScoreFormat(page.entries.map(\.score) + (own.map { [$0.score] } ?? []), of: definition)
         let isOn = page.entries.contains { $0.user == own?.user }
         let further: HTML? = isOn ? nil : own.map { "<tbody>\(BoardRows.row($0, format, isOwn: true))</tbody>" }
         let places = summary.map { Charts.places($0.scores) } ?? []
@@ -93,7 +112,7 @@ extension BoardPages {
         }
         let user = own.map { "&user=" + Form.encoded(EventDocument.text(of: $0.user)) } ?? ""
         return """
-            <table class="ranking" data-board="/b/\(board.slug)/live?limit=\(rowCount)\(user)" data-chart="first-ten"\(ScoreFormat.attribute(for: columns))>
+            <table class="ranking" data-board="/b/\(board.slug)/live?limit=\(rowCount)\(user)" data-chart="first-ten"\(ScoreFormat.attribute(for: definition.columns))>
               <caption class="unseen">The first \(page.entries.count)</caption>
               <thead class="silent"><tr><th scope="col" class="place">Place</th><th scope="col">Player</th><th scope="col" class="num">Score</th></tr></thead>
               <tbody>\(rows)</tbody>\(further)

@@ -33,6 +33,7 @@ package final class BoardPages: Sendable {
     package typealias Lookup = @Sendable (_ slug: String) -> (project: Project, board: PublicBoard)?
 
     let service: any LeaderboardService
+    private let names: NameDirectory
     let lookup: Lookup
     let clock: any NodeClock
     private let demonstration: Demonstration?
@@ -45,11 +46,13 @@ package final class BoardPages: Sendable {
 
     /// - Parameter demonstration: at `/demo`, if there is one
     package init(
-        of service: any LeaderboardService, clock: any NodeClock, demonstration: Demonstration? = nil,
+        of service: any LeaderboardService, names: NameDirectory, clock: any NodeClock,
+        demonstration: Demonstration? = nil,
         lookup: @escaping Lookup
     ) {
         self.demonstration = demonstration
         self.service = service
+        self.names = names
         self.clock = clock
         self.lookup = lookup
     }
@@ -150,7 +153,10 @@ package final class BoardPages: Sendable {
     func page(
         of description: LeaderboardDescription, _ board: BoardSelector, _ request: PageRequest
     ) async throws(ServiceError) -> Page? {
-        try await service.shownPage(of: description, board, request, ReadOptions(ageMax: .seconds(1)))
+        let options = ReadOptions(ageMax: .seconds(1))
+        guard var page = try await service.shownPage(of: description, board, request, options) else { return nil }
+        page.entries = await names.named(page.entries, in: description.key.project)
+        return page
     }
 
     func rowCount(_ form: Form, _ board: PublicBoard) -> Int {

@@ -226,7 +226,7 @@ extension RealProcess {
                 let paths = [
                     "", "/leaderboards", "/leaderboards/race", "/leaderboards/race/end",
                     "/leaderboards/race/rules?see=1&highest=9000",
-                    "/leaderboards/race/replay", "/leaderboards/race/contest",
+                    "/leaderboards/race/replay", "/leaderboards/race/contest", "/leaderboards/race/display", "/names",
                     "/player?user=cheat", "/player", "/review", "/review/rules", "/review/rules/race", "/hidden",
                     "/connections", "/connections/\(endpoint.id)?event=\(endpoint.event)",
                     "/players", "/plan", "/plan/\(month)", "/new", "/name", "/members", "/history", "/deleted",

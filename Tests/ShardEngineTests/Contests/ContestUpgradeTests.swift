@@ -24,7 +24,7 @@ struct ContestUpgradeTests {
         return definition
     }
 
-    @Test("An option is refused while older nodes run, and survives its encoding", arguments: 0..<5)
+    @Test("An option is refused while older nodes run, and survives its encoding", arguments: 0..<8)
     func options(number: Int) throws {
         var definition = Self.definition
         switch number {
@@ -32,6 +32,9 @@ struct ContestUpgradeTests {
         case 1: definition.contest.rewards[0].minimumScore = .decimal(1.5)
         case 2: definition.contest.tournament?.leagues?.minimumScore = .decimal(-2)
         case 3: definition.contest.tournament?.closesAfterDuration = true
+        case 4: definition.title = "Große Runde"
+        case 5: definition.notations[0] = Notation(format: .seconds, unit: nil)
+        case 6: definition.notations[0] = Notation(format: nil, unit: "m")
         default: definition.contest.claimHold = .confirmation
         }
         let harness = ShardHarness(at: Examples.start)

@@ -68,13 +68,13 @@ extension ContestPage {
         try await context.actions.change(context.id, from: current, to: definition, by: context.principal)
     }
 
-    func contestDone(on id: String) -> HTML? {
+    func contestDone() -> HTML? {
         switch query["done"] {
-        case "refuse-build": toast("\(id) refuses scores of that build from now on.")
-        case "allow-build": toast("\(id) takes scores of that build again.")
+        case "refuse-build": toast("\(thisBoard) refuses scores of that build from now on.")
+        case "allow-build": toast("\(thisBoard) takes scores of that build again.")
         case "move-event": toast("The event has its new dates.")
         case "fill": toast("Made-up players have sent their scores.")
-        case "advance": toast("The clock of \(id) has moved on.")
+        case "advance": toast("The clock of \(thisBoard) has moved on.")
         default: nil
         }
     }

@@ -10,10 +10,12 @@ extension ContestPage {
     var prizeRules: HTML? {
         let contest = definition.contest
         var sentences = contest.rewards.compactMap { reward in
-            reward.minimumScore.map { "The reward \(reward.name) needs a score of \(Numerals.exact($0)) or better." }
+            reward.minimumScore.map {
+                "The reward \(reward.name) needs a score of \(definition.formatter().exact($0)) or better."
+            }
         }
         if let minimum = contest.tournament?.leagues?.minimumScore {
-            sentences.append("Promotion needs a score of \(Numerals.exact(minimum)) or better.")
+            sentences.append("Promotion needs a score of \(definition.formatter().exact(minimum)) or better.")
         }
         if contest.tournament?.closesAfterDuration == true { sentences.append("A season closes when play ends.") }
         if !contest.rewards.isEmpty, let choice = BoardRules.claimHolds.first(where: { $0.hold == contest.claimHold }) {

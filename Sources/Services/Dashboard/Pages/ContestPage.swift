@@ -58,17 +58,19 @@ struct ContestPage: DashboardPage {
         let sections: [HTML] =
             zip(definition.contest.groups, groups).map { section($0, $1) } + rewards.compactMap(winners)
         let title: HTML =
-            standing.map { "<strong>\(Words.count($0.playerCount, "player"))</strong> joined \(id) in \($0.season)." }
-            ?? "What is <strong>at stake</strong> on \(id)?"
+            standing.map {
+                "<strong>\(Words.count($0.playerCount, "player"))</strong> joined \(thisBoard) in \($0.season)."
+            }
+            ?? "What is <strong>at stake</strong> on \(thisBoard)?"
         return frame(
-            "The contest of \(id)", in: "Leaderboards",
+            "The contest of \(thisBoardText)", in: "Leaderboards",
             """
             <header class="field"><div class="wide">
-              <p class="when"><a href="\(home)/leaderboards">Leaderboards</a> / <a href="\(boardPath)">\(id)</a></p>
+              <p class="when"><a href="\(home)/leaderboards">Leaderboards</a> / <a href="\(boardPath)">\(thisBoard)</a></p>
               <h1 class="say">\(title)</h1><p class="also">\(terms(of: definition, standing))</p></div></header>
             <div class="wide page split">\(ResultLinks.section(results, boardPath: boardPath))\(sections)\(resets(of: definition))
               <div class="beside">\(prizeRules)\(eventForms)\(testing(definition))\(builds(definition.contest.builds))</div></div>
-            \(contestDone(on: id))
+            \(contestDone())
             """)
     }
 
@@ -93,7 +95,7 @@ struct ContestPage: DashboardPage {
     func moment(_ time: Timestamp) -> String { "\(Words.date(time)) at \(Words.clock(time)) UTC" }
 
     private func section(_ rule: GroupRule, _ page: GroupPage) -> HTML {
-        let format = ScoreFormat(page.groups.map(\.score), columns: definition.columns)
+        let format = ScoreFormat(page.groups.map(\.score), of: definition)
         let rows: [HTML] = page.groups.map { group in
             """
             <tr><td class="place">\(group.rank)</td><th scope="row"><bdi>\(text(of: group.name))</bdi></th>\

@@ -1,10 +1,22 @@
+import ControlPlane
+import HummingbirdCore
+import NodeCalls
 import PageParts
+import ShardModel
 
-/// Searches for a player by name.
+/// Searches for a player by the beginning of their name or id.
 struct FindPlayerPage: View {
     let state: PageState
-    /// The name that wasn't found.
+    /// What was typed, which is no player's id.
     var name: String?
+    var matches: [Profile] = []
+
+    private static let matchCountMax = 50
+
+    var response: Response {
+        guard matches.count == 1 else { return .page(render()) }
+        return .redirect(to: "\(home)/player?user=\(Form.encoded(text(of: matches[0].user)))")
+    }
 
     func render() -> HTML {
         // A page doesn't show the space that a pasted name brings along.
@@ -12,8 +24,8 @@ struct FindPlayerPage: View {
         let hint: HTML? =
             trimmed == name ? nil : trimmed.map { " This one begins or ends with a space. Try \(link(to: $0))." }
         let words: HTML =
-            name.map {
-                "<h1 class=\"say\"><strong><bdi>\($0)</bdi></strong> has never played here.</h1><p class=\"also\">Names are compared letter by letter.\(hint)</p>"
+            (matches.isEmpty ? name : nil).map {
+                "<h1 class=\"say\"><strong><bdi>\($0)</bdi></strong> has never played here.</h1><p class=\"also\">No player has this id, and no name begins with it.\(hint)</p>"
             }
             ?? "<h1 class=\"say\">Which <strong>player</strong>?</h1>"
         return frame(
@@ -21,8 +33,29 @@ struct FindPlayerPage: View {
             """
             <header class="field"><div class="wide">\(words)</div></header>
             <div class="wide page"><form class="input joined" action="\(home)/player">
-              <label for="who">Their name, as your game sends it</label><input id="who" name="user" value="\(name ?? "")" required autocomplete="off"><button class="button first">Find</button></form></div>
+              <label for="who">Name or id</label><input id="who" name="user" value="\(name ?? "")" required autocomplete="off"><button class="button first">Find</button></form>\(results)</div>
             \(query["done"] == "forget" ? toast("They are forgotten. Nobody can bring them back.") : nil)
             """)
+    }
+
+    private var results: HTML? {
+        if matches.isEmpty { return nil }
+        let rows: [HTML] = matches.map { match in
+            let user = text(of: match.user)
+            return "<tr><th scope=\"row\">\(link(to: user)) <small><bdi>\(user)</bdi></small></th></tr>"
+        }
+        let more: HTML? =
+            matches.count < Self.matchCountMax
+            ? nil : "<p class=\"small soft\">These are the first \(matches.count). Type more to narrow the search.</p>"
+        return "<section><h2>Matches</h2><table class=\"list\"><tbody>\(rows)</tbody></table>\(more)</section>"
+    }
+}
+
+extension FindPlayerPage {
+    init(searching name: String, _ context: RequestContext) async throws {
+        self.init(state: context.state, name: name)
+        guard let prefix = context.query.trimmed("user") else { return }
+        matches = try await context.service.profiles(
+            matching: prefix, in: context.project.id.text, limit: Self.matchCountMax, includesBanned: true)
     }
 }

@@ -87,7 +87,7 @@ struct FirstScorePage: View {
             <header class="field loud"><div class="wide">
               <p class="when">\(Words.day(now))</p>
               <h1 class="say">Nobody has played yet. <strong>Send your first score</strong>, and this page comes to life.</h1>
-              <p class="also">The leaderboard <strong>\(board)</strong> is ready. Paste this where your game counts points, or into a terminal.</p>
+              <p class="also">The leaderboard <strong>\(boardLabel(board))</strong> is ready. Paste this where your game counts points, or into a terminal.</p>
             </div></header>
             <div class="wide page split">
               <section aria-labelledby="send">

@@ -77,7 +77,7 @@ struct HiddenPage: DashboardPage {
         }
         var rows: [HTML] = []
         for name in shown {
-            let label: HTML = "Show<span class=\"unseen\"> <bdi>\(name)</bdi></span>"
+            let label: HTML = "Show<span class=\"unseen\"> <bdi>\(playerLabel(name))</bdi></span>"
             let action: HTML? = mayChange ? button(label, to: address, fields + [("user", name)], kind: "quiet") : nil
             rows.append("<tr><th scope=\"row\">\(link(to: name))</th><td class=\"act\">\(action)</td></tr>")
         }

@@ -14,6 +14,7 @@ struct LeaderboardPage: DashboardPage {
     /// The player to centre on.
     let wanted: String?
     let isMissing: Bool
+    let search: NameSearch
     var seasons: [SeasonDescription] = []
     var distribution: ScoreDistribution?
 
@@ -30,14 +31,23 @@ struct LeaderboardPage: DashboardPage {
         if let (text, name) = try? context.player(context.query) {
             (wanted, request) = (text, .around(user: name, radius: rowCount / 2))
         }
-        let found = try await context.page(of: description, board, request)
+        var found = try await context.page(of: description, board, request)
+        var search = NameSearch()
+        if found == nil, let typed = context.query.trimmed("user") {
+            search = await NameSearch(for: typed, on: description, board, in: context.service)
+        }
+        if let user = search.only?.user {
+            wanted = text(of: user)
+            found = try await context.page(of: description, board, .around(user: user, radius: rowCount / 2))
+        }
         let isMissing = found == nil
         let top = PageRequest.from(offset: 0, limit: rowCount)
         guard let page = try await isMissing ? context.page(of: description, board, top) : found else {
             throw AdminProblem.notFound
         }
         var loaded = Self(
-            state: context.state, board: board, summary: summary, page: page, wanted: wanted, isMissing: isMissing)
+            state: context.state, board: board, summary: summary, page: page, wanted: wanted, isMissing: isMissing,
+            search: search)
         if let window = window(of: board, in: definition) {
             loaded.seasons = try await context.service.seasons(description.key, window: window.name).value
         }
@@ -53,7 +63,7 @@ struct LeaderboardPage: DashboardPage {
         let definition = summary.definition
         let place = Self.seasonQuery(board)
         return frame(
-            id, in: "Leaderboards", scripts: ["live.js"],
+            thisBoardText, in: "Leaderboards", scripts: ["live.js"],
             """
             <header class="field"><div class="wide">
               <p class="when" data-live><a href="\(home)/leaderboards">Leaderboards</a> / \(id)</p>
@@ -70,17 +80,29 @@ struct LeaderboardPage: DashboardPage {
               </section>
               <div class="beside">
                 <section><h2>Find a player</h2>
-                  <form class="input joined" action="\(boardPath)"><label class="unseen" for="who">Name</label>
-                  <input id="who" name="user" value="\(wanted ?? "")" placeholder="Name" autocomplete="off"><button class="button">Find</button></form></section>
+                  <form class="input joined" action="\(boardPath)"><label class="unseen" for="who">Name or id</label>\(rankingFields)
+                  <input id="who" name="user" value="\(wanted.map(playerLabel) ?? "")" placeholder="Name or id" autocomplete="off"><button class="button">Find</button></form></section>
                 \(marks())
-                <section><h2>How it counts</h2><p>\(definition.shownInSentences)</p>\(expiry(definition))\(missingSnapshots(summary.description))\(mayChange ? "<p><a href=\"\(boardPath)/rules\">Change the rules</a>, or see what <a href=\"\(boardPath)/replay\">other rules</a> would have made of it</p>" : nil)</section>
+                <section><h2>How it counts</h2><p>\(definition.shownInSentences)</p>\(expiry(definition))\(missingSnapshots(summary.description))\(mayChange ? "<p><a href=\"\(boardPath)/rules\">Change the rules</a>, or see what <a href=\"\(boardPath)/replay\">other rules</a> would have made of it</p>\(displayLink)" : nil)</section>
                 <section><h2>The end</h2><p class="links"><a href="\(boardPath)/end">Who would win if it ended now?</a></p><p class="links"><a href="\(boardPath)/contest">Rewards, groups and the next seasons</a></p></section>
                 \(publication(id))
                 <section><h2>Take it with you</h2><p><a href="\(boardPath)/table.csv?\(place)">This ranking as a table</a>, for spreadsheets</p></section>
               </div>
             </div>
-            \(done(on: id, place))\(changeDone(on: id))\(endDone())\(publicationDone())
+            \(done(place))\(changeDone())\(endDone())\(publicationDone())
             """)
+    }
+
+    private var displayLink: HTML? {
+        summary.definition.isPlainSet
+            ? nil : "<p class=\"links\"><a href=\"\(boardPath)/display\">Title and score format</a></p>"
+    }
+
+    /// Keeps a search in the season that is shown.
+    private var rankingFields: [HTML] {
+        ["window", "season"].compactMap { name -> HTML? in
+            query[name].map { "<input type=\"hidden\" name=\"\(name)\" value=\"\($0)\">" }
+        }
     }
 
     /// Ranks here close up after an erasure, while those that earn rewards don't.
@@ -96,17 +118,17 @@ struct LeaderboardPage: DashboardPage {
     private func whoLeads() -> HTML {
         let season = summary.page.season ?? ""
         guard let leader = summary.leader else {
-            if isOver() { return "Nobody is on <strong>\(summary.id)</strong> in \(season), which is over." }
-            if season.isEmpty { return "Nobody is on <strong>\(summary.id)</strong> yet." }
-            return "Nobody is on <strong>\(summary.id)</strong> in this season yet."
+            if isOver() { return "Nobody is on <strong>\(thisBoard)</strong> in \(season), which is over." }
+            if season.isEmpty { return "Nobody is on <strong>\(thisBoard)</strong> yet." }
+            return "Nobody is on <strong>\(thisBoard)</strong> in this season yet."
         }
         let name = link(to: text(of: leader.user))
-        if isOver() { return "<strong>\(name)</strong> is first on \(summary.id) in \(season), which is over." }
-        guard let lead = summary.lead else { return "<strong>\(name)</strong> is alone on \(summary.id)." }
+        if isOver() { return "<strong>\(name)</strong> is first on \(thisBoard) in \(season), which is over." }
+        guard let lead = summary.lead else { return "<strong>\(name)</strong> is alone on \(thisBoard)." }
         if summary.page.entries[1].rank == leader.rank || lead == "0" {
-            return "<strong>\(name)</strong> leads \(summary.id), with <strong>the same score</strong> as the next."
+            return "<strong>\(name)</strong> leads \(thisBoard), with <strong>the same score</strong> as the next."
         }
-        return "<strong>\(name)</strong> leads \(summary.id) by <strong>\(lead)</strong>."
+        return "<strong>\(name)</strong> leads \(thisBoard) by <strong>\(lead)</strong>."
     }
 
     private func isOver() -> Bool {
@@ -129,11 +151,11 @@ struct LeaderboardPage: DashboardPage {
     /// What the ground shows.
     private func figures() -> HTML? {
         guard let spread = summary.spread, spread != "0" else { return nil }
-        let format = ScoreFormat(summary.page.entries.map(\.score), columns: summary.definition.columns)
+        let format = ScoreFormat(summary.page.entries.map(\.score), of: summary.definition)
         let rows = zip(summary.page.entries, Charts.places(summary.scores)).map { entry, x in
             Figures.Row(
                 name: Words.ordinal(entry.rank.number),
-                values: [text(of: entry.user), format.text(entry.score, column: 0)], x: x)
+                values: [playerLabel(text(of: entry.user)), format.text(entry.score, column: 0)], x: x)
         }
         return Figures(
             chart: "first-ten", caption: "The first \(rows.count)", columns: ["Place", "Player", "Score"], rows: rows
@@ -198,18 +220,18 @@ struct LeaderboardPage: DashboardPage {
     // MARK: The ranking
 
     private func ranking(_ page: Page, of wanted: String?) -> HTML {
-        let format = ScoreFormat(page.entries.map(\.score), columns: summary.definition.columns)
+        let format = ScoreFormat(page.entries.map(\.score), of: summary.definition)
         var last: Entry?
         let rows: [HTML] = page.entries.map { entry in
             let name = text(of: entry.user)
-            let gap = last.map { Numerals.difference($0.score.value(0), entry.score.value(0)) }
+            let gap = last.map { summary.definition.formatter().gap($0.score.value(0), entry.score.value(0)) }
             last = entry
             let rank = entry.rank.number
             let place: HTML = rank <= 3 ? "<span class=\"medal m\(rank)\">\(rank)</span>" : "\(Words.number(rank))"
             let when = entry.updatedAt.map { Words.ago($0, now) } ?? ""
             return """
                 <tr class="\(name == wanted ? "own" : "")"><td class="place">\(place)</td><th scope="row">\(link(to: name))</th>\
-                <td class="num score">\(format.text(entry.score))</td><td class="num extra soft gap">\(gap ?? (rank == 1 ? "leads" : ""))</td>\
+                <td class="num score">\(attachmentLink(entry))\(format.text(entry.score))</td><td class="num extra soft gap">\(gap ?? (rank == 1 ? "leads" : ""))</td>\
                 <td class="num extra soft">\(when)</td>\
                 <td class="act">\(mayChange ? hiding(name) : nil)</td></tr>
                 """
@@ -222,14 +244,34 @@ struct LeaderboardPage: DashboardPage {
             """
     }
 
+    private func attachmentLink(_ entry: Entry) -> HTML? {
+        guard let size = entry.attachmentByteCount else { return nil }
+        let user = text(of: entry.user)
+        let address = boardPath + AttachmentDownload.path(user: user, window: board.window, season: page.season)
+        let label = "Download the attachment of \(playerLabel(user)), \(Words.size(size))"
+        return "<a class=\"attachment\" href=\"\(address)\" title=\"\(label)\" aria-label=\"\(label)\" download>↓</a>"
+    }
+
     private func hiding(_ name: String) -> HTML {
-        "<button class=\"quiet\" form=\"hide\" name=\"user\" value=\"\(name)\">Hide<span class=\"unseen\"> <bdi>\(name)</bdi></span></button>"
+        "<button class=\"quiet\" form=\"hide\" name=\"user\" value=\"\(name)\">Hide<span class=\"unseen\"> <bdi>\(playerLabel(name))</bdi></span></button>"
     }
 
     private func missing(_ player: String) -> HTML {
+        if search.isUnavailable {
+            return "<p class=\"error\" role=\"status\">Search by name is unavailable. Try again in a moment.</p>"
+        }
+        let matches: [HTML] = search.entries.map { entry in
+            let user = text(of: entry.user)
+            let address = "\(boardPath)?\(Self.seasonQuery(board))&user=\(Form.encoded(user))"
+            return
+                "<li><a href=\"\(address)\"><bdi>\(playerLabel(user))</bdi></a> \(Words.ordinal(entry.rank.number))</li>"
+        }
+        if !matches.isEmpty {
+            return "<p role=\"status\">Which player do you mean?</p><ul class=\"marks\">\(matches)</ul>"
+        }
         let hint: HTML = query.trimmed("user") == player ? "" : " This one begins or ends with a space."
         return
-            "<p class=\"error\" role=\"status\"><bdi>\(player)</bdi> has no score here. Names are compared letter by letter.\(hint)</p>"
+            "<p class=\"error\" role=\"status\"><bdi>\(playerLabel(player))</bdi> has no score here.\(hint)</p>"
     }
 
     private func pager(_ page: Page, _ place: String) -> HTML? {
@@ -254,7 +296,7 @@ struct LeaderboardPage: DashboardPage {
     private func marks() -> HTML? {
         guard let found = distribution else { return nil }
         let names = [1: "Top 1%", 10: "Top 10%", 25: "Top quarter", 50: "Top half"]
-        let format = ScoreFormat(found.marks.filter { names[$0.percent] != nil }.map(\.score))
+        let format = ScoreFormat(found.marks.filter { names[$0.percent] != nil }.map(\.score), of: summary.definition)
         let items: [HTML] = found.marks.compactMap { mark in
             names[mark.percent].map { "<li>\($0) <strong>\(format.text(mark.score, column: 0))</strong></li>" }
         }
@@ -295,16 +337,17 @@ struct LeaderboardPage: DashboardPage {
         )
     }
 
-    private func done(on id: String, _ place: String) -> HTML? {
+    private func done(_ place: String) -> HTML? {
         guard let done = query["done"], let who = query["who"] else { return nil }
         let fields = [("user", who), ("place", place)]
         if done == "hide" {
             return toast(
-                "<bdi>\(who)</bdi> is hidden on \(id). Only they can still see themselves.",
+                "<bdi>\(playerLabel(who))</bdi> is hidden on \(thisBoard). Only they can still see themselves.",
                 undo: button("Undo", to: boardPath, fields + [("do", "show")]))
         }
         return toast(
-            "<bdi>\(who)</bdi> is back on \(id).", undo: button("Hide again", to: boardPath, fields + [("do", "hide")]))
+            "<bdi>\(playerLabel(who))</bdi> is back on \(thisBoard).",
+            undo: button("Hide again", to: boardPath, fields + [("do", "hide")]))
     }
 
     private func endDone() -> HTML? {
@@ -313,9 +356,10 @@ struct LeaderboardPage: DashboardPage {
     }
 
     /// Says so, and has the rules as they were.
-    private func changeDone(on id: String) -> HTML? {
+    private func changeDone() -> HTML? {
         guard query["done"] == "change" else { return nil }
         let old = BoardRules(of: summary.definition).fields.map(\.name).filter(query.has).map { ($0, query[$0] ?? "") }
-        return toast("The new rules hold on \(id).", undo: button("Undo", to: boardPath, old + [("do", "change")]))
+        return toast(
+            "The new rules hold on \(thisBoard).", undo: button("Undo", to: boardPath, old + [("do", "change")]))
     }
 }

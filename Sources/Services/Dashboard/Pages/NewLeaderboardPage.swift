@@ -15,6 +15,7 @@ struct NewBoard: Sendable {
     var period: CalendarCycle.Period?
     var holdsClaims: Bool
     var sumsExactly: Bool
+    private let form: Form
 
     static let sumDecimals = 3
 
@@ -31,6 +32,7 @@ struct NewBoard: Sendable {
     ]
 
     init(_ form: Form) {
+        self.form = form
         id = form["id"]
         operation = Self.operations.first { $0.name == form["operator"] }?.operation ?? .best
         order = Self.orders.first { $0.name == form["order"] }?.order ?? .descending
@@ -45,7 +47,11 @@ struct NewBoard: Sendable {
             let names: [CalendarCycle.Period: String] = [.day: "daily", .week: "weekly", .month: "monthly"]
             return [WindowDefinition(name: names[period] ?? "yearly", schedule: .every(CalendarCycle(period)))]
         }
-        var definition = LeaderboardDefinition(columns: [column], windows: windows ?? [])
+        var definition = LeaderboardDefinition(columns: [column], windows: windows ?? []).displayed(as: form)
+        if order == .ascending, let second = definition.formatter().unitsPerSecond {
+            // A time of zero or less is a bug, and could never be beaten.
+            definition.columns[0].minimum = .decimal(second / 1000)
+        }
         definition.contest.claimHold = holdsClaims ? .reviews : nil
         return definition
     }
@@ -122,10 +128,12 @@ struct NewLeaderboardPage: DashboardPage {
             }
             return "<fieldset class=\"choices\"><legend>\(legend)</legend>\(labels)</fieldset>"
         }
+        let scores = new.definition.formatter()
+        func shown(_ number: Int) -> String { scores.text(.decimal(Double(number) * (scores.unitsPerSecond ?? 1))) }
         let rows: [HTML] = new.example.enumerated().map { index, player in
-            let runs = player.runs.map(String.init).joined(separator: ", ")
+            let runs = player.runs.map { String($0 * Int(scores.unitsPerSecond ?? 1)) }.joined(separator: ", ")
             return
-                "<tr><td class=\"place\"><span class=\"medal m\(index + 1)\">\(index + 1)</span></td><th scope=\"row\">\(player.name)</th><td class=\"num score\">\(player.score)</td><td class=\"num soft\">\(runs)</td></tr>"
+                "<tr><td class=\"place\"><span class=\"medal m\(index + 1)\">\(index + 1)</span></td><th scope=\"row\">\(player.name)</th><td class=\"num score\">\(shown(player.score))</td><td class=\"num soft wraps\">\(runs)</td></tr>"
         }
         return frame(
             "New leaderboard", in: "Leaderboards",
@@ -141,6 +149,7 @@ struct NewLeaderboardPage: DashboardPage {
                 \(choices("operator", "What counts", NewBoard.operations, new.operation))
                 \(choices("order", "What is better", NewBoard.orders, new.order))
                 \(choices("every", "A new season starts", NewBoard.periods, new.period))
+                \(displayFields(of: new.definition))
                 <fieldset class="choices"><legend>Safeguards</legend>
                   \(option("hold", "hold prizes for open reviews", new.holdsClaims))
                   \(option("exact", "exact sums, to \(NewBoard.sumDecimals) decimals", new.sumsExactly))</fieldset>
@@ -163,6 +172,7 @@ struct NewLeaderboardPage: DashboardPage {
         if id == "." || id == ".." {
             throw AdminProblem(.invalidFields, "Browsers drop “\(id)” from addresses. Choose another name.")
         }
+        try context.form.checkFormats()
         try await context.actions.create(id, NewBoard(context.form).definition, by: context.principal)
         let isFirst = try await context.service.list(project: context.project.id.text, after: nil, limit: 2).count == 1
         return .redirect(to: isFirst ? context.home : "\(context.home)/leaderboards/\(Form.encoded(id))")

@@ -48,7 +48,7 @@ extension PlayerPage {
 
     func section(_ list: ScoreList) -> HTML {
         let address = "\(home)/player?user=\(Form.encoded(name))&board="
-        let format = ScoreFormat(list.scores.map(\.score.score))
+        let format = ScoreFormat(list.scores.map(\.score.score), of: state.labels.definition(of: list.board))
         let rows: [HTML] = list.scores.map { subject in
             let (score, isStruck) = (subject.score, subject.struckAt != nil)
             let text = format.text(score.score)
@@ -77,11 +77,11 @@ extension PlayerPage {
         }
         let links: [HTML] = list.otherBoards.enumerated().map { index, id in
             let separator: String = index == 0 ? "" : ","
-            return "\(separator) <a href=\"\(address)\(Form.encoded(id))#strikes\">\(id)</a>"
+            return "\(separator) <a href=\"\(address)\(Form.encoded(id))#strikes\">\(boardLabel(id))</a>"
         }
         let others: HTML? = links.isEmpty ? nil : "<p class=\"small soft\">Other boards:\(links)</p>"
         return """
-            <section aria-labelledby="strikes"><h2 id="strikes">Scores on \(list.board)</h2>\(confirmation(on: list.board))\(table)\(damage)\(earlier)\
+            <section aria-labelledby="strikes"><h2 id="strikes">Scores on \(boardLabel(list.board))</h2>\(confirmation(on: list.board))\(table)\(damage)\(earlier)\
             <p class="small soft">When you <a href="/docs/run/strikes">strike a score</a>, their remaining scores count instead. You can undo it.</p>\(others)</section>
             """
     }

@@ -24,6 +24,7 @@ struct PlayerPage: DashboardPage {
 
     struct Standing: Sendable {
         var board: LeaderboardDescription
+        var window: String?
         var season: String?
         var page: Page
         var entry: Entry
@@ -46,8 +47,14 @@ struct PlayerPage: DashboardPage {
         let defined = Set((boards.items + recent).filter { !$0.definition.isPlainSet }.map(\.key.id))
         let played = (events.map(\.leaderboard) + standings.map(\.board.key.id)).filter(defined.contains)
         let scoreList = try await scoreList(context, of: bytes, on: played)
-        if standings.isEmpty, events.isEmpty, scoreList?.scores.isEmpty ?? true, !isPartial {
-            return FindPlayerPage(state: context.state, name: name)
+        if standings.isEmpty, events.isEmpty, scoreList?.scores.isEmpty ?? true {
+            // A player with a name has a page even without a score.
+            let names = await context.actions.names.names(of: [bytes], in: context.project.id.text)
+            if names.isEmpty, context.query["done"] != "reset-name" {
+                let search = try await FindPlayerPage(searching: name, context)
+                let isKnown = search.matches.contains { $0.user == bytes }
+                if !isKnown, !isPartial || !search.matches.isEmpty { return search }
+            }
         }
         let isBanned = try await context.service.isBanned(bytes, in: context.project.id.text)
         let hiddenOn = try await leaderboards(context, hiding: bytes, among: standings)
@@ -66,13 +73,14 @@ struct PlayerPage: DashboardPage {
         let best = standings.min { ($0.entry.rank, $1.page.total) < ($1.entry.rank, $0.page.total) }
         let title: HTML =
             best.map { best in
-                "<strong><bdi>\(name)</bdi></strong> is <strong>\(Words.ordinal(best.entry.rank.number))</strong> of \(Words.number(best.page.total)) on \(link(toBoard: best.board.key.id))."
-            } ?? "<strong><bdi>\(name)</bdi></strong> is on \(isPartial ? "none of these boards" : "no board now")."
-        let places: String = isBanned ? "all boards" : hiddenOn.map(\.key.id).joined(separator: ", ")
+                "<strong><bdi>\(playerLabel(name))</bdi></strong> is <strong>\(Words.ordinal(best.entry.rank.number))</strong> of \(Words.number(best.page.total)) on \(link(toBoard: best.board.key.id))."
+            }
+            ?? "<strong><bdi>\(playerLabel(name))</bdi></strong> is on \(isPartial ? "none of these boards" : "no board now")."
+        let places: [HTML] = isBanned ? ["all boards"] : boardLabels(hiddenOn.map(\.key.id))
         let also: HTML? =
             places.isEmpty ? nil : "<p class=\"also\">Hidden on \(places): only they can still see themselves.</p>"
         return frame(
-            name, in: nil,
+            playerLabel(name), in: nil,
             """
             <header class="field"><div class="wide"><p class="when"><code>\(name)</code></p><h1 class="say">\(title)</h1>\(also)</div></header>
             <div class="wide page split">
@@ -112,7 +120,7 @@ struct PlayerPage: DashboardPage {
         return try await rankings.concurrentMap { board, window in
             let page = try await context.page(of: board, BoardSelector(window: window), .around(user: user, radius: 0))
             guard let page, let entry = page.entries.first else { return nil }
-            return Standing(board: board, season: page.season, page: page, entry: entry)
+            return Standing(board: board, window: window, season: page.season, page: page, entry: entry)
         }.compactMap(\.self)
     }
 
@@ -148,14 +156,15 @@ struct PlayerPage: DashboardPage {
                 }
         }
         let rows: [HTML] = telling.map { standing in
-            let format = ScoreFormat(telling.filter { $0.board.key == standing.board.key }.map(\.entry.score))
+            let format = ScoreFormat(
+                telling.filter { $0.board.key == standing.board.key }.map(\.entry.score), of: standing.board.definition)
             let definition = standing.board.definition
             let season = standing.season ?? (definition.isPlainSet ? definition.shownInShort : "all time")
             let total = standing.page.total
             let better = total > 1 ? 100 * (total - standing.page.offset - 1) / (total - 1) : 100
             let changed = standing.entry.updatedAt.map { Words.ago($0, now) } ?? ""
             return """
-                <tr><th scope="row">\(link(toBoard: standing.board.key.id)) <small>\(season)</small></th>\
+                <tr><th scope="row">\(link(toBoard: standing.board.key.id)) <small>\(season)</small>\(attachmentLink(standing))</th>\
                 <td class="num">\(Words.number(standing.entry.rank.number)) <small>of \(Words.number(total))</small></td><td class="num extra">\(better)%</td>\
                 <td class="num">\(format.text(standing.entry.score))</td><td class="num extra soft">\(changed)</td></tr>
                 """
@@ -173,10 +182,12 @@ struct PlayerPage: DashboardPage {
         }
         let rows: [HTML] = events.map { event in
             let details = Details(event)
-            let score = details.text("score", decimals: decimals[event.leaderboard] ?? 0) ?? ""
+            let score =
+                details.text("score", decimals: decimals[event.leaderboard] ?? 0, formatter(ofBoard: event.leaderboard))
+                ?? ""
             let rank = details.text("rank").map { Words.ordinal(Int($0.filter(\.isNumber)) ?? 0) } ?? ""
             return """
-                <tr><td><time datetime="\(event.at.description)">\(Words.whenShort(event.at, now))</time></td><td>\(event.leaderboard)</td>\
+                <tr><td><time datetime="\(event.at.description)">\(Words.whenShort(event.at, now))</time></td><td>\(boardLabel(event.leaderboard))</td>\
                 <td>\(event.type.inWords)\(details.of("season"))</td><td class="num">\(score)</td><td class="num extra">\(rank)</td></tr>
                 """
         }
@@ -186,7 +197,27 @@ struct PlayerPage: DashboardPage {
             """
     }
 
+    private func attachmentLink(_ standing: Standing) -> HTML? {
+        guard let size = standing.entry.attachmentByteCount else { return nil }
+        let address =
+            "\(home)/leaderboards/\(Form.encoded(standing.board.key.id))"
+            + AttachmentDownload.path(user: name, window: standing.window, season: standing.season)
+        return " <small><a href=\"\(address)\" download>Attachment, \(Words.size(size))</a></small>"
+    }
+
     // MARK: What can be done
+
+    private var nameReset: HTML? {
+        guard let user = playerName(name), state.labels.name(of: user) != nil else { return nil }
+        let confirmation = dialog(
+            "reset-name", on: (name: "of", id: "player"), to: "\(home)/player",
+            "Reset the name <bdi>\(playerLabel(name))</bdi>?",
+            "<input type=\"hidden\" name=\"user\" value=\"\(name)\"><p>Rankings show their id until they choose another name. They can’t choose this one again.</p>",
+            "Reset name")
+        return """
+            <div class="stack"><a class="button" href="#reset-name-player">Reset name…</a><p class="small soft">For an offensive name. Their scores stay.</p></div>\(confirmation)
+            """
+    }
 
     private func actions(_ name: String, _ isBanned: Bool, _ hiddenOn: [LeaderboardDescription]) -> HTML {
         let address = "\(home)/player"
@@ -194,7 +225,7 @@ struct PlayerPage: DashboardPage {
         let showing: [HTML] = hiddenOn.map { board in
             let place = "window=\(Form.encoded(board.definition.usualBoard.window ?? "all"))"
             return button(
-                "Show on \(board.key.id)", to: "\(home)/leaderboards/\(Form.encoded(board.key.id))",
+                "Show on \(boardLabel(board.key.id))", to: "\(home)/leaderboards/\(Form.encoded(board.key.id))",
                 [("user", name), ("place", place), ("do", "show")])
         }
         let hiding: HTML =
@@ -202,14 +233,14 @@ struct PlayerPage: DashboardPage {
             ? "\(button("Show on all boards", to: address, [("user", name), ("do", "show")]))"
             : "\(button("Hide on all boards", to: address, [("user", name), ("do", "hide")]))<p class=\"small soft\">Everybody else stops seeing them at once. You can undo it.</p>"
         return """
-            <section><h2>If something is wrong</h2><div class="stack">\(showing)\(hiding)</div>
+            <section><h2>If something is wrong</h2><div class="stack">\(showing)\(hiding)</div>\(nameReset)
             <div class="stack"><a class="button" href="\(address)/export?user=\(Form.encoded(name))" download>Export their data</a><p class="small soft">Everything that is stored about them, as JSON.</p></div>
             <div class="stack"><a class="button danger" href="#forget">Forget this player…</a><p class="small soft">For when they ask you to. You can’t undo it.</p></div></section>
             <dialog id="forget" class="dialog" aria-labelledby="forget-title">
               <form method="post" action="\(address)#forget"><input type="hidden" name="do" value="forget"><input type="hidden" name="user" value="\(name)">
-                <h2 id="forget-title">Forget <bdi>\(name)</bdi> for good?</h2>
+                <h2 id="forget-title">Forget <bdi>\(playerLabel(name))</bdi> for good?</h2>
                 <p>This erases their places, scores and every mention in past seasons. Nobody can bring them back.</p>
-                <div class="input\(mistake.mark)"><label for="sure">Type their name to be sure</label><input id="sure" name="sure" value="\(mistake.typed["sure"] ?? "")" required autocomplete="off" spellcheck="false"\(mistake.state())>\(mistake.message)</div>
+                <div class="input\(mistake.mark)"><label for="sure">Type their name or id to be sure</label><input id="sure" name="sure" value="\(mistake.typed["sure"] ?? "")" required autocomplete="off" spellcheck="false"\(mistake.state())>\(mistake.message)</div>
                 <p class="acts"><button class="button danger first">Forget them</button> <a class="button" href="#main" data-close>Keep them</a></p>
               </form>
             </dialog>
@@ -227,8 +258,10 @@ struct PlayerPage: DashboardPage {
         case "hide", "show":
             try await context.actions.setBanned(action == "hide", user: name, by: context.principal)
         case "strike", "restore": return try await submitStrike(context, action: action)
+        case "reset-name": try await context.actions.resetName(of: name, by: context.principal)
         case "forget":
-            guard context.form["sure"] == text else {
+            let shown = await context.actions.names.names(of: [name], in: context.project.id.text)[name]
+            guard let typed = context.form["sure"], typed == text || typed == shown else {
                 throw AdminProblem(.invalidFields, "The name that you typed isn’t theirs, so nothing was erased.")
             }
             var last: String?
@@ -246,10 +279,11 @@ struct PlayerPage: DashboardPage {
         switch query["done"] {
         case "hide":
             return toast(
-                "<bdi>\(name)</bdi> is hidden on all boards. Only they can still see themselves.",
+                "<bdi>\(playerLabel(name))</bdi> is hidden on all boards. Only they can still see themselves.",
                 undo: button("Undo", to: address, [("user", name), ("do", "show")]))
         case "strike", "restore": return strikeToast(isStruck: query["done"] == "strike")
-        case "show": return toast("<bdi>\(name)</bdi> is shown again on all boards.")
+        case "reset-name": return toast("Their name is reset.")
+        case "show": return toast("<bdi>\(playerLabel(name))</bdi> is shown again on all boards.")
         default: return nil
         }
     }

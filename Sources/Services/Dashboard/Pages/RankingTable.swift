@@ -2,6 +2,7 @@ import HTTPTypes
 import HummingbirdCore
 import Leaderboards
 import NIOCore
+import NodeCalls
 import PageParts
 import ShardModel
 import Sheets
@@ -18,7 +19,14 @@ enum RankingTable: Resource {
         guard let first = try await context.page(of: description, board, .from(offset: 0, limit: rowsAtOnce)) else {
             throw AdminProblem.notFound
         }
-        let header = "place,player," + first.columns.map(TableCell.text).joined(separator: ",") + ",last score\r\n"
+        let project = description.key.project
+        // If the profiles are unavailable, the column stays and its cells are empty.
+        let sample = try? await context.service.profiles(matching: "", in: project, limit: 1, includesBanned: true)
+        let (hasNames, hasDisplay) = (sample?.isEmpty != true, !definition.notations.isEmpty)
+        var headings: [String] = ["place", "player"] + first.columns.map(TableCell.text) + ["last score"]
+        if hasNames { headings.append("name") }
+        if hasDisplay { headings.append("display") }
+        let header = headings.joined(separator: ",") + "\r\n"
         return Response(
             status: .ok,
             headers: [
@@ -30,7 +38,9 @@ enum RankingTable: Resource {
                 try await writer.write(ByteBuffer(string: "\u{FEFF}" + header))
                 var part = first
                 while !part.entries.isEmpty {
-                    try await writer.write(ByteBuffer(string: part.entries.map(row).joined()))
+                    let entries = await context.actions.names.named(part.entries, in: project)
+                    let rows = entries.map { row($0, hasName: hasNames, hasDisplay: hasDisplay) }
+                    try await writer.write(ByteBuffer(string: rows.joined()))
                     let next = part.offset + part.entries.count
                     guard next < part.total,
                         let more = try await context.page(
@@ -42,9 +52,12 @@ enum RankingTable: Resource {
             })
     }
 
-    private static func row(_ entry: Entry) -> String {
+    private static func row(_ entry: Entry, hasName: Bool, hasDisplay: Bool) -> String {
         let values = (0..<entry.score.count).map { Words.plain(entry.score.value($0)) }
-        let cells = [String(entry.rank.number), TableCell.text(text(of: entry.user))] + values
-        return (cells + [entry.updatedAt?.description ?? ""]).joined(separator: ",") + "\r\n"
+        var cells = [String(entry.rank.number), TableCell.text(text(of: entry.user))] + values
+        cells.append(entry.updatedAt?.description ?? "")
+        if hasName { cells.append(TableCell.text(entry.name ?? "")) }
+        if hasDisplay { cells.append(TableCell.text(entry.display ?? "")) }
+        return cells.joined(separator: ",") + "\r\n"
     }
 }

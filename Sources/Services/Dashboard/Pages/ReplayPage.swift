@@ -37,32 +37,34 @@ struct ReplayPage: DashboardPage {
                 otherRules(than: definition)
             }
         return frame(
-            "Other rules for \(id)", in: "Leaderboards", scripts: replay == nil ? [] : ["live.js"],
+            "Other rules for \(thisBoardText)", in: "Leaderboards", scripts: replay == nil ? [] : ["live.js"],
             """
             <header class="field"><div class="wide">
-              <p class="when"\(replay == nil ? nil : " data-live" as HTML)><a href="\(home)/leaderboards">Leaderboards</a> / <a href="\(boardPath)">\(id)</a></p>
-              <h1 class="say" data-fresh="title">\(title(replay, comparison, id))</h1>
+              <p class="when"\(replay == nil ? nil : " data-live" as HTML)><a href="\(home)/leaderboards">Leaderboards</a> / <a href="\(boardPath)">\(thisBoard)</a></p>
+              <h1 class="say" data-fresh="title">\(title(replay, comparison))</h1>
               <p class="also">Now: \(definition.inSentences)</p></div></header>
             <div class="wide page" data-fresh="replay">\(main)</div>
             """)
     }
 
-    private func title(_ replay: Replay?, _ comparison: DraftComparison?, _ id: String) -> HTML {
-        guard let replay else { return "What if <strong>other rules</strong> had held on \(id)?" }
-        if replay.progress.stage == .failed { return "The scores of <strong>\(id)</strong> couldn’t be ranked again." }
-        if replay.progress.isExchanging { return "<strong>One moment</strong>: \(id) gets other rules." }
+    private func title(_ replay: Replay?, _ comparison: DraftComparison?) -> HTML {
+        guard let replay else { return "What if <strong>other rules</strong> had held on \(thisBoard)?" }
+        if replay.progress.stage == .failed {
+            return "The scores of <strong>\(thisBoard)</strong> couldn’t be ranked again."
+        }
+        if replay.progress.isExchanging { return "<strong>One moment</strong>: \(thisBoard) gets other rules." }
         guard let comparison else {
             return
-                "<strong>\(Words.count(replay.progress.scoreCount, "score"))</strong> of \(id) are ranked again so far."
+                "<strong>\(Words.count(replay.progress.scoreCount, "score"))</strong> of \(thisBoard) are ranked again so far."
         }
-        if replay.progress.isAdopted { return "The <strong>new rules</strong> hold on \(id)." }
+        if replay.progress.isAdopted { return "The <strong>new rules</strong> hold on \(thisBoard)." }
         let count = comparison.movedCount
         if count == 0, preview?.rankings.contains(where: { $0.comparison.movedCount > 0 }) == true {
-            return "Places would change in <strong>other rankings</strong> of \(id)."
+            return "Places would change in <strong>other rankings</strong> of \(thisBoard)."
         }
         return count == 0
-            ? "<strong>Nobody</strong> would change places on \(id)."
-            : "<strong>\(Words.first(count)) \(count == 1 ? "player" : "players")</strong> would change places on \(id)."
+            ? "<strong>Nobody</strong> would change places on \(thisBoard)."
+            : "<strong>\(Words.first(count)) \(count == 1 ? "player" : "players")</strong> would change places on \(thisBoard)."
     }
 
     private func otherRules(than definition: LeaderboardDefinition) -> HTML {
@@ -86,7 +88,7 @@ struct ReplayPage: DashboardPage {
               <form class="stack" method="post" action="\(boardPath)"><input type="hidden" name="do" value="replay">\(mistake.message)
                 \(choice("operator", "What counts", NewBoard.operations.map { ($0.name, $0.operation, $0.words) }, sent?.operation ?? column.operator))
                 \(choice("order", "What is better", NewBoard.orders.map { ($0.name, $0.order, $0.words) }, sent?.order ?? column.order))
-                <div class="input"><label for="without">Whose scores don’t count</label><input id="without" name="without" value="\(mistake.typed["without"] ?? "")" autocomplete="off" aria-describedby="without-hint"><p class="hint" id="without-hint">Names, with commas between. Empty: everybody’s count.</p></div>
+                <div class="input"><label for="without">Whose scores don’t count</label><input id="without" name="without" value="\(mistake.typed["without"] ?? "")" autocomplete="off" aria-describedby="without-hint"><p class="hint" id="without-hint">User ids, with commas between. Empty: everybody’s count.</p></div>
                 \(choice("results", "Closed seasons with rewards or leagues", [("keep", false, "Keep their results"), ("change", true, "Re-rank them too")], mistake.typed["results"] == "change"))
                 \(mayChange ? "<p class=\"acts\"><button class=\"button first\">Show me who would move</button></p>" : nil)
                 <p class="small soft">Nobody sees it until you say so.</p></form></section>
@@ -109,7 +111,7 @@ struct ReplayPage: DashboardPage {
                 "<tr><th scope=\"row\">\(link(to: text(of: move.user)))</th><td class=\"num\">\(Words.number(move.before.number))</td><td class=\"num\">\(after)</td></tr>"
         }
         func first(_ title: HTML, _ entries: [Entry]) -> HTML {
-            let format = ScoreFormat(entries.map(\.score))
+            let format = ScoreFormat(entries.map(\.score), of: definition)
             let rows: [HTML] = entries.map {
                 "<tr><td class=\"place\">\(Words.number($0.rank.number))</td><th scope=\"row\">\(link(to: text(of: $0.user)))</th><td class=\"num score\">\(format.text($0.score))</td></tr>"
             }

@@ -75,7 +75,9 @@ struct ReviewPage: DashboardPage {
 
     private func article(_ review: Review, _ evidence: Evidence?) -> HTML {
         let chart: HTML? = evidence.flatMap {
-            Charts.evidence("\(review.id)-chart", $0.score, own: $0.own, best: $0.best)
+            Charts.evidence(
+                "\(review.id)-chart", $0.score, own: $0.own, best: $0.best, formatter: formatter(ofBoard: review.key.id)
+            )
         }
         let finding = review.finding
         let seen: HTML =
@@ -84,13 +86,25 @@ struct ReviewPage: DashboardPage {
             : review.hides ? "Until you decide, only they can see it." : "Everybody can see it."
         return """
             <article class="case" tabindex="0" aria-labelledby="\(review.id)">
-              <header><h2 id="\(review.id)">\(link(to: finding.user)) sent \(Details.number(finding.score)) to \(link(toBoard: review.key.id))</h2>
+              <header><h2 id="\(review.id)">\(link(to: finding.user)) sent \(Details.number(finding.score, formatter(ofBoard: review.key.id))) to \(link(toBoard: review.key.id))</h2>
               <p class="soft small">Sent \(Words.whenPast(finding.at, now)). \(seen)</p></header>
-              <p class="reason">\(finding.reason)</p>
+              <p class="reason">\(reason(for: review))</p>
               \(chart)
               \(mayChange ? choice(review) : nil)
             </article>
             """
+    }
+
+    /// A reason is stored as text. Its first sentence begins with the score and ends with the one it was compared with.
+    private func reason(for review: Review) -> String {
+        let scores = formatter(ofBoard: review.key.id)
+        var words = review.finding.reason.split(separator: " ").map { String($0) }
+        guard scores.notation != nil, review.finding.rule.kind != .pace,
+            let last = words.firstIndex(where: { $0.hasSuffix(".") })
+        else { return review.finding.reason }
+        words[0] = Details.number(words[0], scores)
+        words[last] = Details.number(String(words[last].dropLast()), scores) + "."
+        return words.joined(separator: " ")
     }
 
     private func choice(_ review: Review) -> HTML {
@@ -140,7 +154,7 @@ struct ReviewPage: DashboardPage {
             let isKept = review.state == .kept
             let when = review.decision.map { "by \(names[$0.by] ?? $0.by), \(Words.whenPast($0.at, now))" } ?? ""
             return """
-                <tr><th scope="row">\(link(to: review.finding.user))</th><td class="extra">\(review.finding.reason)</td>\
+                <tr><th scope="row">\(link(to: review.finding.user))</th><td class="extra">\(reason(for: review))</td>\
                 <td>\(isKept ? "kept" : "hidden") <small>\(when)</small></td>\
                 <td class="act">\(mayChange ? reversal(of: review) : nil)</td></tr>
                 """
@@ -156,7 +170,7 @@ struct ReviewPage: DashboardPage {
         let isKept = review.state == .kept
         return """
             <form method="post" action="\(home)/review"><input type="hidden" name="case" value="\(review.id)">\
-            <button class="quiet" name="do" value="\(isKept ? "hide" : "keep")">\(isKept ? "Hide" : "Keep")<span class="unseen"> <bdi>\(review.finding.user)</bdi></span></button></form>
+            <button class="quiet" name="do" value="\(isKept ? "hide" : "keep")">\(isKept ? "Hide" : "Keep")<span class="unseen"> <bdi>\(playerLabel(review.finding.user))</bdi></span></button></form>
             """
     }
 

@@ -32,7 +32,7 @@ struct ReviewRuleListPage: DashboardPage {
                     """
             }
             return """
-                <tr><th scope="row"><a href="\(reviewRulesAddress(of: board.key.id))">\(board.key.id)</a></th>\
+                <tr><th scope="row"><a href="\(reviewRulesAddress(of: board.key.id))">\(boardLabel(board.key.id))</a></th>\
                 <td>\(list(all[board.key] ?? [], on: board.definition))</td></tr>
                 """
         }

@@ -26,7 +26,7 @@ struct ReviewRulesPage: DashboardPage {
             ? rulesForm(rules, of: id, definition)
             : "<section>\(list(rules, on: definition))<p>Your role doesn’t let you change the rules.</p></section>"
         return frame(
-            "Rules of reviews on \(id)", in: "Review",
+            "Rules of reviews on \(thisBoardText)", in: "Review",
             """
             <header class="field"><div class="wide">
               <p class="when"><a href="\(home)/review">Review</a> / <a href="\(reviewRulesAddress)">Rules</a></p>
@@ -39,13 +39,13 @@ struct ReviewRulesPage: DashboardPage {
     }
 
     private func rulesForm(_ rules: [ReviewRule], of id: String, _ definition: LeaderboardDefinition) -> HTML {
-        let values = state.refusal == nil ? Form(Self.encoded(rules)) : form
+        let values = state.refusal == nil ? Form(Self.encoded(rules, definition)) : form
         var wrongName: String?
-        do throws(WrongField) { _ = try ReviewRule.all(in: values) } catch { wrongName = error.name }
+        do throws(WrongField) { _ = try ReviewRule.all(in: values, on: definition) } catch { wrongName = error.name }
         func input(_ name: String, _ label: HTML, _ hint: HTML) -> HTML {
             let mistake = mistake(if: name == wrongName)
             return """
-                <div class="input\(mistake.mark)"><label for="\(name)">\(label)</label><input id="\(name)" name="\(name)" inputmode="decimal" value="\(values[name] ?? "")" autocomplete="off"\(mistake.state(hint: "\(name)-hint"))>\(mistake.message)<p class="hint" id="\(name)-hint">\(hint)</p></div>
+                <div class="input\(mistake.mark)"><label for="\(name)">\(label)</label><input id="\(name)" name="\(name)" inputmode="\(definition.scoreInputMode)" value="\(values[name] ?? "")" autocomplete="off"\(mistake.state(hint: "\(name)-hint"))>\(mistake.message)<p class="hint" id="\(name)-hint">\(hint)</p></div>
                 """
         }
         func rule(_ kind: ReviewRule.Kind, _ title: HTML, _ label: HTML, _ hint: HTML, more: HTML? = nil) -> HTML {
@@ -63,7 +63,8 @@ struct ReviewRulesPage: DashboardPage {
         let fields = [
             rule(
                 .beyond, "Too good", "A score \(definition.prefersLowerScores ? "below" : "above")",
-                "The best score that you believe."),
+                definition.formatter().unitsPerSecond == nil
+                    ? "The best score that you believe." : "The best time that you believe, such as 1:05.000."),
             rule(.jump, "A sudden jump", "Times better than the player’s previous score", "Such as 10."),
             rule(.pace, "Too often", "The most scores that a player can send", "Such as 20.", more: seconds),
             rule(
@@ -81,24 +82,27 @@ struct ReviewRulesPage: DashboardPage {
     // MARK: Changing
 
     static func submit(_ context: RequestContext) async throws -> Response {
-        _ = try await checkedDefinition(context)
+        let definition = try await checkedDefinition(context)
         let rules: [ReviewRule]
-        do throws(WrongField) { rules = try ReviewRule.all(in: context.form) } catch {
+        do throws(WrongField) { rules = try ReviewRule.all(in: context.form, on: definition) } catch {
             throw AdminProblem(.invalidFields, error.words)
         }
         let old = try await context.actions.setReviewRules(rules, of: context.id, by: context.principal)
-        return .redirect(to: "\(context.reviewRulesAddress(of: context.id))?done=change&\(encoded(old))")
+        return .redirect(to: "\(context.reviewRulesAddress(of: context.id))?done=change&\(encoded(old, definition))")
     }
 
     /// Says so, and has the rules as they were.
     private func reviewRulesChanged(on id: String) -> HTML? {
-        guard mayChange, query["done"] == "change", let old = try? ReviewRule.all(in: query) else { return nil }
+        guard mayChange, query["done"] == "change", let old = try? ReviewRule.all(in: query, on: definition) else {
+            return nil
+        }
         return toast(
-            "The new rules hold on \(id).", undo: button("Undo", to: reviewRulesAddress(of: id), old.flatMap(\.fields)))
+            "The new rules hold on \(thisBoard).",
+            undo: button("Undo", to: reviewRulesAddress(of: id), old.flatMap { $0.fields(on: definition) }))
     }
 
-    private static func encoded(_ rules: [ReviewRule]) -> String {
-        rules.flatMap(\.fields).map { "\($0.0)=\(Form.encoded($0.1))" }.joined(separator: "&")
+    private static func encoded(_ rules: [ReviewRule], _ definition: LeaderboardDefinition) -> String {
+        rules.flatMap { $0.fields(on: definition) }.map { "\($0.0)=\(Form.encoded($0.1))" }.joined(separator: "&")
     }
 
     private static func checkedDefinition(_ context: RequestContext) async throws -> LeaderboardDefinition {

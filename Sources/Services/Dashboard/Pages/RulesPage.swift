@@ -39,29 +39,33 @@ struct RulesPage: DashboardPage {
         let values = Dictionary(uniqueKeysWithValues: filled)
         func input(_ name: String, _ label: HTML, _ hint: HTML) -> HTML {
             """
-            <div class="input"><label for="\(name)">\(label)</label><input id="\(name)" name="\(name)" inputmode="decimal" value="\(values[name] ?? "")" autocomplete="off" aria-describedby="\(name)-hint"><p class="hint" id="\(name)-hint">\(hint)</p></div>
+            <div class="input"><label for="\(name)">\(label)</label><input id="\(name)" name="\(name)" inputmode="\(definition.scoreInputMode)" value="\(values[name] ?? "")" autocomplete="off" aria-describedby="\(name)-hint"><p class="hint" id="\(name)-hint">\(hint)</p></div>
             """
         }
+        let direction: String = definition.prefersLowerScores ? "less" : "more"
+        let example: String = definition.formatter().unitsPerSecond == nil ? "" : " Write it like 1:05.000."
+        let bestHint: HTML = "A player who sends \(direction) has cheated, or found a bug.\(example)"
+        let worstHint: HTML = "Leave it empty for no limit. Scores that are there already stay."
         let minimums = wanted.minimums.map { input($0.field, "Minimum score for \($0.subject)", "Empty: any score.") }
         let closing = menu("closing", "A season closes", BoardRules.closings.map { ($0.name, $0.words) }, values)
         let hold = menu("hold", "Rewards can be claimed", BoardRules.claimHolds.map { ($0.name, $0.words) }, values)
         let title: HTML =
             changes.isEmpty
-            ? "What should <strong>hold</strong> on \(id)?"
-            : "<strong>\(Words.first(changes.count)) \(changes.count == 1 ? "thing" : "things")</strong> would change on \(id)."
+            ? "What should <strong>hold</strong> on \(thisBoard)?"
+            : "<strong>\(Words.first(changes.count)) \(changes.count == 1 ? "thing" : "things")</strong> would change on \(thisBoard)."
         return frame(
-            "Rules of \(id)", in: "Leaderboards",
+            "Rules of \(thisBoardText)", in: "Leaderboards",
             """
             <header class="field"><div class="wide">
-              <p class="when"><a href="\(home)/leaderboards">Leaderboards</a> / <a href="\(boardPath)">\(id)</a></p>
+              <p class="when"><a href="\(home)/leaderboards">Leaderboards</a> / <a href="\(boardPath)">\(thisBoard)</a></p>
               <h1 class="say">\(title)</h1>
               <p class="also">What decides the order stays as it is: \(definition.inShort). Or <a href="\(boardPath)/replay">rank all scores again</a>.</p></div>
             </header>
             <div class="wide page split">
               <section aria-labelledby="rules"><h2 id="rules" class="unseen">Rules</h2>
                 <form class="stack" action="\(boardPath)/rules"><input type="hidden" name="see" value="1">\(complaint)
-                  \(input("lowest", "The lowest possible score", "Leave it empty for no limit. Scores that are there already stay."))
-                  \(input("highest", "The highest possible score", "A player who sends more has cheated, or found a mistake."))
+                  \(input("lowest", "The lowest possible score", definition.prefersLowerScores ? bestHint : worstHint))
+                  \(input("highest", "The highest possible score", definition.prefersLowerScores ? worstHint : bestHint))
                   \(input("idle", "Days without a score until somebody leaves the board", "Empty: everybody stays."))
                   \(input("seasons", "How many past seasons are kept", "Empty: all of them."))
                   \(minimums)\(closing)\(hold)
@@ -79,14 +83,7 @@ struct RulesPage: DashboardPage {
     private func menu(_ field: String, _ label: String, _ choices: [(String, String)], _ values: [String: String])
         -> HTML?
     {
-        guard let chosen = values[field] else { return nil }
-        let options: [HTML] = choices.map { name, words in
-            let mark: HTML = name == chosen ? " selected" : ""
-            return "<option value=\"\(name)\"\(mark)>\(words)</option>"
-        }
-        return """
-            <div class="input"><label for="\(field)">\(label)</label><select id="\(field)" name="\(field)">\(options)</select></div>
-            """
+        values[field].map { select(field, label, choices, chosen: $0) }
     }
 
     private func proposal(_ changes: [String], _ wanted: BoardRules, _ version: UInt32) -> HTML? {

@@ -26,8 +26,8 @@ struct SeasonEndPage: DashboardPage {
 
     func render() -> HTML {
         let title: HTML =
-            page.entries.first.map { "<strong>\(link(to: text(of: $0.user)))</strong> would win \(id)." }
-            ?? "Nobody would win <strong>\(id)</strong> yet."
+            page.entries.first.map { "<strong>\(link(to: text(of: $0.user)))</strong> would win \(thisBoard)." }
+            ?? "Nobody would win <strong>\(thisBoard)</strong> yet."
         let isOver = page.nextReset.map { definition.realTime(of: $0) <= now } ?? false
         let mayEnd = mayChange && page.nextReset != nil && !isOver && page.total > 0
         let lead = isOver ? "It ended" : "Nothing ends by looking at this. It really ends"
@@ -35,7 +35,7 @@ struct SeasonEndPage: DashboardPage {
             page.nextReset.map {
                 "\(lead) on <strong>\(Words.date($0)) at \(Words.clock($0))</strong> UTC."
             } ?? "It has no seasons, so it never ends."
-        let format = ScoreFormat(page.entries.map(\.score), columns: definition.columns)
+        let format = ScoreFormat(page.entries.map(\.score), of: definition)
         let rows: [HTML] = page.entries.map { entry in
             let rank = entry.rank.number
             let place: HTML = rank <= 3 ? "<span class=\"medal m\(rank)\">\(rank)</span>" : "\(Words.number(rank))"
@@ -57,23 +57,23 @@ struct SeasonEndPage: DashboardPage {
             ? nil
             : "<section><h2>What your programs hear</h2><div class=\"code\"><pre class=\"shown\" tabindex=\"0\"><code>\(event)</code></pre></div><p class=\"small\">It comes as an <a href=\"/docs/build/events\">event</a>, with the first 100. There, <code>entries</code> also counts hidden players.</p></section>"
         return frame(
-            "The end of \(id)", in: "Leaderboards",
+            "The end of \(thisBoardText)", in: "Leaderboards",
             """
             <header class="field"><div class="wide">
-              <p class="when"><a href="\(home)/leaderboards">Leaderboards</a> / <a href="\(boardPath)">\(id)</a></p>
+              <p class="when"><a href="\(home)/leaderboards">Leaderboards</a> / <a href="\(boardPath)">\(thisBoard)</a></p>
               <h1 class="say">\(title)</h1><p class="also">\(end)</p></div></header>
             <div class="wide page"><section aria-labelledby="winners"><h2 id="winners">If it ended now</h2>
               <table class="ranking"><thead><tr><th scope="col" class="place">Place</th><th scope="col">Player</th><th scope="col" class="num">Score</th></tr></thead><tbody>\(rows)</tbody></table></section>
               \(told)\(mayEnd ? "<section><h2>Or end it now</h2><p><a class=\"button danger\" href=\"#now\">End the season…</a></p></section>" : nil)</div>
-            \(mayEnd ? ending(id, board.window ?? "", page.season ?? "") : nil)
+            \(mayEnd ? ending(board.window ?? "", page.season ?? "") : nil)
             """)
     }
 
-    private func ending(_ id: String, _ window: String, _ season: String) -> HTML {
+    private func ending(_ window: String, _ season: String) -> HTML {
         """
         <dialog id="now" class="dialog" aria-labelledby="now-title">
           <form method="post" action="\(boardPath)"><input type="hidden" name="do" value="end"><input type="hidden" name="window" value="\(window)"><input type="hidden" name="season" value="\(season)">
-            <h2 id="now-title">End the season \(season) of \(id) now?</h2>
+            <h2 id="now-title">End the season \(season) of \(thisBoard) now?</h2>
             <p>Its places are final then, and your programs hear of it. The next score begins another season. Nobody can take this back.</p>
             <p class="acts"><button class="button danger first">End it</button> <a class="button" href="#main" data-close>Let it go on</a></p></form>
         </dialog>

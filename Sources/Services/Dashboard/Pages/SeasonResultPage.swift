@@ -46,10 +46,10 @@ struct SeasonResultPage: DashboardPage {
             mayConfirm ? "<p><a class=\"button\" href=\"#confirm\">Confirm the result…</a></p>" : nil
         let isDone = query["done"] == "confirm-result" && result.state == .settled
         return frame(
-            "The result of \(id)", in: "Leaderboards",
+            "The result of \(thisBoardText)", in: "Leaderboards",
             """
             <header class="field"><div class="wide">
-              <p class="when"><a href="\(home)/leaderboards">Leaderboards</a> / <a href="\(boardPath)">\(id)</a></p>
+              <p class="when"><a href="\(home)/leaderboards">Leaderboards</a> / <a href="\(boardPath)">\(thisBoard)</a></p>
               <h1 class="say">The result of \(season) is <strong>\(result.state.inWords)</strong>.</h1><p class="also">\(status)</p></div></header>
             <div class="wide page split"><section><h2>\(Words.count(result.playerCount, "player"))</h2>\(action)\(table)\(remarks)</section>
               <div class="beside">\(hiddenClaims)\(rules)</div></div>
@@ -73,7 +73,7 @@ struct SeasonResultPage: DashboardPage {
 
     private var table: HTML? {
         if result.places.isEmpty { return nil }
-        let format = ScoreFormat(result.places.map(\.score))
+        let format = ScoreFormat(result.places.map(\.score), of: state.labels.definition(of: id))
         let rows: [HTML] = result.places.map { place in
             let cohort: HTML? = place.cohort.map { " <span class=\"small soft\">cohort \($0)</span>" }
             return """
@@ -115,7 +115,9 @@ struct SeasonResultPage: DashboardPage {
     }
 
     private var rules: HTML {
-        func minimum(_ score: Column.Value?) -> String { score.map { ", minimum score \(Words.plain($0))" } ?? "" }
+        func minimum(_ score: Column.Value?) -> String {
+            score.map { ", minimum score \(formatter(ofBoard: id).exact($0))" } ?? ""
+        }
         var lines = result.rewards.map { reward in
             let share = Words.plain(.decimal(Double(reward.millionths ?? 0) / 10_000)) + "%"
             let league = reward.league.map { " of \($0)" } ?? ""

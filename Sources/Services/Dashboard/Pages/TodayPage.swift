@@ -143,7 +143,7 @@ struct TodayPage: DashboardPage {
             """
         }
         if !openReviews.isEmpty {
-            let boards = Set(openReviews.map(\.key.id)).sorted().joined(separator: ", ")
+            let boards = boardLabels(Set(openReviews.map(\.key.id)).sorted())
             let title =
                 openReviews.count == 1 ? "One score looks" : "\(openReviewCount) scores look"
             items.append(

@@ -5,6 +5,7 @@ import UseCases
 
 /// What can be changed of a leaderboard that has scores.
 struct BoardRules: Equatable, Sendable {
+    private let formatter: ValueFormatter
     /// Of a score, as it is sent.
     var lowest: Column.Value?
     var highest: Column.Value?
@@ -33,6 +34,7 @@ struct BoardRules: Equatable, Sendable {
     ]
 
     init(of definition: LeaderboardDefinition) {
+        formatter = definition.formatter()
         lowest = definition.columns.first?.minimum
         highest = definition.columns.first?.maximum
         idleDays = definition.expiry.idleDays
@@ -53,12 +55,12 @@ struct BoardRules: Equatable, Sendable {
     /// - Parameter form: an empty field lifts a rule
     init(_ form: Form, for definition: LeaderboardDefinition) throws(AdminProblem) {
         self.init(of: definition)
-        lowest = try form.value("lowest", definition.columns.first?.type)
-        highest = try form.value("highest", definition.columns.first?.type)
+        lowest = try form.value("lowest", on: definition)
+        highest = try form.value("highest", on: definition)
         idleDays = try form.count("idle", upTo: Expiry.idleDaysMax)
         seasonsKept = try form.count("seasons", upTo: Expiry.seasonsKeptMax)
         for (index, minimum) in minimums.enumerated() where form.has(minimum.field) {
-            minimums[index].score = try form.value(minimum.field, definition.columns.first?.type)
+            minimums[index].score = try form.value(minimum.field, on: definition)
         }
         if closesAfterDuration != nil, let name = form["closing"] {
             guard let choice = Self.closings.first(where: { $0.name == name }) else {
@@ -89,28 +91,30 @@ struct BoardRules: Equatable, Sendable {
     /// As a form sends them.
     var fields: [(name: String, value: String)] {
         var fields: [(name: String, value: String)] = [
-            ("lowest", lowest.map(Words.plain) ?? ""), ("highest", highest.map(Words.plain) ?? ""),
+            ("lowest", lowest.map(fieldText) ?? ""), ("highest", highest.map(fieldText) ?? ""),
             ("idle", idleDays.map(String.init) ?? ""), ("seasons", seasonsKept.map(String.init) ?? ""),
             ("hold", Self.claimHolds.first { $0.hold == claimHold }?.name ?? ""),
         ]
-        for minimum in minimums { fields.append((minimum.field, minimum.score.map(Words.plain) ?? "")) }
+        for minimum in minimums { fields.append((minimum.field, minimum.score.map(fieldText) ?? "")) }
         for choice in Self.closings where choice.isEarly == closesAfterDuration {
             fields.append(("closing", choice.name))
         }
         return fields
     }
 
+    private func fieldText(_ value: Column.Value) -> String { formatter.exactDuration(value) ?? Words.plain(value) }
+
     /// A sentence for each difference.
     func changes(to new: BoardRules) -> [String] {
         var changes: [String] = []
         if lowest != new.lowest {
             changes.append(
-                new.lowest.map { "Scores below \(Numerals.exact($0)) are refused from now on." }
+                new.lowest.map { "Scores below \(formatter.exact($0)) are refused from now on." }
                     ?? "Scores have no lower limit any more.")
         }
         if highest != new.highest {
             changes.append(
-                new.highest.map { "Scores above \(Numerals.exact($0)) are refused from now on." }
+                new.highest.map { "Scores above \(formatter.exact($0)) are refused from now on." }
                     ?? "Scores have no upper limit any more.")
         }
         if idleDays != new.idleDays {
@@ -129,7 +133,7 @@ struct BoardRules: Equatable, Sendable {
             changes.append("Rewards can be claimed \(choice.words).")
         }
         for (old, minimum) in zip(minimums, new.minimums) where old != minimum {
-            let score = minimum.score.map { "A score of \(Numerals.exact($0)) or better" } ?? "No minimum score"
+            let score = minimum.score.map { "A score of \(formatter.exact($0)) or better" } ?? "No minimum score"
             changes.append("\(score) is needed for \(minimum.subject).")
         }
         for choice in Self.closings
@@ -141,10 +145,20 @@ struct BoardRules: Equatable, Sendable {
 }
 
 extension Form {
-    fileprivate func value(_ name: String, _ type: Column.ValueType?) throws(AdminProblem) -> Column.Value? {
+    fileprivate func value(_ name: String, on definition: LeaderboardDefinition) throws(AdminProblem) -> Column.Value? {
         guard let text = self[name]?.filter({ !$0.isWhitespace }) else { return nil }
+        let type = definition.columns.first?.type
+        if let duration = definition.notations[0]?.format?.value(ofDuration: text) {
+            if type == .decimal { return .decimal(duration.double) }
+            if case .integer = duration { return duration }
+        }
         if type == .integer, let number = Int64(text) { return .integer(number) }
         if type == .decimal, let number = Double(text), number.isFinite { return .decimal(number) }
+        if let second = definition.formatter().unitsPerSecond,
+            let example = definition.formatter().exactDuration(.decimal(65 * second))
+        {
+            throw AdminProblem(.invalidFields, "“\(text)” isn’t a time such as \(example).")
+        }
         let example = type == .integer ? "1000" : "38.5"
         throw AdminProblem(.invalidFields, "“\(text)” isn’t a number such as \(example).")
     }

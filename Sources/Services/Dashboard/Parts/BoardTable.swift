@@ -25,7 +25,7 @@ extension View {
                 } ?? otherwise
             return """
                 <tr>
-                  <th scope="row"><a href="\(home)/leaderboards/\(Form.encoded(board.id))">\(board.id)</a> <small>\(board.definition.shownInShort)</small></th>
+                  <th scope="row"><a href="\(home)/leaderboards/\(Form.encoded(board.id))">\(boardLabel(board.id))</a> <small>\(board.definition.shownInShort)</small></th>
                   <td class="extra strip">\(strip)\(leader)</td>
                   <td class="num">\(Words.number(board.page.total))</td>
                   <td class="num">\(rest)</td>

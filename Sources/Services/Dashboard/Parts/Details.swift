@@ -17,11 +17,11 @@ struct Details {
         return ", \(text)"
     }
 
-    func text(_ name: String, decimals: Int = 0) -> String? {
+    func text(_ name: String, decimals: Int = 0, _ formatter: ValueFormatter = ValueFormatter()) -> String? {
         switch json?[name] {
         case .string(let text)?: text
-        case .integer(let number)?: Words.number(.integer(number))
-        case .decimal(let number)?: Words.number(.decimal(number), decimals: decimals)
+        case .integer(let number)?: formatter.text(.integer(number))
+        case .decimal(let number)?: formatter.text(.decimal(number), decimals: decimals)
         default: nil
         }
     }
@@ -34,9 +34,9 @@ struct Details {
     }
 
     /// A number as JSON has it, as people read it.
-    static func number(_ json: String) -> String {
-        if let number = Int64(json) { return Words.number(.integer(number)) }
-        return Double(json).map { Words.number(.decimal($0)) } ?? json
+    static func number(_ json: String, _ formatter: ValueFormatter) -> String {
+        if let number = Int64(json) { return formatter.text(.integer(number)) }
+        return Double(json).map { formatter.text(.decimal($0)) } ?? json
     }
 
     /// Who was first at the end of a season.

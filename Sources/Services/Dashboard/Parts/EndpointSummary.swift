@@ -82,7 +82,8 @@ extension View {
         if deliveries.isEmpty { return nil }
         let address = "\(home)/connections/\(endpoint.endpoint.id.text)"
         let rows: [HTML] = deliveries.map { delivery in
-            let about: HTML? = delivery.leaderboard.isEmpty ? nil : " <small>\(delivery.leaderboard)</small>"
+            let about: HTML? =
+                delivery.leaderboard.isEmpty ? nil : " <small>\(boardLabel(delivery.leaderboard))</small>"
             let tried: HTML =
                 delivery.attemptCount == 0
                 ? "not yet" : "\(delivery.attemptCount == 1 ? "once" : "\(delivery.attemptCount) times")"

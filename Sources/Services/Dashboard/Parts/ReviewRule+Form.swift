@@ -12,11 +12,12 @@ struct WrongField: Error {
 extension ReviewRule {
     static let secondsField = "seconds"
 
-    static func all(in form: Form) throws(WrongField) -> [ReviewRule] {
+    static func all(in form: Form, on definition: LeaderboardDefinition) throws(WrongField) -> [ReviewRule] {
         var rules: [ReviewRule] = []
         for kind in Kind.allCases {
             guard let text = form.trimmed(kind.rawValue) else { continue }
-            guard let number = Double(text), kind.allows(number) else {
+            let duration = kind == .beyond ? definition.notations[0]?.format?.value(ofDuration: text) : nil
+            guard let number = duration?.double ?? Double(text), kind.allows(number) else {
                 throw WrongField(name: kind.rawValue, words: "“\(text)” isn’t \(kind.allowedNumbers).")
             }
             var rule = ReviewRule(kind, number, form[kind.hidingField] == nil ? .note : .hide)
@@ -33,8 +34,9 @@ extension ReviewRule {
     }
 
     /// As a form sends them.
-    var fields: [(String, String)] {
-        var fields = [(kind.rawValue, Words.plain(.decimal(number)))]
+    func fields(on definition: LeaderboardDefinition) -> [(String, String)] {
+        let duration = kind == .beyond ? definition.formatter().exactDuration(.decimal(number)) : nil
+        var fields = [(kind.rawValue, duration ?? Words.plain(.decimal(number)))]
         if kind == .pace { fields.append((Self.secondsField, String(seconds))) }
         if reaction == .hide { fields.append((kind.hidingField, "on")) }
         return fields
@@ -43,9 +45,10 @@ extension ReviewRule {
     /// What it finds, and whether it hides the player.
     func sentence(on definition: LeaderboardDefinition) -> String {
         let number = Words.plain(.decimal(number))
+        let limit = definition.notations[0] == nil ? number : definition.formatter().exact(.decimal(self.number))
         let finding =
             switch kind {
-            case .beyond: "A score \(definition.prefersLowerScores ? "below" : "above") \(number)"
+            case .beyond: "A score \(definition.prefersLowerScores ? "below" : "above") \(limit)"
             case .jump: "A score \(number) times better than the player’s one before"
             case .pace: "More than \(Words.count(Int(self.number), "score")) within \(Words.count(seconds, "second"))"
             case .outlier: "A score \(number) times better than it takes to be in the best tenth"
@@ -68,4 +71,7 @@ extension ReviewRule.Kind {
 
 extension LeaderboardDefinition {
     var prefersLowerScores: Bool { columns.first?.order == .ascending }
+
+    /// A phone's decimal keypad has no colon.
+    var scoreInputMode: String { formatter().unitsPerSecond == nil ? "decimal" : "text" }
 }

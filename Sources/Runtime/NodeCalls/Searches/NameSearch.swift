@@ -1,0 +1,39 @@
+import Leaderboards
+package import ShardModel
+
+/// The visible entries of a ranking whose player's name or id begins with a text, as people search on a page.
+package struct NameSearch: Sendable {
+    /// With their names. Only exact matches, if there are any.
+    package private(set) var entries: [Entry] = []
+    /// The profiles couldn't be read, which must not fail the page.
+    package private(set) var isUnavailable = false
+
+    private static let candidateCountMax = 100
+    private static let entryCountMax = 10
+
+    package init() {}
+
+    package init(
+        for text: String, on leaderboard: LeaderboardDescription, _ board: BoardSelector,
+        in service: any LeaderboardService
+    ) async {
+        let key = leaderboard.key
+        do throws(ServiceError) {
+            let profiles = try await service.profiles(matching: text, in: key.project, limit: Self.candidateCountMax)
+            if profiles.isEmpty { return }
+            let found = try await service.entries(key, board, users: profiles.map(\.user), ReadOptions()).value
+            for (profile, entry) in zip(profiles, found.entries) {
+                guard var entry else { continue }
+                entry.name = profile.name
+                entries.append(leaderboard.definition.isPlainSet ? entry.reversed(in: found.total) : entry)
+            }
+        } catch {
+            isUnavailable = true
+        }
+        let exact = entries.filter { $0.name?.lowercased() == text.lowercased() }
+        entries = Array((exact.isEmpty ? entries : exact).sorted { $0.rank < $1.rank }.prefix(Self.entryCountMax))
+    }
+
+    /// Nil unless exactly one entry matches.
+    package var only: Entry? { entries.count == 1 ? entries[0] : nil }
+}

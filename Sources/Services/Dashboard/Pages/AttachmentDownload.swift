@@ -1,0 +1,22 @@
+import HummingbirdCore
+import NodeCalls
+import PageParts
+import ShardModel
+import UseCases
+
+/// Downloads an entry's attachment. A player chose its bytes, so the browser must never display them.
+enum AttachmentDownload: Resource {
+    /// Below the leaderboard's path.
+    static func path(user: String, window: String?, season: String?) -> String {
+        "/attachment?user=\(Form.encoded(user))&window=\(Form.encoded(window ?? ""))&season=\(Form.encoded(season ?? ""))"
+    }
+
+    static func respond(_ context: RequestContext) async throws -> Response {
+        let user = try context.player(context.query).name
+        let board = BoardSelector(window: context.query["window"], season: context.query["season"])
+        guard let bytes = try await context.service.attachment(of: user, in: context.key, board) else {
+            throw AdminProblem.notFound
+        }
+        return .download(bytes, type: "application/octet-stream", as: "attachment.bin")
+    }
+}

@@ -43,7 +43,7 @@ def eventually(attempt: Callable[[], str]) -> str:
 
 def quickstart(shell: Callable[[str], str], *, only_last: bool = False) -> None:
     """Runs the commands of the quickstart as one script, and compares the output with the page. The last one only reads."""
-    page = (REPOSITORY / "docs/start/quickstart.md").read_text()
+    page = (REPOSITORY / "docs/start/server-quickstart.md").read_text()
     steps = re.findall(r"```sh\n(.*?)```\n+(?:```(?:json|text)\n(.*?)```)?", page, re.DOTALL)
     assert len(steps) == 3
     if only_last:

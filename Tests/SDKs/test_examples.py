@@ -1,5 +1,6 @@
 """The examples of the documents, the samples, and the ways to install."""
 
+import base64
 import contextlib
 import functools
 import gzip
@@ -10,6 +11,7 @@ import shutil
 import sys
 import threading
 from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
 from typing import Any
 
 import yaml
@@ -31,7 +33,7 @@ from languages import (
 )
 from pages import barriers, launch
 from playwright.sync_api import sync_playwright
-from stage import PATIENCE, PROGRAMS, REPOSITORY, SUM, Child, Stage, eventually, run
+from stage import PATIENCE, PROGRAMS, REPOSITORY, SECRET, SUM, Child, Stage, eventually, run, token
 
 FETCH_TOKEN = {
     "javascript": "const fetchToken = async () => process.env.LAUREL_TOKEN",
@@ -63,18 +65,18 @@ class Reader(Stage):
 
 class Documents(Reader):
     def test_the_first_score_takes_five_lines(self) -> None:
-        for page in ["README.md", "docs/start/quickstart.md"]:
+        for page in ["README.md", "docs/start/server-quickstart.md"]:
             self.assertIn("""/v1/leaderboards --json '{"id":"race"}'""", (REPOSITORY / page).read_text())
         self.create("race", SUM)
         for language in ["bash", *SDKS]:
-            (block,) = self.blocks("docs/start/quickstart.md", language)
+            (block,) = self.blocks("docs/start/server-quickstart.md", language)
             self.assertLessEqual(block.count("\n"), 5)
             self.assertEqual(run(*examples(language, block, []), env=self.environment), "1\n")
         self.assertEqual(self.scores("race"), {"ann": 600})
 
     def test_the_quickstart_runs_in_a_clone_without_installing_an_sdk(self) -> None:
         self.create("race", SUM)
-        page = "docs/start/quickstart.md"
+        page = "docs/start/server-quickstart.md"
         shutil.copy(REPOSITORY / "package.json", self.folder)
         for language, file in [("python", "first.py"), ("javascript", "first.mjs")]:
             shutil.copytree(REPOSITORY / "sdks" / language, self.folder / "sdks" / language)
@@ -96,7 +98,8 @@ class Documents(Reader):
         compile_runtime(self.folder / "csharp", self.folder / "laurel/sdks/unity", "-r:System.Net.Http")
         write_manifest(self.folder / "swift", "laurel", f'url: "{origin.as_uri()}", from: "99.0.0"')
         for language in SDKS:
-            run(*examples(language, self.blocks("docs/start/quickstart.md", language)[0], [], self.folder / language), env=self.environment)
+            (block,) = self.blocks("docs/start/server-quickstart.md", language)
+            run(*examples(language, block, [], self.folder / language), env=self.environment)
         self.assertEqual(self.scores("race"), {"ann": 480})
 
     def test_a_week_its_friends_and_neighbours_are_as_the_comments_say(self) -> None:
@@ -105,19 +108,30 @@ class Documents(Reader):
         self.assertEqual(printed.splitlines(), re.findall(r"// (\d\. .*)", block))
 
     def test_a_device_submits_through_its_queue(self) -> None:
+        self.environment["XDG_DATA_HOME"] = str(self.folder)
         self.create("race", SUM)
         for language in SDKS:
             block = self.example(language, "scores/ann").replace("\n\n", f"\n{FETCH_TOKEN[language]}\n", 1)
             run(*examples(language, block, []), env=self.environment, cwd=self.folder)
         self.assertEqual(self.scores("race"), {"ann": 480})
 
-    def test_a_server_makes_a_token_with_its_language_alone(self) -> None:
+    def test_a_guest_signs_in_and_both_sdks_share_the_stored_session(self) -> None:
+        self.create("race", SUM)
+        key = self.make_key("publishable")
+        for language in ["javascript", "python"]:
+            run(*program(language, self.example(language, "YOUR_KEY").replace("YOUR_KEY", key)), cwd=self.folder)
+        (entry,) = self.ask("GET", "/v1/leaderboards/race/top")["entries"]
+        self.assertEqual((entry["name"], entry["score"], entry["attachment_bytes"]), ("Mona", 240, 3))
+        self.assertEqual(sum(seen.body == b"{}" for seen in self.proxy.seen), 1)
+        self.assertEqual((self.folder / "player/session").stat().st_mode & 0o077, 0)
+
+    def test_a_server_makes_a_token_with_its_sdk(self) -> None:
         self.create("race", SUM)
         self.set_secret()
-        signers = [("javascript", "createHmac", "console.log(tokenFor('ann'))"), ("python", "hmac", "print(token_for('ann'))")]
+        signers = [("javascript", "playerToken", "console.log(await tokenFor('ann'))"), ("python", "player_token", "print(token_for('ann'))")]
         for language, name, call in signers:
-            token = run(*program(language, self.example(language, name) + call), env=self.environment).strip()
-            self.assertIn("entries", self.ask("GET", "/v1/leaderboards/race/top", None, {"Authorization": f"Bearer {token}"}))
+            signed = run(*program(language, self.example(language, name) + call), env=self.environment).strip()
+            self.assertIn("entries", self.ask("GET", "/v1/leaderboards/race/top", None, {"Authorization": f"Bearer {signed}"}))
 
     def test_a_player_joins_a_tournament_and_reads_their_cohort(self) -> None:
         self.create("cup", json.loads(self.blocks("docs/reference/http-api.md", "json")[0]))
@@ -184,7 +198,7 @@ class Packages(Stage):
 
     def test_javascript_is_small_and_its_types_are_found(self) -> None:
         folder = project("javascript")
-        self.assertLessEqual(len(gzip.compress((folder / "node_modules/laurel-client/laurel.js").read_bytes())), 6000)
+        self.assertLessEqual(len(gzip.compress((folder / "node_modules/laurel-client/laurel.js").read_bytes())), 10_000)
         (folder / "typed.mts").write_text(
             "import { Laurel } from 'laurel-client'\n// @ts-expect-error\nnew Laurel({ url: '' }).leaderboard('a').top({ limti: 1 })\n")
         (folder / "tsconfig.json").write_text('{"compilerOptions": {"strict": true, "module": "node16", "target": "es2022", "types": []}}')
@@ -275,17 +289,100 @@ class Browser(Reader):
         self.context.on("weberror", lambda failure: errors.append(failure.error))
         self.addCleanup(self.assertEqual, errors, [])
 
-    def test_the_game_counts_each_leaf_once_offline_and_in_two_tabs(self) -> None:
-        files = functools.partial(SimpleHTTPRequestHandler, directory=str(project("javascript") / "node_modules/laurel-client"))
-        site = self.enterContext(ThreadingHTTPServer(("127.0.0.1", 0), files))
+    def serve(self, folder: Path) -> str:
+        site = self.enterContext(ThreadingHTTPServer(("127.0.0.1", 0), functools.partial(SimpleHTTPRequestHandler, directory=str(folder))))
         threading.Thread(target=site.serve_forever, daemon=True).start()
         self.addCleanup(site.shutdown)
-        self.configure(cors_origins=[f"http://127.0.0.1:{site.server_port}"])
+        return f"http://127.0.0.1:{site.server_port}"
+
+    def test_the_quickstart_signs_in_sets_a_name_and_shows_a_lap_with_a_ghost_live(self) -> None:
+        guide, game = "docs/start/quickstart.md", self.folder / "game"
+        game.mkdir()
+        site = self.serve(game)
+        _, key = (self.shell(block.replace("http://127.0.0.1:8000", site)).strip() for block in self.blocks(guide, "sh"))
+        (html,) = self.blocks(guide, "html")
+        rest, code = html.removesuffix("</script>\n").split('<script type="module">\n')
+        self.assertLessEqual(code.count("\n"), 10)
+        self.assertLessEqual(max(map(len, code.splitlines())), 120)
+        self.assertNotRegex(rest, "(?i)laurel|fetch")
+        (game / "index.html").write_text(html.replace("YOUR_KEY", key))
+        eventually(lambda: "entries" in self.ask("GET", "/v1/leaderboards/harbour/top", None, {"Authorization": f"Bearer {key}"}))
+
+        mona, rival = self.context.new_page(), self.context.browser.new_page()
+        rival.set_default_timeout(PATIENCE * 1000)
+        for page in (mona, rival):
+            with page.expect_response("**/live?*"):
+                page.goto(site)
+        with mona.expect_request("**/scores/update") as request:
+            mona.get_by_role("button").click()
+        lap = request.value.post_data_json
+        time = f"1:{int(lap['scores'][0]) / 1000 - 60:.3f}"
+        rival.get_by_text(f"Guest {time}").wait_for()
+        mona.get_by_label("Your name").fill("<b>Mona")
+        mona.keyboard.press("Enter")
+        rival.get_by_text(f"<b>Mona {time}").wait_for()
+        mona.reload()
+        rival.get_by_role("button").click()
+        mona.get_by_text("Guest 1:2").wait_for()
+        self.assertEqual((mona.get_by_label("Your name").input_value(), barriers(mona)), ("<b>Mona", []))
+
+        (download,) = re.findall(r"`(new Float32Array.*)`", (REPOSITORY / guide).read_text())
+        ghost = rival.evaluate(f"""async entry => {{
+            const {{ Laurel }} = await import('{self.proxy.url}/sdk/laurel.js')
+            const harbour = new Laurel({{ url: '{self.proxy.url}', project: 'default', publishableKey: '{key}' }}).leaderboard('harbour')
+            return [...new Uint8Array({download}.buffer)]
+        }}""", lap)
+        self.assertEqual((len(ghost), bytes(ghost)), (8000, base64.b64decode(lap["attachment"])))
+
+        # An origin that isn't allowed gets the SDK, which says what to check.
+        other = self.serve(game)
+        rival.goto(other)
+        rival.get_by_text(f"is {other} in its cors_origins?").wait_for()
+
+    def test_games_on_one_origin_have_separate_queues_and_an_earlier_release_s_is_sent(self) -> None:
+        games = self.folder / "games"
+        for name in ("default", "lab"):
+            (games / name).mkdir(parents=True)
+        shutil.copy(REPOSITORY / "sdks/javascript/laurel.js", games)
+        site, keys, page = self.serve(games), {}, self.context.new_page()
+        signing = {"keys": [{"id": "k", "algorithm": "HS256", "material": base64.b64encode(SECRET.encode()).decode()}]}
+        for name in ("default", "lab"):
+            if name == "lab":
+                self.enter_test_project()
+            self.configure(cors_origins=[site], player_tokens=signing)
+            self.create("race", SUM)
+            self.create("best")
+            keys[name] = self.make_key("read", "write")
+
+        def play(game: str, credential: str, action: str) -> None:
+            page.goto(f"{site}/{game}/")
+            page.evaluate(f"""async ([url, project, key, jwt]) => {{
+                const {{ Laurel, browserStore }} = await import('/laurel.js')
+                const options = {{ store: browserStore('player'), automatic: false, onRefused: reportError, onUncertain: reportError }}
+                const {{ queue }} = new Laurel({{ url, {credential}, queue: options }})
+                {action}
+            }}""", [self.proxy.url, game, keys[game], token("ann", project=game)])
+
+        records = json.loads((REPOSITORY / "Tests/Golden/a418e0b5/queues.json").read_text())["javascript"]
+        page.goto(site)
+        page.evaluate("records => { for (const name in records) localStorage[`laurel/player/${name}`] = records[name] }", records)
+        # The second time with tokens, each page remembers its project.
+        for credential in ["key", "token: () => jwt", "token: () => jwt", "project, key"]:
+            play("default", credential, "queue.submit('race', 'ann', 1)")
+            play("lab", credential, "queue.submit('race', 'ann', 100); await queue.flush()")
+            play("default", credential, "await queue.flush()")
+        self.assertEqual(self.scores("race"), {"ann": 400})
+        self.key = keys["default"]
+        self.assertEqual([self.scores("race"), self.scores("best")], [{"ann": 4, "änn": 12}, {"bob": 1.5}])
+
+    def test_the_game_counts_each_leaf_once_offline_and_in_two_tabs(self) -> None:
+        site = self.serve(project("javascript") / "node_modules/laurel-client")
+        self.configure(cors_origins=[site])
         self.create("clicks", SUM)
 
         def play() -> Any:
             page = self.context.new_page()
-            page.goto(f"http://127.0.0.1:{site.server_port}/samples/game.html")
+            page.goto(f"{site}/samples/game.html")
             for label, value in [("Server", self.proxy.url), ("Key or token", self.key), ("Your name", "<b>ann")]:
                 page.get_by_label(label).fill(value)
             for name in ["Play", "The leaf", "The leaf", "The leaf"]:
@@ -306,7 +403,7 @@ class Browser(Reader):
         self.set_secret()
         folder = project("javascript")
         (folder / "index.html").write_text(self.example("html", "Roll"))
-        server = self.example("javascript", "createHmac") + self.example("javascript", "createServer")
+        server = self.example("javascript", "playerToken") + self.example("javascript", "createServer")
         server = server.replace("listen(3000", "listen(0")
         server += ".on('listening', function () { console.log(this.address().port) })"
         child = self.enterContext(Child(*program("javascript", server), env=self.environment, cwd=folder))
@@ -314,7 +411,7 @@ class Browser(Reader):
         site = f"http://127.0.0.1:{child.line().strip()}"
         self.shell(self.example("sh", "cors_origins").replace("http://127.0.0.1:3000", site))
         page = self.context.new_page()
-        self.proxy.otherwise = lambda _: "drop"
+        self.proxy.otherwise = lambda seen: "pass" if seen.path == "/sdk/laurel.js" else "drop"
         page.goto(site)
         page.get_by_role("button", name="Roll").click()
         page.get_by_text("Kept for later").wait_for()

@@ -44,7 +44,7 @@ class Rules(Results):
             project = None if "project" in options else self.project
             options["tokens"] = [seconds and token("ann", seconds, project) for seconds in options["tokens"]]
         if "publishable_key" in options:
-            options |= {"publishable_key": self.make_key("sign_in"), "project": self.project}
+            options |= {"publishable_key": self.make_key("publishable"), "project": self.project}
         with ExitStack() as stack:
             driver = stack.enter_context(Driver(self.client, options))
             for step in map(self.with_kept, case["steps"]):

@@ -2,7 +2,7 @@
 import { webcrypto } from 'node:crypto'
 import { closeSync, fsyncSync, mkdirSync, openSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 
-export * from './results.js'
+export * from './laurel.js'
 
 // Node 18 has it only as a module.
 globalThis.crypto ??= webcrypto
@@ -22,7 +22,8 @@ export function directoryStore(directory) {
     },
     write(name, text) {
       const draft = `${directory}/.${crypto.randomUUID()}`
-      writeFileSync(draft, text)
+      // The session holds a device secret.
+      writeFileSync(draft, text, { mode: name === 'session' ? 0o600 : 0o666 })
       sync(draft, 'r+')
       renameSync(draft, `${directory}/${name}`)
       // Windows can't sync a directory.

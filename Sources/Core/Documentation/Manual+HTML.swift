@@ -19,7 +19,7 @@ extension Manual {
             <h1>Laurel</h1>
             <p>This is a Laurel node. Submit scores and read rankings over HTTP or the Redis protocol.</p>
             <ul>
-            <li><a href="docs/start/quickstart">Quickstart</a>: from the first score to a ranking</li>
+            <li><a href="docs/start/quickstart">Quickstart</a>: a browser game in one HTML file</li>
             <li><a href="docs/reference/http-api">HTTP API</a>: every route below <code>/v1</code>, with examples to try</li>
             <li><a href="docs/reference/sdks">SDKs</a></li>
             <li><a href="docs/">All pages</a></li>

@@ -12,7 +12,7 @@ struct Guide {
     let steps: [Step]
 
     /// Reads the whole page, or only the second-level sections with the given headings.
-    init(path: String = "docs/start/quickstart.md", sections: [String] = []) throws {
+    init(path: String = "docs/start/server-quickstart.md", sections: [String] = []) throws {
         let page = try String(contentsOfFile: Repository.path + "/" + path, encoding: .utf8)
         let parts = page.components(separatedBy: "\n## ")
         let chosen = try sections.map { heading in

@@ -12,6 +12,8 @@ const rows = page => (page ? { entries: page.entries.map(row), me: row(page.me),
 const winner = each => [each.user, each.reward, each.rank, each.prize, each.claimedAt !== null]
 /** @param {import('laurel-client/node').RecordedScore} each */
 const recorded = each => [each.id, each.user, `${each.scores}`, each.metadata, each.struckAt !== null]
+/** @param {import('laurel-client/node').Group} each */
+const group = each => `${each.rank} ${each.group} ${each.score} ${each.members}`
 /** @param {unknown} error */
 function problem(error) {
   if (!(error instanceof LaurelError)) throw error
@@ -23,6 +25,7 @@ function problem(error) {
 const options = JSON.parse(process.argv[2])
 const laurel = new Laurel({
   url: options.url, key: options.key, secret: options.secret, tries: options.tries,
+  publishableKey: options.publishable_key, project: options.project,
   delayMs: options.delay, timeoutMs: options.timeout, deadlineMs: options.deadline,
   token: options.tokens && (() => options.tokens.shift() || Promise.reject(new Error('no token'))),
   queue: {
@@ -43,7 +46,8 @@ async function call(step) {
   const { user, limit, window, season, cursor, key } = step
   const board = laurel.leaderboard(step.board)
   const scores = String(step.score).split(',').map(text => (/^-?\d{16,}$/.test(text) ? BigInt(text) : Number(text)))
-  const details = { at: step.at && new Date(step.at), metadata: step.metadata, dimensions: step.dimensions, build: step.build, key: step.key }
+  const attachment = step.attachment && Uint8Array.from(atob(step.attachment), letter => letter.charCodeAt(0))
+  const details = { at: step.at && new Date(step.at), metadata: step.metadata, dimensions: step.dimensions, build: step.build, attachment, key }
   const ranking = { window: step.window, season: step.season, dimension: step.dimension, metadata: true }
   switch (step.call) {
     case 'submit': {
@@ -59,7 +63,10 @@ async function call(step) {
     case 'prev': return rows((page = page && (await page.prev())))
     case 'rank': {
       const entry = await board.rank(user, ranking)
-      return { entry: row(entry), metadata: entry?.metadata, percentile: entry?.percentile, at: Date.parse(entry?.updatedAt ?? '') }
+      return {
+        name: entry?.name, display: entry?.display, attachment_bytes: entry?.attachmentBytes,
+        entry: row(entry), metadata: entry?.metadata, percentile: entry?.percentile, at: Date.parse(entry?.updatedAt ?? ''),
+      }
     }
     case 'ranks': {
       const found = await board.ranks(step.users, { ...ranking, sorted: step.sorted })
@@ -93,11 +100,46 @@ async function call(step) {
       const outcome = await board[step.call === 'strike' ? 'strike' : 'restore'](step.id, { user, dryRun: step.dry_run })
       return { exact: outcome.exact, rankings: outcome.rankings.map(each => [each.window, `${each.before?.scores}`, `${each.after?.scores}`]) }
     }
+    case 'sign_in': return laurel.signIn(step.transfer_code ? { transferCode: step.transfer_code } : step.id_token && { idToken: () => step.id_token })
+    case 'sign_out': laurel.signOut(); break
+    case 'link': await laurel.link({ idToken: step.id_token }); break
+    case 'transfer_code': return laurel.transferCode()
+    case 'profile': return laurel.profile(user)
+    case 'set_name': return laurel.setName(step.name, user)
+    case 'reset_name': await laurel.resetName(user); break
+    case 'find_players': return { players: (await laurel.findPlayers(step.prefix)).map(each => `${each.user} ${each.name}`) }
+    case 'erase': await laurel.eraseUser(user); break
+    case 'attachment': {
+      const bytes = await board.attachment(user, { window })
+      return { attachment: bytes && btoa(String.fromCharCode(...bytes)) }
+    }
+    case 'describe': return { title: (await board.describe()).title }
+    case 'seasons': return { seasons: (await board.seasons()).seasons.map(each => `${each.window} ${each.season} ${each.entries}`) }
+    case 'resets': return { seasons: (await board.resets({ limit })).seasons.map(each => `${each.window} ${each.season}`) }
+    case 'tournament': case 'join': {
+      const found = await (step.call === 'join' ? board.join(user) : board.tournament({ user }))
+      return { season: found.season, players: found.players, cohort: found.me?.cohort, attempts_left: found.me?.attemptsLeft }
+    }
+    case 'groups': return { groups: (await board.groups()).groups.map(group) }
+    case 'group': return board.group(step.group).then(found => ({ group: group(found), entries: found.contributions.map(row) }))
+    case 'join_group': await board.joinGroup(user, step.group); break
+    case 'leave_group': await board.leaveGroup(user); break
+    case 'place': return { rank: (await board.place(scores)).rank }
+    case 'range': return { entries: (await board.range({ minScore: step.min_score, maxScore: step.max_score })).entries.map(row) }
+    case 'histogram': return { counts: (await board.histogram({ buckets: step.buckets })).buckets.map(each => each.count) }
+    case 'tiers': return board.tiers({ ranks: step.ranks, user }).then(({ tiers, me }) => ({ counts: tiers.map(each => each.count), tier: me?.tier }))
+    case 'distribution': return { last: (await board.distribution()).marks.map(each => `${each.percent} ${each.rank} ${each.score}`).pop() }
+    case 'batch': case 'atomic': {
+      const updates = step.updates.map((/** @type {any} */ each) => ({ leaderboard: each.board, user: each.user, score: Number(each.score) }))
+      const results = await laurel[step.call === 'batch' ? 'submitBatch' : 'submitAtomic'](updates)
+      return { results: results.map(each => (each instanceof LaurelError ? each.code : `${each.scores}`)) }
+    }
     case 'export': return laurel.exportUser(user)
     case 'together': return { ranks: await Promise.all(Array.from({ length: 5 }, async () => (await board.submit(user, 1)).rank)) }
     case 'request': return { answer: await laurel.request(step.method, step.path, step.body, { headers: step.headers }) }
     case 'live':
-      stop = board.live({ limit, user }, live => say({ event: 'page', ...rows(live) }), error => say({ event: 'ended', ...problem(error) }))
+      stop = board.live({ limit, user }, live => say({ event: 'page', ...rows(live) }), error => say({ event: 'ended', ...problem(error) }),
+        error => step.report && say({ event: 'reconnecting', ...problem(error) }))
       break
     case 'stop': stop(); break
     case 'enqueue': laurel.queue.submit(step.board, user, scores, details); break

@@ -1,6 +1,7 @@
 """Carries out the calls of sdks/cases.json with either client: see Driver in ../languages.py."""
 
 import asyncio
+import base64
 import json
 import os
 import sys
@@ -9,7 +10,7 @@ from collections.abc import Callable
 from datetime import UTC, datetime
 from typing import Any
 
-from laurel import AsyncLaurel, AsyncPage, DirectoryStore, Entry, Laurel, LaurelError, Page, Queued, QueueOptions, Score, Winner
+from laurel import AsyncLaurel, AsyncPage, DirectoryStore, Entry, Group, Laurel, LaurelError, Page, Queued, QueueOptions, Score, Winner
 
 Document = dict[str, Any]
 IS_ASYNC = sys.argv[1] == "async"
@@ -35,6 +36,10 @@ def winner(each: Winner) -> list[object]:
     return [each.user, each.reward, each.rank, each.prize, each.claimed_at is not None]
 
 
+def group(each: Group) -> str:
+    return f"{each.rank} {each.group} {each.score} {each.members}"
+
+
 def problem(error: LaurelError) -> Document:
     return {
         "error": error.code, "status": error.status, "detail": error.detail, "request": error.request_id,
@@ -43,8 +48,30 @@ def problem(error: LaurelError) -> Document:
 
 
 def summary(call: str, found: Any) -> Document:
-    """What a call about results or strikes has returned."""
+    """What a call about a leaderboard has returned."""
     match call:
+        case "attachment":
+            return {"attachment": found and base64.b64encode(found).decode()}
+        case "describe":
+            return {"title": found.title}
+        case "seasons":
+            return {"seasons": [f"{each.window} {each.season} {each.entries}" for each in found.seasons]}
+        case "resets":
+            return {"seasons": [f"{each.window} {each.season}" for each in found.seasons]}
+        case "tournament" | "join":
+            return {"season": found.season, "players": found.players, "cohort": found.me.cohort, "attempts_left": found.me.attempts_left}
+        case "groups":
+            return {"groups": list(map(group, found.groups))}
+        case "group":
+            return {"group": group(found), "entries": list(map(row, found.contributions))}
+        case "range":
+            return {"entries": list(map(row, found.entries))}
+        case "histogram":
+            return {"counts": [each.count for each in found]}
+        case "tiers":
+            return {"counts": [each.count for each in found.tiers], "tier": found.my_tier}
+        case "distribution":
+            return {"last": f"{found[-1].percent} {found[-1].rank} {found[-1].score}"}
         case "result":
             return {
                 "summary": [found.season, found.state, found.settled_by, found.players, found.open_reviews, found.held_seasons],
@@ -78,7 +105,8 @@ async def use(function: Callable[..., Any], *arguments: object, **keywords: obje
 
 class Driver:
     def __init__(self, given: Document) -> None:
-        options = pick(given, "key", "secret", "tries") | {name: given[name] / 1000 for name in ("delay", "timeout", "deadline")}
+        options = pick(given, "key", "publishable_key", "project", "secret", "tries")
+        options |= {name: given[name] / 1000 for name in ("delay", "timeout", "deadline")}
         if "tokens" in given:
             options["token"] = lambda: given["tokens"].pop(0) or given["no token"]
         queue = QueueOptions(
@@ -96,6 +124,9 @@ class Driver:
         ranking = pick(step, "window", "season", "dimension") | {"metadata": True}
         if "at" in step:
             details["at"] = datetime.fromtimestamp(step["at"] / 1000, UTC)
+        if "attachment" in step:
+            details["attachment"] = base64.b64decode(step["attachment"])
+        live = pick(step, "limit", "user") | {"on_waiting": lambda error: "report" in step and say(event="reconnecting", **problem(error))}
         match step["call"]:
             case "submit":
                 place = await use(board.submit, user, scores, **details)
@@ -112,7 +143,7 @@ class Driver:
             case "rank":
                 entry = await use(board.rank, user, **ranking)
                 more = entry and {"metadata": entry.metadata, "percentile": entry.percentile, "at": entry.updated_at.timestamp() * 1000}
-                return {"entry": row(entry), **(more or {})}
+                return {"entry": row(entry), **(more | pick(vars(entry), "name", "display", "attachment_bytes") if entry else {})}
             case "ranks":
                 found = await use(board.ranks, step["users"], by_rank=step.get("sorted", False), **ranking)
                 return {
@@ -123,19 +154,38 @@ class Driver:
             case "request":
                 return {"answer": await use(self.laurel.request, step["method"], step["path"], step.get("body"), step.get("headers"))}
             case "live" if IS_ASYNC:
-                self.stop = asyncio.create_task(self.watch(board.live(**pick(step, "limit", "user")))).cancel
+                self.stop = asyncio.create_task(self.watch(board.live(**live))).cancel
             case "live":
-                threading.Thread(target=self.block, args=[board.live(**pick(step, "limit", "user"))], daemon=True).start()
+                threading.Thread(target=self.block, args=[board.live(**live)], daemon=True).start()
             case "stop":
                 self.stop()
             case "enqueue":
                 await use(self.laurel.queue.submit, step["board"], user, scores, **details)
             case "flush":
                 await use(self.laurel.queue.flush)
+            case "sign_in" if "id_token" in step:
+                return dict(vars(await use(self.laurel.sign_in, id_token=lambda: step["id_token"])))
+            case "sign_in" | "transfer_code" | "profile" | "set_name" as name:
+                return dict(vars(await use(getattr(self.laurel, name), **pick(step, "transfer_code", "user", "name"))))
+            case "sign_out" | "link" | "reset_name" as name:
+                await use(getattr(self.laurel, name), **pick(step, "id_token", "user"))
+            case "find_players":
+                return {"players": [f"{each.user} {each.name}" for each in await use(self.laurel.find_players, step["prefix"])]}
+            case "erase":
+                await use(self.laurel.erase_user, user)
+            case "join_group" | "leave_group" as name:
+                await use(getattr(board, name), **pick(step, "user", "group"))
+            case "place":
+                return {"rank": (await use(board.place, scores)).rank}
+            case "batch" | "atomic" as name:
+                updates = [{"leaderboard": each["board"], "user": each["user"], "score": int(each["score"])} for each in step["updates"]]
+                results = await use(getattr(self.laurel, f"submit_{name}"), updates)
+                return {"results": [each.code if isinstance(each, LaurelError) else text(each.scores) for each in results]}
             case "export":
                 return dict(await use(self.laurel.export_user, user))
             case name:
                 options = pick(step, "window", "season", "user", "limit", "cursor", "key", "dry_run")
+                options |= pick(step, "group", "min_score", "max_score", "buckets", "ranks")
                 return summary(name, await use(getattr(board, name), *pick(step, "id").values(), **options))
         return {"count": self.laurel.queue.count}
 

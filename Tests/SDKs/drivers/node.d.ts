@@ -11,7 +11,7 @@ declare module 'node:fs' {
   export function readFileSync(path: string, encoding: 'utf8'): string
   export function renameSync(from: string, to: string): void
   export function rmSync(path: string, options: { force: boolean }): void
-  export function writeFileSync(path: string, text: string): void
+  export function writeFileSync(path: string, text: string, options: { mode: number }): void
 }
 declare module 'node:readline' {
   export function createInterface(options: { input: unknown }): AsyncIterable<string>

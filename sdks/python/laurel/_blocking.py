@@ -9,12 +9,17 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import Any, Self, TypeVar, Unpack
 
-from ._client import AsyncLaurel, AsyncLeaderboard, AsyncPage
+from ._account import AccountLogin, Login, Player, TransferCode
+from ._client import AsyncLaurel
+from ._contests import Definition, Group, GroupQuery, Groups, Seasons, Tournament
+from ._errors import LaurelError
+from ._leaderboard import AsyncLeaderboard, AsyncPage
 from ._queue import AsyncQueue, QueueOptions
 from ._results import SeasonQuery, SeasonResult, Winner, Winners
-from ._session import Options, call
+from ._session import OnWaiting, Options
+from ._statistics import Bounds, Bucket, Mark, RangeQuery, ScorePlace, ScoreRange, TierQuery, Tiers
 from ._strikes import ScorePage, StrikeOptions, StrikeOutcome
-from ._values import Details, Document, Entry, Paging, Place, Query, Ranking, Ranks, Rows, Scores
+from ._values import Details, Document, Entry, Paging, Place, Query, Ranking, RankingName, Ranks, Rows, Scores, Selection, Update, call
 
 Result = TypeVar("Result")
 # By process, since a thread doesn't survive a fork.
@@ -52,6 +57,10 @@ def aside(function: Callable[..., Any]) -> Callable[..., Any]:
     return partial(asyncio.to_thread, function)
 
 
+def proofs_aside(login: Mapping[str, object]) -> Any:
+    return {name: aside(proof) if callable(proof) else proof for name, proof in login.items()}
+
+
 class Laurel:
     """`url` is such as https://scores.example, without /v1. Threads can share a client."""
 
@@ -71,17 +80,63 @@ class Laurel:
     def leaderboard(self, name: str, /) -> "Leaderboard":
         return Leaderboard(self._client.leaderboard(name))
 
-    def export_user(self, user: str) -> Document:
-        """Everything that the project stores about a user, as the server wrote it. Needs the admin scope."""
+    @property
+    def user(self) -> str | None:
+        """The signed-in player's ID, also offline. It is the default `user` of the calls below."""
+        return self._client.user
+
+    def sign_in(self, **login: Unpack[Login]) -> Player:
+        """Without a login, resumes the stored player (also offline) or creates a guest. A login replaces the stored player."""
+        return wait(self._client.sign_in(**proofs_aside(login)))
+
+    def sign_out(self) -> None:
+        """Forgets the player. A guest without a linked account or a second device is lost."""
+        wait(self._client.sign_out())
+
+    def link(self, **login: Unpack[AccountLogin]) -> None:
+        """Lets the guest sign in with this account from now on."""
+        wait(self._client.link(**proofs_aside(login)))
+
+    def transfer_code(self) -> TransferCode:
+        """A single-use code that signs the guest in on another device."""
+        return wait(self._client.transfer_code())
+
+    def profile(self, user: str | None = None) -> Player:
+        return wait(self._client.profile(user))
+
+    def set_name(self, name: str, user: str | None = None) -> Player:
+        return wait(self._client.set_name(name, user))
+
+    def reset_name(self, user: str | None = None) -> None:
+        wait(self._client.reset_name(user))
+
+    def find_players(self, prefix: str, *, limit: int | None = None) -> list[Player]:
+        """Players whose names start with `prefix`."""
+        return wait(self._client.find_players(prefix, limit=limit))
+
+    def export_user(self, user: str | None = None) -> Document:
+        """Everything that the project stores about a user, as the server wrote it. Other users need the admin scope."""
         return wait(self._client.export_user(user))
+
+    def erase_user(self, user: str | None = None) -> None:
+        """Erases a user on the server, and their session and queued scores here. Other users need the admin scope."""
+        wait(self._client.erase_user(user))
+
+    def submit_batch(self, updates: Sequence[Update], *, key: str | None = None) -> list[Place | LaurelError]:
+        """Up to 1000 scores, each of which succeeds or fails independently."""
+        return wait(self._client.submit_batch(updates, key=key))
+
+    def submit_atomic(self, updates: Sequence[Update], *, key: str | None = None) -> list[Place]:
+        """Up to 100 scores, all or none."""
+        return wait(self._client.submit_atomic(updates, key=key))
 
     def request(self, method: str, path: str, body: object = None, headers: Mapping[str, str] | None = None) -> Any:
         """Calls any route. A string is sent as it is. Returns JSON as the server wrote it, the text of an export, or None."""
         return wait(self._client.request(method, path, body, headers))
 
-    def events(self, path: str) -> Generator[tuple[str, Any], None, None]:
+    def events(self, path: str, *, on_waiting: OnWaiting | None = None) -> Generator[tuple[str, Any], None, None]:
         """Follows any live route. Yields the name (page, me or overtaken) and the data of each event."""
-        return iterate(self._client.events(path))
+        return iterate(self._client.events(path, on_waiting=aside(on_waiting) if on_waiting else None))
 
     def close(self) -> None:
         """Ends the queue's work and idle connections. Queued scores stay in their store."""
@@ -132,9 +187,61 @@ class Leaderboard:
         """Up to 500 users, in the given order, or with `by_rank` in that of their ranks."""
         return wait(self._board.ranks(users, by_rank=by_rank, **query))
 
-    def live(self, **query: Unpack[Query]) -> Generator[Page, None, None]:
-        """Yields the page at once and after changes, and reconnects by itself."""
-        return (Page.of(page) for page in iterate(self._board.live(**query)))
+    def live(self, *, on_waiting: OnWaiting | None = None, **query: Unpack[Query]) -> Generator[Page, None, None]:
+        """Yields the page at once and after changes, and reconnects by itself. `on_waiting` gets the reason, which is otherwise logged."""
+        return (Page.of(page) for page in iterate(self._board.live(on_waiting=aside(on_waiting) if on_waiting else None, **query)))
+
+    def attachment(self, user: str, **query: Unpack[RankingName]) -> bytes | None:
+        """None if the user has no entry, or the entry has no attachment."""
+        return wait(self._board.attachment(user, **query))
+
+    def describe(self) -> Definition:
+        return wait(self._board.describe())
+
+    def place(self, score: Scores, *, radius: int | None = None, **query: Unpack[Ranking]) -> ScorePlace:
+        """The rank that a new user would have with this score."""
+        return wait(self._board.place(score, radius=radius, **query))
+
+    def range(self, **query: Unpack[RangeQuery]) -> ScoreRange:
+        return wait(self._board.range(**query))
+
+    def histogram(self, *, buckets: int | None = None, **query: Unpack[Bounds]) -> list[Bucket]:
+        return wait(self._board.histogram(buckets=buckets, **query))
+
+    def tiers(self, **query: Unpack[TierQuery]) -> Tiers:
+        return wait(self._board.tiers(**query))
+
+    def distribution(self, **query: Unpack[Selection]) -> list[Mark]:
+        """The scores that reach the top 1%, 5%, 10% and so on."""
+        return wait(self._board.distribution(**query))
+
+    def seasons(self, *, window: str | None = None, **query: Unpack[Paging]) -> Seasons:
+        """Newest first."""
+        return wait(self._board.seasons(window=window, **query))
+
+    def resets(self, *, window: str | None = None, limit: int | None = None) -> Seasons:
+        """Upcoming seasons, soonest first."""
+        return wait(self._board.resets(window=window, limit=limit))
+
+    def tournament(self, *, user: str | None = None) -> Tournament:
+        """The current season. `me` is about `user`, by default the token's player."""
+        return wait(self._board.tournament(user=user))
+
+    def join(self, user: str, *, match: str | None = None) -> Tournament:
+        return wait(self._board.join(user, match=match))
+
+    def groups(self, **query: Unpack[GroupQuery]) -> Groups:
+        return wait(self._board.groups(**query))
+
+    def group(self, group: str, **query: Unpack[GroupQuery]) -> Group:
+        """A group's rank and a page of its members."""
+        return wait(self._board.group(group, **query))
+
+    def join_group(self, user: str, group: str, *, by: str | None = None) -> None:
+        wait(self._board.join_group(user, group, by=by))
+
+    def leave_group(self, user: str, *, by: str | None = None) -> None:
+        wait(self._board.leave_group(user, by=by))
 
     def result(self, *, window: str, **query: Unpack[SeasonQuery]) -> SeasonResult:
         """A season's state and a page of its places. Needs the admin scope."""
@@ -181,8 +288,8 @@ class Queue:
     def count(self) -> int:
         return self._queue.count
 
-    def submit(self, leaderboard: str, user: str, score: Scores, **details: Unpack[Details]) -> str:
-        """Stores a score and returns its key. It is sent in the background."""
+    def submit(self, leaderboard: str, user: str | None, score: Scores, **details: Unpack[Details]) -> str:
+        """Stores a score and returns its key. It is sent in the background. With no user, it is the signed-in player's or a new guest's."""
         return wait(self._queue.submit(leaderboard, user, score, **details))
 
     def flush(self) -> None:

@@ -3,6 +3,7 @@
 import random
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from typing import Any
 
 # Refusals that aren't about the score.
 WAITING = {"address_denied", "bad_answer", "missing_scope", "not_found", "plan_limit", "slow_body", "tenant_suspended"}
@@ -18,7 +19,7 @@ class FieldError:
 
 
 class LaurelError(Exception):
-    """`code` is one of docs/reference/errors.md, or `network`, `timeout`, `no_token`, `bad_answer`, `queue_full`.
+    """`code` is one of docs/reference/errors.md, or `network`, `timeout`, `no_token`, `not_signed_in`, `bad_answer`, `queue_full`.
 
     `status` is 0 without an answer, and `retry_after` is in seconds. A submission can be sent again with `idempotency_key`.
     """
@@ -33,9 +34,15 @@ class LaurelError(Exception):
         seconds = (headers or {}).get("retry-after", "")
         self.retry_after = int(seconds) if seconds.isdecimal() else None
         self.idempotency_key: str | None = None
+        self.is_from_sign_in = False
 
     def __str__(self) -> str:
         return f"{self.code}: {self.detail}"
+
+
+def error_of(problem: Mapping[str, Any], status: int, headers: Mapping[str, str] | None = None) -> LaurelError:
+    errors = [FieldError(each.get("field", ""), each.get("code", ""), each.get("message", "")) for each in problem.get("errors") or []]
+    return LaurelError(problem["code"], problem.get("detail", ""), status, headers, errors)
 
 
 def is_passing(error: LaurelError) -> bool:
@@ -44,7 +51,7 @@ def is_passing(error: LaurelError) -> bool:
 
 def is_final(error: LaurelError) -> bool:
     """Whether it settles a queued score."""
-    return 400 <= error.status < 500 and error.status not in (401, 429) and error.code not in WAITING
+    return 400 <= error.status < 500 and error.status not in (401, 429) and error.code not in WAITING and not error.is_from_sign_in
 
 
 def backoff(delay: float, count: int, longest: float, error: Exception | None) -> float:

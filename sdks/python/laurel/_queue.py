@@ -12,11 +12,12 @@ from datetime import UTC, datetime
 from typing import NamedTuple, Unpack
 
 from ._errors import LaurelError, backoff, is_final
-from ._session import Session, call
+from ._session import Session
 from ._store import Store
-from ._values import Details, Document, Place, Scores, parse, segment, submission
+from ._values import Details, Document, Place, Scores, call, parse, segment, submission
 
 COUNT_MAX = 1000
+AGE_MS_MAX = 315_000_000_000
 FULL = ("queue_full", f"{COUNT_MAX} scores are waiting.")
 RECORD_NAME = re.compile(r"\d{10}-\w+")
 
@@ -46,8 +47,12 @@ class Record(NamedTuple):
     body: str
 
     @property
+    def fields(self) -> Document:
+        return self.item.submission or {}
+
+    @property
     def leaderboard(self) -> str:
-        return str((self.item.submission or {}).get("leaderboard", ""))
+        return str(self.fields.get("leaderboard", ""))
 
 
 class AsyncQueue:
@@ -55,6 +60,8 @@ class AsyncQueue:
         self._session, self._options, self._store = session, options, options.store
         self._flushing, self._writing = asyncio.Lock(), asyncio.Lock()
         self._dropping: set[str] = set()
+        # Latency makes the server date a score late. These bound that date, in device time, for the scores sent and settled so far.
+        self._sent_until = self._settled_until = 0.0
         self._task: asyncio.Task[None] | None = None
         self._wake()
 
@@ -62,10 +69,12 @@ class AsyncQueue:
     def count(self) -> int:
         return len(self._names())
 
-    async def submit(self, leaderboard: str, user: str, score: Scores, **details: Unpack[Details]) -> str:
-        """Stores a score and returns its key. It is sent in the background."""
-        details["at"] = details.get("at") or datetime.now(UTC)
-        body, key = submission(leaderboard, user, score, details), secrets.token_hex(16)
+    async def submit(self, leaderboard: str, user: str | None, score: Scores, **details: Unpack[Details]) -> str:
+        """Stores a score and returns its key. It is sent in the background. With no user, it is the signed-in player's or a new guest's."""
+        # `age_ms` marks `at` as the device's time.
+        fields = {**details} if details.get("at") else {**details, "at": datetime.now(UTC), "age_ms": 0}
+        body = submission(leaderboard, self._session.account.user if user is None else user, score, **fields)
+        key = secrets.token_hex(16)
         async with self._writing:
             names = self._names()
             spare = self._spare(names) if len(names) >= COUNT_MAX else None
@@ -82,6 +91,13 @@ class AsyncQueue:
             while names := self._names():
                 for name in names:
                     await self._settle(name, reached)
+
+    async def discard(self, user: str) -> None:
+        """Removes a user's scores without calling a handler."""
+        async with self._writing:
+            for record in filter(None, map(self._read, self._names())):
+                if (record.fields.get("user") or self._session.account.user) == user:
+                    self._store.remove(record.name)
 
     async def close(self) -> None:
         if self._task:
@@ -103,7 +119,9 @@ class AsyncQueue:
                 count += 1
 
     async def _settle(self, name: str, reached: set[str]) -> None:
-        record = self._read(name)
+        record, account = self._read(name), self._session.account
+        if record and record.fields.get("user", "") is None and account.can_sign_in:
+            await self._amend(name, record.fields | {"user": account.user or (await account.sign_in({})).user})
         if record and record.leaderboard and not record.sent_at and record.leaderboard not in reached:
             await self._describe(record.leaderboard)
             reached.add(record.leaderboard)
@@ -113,12 +131,16 @@ class AsyncQueue:
             if not record.sent_at:
                 await self._write(name, f"{int(time.time() * 1000)}\n{record.body}")
         try:
-            place = await self._session.submit(record.body or "?", record.item.key, record.sent_at)
+            place = await self._send(record)
         except LaurelError as error:
             if not is_final(error):
                 raise
             if error.code == "time_in_future":
-                await self._write(name, "0\n" + json.dumps({**(record.item.submission or {}), "at": None}, ensure_ascii=False))
+                await self._write(name, "0\n" + json.dumps({**record.fields, "at": None}, ensure_ascii=False))
+                await self._settle(name, reached)
+            elif "age_ms" in record.fields and any(each.field.endswith("age_ms") for each in error.errors):
+                # Older nodes know only `at`.
+                await self._amend(name, {field: value for field, value in record.fields.items() if field != "age_ms"})
                 await self._settle(name, reached)
             elif error.code == "idempotency_key_forgotten":
                 await call(self._options.on_uncertain, record.item)
@@ -126,7 +148,27 @@ class AsyncQueue:
                 await call(self._options.on_refused, record.item, error)
         else:
             await call(self._options.on_sent, record.item, place)
+        self._settled_until = self._sent_until
         self._store.remove(name)
+
+    async def _send(self, record: Record) -> Place:
+        fields = dict(record.fields)
+        try:
+            at = datetime.fromisoformat(str(fields.pop("at", ""))) if "age_ms" in fields else None
+        except ValueError:
+            at = None  # The server refuses the damaged record.
+        if at is None:
+            return await self._session.submit(record.body or "?", record.item.key, record.sent_at)
+        age = fields["age_ms"] = min(AGE_MS_MAX, max(0, int((time.time() - max(at.timestamp(), self._settled_until)) * 1000)))
+        try:
+            return await self._session.submit(json.dumps(fields, ensure_ascii=False), record.item.key, record.sent_at)
+        finally:
+            self._sent_until = max(self._sent_until, time.time() - (age - 1) / 1000)
+
+    async def _amend(self, name: str, fields: Document) -> None:
+        async with self._writing:
+            if record := self._read(name):
+                await self._write(name, f"{int(record.sent_at * 1000)}\n{json.dumps(fields, ensure_ascii=False)}")
 
     async def _describe(self, leaderboard: str) -> None:
         """Without a network this fails first, and the score stays unsent."""

@@ -20,10 +20,12 @@ class Winner:
     prize: Document | None
     claimed_at: datetime | None
     replaces: "Winner | None"  # The earlier claim. Only `upgrade()` sets it.
+    name: str | None = None
 
     @classmethod
     def of(cls, row: Document) -> Self:
-        return cls(row["user"], row["reward"], row["rank"], row["prize"], moment(row["claimed_at"]), claim_in(row, "replaces"))
+        return cls(
+            row["user"], row["reward"], row["rank"], row["prize"], moment(row["claimed_at"]), claim_in(row, "replaces"), row.get("name"))
 
 
 @dataclass(frozen=True)
@@ -49,12 +51,13 @@ class Placing(Scored):
     prize: Document | None
     claimed: Winner | None
     upgradable: bool
+    name: str | None = None
 
     @classmethod
     def of(cls, row: Document) -> Self:
         return cls(
             scores(row), row["rank"], row["user"], row["cohort"], row["league"], row["next_league"], row["reward"], row["prize"],
-            claim_in(row, "claimed"), row["upgradable"])
+            claim_in(row, "claimed"), row["upgradable"], row.get("name"))
 
 
 @dataclass(frozen=True)

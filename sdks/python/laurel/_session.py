@@ -2,8 +2,8 @@
 
 import asyncio
 import hmac
-import inspect
 import json
+import logging
 import math
 import secrets
 import ssl
@@ -12,16 +12,22 @@ from collections.abc import AsyncGenerator, Awaitable, Callable, Iterator, Mappi
 from contextlib import ExitStack, contextmanager
 from typing import Any, TypedDict
 
-from ._errors import FieldError, LaurelError, backoff, is_passing
+from ._account import SESSIONS, Account
+from ._errors import LaurelError, backoff, error_of, is_passing
 from ._http import FAILURES, Connection, Pool
-from ._values import Place, parse
+from ._store import Store
+from ._values import Place, call, parse
 
 # The server speaks at least every 15 seconds.
 SILENCE_SECONDS = 45
+OnWaiting = Callable[[LaurelError], object]
 
 
 class Options(TypedDict, total=False):
     key: str  # An API key, for servers.
+    publishable_key: str  # A key that is safe in a game: it only reads rankings and allows `sign_in`.
+    project: str  # The project's ID. Needed for tokens without a `prj` claim.
+    store: Store  # Keeps the signed-in player. Default: the queue's store.
     token: Callable[[], str | Awaitable[str]]  # Fetches a player's token: at first, and whenever the server refuses the last one.
     secret: str  # The project's submit secret, if it wants scores signed.
     tries: int  # Default 3.
@@ -31,16 +37,17 @@ class Options(TypedDict, total=False):
     ssl_context: ssl.SSLContext
 
 
-async def call(function: Callable[..., Any], *arguments: object) -> Any:
-    """Calls a function of the game, which may be a coroutine function."""
-    result = function(*arguments)
-    return await result if inspect.isawaitable(result) else result
+def log_reconnection(error: LaurelError) -> None:
+    logging.getLogger("laurel").warning("A live board is reconnecting: %s", error)
 
 
 class Session:
     def __init__(self, url: str, options: Options) -> None:
         if unknown := options.keys() - Options.__optional_keys__:
             raise TypeError(f"There is no option {min(unknown)!r}.")
+        if "publishable_key" in options and options.keys() & {"key", "token"}:
+            raise TypeError("publishable_key excludes key and token.")
+        self.account = Account(self.request, options.get("store") if "publishable_key" in options else None)
         self._url, self._options = url, options
         self.pool = Pool(url, options.get("ssl_context"))
         self.delay = options.get("delay", 0.2)
@@ -55,7 +62,7 @@ class Session:
 
     async def request(
         self, method: str, path: str, body: object = None, headers: Mapping[str, str] | None = None, *,
-        key: str | None = None, sent_at: float = 0,
+        key: str | None = None, sent_at: float = 0, tries: int | None = None,
     ) -> Any:
         end = time.monotonic() + self._options.get("deadline", 30)
         fields = {name.lower(): value for name, value in (headers or {}).items()}
@@ -64,7 +71,7 @@ class Session:
         content = b"" if body is None else (body if isinstance(body, str) else json.dumps(body)).encode()
         if key or path.startswith("/v1/scores/"):
             key = fields.setdefault("idempotency-key", key or secrets.token_hex(16))
-        is_repeatable = key or method in ("GET", "PUT") or (method == "POST" and path.partition("?")[0].endswith("/ranks"))
+        is_repeatable = key or method in ("GET", "PUT") or (method == "POST" and path.partition("?")[0].endswith(("/ranks", SESSIONS)))
         count = 0
         while True:
             if key and sent_at:
@@ -81,11 +88,11 @@ class Session:
                 pause = backoff(self.delay, count, 5, error)
                 count += 1
                 again = is_passing(error) if is_repeatable else error.status == 429
-                if not again or count >= self._options.get("tries", 3) or time.monotonic() + pause >= end:
+                if not again or count >= (tries or self._options.get("tries", 3)) or time.monotonic() + pause >= end:
                     raise
             await asyncio.sleep(pause)
 
-    async def events(self, path: str) -> AsyncGenerator[tuple[str, Any], None]:
+    async def events(self, path: str, on_waiting: OnWaiting | None) -> AsyncGenerator[tuple[str, Any], None]:
         count = 0
         while True:
             name, rest, failure = "page", b"", None
@@ -107,14 +114,18 @@ class Session:
                 if not is_passing(error) and error.code != "bad_answer":
                     raise
                 failure = error
+                await call(on_waiting or log_reconnection, error)
             await asyncio.sleep(backoff(5 * self.delay, count, 30, failure))
             count += 1
 
     async def _open(self, stack: ExitStack, method: str, path: str, fields: dict[str, str], content: bytes) -> Connection:
         """Sends a request, and once more with a new token if the server refuses the old one."""
         token = ""
-        for _ in range(2 if "token" in self._options else 1):
-            if token := await self._credential(refused=token):
+        if project := self._options.get("project"):
+            fields["laurel-project"] = project
+        can_renew = bool(self._options.keys() & {"token", "publishable_key"}) and path != SESSIONS
+        while True:
+            if token := await self._credential(path, refused=token):
                 fields["authorization"] = f"Bearer {token.strip()}"
             if "secret" in self._options and path.startswith("/v1/scores/"):
                 now, nonce = int(time.time()), secrets.token_hex(16)
@@ -125,18 +136,27 @@ class Session:
                 connection = await self.pool.take()
                 stack.callback(self.pool.give, connection)
                 await connection.send(request)
-            if connection.status != 401:
-                break
-        return connection
+            if connection.status != 401 or not can_renew:
+                return connection
+            can_renew = False
+            try:
+                await self._answer(connection)
+            except LaurelError as error:
+                if error.code == "login_refused":
+                    raise
 
-    async def _credential(self, refused: str) -> str:
-        async with self._renewing:
-            if "token" in self._options and self._token == refused:
-                try:
+    async def _credential(self, path: str, refused: str) -> str:
+        try:
+            if key := self._options.get("publishable_key"):
+                return key if path == SESSIONS else await self.account.token(refused) or key
+            async with self._renewing:
+                if "token" in self._options and self._token == refused:
                     self._token = await call(self._options["token"])
-                except Exception as error:
-                    raise LaurelError("no_token", repr(error)) from error
-            return self._token
+                return self._token
+        except Exception as error:
+            if isinstance(error, LaurelError) and error.is_from_sign_in:
+                raise
+            raise LaurelError("no_token", repr(error)) from error
 
     async def _answer(self, connection: Connection) -> Any:
         content = bytearray()
@@ -146,15 +166,15 @@ class Session:
         is_good = connection.status < 300
         if connection.status == 204:
             return None
+        if is_good and kind == "application/octet-stream":
+            return bytes(content)
         if is_good and ("ndjson" in kind or "csv" in kind):
             return text
         answer = parse(text)
         if is_good and answer is not None:
             return answer
         if "problem+json" in kind and answer and "code" in answer:
-            errors = [
-                FieldError(each.get("field", ""), each.get("code", ""), each.get("message", "")) for each in answer.get("errors") or []]
-            raise LaurelError(answer["code"], answer.get("detail", ""), connection.status, connection.headers, errors)
+            raise error_of(answer, connection.status, connection.headers)
         raise LaurelError("bad_answer", "The answer isn't from Laurel.", connection.status, connection.headers)
 
     async def _read(self, connection: Connection, seconds: float | None = None) -> bytes:

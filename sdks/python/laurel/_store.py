@@ -1,4 +1,4 @@
-"""Where the queue keeps its scores."""
+"""Where the queue keeps its scores, and the client its signed-in player."""
 
 import os
 import secrets
@@ -33,6 +33,9 @@ class DirectoryStore:
 
     def write(self, name: str, text: str) -> None:
         draft = self._directory / f".{secrets.token_hex(16)}"
+        if name == "session":
+            # It holds a device secret.
+            draft.touch(0o600)
         with draft.open("wb") as file:
             file.write(text.encode())
             file.flush()

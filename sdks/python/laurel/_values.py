@@ -1,32 +1,50 @@
 """What calls take and return, and its form on the wire."""
 
+import base64
+import inspect
 import json
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime
-from typing import Any, Self, TypedDict
-from urllib.parse import quote
+from typing import Any, Required, Self, TypedDict
+from urllib.parse import quote, urlencode
 
 Score = int | float
 Scores = Score | Sequence[Score]
 Document = dict[str, Any]
 
 
-class Details(TypedDict, total=False):
+class BatchDetails(TypedDict, total=False):
     at: datetime  # When the score was reached; local time if it has no zone. By default now.
     metadata: Mapping[str, Any]  # At most 1 KiB as JSON.
     dimensions: Mapping[str, str]
     build: str  # The version of the game, which a leaderboard can refuse.
 
 
-class Ranking(TypedDict, total=False):
+class Details(BatchDetails, total=False):
+    attachment: bytes  # Up to 1 MiB, such as a ghost. Kept with the entries that this score sets.
+
+
+class Update(BatchDetails, total=False):
+    leaderboard: Required[str]
+    user: Required[str]
+    score: Required[Scores]
+
+
+class RankingName(TypedDict, total=False):
     """Which ranking to read. By default the all-time one."""
 
     window: str
     season: str  # Such as "2026-W47" or "previous".
     dimension: str  # Such as "country:NO".
-    metadata: bool  # Whether entries carry their metadata.
+
+
+class Selection(RankingName, total=False):
     max_age_ms: int  # How old the answer may be.
+
+
+class Ranking(Selection, total=False):
+    metadata: bool  # Whether entries carry their metadata.
 
 
 class Query(Ranking, total=False):
@@ -60,12 +78,16 @@ class Entry(Scored):
     total: int | None
     percentile: float | None
     relative_rank: int | None = None
+    name: str | None = None
+    display: str | None = None  # Such as "1:23.456", if a column has a format or unit.
+    attachment_bytes: int | None = None
+    counts: bool | None = None  # In `group()`, whether the entry counts toward the group's score.
 
     @classmethod
     def of(cls, row: Document) -> Self:
         return cls(
             scores(row), row["rank"], row["user"], moment(row["updated_at"]), row.get("metadata"), row.get("total"), row.get("percentile"),
-            row.get("relative_rank"))
+            row.get("relative_rank"), row.get("name"), row.get("display"), row.get("attachment_bytes"), row.get("counts"))
 
 
 @dataclass(frozen=True)
@@ -119,6 +141,12 @@ class Rows:
     next_reset: datetime | None
 
 
+async def call(function: Callable[..., Any], *arguments: object) -> Any:
+    """Calls a function of the game, which may be a coroutine function."""
+    result = function(*arguments)
+    return await result if inspect.isawaitable(result) else result
+
+
 def scores(row: Document, name: str = "score") -> list[Score]:
     values = row.get(name + "s") or [row.get(name)]
     return [float(value) if isinstance(value, str) else value for value in values if value is not None]
@@ -141,9 +169,20 @@ def segment(name: str) -> str:
     return "%1A2e" + name[1:] if name in (".", "..") else quote(name, safe="")
 
 
-def submission(leaderboard: str, user: str, score: Scores, details: Details) -> str:
+def search(query: Mapping[str, object]) -> str:
+    def text(value: object) -> str:
+        if isinstance(value, Sequence) and not isinstance(value, str):
+            return ",".join(map(str, value))
+        return str(value).lower() if isinstance(value, bool) else str(value)
+
+    return urlencode({name: text(value) for name, value in query.items() if value is not None})
+
+
+def submission(leaderboard: str, user: str | None, score: Scores, **details: Any) -> str:
     values = score if isinstance(score, Sequence) and not isinstance(score, str) else [score]
     body: Document = {"leaderboard": leaderboard, "user": user, "scores": [str(value) for value in values], **details}
     if at := details.get("at"):
         body["at"] = at.astimezone(UTC).isoformat(timespec="milliseconds")
+    if (attachment := details.get("attachment")) is not None:
+        body["attachment"] = base64.b64encode(attachment).decode()
     return json.dumps(body, ensure_ascii=False, allow_nan=False)

@@ -1,0 +1,177 @@
+"""The calls about one leaderboard, for asyncio."""
+
+import secrets
+from collections.abc import AsyncGenerator, Awaitable, Callable, Mapping, Sequence
+from contextlib import aclosing
+from dataclasses import dataclass, field
+from typing import Any, Unpack
+
+from ._contests import Definition, Group, GroupQuery, Groups, Seasons, Tournament
+from ._errors import LaurelError
+from ._results import SeasonQuery, SeasonResult, Winner, Winners
+from ._session import OnWaiting, Session
+from ._statistics import Bounds, Bucket, Mark, RangeQuery, ScorePlace, ScoreRange, TierQuery, Tiers
+from ._strikes import ScorePage, StrikeOptions, StrikeOutcome
+from ._values import Details, Document, Entry, Paging, Place, Query, Ranking, RankingName, Ranks, Rows, Scores, Selection, moment, scores, search, segment, submission
+
+
+@dataclass(frozen=True)
+class AsyncPage(Rows):
+    _turn: Callable[[str], Awaitable["AsyncPage | None"]] = field(repr=False, compare=False)
+
+    async def next(self) -> "AsyncPage | None":
+        """None after the last page."""
+        return await self._turn("next")
+
+    async def prev(self) -> "AsyncPage | None":
+        return await self._turn("prev")
+
+
+class AsyncLeaderboard:
+    def __init__(self, session: Session, name: str) -> None:
+        self._session, self.id = session, name
+
+    async def submit(self, user: str, score: Scores, *, key: str | None = None, **details: Unpack[Details]) -> Place:
+        """Returns when the score is durable. `key` is the idempotency key, by default a random one."""
+        return await self._session.submit(submission(self.id, user, score, **details), key)
+
+    async def top(self, **query: Unpack[Query]) -> AsyncPage:
+        return self._page(await self._read("top", query), query)
+
+    async def around(self, user: str, *, radius: int = 5, **query: Unpack[Ranking]) -> AsyncPage:
+        return self._page(await self._read(f"around/{segment(user)}", {**query, "radius": radius}), {**query, "user": user})
+
+    async def rank(self, user: str, **query: Unpack[Ranking]) -> Entry | None:
+        """None if the user has no entry."""
+        try:
+            return Entry.of(await self._read(f"rank/{segment(user)}", query))
+        except LaurelError as error:
+            if error.code == "unknown_user":
+                return None
+            raise
+
+    async def ranks(self, users: Sequence[str], *, by_rank: bool = False, **query: Unpack[Ranking]) -> Ranks:
+        """Up to 500 users, in the given order, or with `by_rank` in that of their ranks."""
+        answer = await self._session.request("POST", self._path("ranks", {**query, "sorted": by_rank or None}), {"users": users})
+        return Ranks([Entry.of(row) for row in answer["entries"]], answer["not_found"], answer["total"])
+
+    async def live(self, *, on_waiting: OnWaiting | None = None, **query: Unpack[Query]) -> AsyncGenerator[AsyncPage, None]:
+        """Yields the page at once and after changes, and reconnects by itself. `on_waiting` gets the reason, which is otherwise logged."""
+        board: Document = {}
+        async with aclosing(self._session.events(self._path("live", query), on_waiting)) as events:
+            async for name, data in events:
+                if name in ("page", "me") and "entries" in (board := board | data):
+                    yield self._page(board, query)
+
+    async def attachment(self, user: str, **query: Unpack[RankingName]) -> bytes | None:
+        """None if the user has no entry, or the entry has no attachment."""
+        try:
+            content = await self._read(f"entries/{segment(user)}/attachment", query)
+        except LaurelError as error:
+            if error.code in ("unknown_user", "attachment_not_found"):
+                return None
+            raise
+        if not isinstance(content, bytes):
+            raise LaurelError("bad_answer", "The answer isn't from Laurel.")
+        return content
+
+    async def describe(self) -> Definition:
+        return Definition.of(await self._session.request("GET", f"/v1/leaderboards/{segment(self.id)}"))
+
+    async def place(self, score: Scores, *, radius: int | None = None, **query: Unpack[Ranking]) -> ScorePlace:
+        """The rank that a new user would have with this score."""
+        return ScorePlace.of(await self._read("place", {**query, "score": score, "radius": radius}))
+
+    async def range(self, **query: Unpack[RangeQuery]) -> ScoreRange:
+        return ScoreRange.of(await self._read("range", query))
+
+    async def histogram(self, *, buckets: int | None = None, **query: Unpack[Bounds]) -> list[Bucket]:
+        return [Bucket(scores(row), row["count"]) for row in (await self._read("histogram", {**query, "buckets": buckets}))["buckets"]]
+
+    async def tiers(self, **query: Unpack[TierQuery]) -> Tiers:
+        return Tiers.of(await self._read("tiers", query))
+
+    async def distribution(self, **query: Unpack[Selection]) -> list[Mark]:
+        """The scores that reach the top 1%, 5%, 10% and so on."""
+        return [Mark(scores(row), row["percent"], row["rank"]) for row in (await self._read("distribution", query))["marks"]]
+
+    async def seasons(self, *, window: str | None = None, **query: Unpack[Paging]) -> Seasons:
+        """Newest first."""
+        return Seasons.of(await self._read("seasons", {**query, "window": window}))
+
+    async def resets(self, *, window: str | None = None, limit: int | None = None) -> Seasons:
+        """Upcoming seasons, soonest first."""
+        return Seasons.of(await self._read("resets", {"window": window, "limit": limit}))
+
+    async def tournament(self, *, user: str | None = None) -> Tournament:
+        """The current season. `me` is about `user`, by default the token's player."""
+        return Tournament.of(await self._read("tournament", {"user": user}))
+
+    async def join(self, user: str, *, match: str | None = None) -> Tournament:
+        return Tournament.of(await self._session.request("PUT", self._path(f"tournament/players/{segment(user)}", {"match": match})))
+
+    async def groups(self, **query: Unpack[GroupQuery]) -> Groups:
+        return Groups.of(await self._read("groups", query))
+
+    async def group(self, group: str, **query: Unpack[GroupQuery]) -> Group:
+        """A group's rank and a page of its members."""
+        return Group.of(await self._read(f"groups/{segment(group)}", query))
+
+    async def join_group(self, user: str, group: str, *, by: str | None = None) -> None:
+        await self._session.request("PUT", self._path(f"memberships/{segment(user)}", {"group": group, "by": by}))
+
+    async def leave_group(self, user: str, *, by: str | None = None) -> None:
+        await self._session.request("DELETE", self._path(f"memberships/{segment(user)}", {"by": by}))
+
+    async def result(self, *, window: str, **query: Unpack[SeasonQuery]) -> SeasonResult:
+        """A season's state and a page of its places. Needs the admin scope."""
+        return SeasonResult.of(await self._read("result", {**query, "window": window}))
+
+    async def confirm(self, *, window: str, season: str) -> SeasonResult:
+        """Settles a held result, which allows claims. Needs the admin scope."""
+        return SeasonResult.of(await self._session.request("POST", self._path("result/confirm", {"window": window, "season": season})))
+
+    async def rewards(self, *, window: str, **query: Unpack[SeasonQuery]) -> Winners:
+        """A page of a season's winners."""
+        return Winners.of(await self._read("rewards", {**query, "window": window}))
+
+    async def claim(self, user: str, *, window: str, season: str, key: str | None = None) -> Winner:
+        """Succeeds for only one idempotency key, by default a random one. Store your own first, to retry after a crash."""
+        return await self._pay("claim", user, window, season, key)
+
+    async def upgrade(self, user: str, *, window: str, season: str, key: str | None = None) -> Winner:
+        """Replaces a claim with the better reward that the user's place has earned since. Needs the admin scope."""
+        return await self._pay("upgrade", user, window, season, key)
+
+    async def scores(self, user: str, **query: Unpack[Paging]) -> ScorePage:
+        """A user's submitted scores, newest first. Needs the admin scope."""
+        return ScorePage.of(await self._read(f"scores/{segment(user)}", query), "scores")
+
+    async def strikes(self, *, user: str | None = None, **query: Unpack[Paging]) -> ScorePage:
+        """The struck scores. Needs the admin scope."""
+        return ScorePage.of(await self._read("strikes", {**query, "user": user}), "strikes")
+
+    async def strike(self, score_id: str, **options: Unpack[StrikeOptions]) -> StrikeOutcome:
+        """Takes a score out of every ranking. Needs the admin scope."""
+        return StrikeOutcome.of(await self._session.request("PUT", self._path(f"strikes/{segment(score_id)}", options)))
+
+    async def restore(self, score_id: str, **options: Unpack[StrikeOptions]) -> StrikeOutcome:
+        """Undoes a strike. Needs the admin scope."""
+        return StrikeOutcome.of(await self._session.request("DELETE", self._path(f"strikes/{segment(score_id)}", options)))
+
+    async def _pay(self, action: str, user: str, window: str, season: str, key: str | None) -> Winner:
+        path = self._path(f"rewards/{segment(user)}/{action}", {"window": window, "season": season})
+        return Winner.of(await self._session.request("POST", path, key=key or secrets.token_hex(16)))
+
+    def _page(self, page: Document, query: Mapping[str, object]) -> AsyncPage:
+        async def turn(way: str) -> AsyncPage | None:
+            return self._page(await self._read("top", {**query, "from_rank": None, "cursor": page[way]}), query) if page[way] else None
+
+        me = Entry.of(page["me"]) if page.get("me") else None
+        return AsyncPage([Entry.of(row) for row in page["entries"]], me, page["total"], page["season"], moment(page["next_reset"]), turn)
+
+    async def _read(self, route: str, query: Mapping[str, object]) -> Any:
+        return await self._session.request("GET", self._path(route, query))
+
+    def _path(self, route: str, query: Mapping[str, object]) -> str:
+        return f"/v1/leaderboards/{segment(self.id)}/{route}?{search(query)}"

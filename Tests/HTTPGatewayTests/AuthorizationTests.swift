@@ -119,6 +119,7 @@ extension Route: CustomTestStringConvertible {
         Row(method: .put, path: "/v1/leaderboards/race/strikes/none", needs: .admin, success: 404),
         Row(method: .delete, path: "/v1/leaderboards/race/strikes/none", needs: .admin, success: 404),
         Row(method: .get, path: "/v1/users/ann/export", needs: .admin, foreign: ""),
+        Row(method: .get, path: "/v1/leaderboards/race/entries/ann/attachment", needs: .read, success: 404),
         Row(method: .get, path: "/v1/leaderboards/race/groups", needs: .read, success: 404),
         Row(method: .get, path: "/v1/leaderboards/race/groups/a", needs: .read, success: 404),
         Row(method: .put, path: "/v1/leaderboards/race/memberships/ann?group=a", needs: .write, success: 404),

@@ -28,6 +28,7 @@ extension FakeService {
                 let rest = names.filter { question.name.lexicographicallyPrecedes($0) }
                 return UserNames(Array(rest.prefix(question.limit)))
             }
+        case is AttachmentQuestion: answer = try await describe(question.key).map { _ in EntryAttachment() }
         case is StrikesQuestion: answer = try await describe(question.key).map { _ in [PlayerScore]() }
         case is ReceiptQuestion, is ResultQuestion, is RewardQuestion, is GroupQuestion:
             throw await noContest(in: question.key)

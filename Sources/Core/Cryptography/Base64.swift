@@ -31,8 +31,14 @@ package func bytes(ofBase64URL text: String) -> [UInt8]? {
 
 /// Base64 with the usual alphabet and with padding (RFC 4648, section 4).
 package func base64(_ bytes: [UInt8]) -> String {
-    let letters = base64URL(bytes).map { $0 == "-" ? "+" : $0 == "_" ? "/" : $0 }
-    return String(letters) + String(repeating: "=", count: (3 - bytes.count % 3) % 3)
+    let letters = base64URL(bytes).utf8.map { letter -> UInt8 in
+        switch letter {
+        case UInt8(ascii: "-"): UInt8(ascii: "+")
+        case UInt8(ascii: "_"): UInt8(ascii: "/")
+        default: letter
+        }
+    }
+    return String(decoding: letters, as: UTF8.self) + String(repeating: "=", count: (3 - bytes.count % 3) % 3)
 }
 
 /// The reverse; nil if `base64` would never write `text`.

@@ -135,11 +135,13 @@ private struct OpenValues {
 private struct JSONCopy {
     var output: [UInt8]
     let end: Int
+    let countMax: Int
     /// Names in the open objects, innermost last.
     var names: [JSONString] = []
 
     init(output: [UInt8], countMax: Int) {
         self.output = output
+        self.countMax = countMax
         end = output.count + min(countMax, .max - output.count)
     }
 
@@ -167,5 +169,7 @@ private struct JSONCopy {
         if output.last != opening { try append(UInt8(ascii: ",")) }
     }
 
-    private var tooLong: JSONError { JSONError(.tooLong, "Without white space it is longer than allowed.") }
+    private var tooLong: JSONError {
+        JSONError(.tooLong, "It may have at most \(countMax) bytes, not counting white space.")
+    }
 }

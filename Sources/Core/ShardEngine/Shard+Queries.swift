@@ -150,9 +150,11 @@ struct BoardView {
     func index(of slot: UInt32) -> Int? { board.flatMap { ranking(in: $0).index(of: slot) } }
 
     static func entry(_ slot: UInt32, rank: Rank, _ metadata: Bool, in board: Board) -> Entry {
-        Entry(
+        var entry = Entry(
             rank: rank, user: board.members.name(of: board.member(of: slot)), score: board.score(of: slot),
             updatedAt: board.updateTime(of: slot), metadata: metadata ? board.metadata(of: slot) : nil)
+        entry.attachmentByteCount = board.attachmentLink(at: slot)?.byteCount
+        return entry
     }
 
     func entries(_ range: Range<Int>, metadata: Bool) -> [Entry] {

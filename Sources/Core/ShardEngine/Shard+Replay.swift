@@ -157,6 +157,11 @@ extension Shard {
         case .strike: try replay(try StrikeOperation(from: &reader), load)
         case .postponeExpiry: try replay(try PostponeExpiryOperation(from: &reader), load)
         case .feedBarrier: break
+        case .attach:
+            let operation = try AttachOperation(from: &reader)
+            try require(operation.leaderboard, load)
+            for target in operation.targets { try require(target.leaderboard, load) }
+            guard apply(operation) else { throw ReplayError.outcomeDiffers("entries of an attachment") }
         case .rewrite:
             let operation = try RewriteOperation(from: &reader)
             try require(operation.leaderboard, load)

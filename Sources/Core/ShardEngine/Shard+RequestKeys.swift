@@ -112,6 +112,7 @@ extension Shard {
         for index in 0..<submission.score.count { hasher.combine(submission.score[index]) }
         hasher.combine(UInt64(bitPattern: submission.at?.milliseconds ?? .min))
         if !submission.terms.isEmpty { hasher.combine(checksum(of: Array(bytes[submission.terms]))) }
+        if !submission.attachment.isEmpty { hasher.combine(checksum(ofBuffer: bytes[submission.attachment])) }
         return hasher.finalize().low
     }
 }

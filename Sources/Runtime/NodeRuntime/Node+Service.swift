@@ -42,13 +42,19 @@ extension Node: LeaderboardService {
     package func answer<Question: LeaderboardQuestion>(
         _ question: Question, _ options: ReadOptions
     ) async throws(ServiceError) -> Positioned<Question.Answer> {
-        try await shard(of: question.key).answer(question, options)
+        let actor = try shard(of: question.key)
+        let found = try await actor.answer(question, options)
+        guard Question.Answer.self == EntryAttachment.self else { return found }
+        return try await actor.readingAttachment(of: found)
     }
 
     package func apply<Change: LeaderboardChange>(
         _ change: Change
     ) async throws(ServiceError) -> Positioned<Change.Answer> {
-        try await shard(of: change.key).apply(change)
+        let actor = try shard(of: change.key)
+        let found = try await actor.apply(change)
+        guard Change.Answer.self == EntryAttachment.self else { return found }
+        return try await actor.readingAttachment(of: found)
     }
 }
 

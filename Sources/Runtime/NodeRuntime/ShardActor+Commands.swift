@@ -8,6 +8,7 @@ extension ShardActor {
     func submit(
         _ batch: SubmissionBatch, at indices: [Int], project: String, upload: String?, _ place: ShardPlace
     ) async throws(ServiceError) -> Positioned<[SubmissionOutcome]> {
+        if batch.hasAttachment { return try await submitWithAttachment(batch, project: project, place) }
         try await turn(of: project, cost: indices.count)
         try admitWrite()
         while true {

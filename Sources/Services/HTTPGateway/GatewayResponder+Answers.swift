@@ -6,6 +6,7 @@ import Leaderboards
 import NIOCore
 import NIOHTTP1
 import NodeCalls
+import ShardModel
 
 /// Reads bodies and writes answers.
 extension GatewayResponder {
@@ -58,30 +59,37 @@ extension GatewayResponder {
     }
 
     /// The whole body, if it has arrived.
-    func arrivedBody(of inquiry: Inquiry) throws(Problem) -> ByteBuffer? {
+    func arrivedBody(of inquiry: Inquiry, withAttachment: Bool = false) throws(Problem) -> ByteBuffer? {
         let declared =
             inquiry.context.body?.readableBytes
             ?? inquiry.request.headers.value(of: .contentLength).flatMap { Int($0) }
-        if let declared, declared > configuration.bodyByteCountMax { throw bodyTooLarge }
+        if let declared, declared > bodyLimit(withAttachment) { throw bodyTooLarge(withAttachment) }
         return inquiry.context.body
     }
 
-    private var bodyTooLarge: Problem {
-        Problem(.bodyTooLarge, "A body may have at most \(configuration.bodyByteCountMax) bytes.")
+    private func bodyLimit(_ withAttachment: Bool) -> Int {
+        configuration.bodyByteCountMax + (withAttachment ? AttachmentField.bodyAllowance : 0)
+    }
+
+    func bodyTooLarge(_ withAttachment: Bool) -> Problem {
+        let extra =
+            withAttachment
+            ? " A single score may add an attachment of up to \(EntryAttachment.byteCountMax) bytes." : ""
+        return Problem(.bodyTooLarge, "A body may have at most \(configuration.bodyByteCountMax) bytes." + extra)
     }
 
     /// The whole body.
-    func body(of inquiry: Inquiry) async throws -> ByteBuffer {
-        if let arrived = try arrivedBody(of: inquiry) { return arrived }
-        let (request, countMax) = (inquiry.request, configuration.bodyByteCountMax)
+    func body(of inquiry: Inquiry, withAttachment: Bool = false) async throws -> ByteBuffer {
+        if let arrived = try arrivedBody(of: inquiry, withAttachment: withAttachment) { return arrived }
+        let (request, countMax) = (inquiry.request, bodyLimit(withAttachment))
         var iterator = request.body.makeAsyncIterator()
         // Small bodies arrive in one piece, which is used without a copy.
         guard var body = try await iterator.next() else { return ByteBuffer() }
         while var next = try await iterator.next() {
-            if body.readableBytes + next.readableBytes > countMax { throw bodyTooLarge }
+            if body.readableBytes + next.readableBytes > countMax { throw bodyTooLarge(withAttachment) }
             body.writeBuffer(&next)
         }
-        if body.readableBytes > countMax { throw bodyTooLarge }
+        if body.readableBytes > countMax { throw bodyTooLarge(withAttachment) }
         return body
     }
 

@@ -216,7 +216,8 @@ struct MessageTests {
         #expect(
             names == [
                 "create", "update", "delete", "delete-version", "trash-list", "undelete", "trash-purge", "trash-erase",
-                "absences", "restore-step", "remove-entry", "review-rules", "review-set-rules",
+                "absences", "restore-step", "attachment", "player-attachment", "export-attachment",
+                "remove-entry", "review-rules", "review-set-rules",
                 "review-list", "review-decide", "review-import", "review-boards", "strikes", "watch-scores", "strike",
                 "purge-project", "player-data", "season-result", "confirm-result", "upgrade-claim", "replay-players",
                 "describe", "seasons", "page",

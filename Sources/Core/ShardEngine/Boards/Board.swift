@@ -151,6 +151,7 @@ final class Board {
         if let metadata = content.metadata {
             members.size.storedBytes += setMetadata(metadata.isEmpty ? nil : Array(metadata), of: placed.slot)
         }
+        if members.attachments != nil { updateAttachment(at: placed.slot, isKept: content.metadata == nil) }
         self.content += hash(of: placed.slot)
         drain()
         if placesAreRanks {
@@ -262,6 +263,7 @@ final class Board {
     /// Removes a member's entry. Returns false if there is none.
     func remove(_ member: UInt32) -> Bool {
         guard let slot = slot(of: member) else { return false }
+        if members.attachments != nil { setAttachmentLink(nil, at: slot) }
         edgeVersion &+= 1
         content -= hash(of: slot)
         ranking.forest.touch(slot)

@@ -28,6 +28,7 @@ extension Leaderboard {
     func withdraw(_ user: UnsafeRawBufferPointer, at time: Timestamp, forgetting: Bool = false) -> Bool {
         guard let member = members.table.find(user) else { return false }
         _ = removeFromOpenBoards(member)
+        members.removeAttachments(of: user)
         guard seasons.contains(where: \.isClosed) else {
             if forgetting { members.forget(member) } else { members.release(member) }
             return true

@@ -239,7 +239,10 @@ final class Leaderboard {
     }
 
     func setBoard(_ board: Board?, at index: Int) { seasons[index].board = board }
-    func removeSeason(at index: Int) { seasons.remove(at: index) }
+    func removeSeason(at index: Int) {
+        members.removeAttachments(in: seasons[index].name)
+        seasons.remove(at: index)
+    }
     func setChunks(_ chunks: [UInt64], holding stored: BoardSum?, at index: Int) {
         seasons[index].chunks = chunks
         seasons[index].stored = stored

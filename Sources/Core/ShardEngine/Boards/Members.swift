@@ -33,6 +33,8 @@ final class Members {
     var nextSettling: Timestamp?
     /// Nil unless the notes have review rules or reviews.
     var reviews: ReviewIndex?
+    /// Nil unless an entry has had an attachment.
+    var attachments: AttachmentStore?
     /// The last result of `Leaderboard.openSeasons`, until seasons or windows change.
     var openSeasons: (times: Range<Timestamp>, indices: [Int])?
     /// During a checkpoint: the chunks written so far, with their serials.
@@ -45,8 +47,9 @@ final class Members {
     }
 
     var memoryBytes: Int {
-        table.memoryBytes + values.memoryBytes + days.memoryBytes + withdrawn.capacity * 16 + notes.memoryBytes
-            + (reviews?.memoryBytes ?? 0)
+        let attachmentBytes: Int = attachments?.memoryBytes ?? 0
+        return table.memoryBytes + values.memoryBytes + days.memoryBytes + withdrawn.capacity * 16 + notes.memoryBytes
+            + (reviews?.memoryBytes ?? 0) + attachmentBytes
     }
 
     func nameHash(of member: UInt32) -> UInt64 {

@@ -101,6 +101,7 @@ package struct LeaderboardLoader: Sendable {
 
     private func restoreNotes(of leaderboard: Leaderboard, _ manifest: LeaderboardManifest) throws(LoadError) {
         guard leaderboard.members.notes.content == manifest.noteContent else { throw .contentDiffers("notes") }
+        try restoreAttachments(of: leaderboard.members, manifest)
         leaderboard.findNextSettling()
         leaderboard.indexReviews()
     }
@@ -130,6 +131,7 @@ package struct LeaderboardLoader: Sendable {
     /// The same, with the fingerprint that replicas compare.
     package func examine(_ stored: StoredLeaderboard) throws(LoadError) -> (entries: Int, fingerprint: ChainHash) {
         let loaded = try load(stored)
+        try readAttachments(of: loaded.leaderboard, keeping: false)
         var entries = loaded.leaderboard.allTime.count
         for slot in loaded.leaderboard.seasons {
             if slot.isClosed {
@@ -172,7 +174,7 @@ package struct LeaderboardLoader: Sendable {
 
 extension LeaderboardManifest {
     fileprivate func pieces(serial: UInt64) -> StoredPieces {
-        StoredPieces(manifest: serial, memberChunks: memberChunks, entryChunks: entryChunks)
+        StoredPieces(manifest: serial, memberChunks: memberChunks, entryChunks: entryChunks, attachments: attachments)
     }
 }
 

@@ -4,7 +4,7 @@ import ShardModel
 
 // A leaderboard in a checkpoint:
 //
-//   u8      layout version (2, or 3 to 5 if the last parts are needed)
+//   u8      layout version (2, or 3 to 6 if the last parts are needed)
 //   varint  leaderboard number
 //   run     project, run id
 //   u64     seed of the member table
@@ -26,15 +26,17 @@ import ShardModel
 //   from version 4 on:
 //   varint  hidden members, then for each: varint slot, u8 mark as in operation 16
 //   varint  hidden entries of the all-time board
-//   in version 5:
+//   from version 5 on:
 //   varint  pages of notes, then the serial of each as varint; u64 × 2 their content hash
+//   in version 6:
+//   varint  attachment slots, then the serial of each as varint, 0 for a free one
 // where a board is
 //   varint  entries
 //   u64 × 2 content hash
 //   varint  chunks, then the serial of each as varint, in rank order
 struct LeaderboardManifest: Hashable {
     private static let plainVersion: UInt8 = 2
-    static let layoutVersion: UInt8 = 5
+    static let layoutVersion: UInt8 = 6
 
     struct StoredBoard: Hashable {
         var entryCount = 0
@@ -75,9 +77,12 @@ struct LeaderboardManifest: Hashable {
     /// Stored as chunks of entries.
     var noteChunks: [UInt64] = []
     var noteContent = ContentHash.zero
+    /// Serials by slot, 0 for a free one. Stored as chunks of entries.
+    var attachments: [UInt64] = []
 
     /// The oldest that has everything.
     private var version: UInt8 {
+        if !attachments.isEmpty { return 6 }
         if !noteChunks.isEmpty { return 5 }
         if !marks.isEmpty { return 4 }
         let needsLastPart = isOrderedByTime || !withdrawn.isEmpty || seasons.contains { $0.closing != nil }
@@ -142,6 +147,9 @@ struct LeaderboardManifest: Hashable {
         writer.writeCount(noteChunks.count)
         for serial in noteChunks { writer.writeVarint(serial) }
         noteContent.write(to: &writer)
+        guard version >= 6 else { return }
+        writer.writeCount(attachments.count)
+        for serial in attachments { writer.writeVarint(serial) }
     }
 
     private mutating func readLastPart(from reader: inout ByteReader, _ version: UInt8) throws(ByteReader.Problem) {
@@ -160,6 +168,7 @@ struct LeaderboardManifest: Hashable {
         }
         hiddenEntryCount = try reader.readCount(atMost: min(marks.count, allTime.entryCount))
         if version >= 5 { (noteChunks, noteContent) = (try readSerials(&reader), try ContentHash(from: &reader)) }
+        if version >= 6 { attachments = try readSerials(&reader) }
     }
 
     init(_ bytes: UnsafeRawBufferPointer) throws(ByteReader.Problem) {

@@ -48,6 +48,7 @@ package struct PieceList: Sendable {
     package var pieces: [StoredPiece] {
         manifest.memberChunks.map { StoredPiece(kind: .memberChunk, serial: $0) }
             + manifest.entryChunks.map { StoredPiece(kind: .entryChunk, serial: $0) }
+            + StoredPieces.pieces(ofAttachments: manifest.attachments)
     }
 
     /// The encoded manifest with increased serials.
@@ -55,6 +56,9 @@ package struct PieceList: Sendable {
         var renumbered = manifest
         renumbered.memberChunks = try raise(manifest.memberChunks, by: offset)
         renumbered.noteChunks = try raise(manifest.noteChunks, by: offset)
+        for (slot, serial) in manifest.attachments.enumerated() where serial != 0 {
+            renumbered.attachments[slot] = try raise(serial, below: .max, by: offset)
+        }
         renumbered.allTime.chunks = try raise(manifest.allTime.chunks, by: offset)
         for index in renumbered.seasons.indices {
             renumbered.seasons[index].board.chunks = try raise(manifest.seasons[index].board.chunks, by: offset)

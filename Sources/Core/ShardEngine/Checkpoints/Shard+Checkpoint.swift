@@ -134,6 +134,10 @@ extension Shard {
         for part in snapshot.parts {
             part.endSnapshot()
             part.leaderboard.stored = part.pieces
+            if let store = part.leaderboard.members.attachments, !part.leaderboard.hasLeft {
+                store.completeCheckpoint()
+                part.leaderboard.enlist()
+            }
             part.leaderboard.noteStored(part.manifest.sealedSeasons)
             retireIfDeleted(part.leaderboard, part.pieces)
         }
@@ -215,13 +219,18 @@ extension Leaderboard {
         manifest.marks = members.marks
         members.snapshot!.notes = members.notes.takeChanged(since: stored?.entryChunks ?? [], nextSerial: &nextSerial)
         (manifest.noteChunks, manifest.noteContent) = (members.notes.serials, members.notes.content)
+        if let store = members.attachments {
+            members.snapshot!.notes += store.takeUnstored(nextSerial: &nextSerial)
+            manifest.attachments = store.serials
+        }
         manifest.hiddenEntryCount = allTime.count - allTime.visibleCount
         for index in seasonSlots.indices { seasonSlots[index].isRewritten = false }
         isClean = true
         return ShardSnapshot.Part(
             leaderboard: self, manifest: manifest,
             pieces: StoredPieces(
-                manifest: manifestSerial, memberChunks: manifest.memberChunks, entryChunks: manifest.entryChunks),
+                manifest: manifestSerial, memberChunks: manifest.memberChunks, entryChunks: manifest.entryChunks,
+                attachments: manifest.attachments),
             boards: boards)
     }
 

@@ -165,8 +165,16 @@ package struct StoredPieces: Hashable, Sendable {
     var manifest: UInt64
     var memberChunks: [UInt64]
     var entryChunks: [UInt64]
+    /// By slot, 0 for a free one.
+    var attachments: [UInt64] = []
 
-    package var all: [StoredPiece] {
+    package var all: [StoredPiece] { chunks + Self.pieces(ofAttachments: attachments) }
+
+    static func pieces(ofAttachments serials: [UInt64]) -> [StoredPiece] {
+        serials.filter { $0 != 0 }.map { StoredPiece(kind: .entryChunk, serial: $0) }
+    }
+
+    private var chunks: [StoredPiece] {
         [StoredPiece(kind: .leaderboardManifest, serial: manifest)]
             + memberChunks.map { StoredPiece(kind: .memberChunk, serial: $0) }
             + entryChunks.map { StoredPiece(kind: .entryChunk, serial: $0) }
@@ -174,7 +182,10 @@ package struct StoredPieces: Hashable, Sendable {
 
     /// The pieces that aren't among the newer ones.
     func retired(by newer: StoredPieces) -> [StoredPiece] {
-        let kept = Set(newer.all)
-        return all.filter { !kept.contains($0) }
+        let kept = Set(newer.chunks)
+        // An attachment keeps its slot, so millions of them need no set.
+        var replaced = Array(attachments.dropFirst(newer.attachments.count))
+        for (old, new) in zip(attachments, newer.attachments) where old != new { replaced.append(old) }
+        return chunks.filter { !kept.contains($0) } + Self.pieces(ofAttachments: replaced)
     }
 }

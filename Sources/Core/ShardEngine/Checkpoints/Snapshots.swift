@@ -13,7 +13,7 @@ struct BoardSnapshot {
 }
 
 struct MemberSnapshot {
-    /// The changed pages of notes that are left to take.
+    /// The changed pages of notes, and the new attachments, that are left to take.
     var notes: [(serial: UInt64, bytes: [UInt8])] = []
     /// The serial of each chunk in slot order.
     var contents: [UInt64] = []

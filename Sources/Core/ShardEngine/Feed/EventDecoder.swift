@@ -228,6 +228,7 @@ package struct EventDecoder: Sendable {
         case .requestArchive: _ = try RequestArchiveOperation(from: &reader)
         case .postponeExpiry: _ = try PostponeExpiryOperation(from: &reader)
         case .feedBarrier: isAwaited = true
+        case .attach: _ = try AttachOperation(from: &reader)
         case .membership:
             let change = try MembershipOperation(from: &reader)
             guard let board = try boards.board(change.leaderboard) else { return }

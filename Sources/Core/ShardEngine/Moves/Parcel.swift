@@ -156,6 +156,7 @@ struct UnpackedParcel: @unchecked Sendable {
         for stored in parcel.leaderboards {
             let leaderboard = try loader.load(stored).leaderboard
             try leaderboard.leaveStore(loader)
+            try loader.readAttachments(of: leaderboard, keeping: true)
             leaderboards.append(leaderboard)
         }
     }

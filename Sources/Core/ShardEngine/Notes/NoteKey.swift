@@ -3,6 +3,7 @@ import ShardModel
 
 /// The key of a note: a letter and runs. Stored, so never reuse a letter. `Note.validate` lists them too.
 /// `ReviewNote` has the letters A to E, and partial restores have the digits 0 to 3.
+/// `AttachmentNote` has the digits 6 to 8.
 struct NoteKey<Value: ByteCoded> {
     let bytes: [UInt8]
 

@@ -34,6 +34,7 @@ extension Shard {
         eraseReviews(of: user, in: leaderboard, &record)
         note(Note.seat(of: user), nil, in: leaderboard, &record)
         eraseStrikes(of: user, in: leaderboard, &record)
+        removeStaged(AttachmentNote.uploads(of: user), of: leaderboard, &record)
         note(Note.uncountedSeat(of: user), nil, in: leaderboard, &record)
         for slot in leaderboard.seasons {
             note(slot.note.claim(of: user), nil, in: leaderboard, &record)

@@ -58,6 +58,7 @@ enum OperationTag: UInt8 {
     case requestArchive = 59
     case trash = 60
     case restore = 63
+    case attach = 69
 }
 
 /// The start of a data record's payload.

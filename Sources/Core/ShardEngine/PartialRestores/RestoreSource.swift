@@ -98,7 +98,10 @@ package struct RestoreSource {
         }
         var parcel = Parcel()
         var pieces: [StoredPiece: [UInt8]] = [:]
-        for leaderboard in try leaderboards(of: batch) { parcel.leaderboards.append(store(leaderboard, in: &pieces)) }
+        for leaderboard in try leaderboards(of: batch) {
+            try loader.readAttachments(of: leaderboard, keeping: true)
+            parcel.leaderboards.append(store(leaderboard, in: &pieces))
+        }
         if batch.isDefined, let whole = parcel.leaderboards.first {
             shard.requests.forEachAnswer { name, answer in
                 guard answer.leaderboard == whole.number else { return }

@@ -9,6 +9,7 @@ internal import RankTrees
 ///     a row of a board              32, 8 for each column after the first, 4 for each dimension, and its metadata's
 ///     bytes
 ///     a note                        its bytes
+///     an attachment                 its bytes, once for all boards
 enum StoredBytes {
     static func ofLeaderboard(_ key: LeaderboardKey) -> Int { 512 + key.id.utf8.count }
 
@@ -37,6 +38,7 @@ extension Leaderboard {
         for member in 0..<UInt32(members.table.slotCapacity) where members.table.contains(member) {
             size.storedBytes += StoredBytes.ofMember(nameByteCount: members.table.withName(of: member) { $0.count })
         }
+        size.storedBytes += members.attachments?.byteCount ?? 0
         size.add(rows: allTime.count, of: rules, metadata: allTime.metadata)
         for slot in seasons where !slot.isDraft {
             // Entries of withdrawn members remain in stored sealed seasons.

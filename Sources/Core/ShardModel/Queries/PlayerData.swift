@@ -19,6 +19,8 @@ package struct PlayerData: Hashable, Sendable {
         package var isClosed = false
         /// Whether the ranking belongs to a replay.
         package var isDraft = false
+        /// The leaderboard, part or deleted leaderboard that has its attachment. Set by the caller, and not sent.
+        package var holder: LeaderboardKey?
         package var dimensions: [String: String] = [:]
 
         package init(_ board: BoardSelector, _ entry: Entry) { (self.board, self.entry) = (board, entry) }

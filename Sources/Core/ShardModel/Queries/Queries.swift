@@ -40,6 +40,8 @@ package struct Entry: Sendable, Hashable {
     package var updatedAt: Timestamp?
     /// A JSON object, if one was submitted and requested.
     package var metadata: [UInt8]?
+    /// Nil if it has no attachment.
+    package var attachmentByteCount: Int?
 
     package init(rank: Rank, user: [UInt8], score: Score, updatedAt: Timestamp?, metadata: [UInt8]?) {
         self.rank = rank
@@ -128,7 +130,11 @@ extension Entry: ByteCoded {
         writer.write(UInt8(updatedAt == nil ? 0 : 1) | UInt8(display == nil ? 0 : 2))
         if let updatedAt { writer.write(updatedAt.milliseconds) }
         if let display { writer.writeRun(display) }
-        writer.writeOptional(metadata)
+        // Flag 2 adds the size of the attachment, as a varint.
+        let contents: UInt8 = (metadata == nil ? 0 : 1) | (attachmentByteCount == nil ? 0 : 2)
+        writer.write(contents)
+        if let metadata { writer.writeRun(metadata) }
+        if let attachmentByteCount { writer.writeCount(attachmentByteCount) }
     }
 
     package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
@@ -139,7 +145,10 @@ extension Entry: ByteCoded {
         guard present < 4 else { throw .invalid("flag") }
         if present & 1 != 0 { updatedAt = try reader.readTime() }
         if present & 2 != 0 { display = try reader.readString() }
-        metadata = try reader.readOptionalArray()
+        let contents: UInt8 = try reader.read()
+        guard contents < 4 else { throw .invalid("flag") }
+        if contents & 1 != 0 { metadata = try reader.readArray() }
+        if contents & 2 != 0 { attachmentByteCount = try reader.readCount() }
     }
 }
 

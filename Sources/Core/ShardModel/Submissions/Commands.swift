@@ -69,6 +69,8 @@ package import Leaderboards
     package var requestKey = Slice.absent
     /// Encoded `SubmissionTerms`.
     package var terms = Slice.absent
+    /// Decoded, at most `EntryAttachment.byteCountMax` bytes. Only `Shard.submitWithAttachment` stores it.
+    package var attachment = Slice.absent
     /// 1-based line number in an upload; 0 without one.
     package var line: UInt64 = 0
 

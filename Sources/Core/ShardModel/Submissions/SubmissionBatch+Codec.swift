@@ -6,13 +6,14 @@ import Leaderboards
 //   varint  submissions, then for each:
 //             leaderboard, user, metadata, attributes, request key: varint place in the texts, varint length
 //             the score
-//             u8 flags: 1 and i64 milliseconds when it was reached; 2 and place and length of its terms
+//             u8 flags: 1 and i64 milliseconds when it was reached; 2 and place and length of its terms;
+//             4 and the same of its attachment
 //             varint line
 extension SubmissionBatch: ByteCoded {
     private static let texts: [any WritableKeyPath<Submission, Submission.Slice> & Sendable] = [
         \.leaderboard, \.user, \.metadata, \.attributes, \.requestKey,
     ]
-    static let allTexts = texts + [\Submission.terms]
+    static let allTexts = texts + [\Submission.terms, \Submission.attachment]
 
     package func write(to writer: inout ByteWriter) {
         writer.writeRun(textsWithTrailer)
@@ -20,9 +21,12 @@ extension SubmissionBatch: ByteCoded {
         for submission in submissions {
             for text in Self.texts { write(submission[keyPath: text], to: &writer) }
             submission.score.write(to: &writer)
-            writer.write(UInt8((submission.at == nil ? 0 : 1) | (submission.terms.isEmpty ? 0 : 2)))
+            var flags: UInt8 = (submission.at == nil ? 0 : 1) | (submission.terms.isEmpty ? 0 : 2)
+            if !submission.attachment.isEmpty { flags |= 4 }
+            writer.write(flags)
             if let at = submission.at { writer.write(at.milliseconds) }
             if !submission.terms.isEmpty { write(submission.terms, to: &writer) }
+            if !submission.attachment.isEmpty { write(submission.attachment, to: &writer) }
             writer.writeVarint(submission.line)
         }
     }
@@ -36,10 +40,12 @@ extension SubmissionBatch: ByteCoded {
             let flags: UInt8 = try reader.read()
             if flags & 1 != 0 { submission.at = try reader.readTime() }
             if flags & 2 != 0 { submission.terms = try readSlice(&reader) }
+            if flags & 4 != 0 { submission.attachment = try readSlice(&reader) }
             submission.line = try reader.readVarint()
-            guard flags < 4, isWellFormed(submission) else { throw .invalid("submission") }
+            guard flags < 8, isWellFormed(submission) else { throw .invalid("submission") }
             submissions.append(submission)
         }
+        if count > 1, submissions.contains(where: { !$0.attachment.isEmpty }) { throw .invalid("attachment") }
         try readTrailer()
     }
 
@@ -58,6 +64,7 @@ extension SubmissionBatch {
     /// The rules that gateways check before they pass a submission on.
     private func isWellFormed(_ submission: Submission) -> Bool {
         guard 1...LeaderboardDefinition.userByteCountMax ~= Int(submission.user.count),
+            submission.attachment.count <= EntryAttachment.byteCountMax,
             submission.metadata.count <= LeaderboardDefinition.metadataByteCountMax
         else { return false }
         var rest = text(submission.attributes)

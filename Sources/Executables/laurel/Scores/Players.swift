@@ -51,7 +51,7 @@ struct Players: AsyncParsableCommand {
 
 extension AdminClient {
     /// Passes on a response of any length as it arrives.
-    fileprivate func download(_ path: String, to write: ([UInt8]) -> Void) async throws {
+    func download(_ path: String, to write: ([UInt8]) -> Void) async throws {
         var request = HTTPClientRequest(url: address + root + path)
         request.headers.add(name: "Authorization", value: "Bearer \(token)")
         do {

@@ -76,6 +76,9 @@ extension LeaderboardService {
             // It was deleted in the meantime, or is a Redis string, hash or set.
             return PlayerData()
         }
+        for index in found.rows.indices where found.rows[index].entry.attachmentByteCount != nil {
+            found.rows[index].holder = source.key
+        }
         for source in found.unread { found.rows += try await data(of: user, in: source, of: key).rows }
         found.unread = []
         return found

@@ -19,6 +19,7 @@ package struct PlayerExport: Sendable {
     fileprivate var leaderboards: [(id: String, data: PlayerData)] = []
     fileprivate var deleted: [(id: String, data: PlayerData)] = []
     fileprivate var reviews: [Review] = []
+    fileprivate var attachments: AttachmentExport?
     /// The lists that are left to send.
     private var lists: [EventList] = []
     private var hasBegun = false
@@ -42,6 +43,10 @@ package struct PlayerExport: Sendable {
 
     /// The next part of the document. Nil after the last.
     package mutating func nextPart() async throws -> String? {
+        if let part = try await attachments?.nextPart() {
+            defer { hasBegun = true }
+            return (hasBegun ? "" : head) + part
+        }
         guard var list = lists.first else { return nil }
         var text = (hasBegun ? "" : head) + (list.hasBegun ? "" : ",\"\(list.name)\":[")
         (hasBegun, list.hasBegun) = (true, true)
@@ -108,6 +113,7 @@ extension LeaderboardActions {
         export.isBanned = try await service.isBanned(user, in: project)
         export.leaderboards = try await service.data(of: user, in: project)
         export.deleted = try await service.deletedData(of: user, in: project)
+        export.attachments = AttachmentExport(of: export.leaderboards + export.deleted, in: project, from: service)
         var query = ReviewQuery(project: project)
         (query.user, query.limit) = (EventDocument.text(of: user), 1000)
         repeat {
@@ -171,6 +177,7 @@ extension JSONWriter {
             $0.member("rank", row.entry.rank)
             $0.score(row.entry.score)
             $0.member("updated_at", row.entry.updatedAt)
+            if let count = row.entry.attachmentByteCount { $0.member("attachment_bytes", count) }
             $0.dimensions(row.dimensions)
             $0.name("metadata")
             if let metadata = row.entry.metadata { $0.json(metadata) } else { $0.null() }

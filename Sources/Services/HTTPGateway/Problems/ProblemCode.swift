@@ -82,6 +82,7 @@ package enum ProblemCode: String, CaseIterable, ErrorCode {
     case conditionFailed = "condition_failed"
     case buildRefused = "build_refused"
     case unknownReceipt = "unknown_receipt"
+    case attachmentNotFound = "attachment_not_found"
     case noTournament = "no_tournament"
     case notJoined = "not_joined"
     case joiningClosed = "joining_closed"
@@ -115,6 +116,7 @@ extension ProblemCode {
             .planLimit,
             .requestBlocked:
             403
+        case .attachmentNotFound: 404
         case .notFound, .unknownReceipt, .noTournament, .noReward, .unknownGroup, .unknownLeaderboard, .unknownUser,
             .unknownReview, .unknownReplay, .unknownWindow,
             .unknownSeason, .unknownDimension,
@@ -217,6 +219,7 @@ extension ProblemCode {
         case .alreadyUploaded: "The line was uploaded before"
         case .conditionFailed: "The entry isn't as the condition says"
         case .buildRefused: "The build may not send scores"
+        case .attachmentNotFound: "The entry has no attachment"
         case .unknownReceipt: "No score with this key is remembered"
         case .noTournament: "The leaderboard has no tournament"
         case .notJoined: "The user hasn't joined"

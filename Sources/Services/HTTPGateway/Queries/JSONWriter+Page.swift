@@ -85,6 +85,7 @@ extension JSONWriter {
         score(entry.score)
         if let display = entry.display { member("display", display) }
         member("updated_at", entry.updatedAt)
+        if let count = entry.attachmentByteCount { member("attachment_bytes", count) }
         guard options.metadata else { return }
         name("metadata")
         if let metadata = entry.metadata { json(metadata) } else { null() }

@@ -18,12 +18,15 @@ extension GatewayResponder {
         try inspect(idempotencyKey: key, of: inquiry)
         try check(inquiry.request, types: ["application/json"])
         let age = key == nil ? nil : try idempotencyAge(inquiry.request.headers)
-        if age == nil, !inquiry.access.caller.areScoresRationed, let body = try arrivedBody(of: inquiry) {
+        if age == nil, !inquiry.access.caller.areScoresRationed,
+            let body = try arrivedBody(of: inquiry, withAttachment: true)
+        {
             return submit(try updates(in: body, key, inquiry), project: inquiry.project, receiver)
         }
         receiver(
             .unfinished {
-                var updates = try await self.admittedUpdates(in: try await self.body(of: inquiry), key, inquiry)
+                let body = try await self.body(of: inquiry, withAttachment: true)
+                var updates = try await self.admittedUpdates(in: body, key, inquiry)
                 if let age { try await self.refuseForgotten(&updates, age: age, project: inquiry.project) }
                 let checked = updates
                 return try await Progress.answer { self.submit(checked, project: inquiry.project, $0) }
@@ -52,6 +55,10 @@ extension GatewayResponder {
     }
 
     private func updates(in body: ByteBuffer, _ key: String?, _ inquiry: Inquiry) throws -> Updates {
+        if body.readableBytes > configuration.bodyByteCountMax {
+            let rest = body.withUnsafeReadableBytes { $0.count - AttachmentField.length(in: $0) }
+            if rest > configuration.bodyByteCountMax { throw bodyTooLarge(true) }
+        }
         let signature = try checkSignature(inquiry, body, hasKey: key != nil)
         // The signature is over the bytes as they were sent.
         var updates = try utf8(body).withUnsafeReadableBytes { bytes throws(JSONError) in
@@ -67,7 +74,8 @@ extension GatewayResponder {
     private func submit(_ updates: Updates, project: String, _ receiver: @escaping Progress.Receiver) {
         let batch = updates.batch
         // Scores for several leaderboards are divided among their shards.
-        guard let id = batch.onlyLeaderboard,
+        // An attachment may take several records.
+        guard !batch.hasAttachment, let id = batch.onlyLeaderboard,
             let (shards, place) = shard(of: LeaderboardKey(project: project, id: id))
         else {
             return receiver(
@@ -212,6 +220,7 @@ struct Updates {
             return
         }
         batch.bytes.reserveCapacity(bytes.count + 64)
+        reader.allowsAttachment = true
         var submission = try reader.read(&scanner, into: &batch)
         try scanner.finish()
         if let requestKey { submission.requestKey = batch.appendText(requestKey) }

@@ -9,6 +9,8 @@ import ShardModel
 struct SubmissionReader {
     /// The leaderboard's id in the last submission: the next one mostly has the same.
     private var leaderboard = Submission.Slice.absent
+    /// Only a score that is sent by itself may have one.
+    var allowsAttachment = false
 
     /// Reads the object at the cursor.
     mutating func read(_ scanner: inout JSONScanner, into batch: inout SubmissionBatch) throws(JSONError) -> Submission
@@ -25,7 +27,7 @@ struct SubmissionReader {
     }
 
     private enum Field: UInt8 {
-        case leaderboard, user, score, scores, at, metadata, dimensions, build, `operator`, `if`
+        case leaderboard, user, score, scores, at, metadata, dimensions, attachment, build, `operator`, `if`
 
         @inline(__always)
         init?(_ name: JSONString) {
@@ -36,6 +38,7 @@ struct SubmissionReader {
             case 6 where name.equals("scores"): self = .scores
             case 8 where name.equals("metadata"): self = .metadata
             case 10 where name.equals("dimensions"): self = .dimensions
+            case 10 where name.equals("attachment"): self = .attachment
             case 11 where name.equals("leaderboard"): self = .leaderboard
             case 2 where name.equals("if"): self = .if
             case 5 where name.equals("build"): self = .build
@@ -120,6 +123,9 @@ struct SubmissionReader {
         case .at: submission.at = try time(scanner.string())
         case .metadata: submission.metadata = try metadata(&scanner, &batch)
         case .dimensions: submission.attributes = try dimensions(&scanner, &batch)
+        case .attachment:
+            submission.attachment = try AttachmentField.read(
+                scanner.string(), into: &batch, isAllowed: allowsAttachment)
         case .build, .operator, .if:
             var terms = batch.terms(of: submission)
             switch field {

@@ -1,0 +1,119 @@
+import Leaderboards
+import RankTrees
+import ShardModel
+
+// Links follow their entries in the code that applies operations, so only adding an attachment needs one of its own.
+// They are notes and not part of a board, so erasing a player or dropping a season loads no sealed season.
+
+extension Members {
+    func attachmentLink(of user: [UInt8], in ranking: SeasonName) -> AttachmentLink? {
+        guard let tag = attachments?.tags[ranking] else { return nil }
+        return notes.read(AttachmentNote.link(tag, user)) { AttachmentNote.value(AttachmentLink.self, in: $0) }
+    }
+
+    func setAttachmentLink(_ link: AttachmentLink?, of user: [UInt8], in ranking: SeasonName) {
+        let old = attachmentLink(of: user, in: ranking)
+        guard let store = attachments, link != nil || old != nil else { return }
+        let tag: UInt32 = store.tags[ranking] ?? (store.tags.values.max() ?? 0) + 1
+        setTag(tag, of: ranking)
+        if let link { size.storedBytes += store.retain(link) }
+        if let old { size.storedBytes -= store.release(old) }
+        changeCountedNotes { $0[AttachmentNote.link(tag, user)] = link?.encoded }
+    }
+
+    func removeAttachments(of user: UnsafeRawBufferPointer) {
+        guard let store = attachments else { return }
+        // The result doesn't depend on the dictionary's order.
+        for ranking in Array(store.tags.keys) { setAttachmentLink(nil, of: Array(user), in: ranking) }
+    }
+
+    func removeAttachments(in ranking: SeasonName) {
+        guard let store = attachments, let tag = store.tags[ranking] else { return }
+        var freed = 0
+        notes.forEachNote(withPrefix: AttachmentNote.linkPrefix(tag)) { _, value in
+            freed += store.release(AttachmentNote.value(AttachmentLink.self, in: value))
+        }
+        size.storedBytes -= freed
+        changeCountedNotes { $0.removeAll(withPrefix: AttachmentNote.linkPrefix(tag)) }
+        setTag(nil, of: ranking)
+    }
+
+    fileprivate func setTag(_ tag: UInt32?, of ranking: SeasonName) {
+        guard let store = attachments, store.tags[ranking] != tag else { return }
+        store.tags[ranking] = tag
+        let value = tag.map { RankingTag(ranking: ranking, tag: $0).encoded }
+        changeCountedNotes { $0[AttachmentNote.tag(of: ranking)] = value }
+    }
+
+    private func changeCountedNotes(_ change: (inout Notes) -> Void) {
+        size.storedBytes -= notes.byteCount
+        change(&notes)
+        size.storedBytes += notes.byteCount
+    }
+}
+
+extension SeasonName {
+    static let allTimeRanking = SeasonName(window: "", id: Season.allTime.id)
+
+    /// The draft's name for a real ranking, and the reverse.
+    var counterpart: SeasonName { SeasonName(window: window.otherSide, id: id) }
+}
+
+extension Board {
+    /// The name of its season slot, or `allTimeRanking`.
+    var rankingName: SeasonName {
+        let real = SeasonName(window: window ?? "", id: season.id)
+        return isDraft ? real.counterpart : real
+    }
+
+    func attachmentLink(at slot: UInt32) -> AttachmentLink? {
+        guard members.attachments != nil else { return nil }
+        return members.attachmentLink(of: members.name(of: member(of: slot)), in: rankingName)
+    }
+
+    func setAttachmentLink(_ link: AttachmentLink?, at slot: UInt32) {
+        var link = link
+        link?.stamp = stamp(of: slot)
+        members.setAttachmentLink(link, of: members.name(of: member(of: slot)), in: rankingName)
+    }
+
+    /// Call this after an entry has changed. It keeps its attachment exactly if it keeps its metadata.
+    @inline(never)
+    func updateAttachment(at slot: UInt32, isKept: Bool) {
+        setAttachmentLink(isKept ? attachmentLink(at: slot) : nil, at: slot)
+        if !isKept { members.attachments?.recipients?.append(self) }
+    }
+
+    fileprivate func stamp(of slot: UInt32) -> UInt64 {
+        var hasher = ContentHasher(seed: UInt64(bitPattern: updatedAt[Int(slot)]))
+        let values = score(of: slot)
+        for index in 0..<values.count { hasher.combine(values[index]) }
+        return hasher.finalize().low
+    }
+}
+
+extension Leaderboard {
+    /// Gives an entry that a strike or a replay has rewritten the attachment of the player's entry with the same score
+    /// and time in another ranking, if there is one.
+    func inheritAttachment(of member: UInt32, in board: Board) {
+        guard members.attachments != nil, let slot = board.slot(of: member), let at = board.updateTime(of: slot),
+            !showsAllTime(board.window ?? ""), board.attachmentLink(at: slot) == nil
+        else { return }
+        let (user, stamp) = (members.name(of: member), board.stamp(of: slot))
+        var rankings = [board.rankingName.counterpart, SeasonName.allTimeRanking]
+        for other in seasons where other.season.contains(at) { rankings.append(other.name) }
+        for ranking in rankings {
+            guard let link = members.attachmentLink(of: user, in: ranking), link.stamp == stamp else { continue }
+            return board.setAttachmentLink(link, at: slot)
+        }
+    }
+
+    /// Call this before the draft's boards are swapped with the real ones.
+    func exchangeAttachments() {
+        guard let tags = members.attachments?.tags else { return }
+        for slot in exchangedSlots {
+            members.setTag(tags[slot.name], of: slot.name.counterpart)
+            members.setTag(tags[slot.name.counterpart], of: slot.name)
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package import Leaderboards
+import LogRecords
+package import ShardModel
+
+extension Shard {
+    /// The attachment of an entry, which is visible exactly if the entry's rank is.
+    ///
+    /// Precondition: the pieces returned by `missing(for:_:now:)` are loaded.
+    package func attachment(of user: [UInt8], in key: LeaderboardKey, _ selector: BoardSelector, now: Timestamp)
+        throws(Refusal) -> EntryAttachment
+    {
+        let leaderboard = try resident(key, at: max(now, time))
+        leaderboard.lastUse = max(now, time)
+        let view = try view(of: leaderboard, selector, now: now)
+        guard let board = view.board, let slot = view.slot(of: user), !(isReadByPlayer && view.isHidden(slot)) else {
+            throw .unknownUser
+        }
+        return board.members.attachment(board.attachmentLink(at: slot))
+    }
+
+    /// The attachment of a row of `data(of:in:at:)`. Precondition: the source's leaderboard is loaded, if it exists.
+    package func attachment(of user: [UInt8], toExport source: PlayerData.Source, isDraft: Bool) -> EntryAttachment {
+        guard let number = numbers[source.key] else { return EntryAttachment() }
+        let members = residentLeaderboard(number).members
+        let ranking = SeasonName(window: source.board.window ?? "", id: source.board.season ?? Season.allTime.id)
+        return members.attachment(members.attachmentLink(of: user, in: isDraft ? ranking.counterpart : ranking))
+    }
+}
+
+extension Members {
+    fileprivate func attachment(_ link: AttachmentLink?) -> EntryAttachment {
+        var attachment = EntryAttachment()
+        guard let link, let store = attachments else { return attachment }
+        attachment.digest = link.digest.digestBytes
+        attachment.bytes = store.unstored[link.slot]
+        if attachment.bytes == nil {
+            attachment.piece = StoredPiece(kind: .entryChunk, serial: store.serials[link.slot])
+        }
+        return attachment
+    }
+}
+
+extension LeaderboardLoader {
+    /// Reads and checks an attachment's bytes, if they are on disk. Blocks.
+    package func completing(_ attachment: EntryAttachment) throws(LoadError) -> EntryAttachment {
+        guard let piece = attachment.piece else { return attachment }
+        let content = try bytes(of: piece)
+        guard content.withUnsafeBytes({ ChainHash.digest(of: $0) }).digestBytes == attachment.digest else {
+            throw .malformed(piece, .invalid("digest of an attachment"))
+        }
+        var complete = attachment
+        (complete.bytes, complete.piece) = (content, nil)
+        return complete
+    }
+
+    func restoreAttachments(of members: Members, _ manifest: LeaderboardManifest) throws(LoadError) {
+        if manifest.attachments.isEmpty { return }
+        guard let store = AttachmentStore(restoring: members.notes, serials: manifest.attachments) else {
+            throw .contentDiffers("attachments")
+        }
+        members.attachments = store
+    }
+
+    /// Reads and checks each attachment of a leaderboard.
+    ///
+    /// - Parameter keeping: whether they stay in memory, so that the next checkpoint writes them to another store
+    func readAttachments(of leaderboard: Leaderboard, keeping: Bool) throws(LoadError) {
+        let members = leaderboard.members
+        guard let store = members.attachments else { return }
+        var links = [AttachmentLink?](repeating: nil, count: store.serials.count)
+        members.notes.forEachNote(withPrefix: AttachmentNote.links) { _, value in
+            let link = AttachmentNote.value(AttachmentLink.self, in: value)
+            links[link.slot] = link
+        }
+        for case let link? in links {
+            let attachment = try completing(members.attachment(link))
+            if keeping { store.setUnstored(attachment.bytes, at: link.slot) }
+        }
+    }
+}
+
+extension ChainHash {
+    fileprivate var digestBytes: [UInt8] { withUnsafeBytes(of: (low.littleEndian, high.littleEndian)) { Array($0) } }
+}

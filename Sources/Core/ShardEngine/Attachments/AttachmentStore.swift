@@ -1,0 +1,99 @@
+import ShardModel
+
+/// The attachments of one leaderboard, by slot. Each is a checkpoint piece of its own, and is in memory only until a
+/// checkpoint has stored it.
+///
+/// Invariant: `linkCounts` and `tags` follow from the notes. A slot with links is in `unstored` or has a durable
+/// piece, and a slot without links has serial 0.
+final class AttachmentStore {
+    private(set) var serials: [UInt64] = []
+    private(set) var unstored: [Int: [UInt8]] = [:]
+    /// The size of all attachments. One that several entries share counts once.
+    private(set) var byteCount = 0
+    var tags: [SeasonName: UInt32] = [:]
+    /// While the owner enters a score with an attachment: the boards whose entry it has set.
+    var recipients: [Board]?
+
+    private var linkCounts: [UInt32] = []
+    private var usedCount = 0
+    /// No lower slot is free.
+    private var firstFree = 0
+    private var unstoredByteCount = 0
+
+    init() {}
+
+    /// Nil if the notes and the manifest's serials don't match.
+    init?(restoring notes: Notes, serials: [UInt64]) {
+        self.serials = serials
+        linkCounts = Array(repeating: 0, count: serials.count)
+        var isComplete = true
+        notes.forEachNote(withPrefix: AttachmentNote.links) { _, value in
+            let link = AttachmentNote.value(AttachmentLink.self, in: value)
+            if link.slot < serials.count, serials[link.slot] != 0 { _ = self.retain(link) } else { isComplete = false }
+        }
+        notes.forEachNote(withPrefix: AttachmentNote.tags) { _, value in
+            let tagged = AttachmentNote.value(RankingTag.self, in: value)
+            self.tags[tagged.ranking] = tagged.tag
+        }
+        guard isComplete, usedCount == serials.count(where: { $0 != 0 }) else { return nil }
+    }
+
+    var memoryBytes: Int { 256 + serials.capacity * 20 + (tags.count + unstored.count) * 96 + unstoredByteCount }
+
+    /// Returns the lowest free slot, which is the same on all replicas. The caller links it at once.
+    func add(_ bytes: [UInt8]) -> Int {
+        let free = usedCount < serials.count ? linkCounts[firstFree...].firstIndex(of: 0) : nil
+        let slot = free ?? serials.count
+        if free == nil {
+            serials.append(0)
+            linkCounts.append(0)
+        }
+        firstFree = slot + 1
+        setUnstored(bytes, at: slot)
+        return slot
+    }
+
+    /// Returns the growth of `byteCount`.
+    func retain(_ link: AttachmentLink) -> Int {
+        linkCounts[link.slot] += 1
+        guard linkCounts[link.slot] == 1 else { return 0 }
+        usedCount += 1
+        byteCount += link.byteCount
+        return link.byteCount
+    }
+
+    /// Returns the bytes freed.
+    func release(_ link: AttachmentLink) -> Int {
+        linkCounts[link.slot] -= 1
+        guard linkCounts[link.slot] == 0 else { return 0 }
+        usedCount -= 1
+        byteCount -= link.byteCount
+        serials[link.slot] = 0
+        firstFree = min(firstFree, link.slot)
+        setUnstored(nil, at: link.slot)
+        return link.byteCount
+    }
+
+    func setUnstored(_ bytes: [UInt8]?, at slot: Int) {
+        unstoredByteCount += (bytes?.count ?? 0) - (unstored[slot]?.count ?? 0)
+        unstored[slot] = bytes
+    }
+
+    /// Gives new serials to the attachments in memory, and returns them for a checkpoint.
+    func takeUnstored(nextSerial: inout UInt64) -> [(serial: UInt64, bytes: [UInt8])] {
+        var pieces: [(serial: UInt64, bytes: [UInt8])] = []
+        for (slot, bytes) in unstored.sorted(by: { $0.key < $1.key }) {
+            serials[slot] = nextSerial
+            pieces.append((nextSerial, bytes))
+            nextSerial += 1
+        }
+        return pieces
+    }
+
+    /// Call this when that checkpoint is durable. Attachments that have arrived since have no serial, and stay.
+    func completeCheckpoint() {
+        for slot in Array(unstored.keys) where serials[slot] != 0 { setUnstored(nil, at: slot) }
+        // Releases the dictionary's capacity.
+        if unstored.isEmpty { unstored = [:] }
+    }
+}

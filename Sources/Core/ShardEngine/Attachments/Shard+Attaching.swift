@@ -1,0 +1,171 @@
+import Leaderboards
+import LogRecords
+import RankTrees
+package import ShardModel
+
+extension RecordRoom {
+    /// How much of an attachment one step logs.
+    var attachmentPartByteCount: Int { byteCountMax / 16 * 3 }
+    /// An attachment waits for the next record if the current one is larger. So attachments alone never reach
+    /// `pendingByteCountMax`, at which other requests are refused.
+    package var attachmentStartMax: Int { byteCountMax / 16 }
+}
+
+extension Shard {
+    /// After this time, staged parts belong to a request that has failed.
+    private static let stagingTimeout = Duration.seconds(60)
+
+    /// Takes the next step of a score with an attachment. Returns nil after staging a part: call it again in another
+    /// record. The last step enters the score and its attachment together.
+    ///
+    /// - Parameter upload: a random number that is the same in all steps
+    ///
+    /// Precondition: `batch.hasAttachment`, and the pieces returned by `missing(for:at:project:)` are loaded.
+    package func submitWithAttachment(
+        _ batch: SubmissionBatch, project: String, upload: UInt64, into record: inout RecordBuilder
+    ) -> SubmissionOutcome? {
+        let submission = batch.submissions[0]
+        let key = LeaderboardKey(project: project, id: batch.string(submission.leaderboard))
+        let whole: Leaderboard
+        do { whole = try defined(key, at: record.time) } catch { return SubmissionOutcome(status: .refused(error)) }
+        removeAbandonedParts(of: whole, &record)
+        let outcome: SubmissionOutcome?
+        do { outcome = try advance(batch, in: whole, upload: upload, &record) } catch {
+            outcome = SubmissionOutcome(status: .refused(error))
+        }
+        if outcome != nil {
+            removeStaged(AttachmentNote.upload(upload, of: Array(batch.text(submission.user))), of: whole, &record)
+        }
+        return outcome
+    }
+
+    /// Returns false if the operation doesn't fit the shard.
+    func apply(_ operation: AttachOperation) -> Bool {
+        let prefix = AttachmentNote.upload(operation.upload, of: operation.user)
+        let bytes = residentLeaderboard(operation.leaderboard).stagedBytes(prefix) + operation.rest
+        guard 1...EntryAttachment.byteCountMax ~= bytes.count else { return false }
+        let digest = bytes.withUnsafeBytes { ChainHash.digest(of: $0) }
+        for target in operation.targets {
+            let leaderboard = residentLeaderboard(target.leaderboard)
+            let members = leaderboard.members
+            guard let member = operation.user.withUnsafeBytes({ members.table.find($0) }), !target.rankings.isEmpty
+            else { return false }
+            let link = AttachmentLink(
+                slot: members.attachmentStore().add(bytes), byteCount: bytes.count, digest: digest)
+            for ranking in target.rankings {
+                guard let board = leaderboard.board(named: ranking == .allTimeRanking ? nil : ranking),
+                    let slot = board.slot(of: member)
+                else { return false }
+                board.setAttachmentLink(link, at: slot)
+            }
+            mayHaveNotes = true
+            changed(leaderboard)
+            leaderboard.enlist()
+        }
+        return true
+    }
+
+    /// Removes the staged parts whose keys have a prefix.
+    func removeStaged(_ prefix: [UInt8], of leaderboard: Leaderboard, _ record: inout RecordBuilder) {
+        guard leaderboard.members.notes.firstKey(from: prefix)?.starts(with: prefix) == true else { return }
+        carryOut(NoteOperation(leaderboard: leaderboard.number, key: prefix, value: nil), into: &record)
+    }
+
+    private func advance(_ batch: SubmissionBatch, in whole: Leaderboard, upload: UInt64, _ record: inout RecordBuilder)
+        throws(Refusal) -> SubmissionOutcome?
+    {
+        let trial = try submitOnlyScore(of: batch, project: whole.key.project, .trial, &record)
+        if trial.isReplay { return trial }
+        guard usesCurrentLog else { throw .objection(.olderNodes) }
+        let submission = batch.submissions[0]
+        let (user, attachment) = (Array(batch.text(submission.user)), batch.text(submission.attachment))
+        let parts = batch.text(submission.attributes).withUnsafeBytes { whole.parts(of: $0) }
+        let prefix = AttachmentNote.upload(upload, of: user)
+        let stagedCount = whole.stagedBytes(prefix).count
+        try account(of: whole.key.project)
+            .require(Holdings(storedBytes: attachment.count * (1 + parts.count) - stagedCount))
+
+        let next = Array(attachment.dropFirst(stagedCount).prefix(settings.records.attachmentPartByteCount))
+        if stagedCount + next.count < attachment.count {
+            let (key, part) = (
+                AttachmentNote.part(of: prefix, at: stagedCount), StagedPart(time: record.time, bytes: next)
+            )
+            carryOut(NoteOperation(leaderboard: whole.number, key: key, value: part.encoded), into: &record)
+            return nil
+        }
+
+        // These references also keep the leaderboards from being folded.
+        let watched = existingLeaderboards(whole, parts).map(\.members)
+        for members in watched { members.attachmentStore().recipients = [] }
+        defer {
+            for members in watched {
+                members.attachments?.recipients = nil
+                if members.attachments?.tags.isEmpty == true { members.attachments = nil }
+            }
+        }
+        let outcome = try submitOnlyScore(of: batch, project: whole.key.project, .usual, &record)
+        let targets = existingLeaderboards(whole, parts).map { $0.attachmentTarget(for: user) }
+            .filter { !$0.rankings.isEmpty }
+        if targets.isEmpty { return outcome }
+        let operation = AttachOperation(
+            leaderboard: whole.number, user: user, upload: upload, rest: next, targets: targets)
+        begin(.attach, in: &record)
+        operation.write(to: &record.writer)
+        guard apply(operation) else { preconditionFailure("the attachment's entries were just written") }
+        return outcome
+    }
+
+    private func submitOnlyScore(
+        of batch: SubmissionBatch, project: String, _ passage: Passage, _ record: inout RecordBuilder
+    ) throws(Refusal) -> SubmissionOutcome {
+        try batch.bytes.withUnsafeBytes { bytes in
+            Result { () throws(Refusal) -> SubmissionOutcome in
+                try submit(
+                    batch.submissions[0], in: bytes, project: project, offlineSecondsMax: batch.offlineSecondsMax,
+                    passage, into: &record)
+            }
+        }.get()
+    }
+
+    private func existingLeaderboards(_ whole: Leaderboard, _ parts: [LeaderboardPart]) -> [Leaderboard] {
+        [whole] + parts.compactMap { number(of: $0, in: whole) }.map(residentLeaderboard)
+    }
+
+    private func removeAbandonedParts(of leaderboard: Leaderboard, _ record: inout RecordBuilder) {
+        var latest: [(upload: [UInt8], time: Timestamp)] = []
+        leaderboard.members.notes.forEachNote(withPrefix: AttachmentNote.stagedParts) { key, value in
+            let upload = AttachmentNote.upload(ofPart: key)
+            if latest.last?.upload == upload { latest.removeLast() }
+            // Reads only the time, since decoding would copy the part.
+            latest.append((upload, Timestamp(milliseconds: Int64(littleEndian: value.loadUnaligned(as: Int64.self)))))
+        }
+        let limit = record.time.advanced(by: .zero - Self.stagingTimeout)
+        for part in latest where part.time < limit { removeStaged(part.upload, of: leaderboard, &record) }
+    }
+}
+
+extension Members {
+    fileprivate func attachmentStore() -> AttachmentStore {
+        let store = attachments ?? AttachmentStore()
+        attachments = store
+        return store
+    }
+}
+
+extension Leaderboard {
+    fileprivate func stagedBytes(_ upload: [UInt8]) -> [UInt8] {
+        var bytes: [UInt8] = []
+        members.notes.forEachNote(withPrefix: upload) { _, value in
+            bytes += AttachmentNote.value(StagedPart.self, in: value).bytes
+        }
+        return bytes
+    }
+
+    fileprivate func attachmentTarget(for user: [UInt8]) -> AttachOperation.Target {
+        let member = user.withUnsafeBytes { members.table.find($0) }
+        // Without a list, this is a part that the score has created, so it has set every entry.
+        let boards: [Board] = members.attachments?.recipients ?? ([allTime] + seasons.compactMap(\.board))
+        let rankings = boards.filter { board in member.flatMap { board.slot(of: $0) } != nil }.map(\.rankingName)
+        return AttachOperation.Target(leaderboard: number, rankings: rankings)
+    }
+}

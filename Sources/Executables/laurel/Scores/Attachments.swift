@@ -1,0 +1,65 @@
+import ArgumentParser
+import Foundation
+import JSON
+
+struct Attachments: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        abstract: "Ghosts and proofs of entries: submit, get.", subcommands: [Submit.self, Get.self])
+
+    struct Submit: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(abstract: "Submit one score with an attachment.")
+        @Argument(help: "A JSON file with the score; - is standard input.") var score: String
+        @Argument(help: "The file to attach, up to 1 MiB.") var attachment: String
+        @Option(help: "With the same key, the score counts once however often you send it.") var idempotencyKey: String?
+        @Flag(help: "Print JSON instead of a table.") var json = false
+        @OptionGroup var project: ProjectOptions
+
+        private static let byteCountMax = 1 << 20
+
+        func run() async throws {
+            guard case .object(let members) = try JSONFile.read(score) else {
+                throw Failure(.usage, "The score must be one JSON object.")
+            }
+            let text = try content().base64EncodedString()
+            let body = JSONValue.object(members + [JSONValue.Member("attachment", .string(text))])
+            let answer: Answer<JSONValue> = try await project.run { client in
+                try await client.send(.post, "scores/update", body: body, requestKey: idempotencyKey)
+            }
+            if json { return try Output.json(answer.document) }
+            let columns = ["leaderboard", "user", "accepted", "score", "rank"].map(Column.init(member:))
+            Output.say(Table(columns: columns, items: [answer.document]).text)
+        }
+
+        private func content() throws -> Data {
+            let data: Data?
+            do {
+                data = try FileHandle(forReadingFrom: URL(fileURLWithPath: attachment))
+                    .read(upToCount: Self.byteCountMax + 1)
+            } catch {
+                throw Failure(.usage, "\(attachment) can't be read: \(error.localizedDescription)")
+            }
+            guard let data, (1...Self.byteCountMax).contains(data.count) else {
+                throw Failure(.usage, "\(attachment) must have 1 to \(Self.byteCountMax) bytes.")
+            }
+            return data
+        }
+    }
+
+    struct Get: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(abstract: "Write an entry's attachment to standard output.")
+        @Argument(help: "The leaderboard's id.") var id: String
+        @Argument(help: "The player's id.") var user: String
+        @Option(help: "A window, instead of the all-time ranking.") var window: String?
+        @Option(help: "A season of the window, instead of the current one.") var season: String?
+        @Option(help: "The ranking of one value, such as car:blue.") var dimension: String?
+        @OptionGroup var project: ProjectOptions
+
+        func run() async throws {
+            // A player chose the bytes, which may contain escape sequences.
+            if isatty(STDOUT_FILENO) == 1 { throw Failure(.usage, "An attachment is binary. Redirect it to a file.") }
+            let query = AdminClient.text(of: [("window", window), ("season", season), ("dimension", dimension)])
+            let path = "leaderboards/\(escaped(id))/entries/\(escaped(user))/attachment" + query
+            try await project.run { try await $0.download(path, to: Output.write) }
+        }
+    }
+}

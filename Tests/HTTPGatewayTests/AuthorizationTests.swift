@@ -78,6 +78,11 @@ extension Route: CustomTestStringConvertible {
         Row(method: .get, path: "/v1/leaderboards/race/hidden", needs: .admin),
         Row(method: .put, path: "/v1/leaderboards/race/hidden/ann", needs: .admin, success: 204),
         Row(method: .delete, path: "/v1/leaderboards/race/hidden/ann", needs: .admin, success: 204),
+        Row(method: .get, path: "/v1/players?prefix=a", needs: .read, foreign: ""),
+        Row(method: .post, path: "/v1/players", needs: .admin, body: #"{"players":[]}"#, foreign: ""),
+        Row(method: .get, path: "/v1/players/ann", needs: .read, foreign: ""),
+        Row(method: .put, path: "/v1/players/ann", needs: .write, body: #"{"name":"Ann"}"#, foreign: ""),
+        Row(method: .delete, path: "/v1/players/ann/name", needs: .admin, success: 204, foreign: ""),
         Row(method: .get, path: "/v1/hidden", needs: .admin, foreign: ""),
         Row(method: .put, path: "/v1/hidden/ann", needs: .admin, success: 204, foreign: ""),
         Row(method: .delete, path: "/v1/hidden/ann", needs: .admin, success: 204, foreign: ""),
@@ -148,7 +153,7 @@ extension Route: CustomTestStringConvertible {
         case .elsewhere:
             let open = [
                 "GET /v1/leaderboards", "GET /v1/events", "GET /v1/events/export", "GET /v1/reviews",
-                "POST /v1/live/tickets",
+                "POST /v1/live/tickets", "GET /v1/players/{user}",
             ]
             return open.contains(route.testDescription) ? nil : "foreign_leaderboard"
         case .player: return unless([.read, .write])

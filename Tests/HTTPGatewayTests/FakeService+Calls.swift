@@ -29,6 +29,7 @@ extension FakeService {
                 return UserNames(Array(rest.prefix(question.limit)))
             }
         case is AttachmentQuestion: answer = try await describe(question.key).map { _ in EntryAttachment() }
+        case is ProfileQuestion, is ProfileSearchQuestion: throw .unknownOperation
         case is StrikesQuestion: answer = try await describe(question.key).map { _ in [PlayerScore]() }
         case is ReceiptQuestion, is ResultQuestion, is RewardQuestion, is GroupQuestion:
             throw await noContest(in: question.key)
@@ -90,6 +91,8 @@ extension FakeService {
         case is UndeletionRequest, is TrashPurgeRequest: throw .refused(.unknownLeaderboard)
         case let change as HidingRequest:
             answer = Positioned(PeerNothing(), at: try setHidden(change))
+        case is NamingRequest: answer = Positioned([NamingOutcome.done], at: .start)
+        case is NameRemovalRequest: answer = Positioned(PeerFlag(false), at: .start)
         case is PlayerDataRequest: answer = try read { _ in PlayerData() }
         case let change as UserRequest:
             answer = try read { state in

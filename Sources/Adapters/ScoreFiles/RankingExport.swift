@@ -12,15 +12,21 @@ package struct RankingExport {
     private var users: Set<[UInt8]> = []
     private var total = JSONValue.null
     private var hasRepetitions = false
+    private var hasNameColumn: Bool
+    /// Whether an entry had a name that the table has no column for.
+    package private(set) var hasOmittedNames = false
 
-    package init(_ format: Format, columnCount: Int) {
+    /// - Parameter withNames: if false, a table has names only if its first page does
+    package init(_ format: Format, columnCount: Int, withNames: Bool = false) {
+        hasNameColumn = withNames
         self.format = format
         scoreNames = columnCount == 1 ? ["score"] : (0..<columnCount).map { "scores.\($0 + 1)" }
     }
 
     /// Excel takes a file for UTF-8 only with a byte order mark.
     package var head: String {
-        format == .csv ? "\u{FEFF}rank,user,\(scoreNames.joined(separator: ",")),at,metadata\r\n" : ""
+        let name = hasNameColumn ? ",name" : ""
+        return format == .csv ? "\u{FEFF}rank,user,\(scoreNames.joined(separator: ",")),at,metadata\(name)\r\n" : ""
     }
 
     /// Whether entries have moved between pages, so that some may be missing.
@@ -33,6 +39,9 @@ package struct RankingExport {
             throw ImportProblem("The answer isn't a page of a ranking.")
         }
         total = page["total"] ?? .null
+        if format == .csv, !hasNameColumn, entries.contains(where: { $0["name"] != nil }) {
+            if users.isEmpty { hasNameColumn = true } else { hasOmittedNames = true }
+        }
         var text = ""
         for entry in entries {
             guard case .string(let user)? = entry["user"], users.insert(Array(user.utf8)).inserted else {
@@ -40,10 +49,11 @@ package struct RankingExport {
                 continue
             }
             let scores = if case .array(let scores)? = entry["scores"] { scores } else { [entry["score"] ?? .null] }
-            let row =
+            var row =
                 [entry["rank"] ?? .null, .string(user)] + scores + [
                     entry["updated_at"] ?? .null, entry["metadata"] ?? .null,
                 ]
+            if hasNameColumn { row.append(entry["name"] ?? .null) }
             text += format == .csv ? Sheet.line(row) : entry.description + "\n"
         }
         guard case .string(let next)? = page["next"] else { return (text, nil) }

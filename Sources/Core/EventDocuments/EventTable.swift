@@ -10,19 +10,21 @@ package enum EventTable {
         "score", "previous_score", "rank", "previous_rank", "window", "season", "accepted", "hidden",
     ]
 
+    private static func dataColumns(_ withName: Bool) -> [String] { withName ? columns + ["name"] : columns }
+
     /// The first line.
-    package static var header: String {
-        (["id", "type", "timestamp", "leaderboard", "user"] + columns).joined(separator: ",") + "\r\n"
+    package static func header(withNames: Bool) -> String {
+        (["id", "type", "timestamp", "leaderboard", "user"] + dataColumns(withNames)).joined(separator: ",") + "\r\n"
     }
 
-    package static func row(_ event: EventDocument) -> String {
+    package static func row(_ event: EventDocument, withName: Bool) -> String {
         let details = Array("{\(event.details)}".utf8).withUnsafeBytes { try? JSONValue($0) }
         let cells =
             [
                 event.id, event.type.name, event.at.description, TableCell.text(event.leaderboard),
                 TableCell.text(event.user ?? ""),
             ]
-            + columns.map { name in cell(details?[name] ?? details?[name + "s"]) }
+            + dataColumns(withName).map { name in cell(details?[name] ?? details?[name + "s"]) }
         return cells.joined(separator: ",") + "\r\n"
     }
 

@@ -84,7 +84,7 @@ extension Shard {
     package func delete(
         _ key: LeaderboardKey, ifVersion version: UInt32? = nil, into record: inout RecordBuilder
     ) throws(Refusal) {
-        guard let number = numbers[key], !key.isTrashed, !isExpired(key, at: record.time) else {
+        guard let number = numbers[key], !key.isTrashed, !key.isRoster, !isExpired(key, at: record.time) else {
             throw .unknownLeaderboard
         }
         if case .resident(let shelf)? = leaderboards[number], shelf.isShelf { throw .unknownLeaderboard }

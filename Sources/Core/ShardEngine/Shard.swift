@@ -129,6 +129,7 @@ package final class Shard {
             guard let number = numbers[key] else { throw .unknownLeaderboard }
             leaderboard = residentLeaderboard(number)
             if leaderboard.isShelf || leaderboard.isTrashed { throw .unknownLeaderboard }
+            if leaderboard.isPart, key.isRoster { throw .unknownLeaderboard }
             lastAsked = leaderboard
         }
         if leaderboard.isExpired(at: now) { throw .unknownLeaderboard }

@@ -123,7 +123,8 @@ extension OpenNode {
         return history.map { history in
             WebhookSender(
                 history.store, changes: { [store = history.store] in store.observeChanges() },
-                endpoints: { directory.endpoints }, leaderboards: service, rules: webhookRules, trust: trust,
+                endpoints: { directory.endpoints }, leaderboards: service, names: names, rules: webhookRules,
+                trust: trust,
                 trace: { await traces.context(of: $0) }, clock: SystemClock(),
                 isResponsible: isResponsible, logger: context.logger)
         }

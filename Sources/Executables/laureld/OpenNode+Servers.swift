@@ -39,6 +39,7 @@ extension OpenNode {
         http.prepare = prepareConnections
         http.history = history?.store
         http.liveBoards = liveBoards
+        http.names = names
         http.audit = control.audit
         http.publications = Publications(store: control.store, directory: control.directory)
         http.site = site
@@ -113,7 +114,7 @@ extension OpenNode {
     ) throws -> DashboardResponder {
         let actions = LeaderboardActions(
             service: service, history: history?.store, gatekeeper: control.gatekeeper, audit: control.audit,
-            publications: Publications(store: control.store, directory: control.directory))
+            publications: Publications(store: control.store, directory: control.directory), names: names)
         var settings = DashboardResponder.Settings(now: { SystemClock().now() }, random: DataDirectory.randomBytes)
         settings.isSecure = isSecure
         settings.panels = context.settings.grafanaPanels

@@ -41,6 +41,7 @@ struct OpenNode {
     let servedAddress = ServedAddress()
     let listeners = ReadyAnnouncement.Listeners()
     let liveBoards: LiveBoards
+    let names: NameDirectory
     let watchdog: Watchdog
     /// What clients' connections begin with.
     let prepareConnections: @Sendable (any Channel) throws -> Void
@@ -83,6 +84,7 @@ struct OpenNode {
             configuration, context, checkpoints, limits: DirectoryLimits(directory: control.directory), orders: orders,
             feed: history?.feed)
         peers = try engine.peers(context, node, redis: redis)
+        if let peers { names = NameDirectory(peers.service) } else { names = NameDirectory(node) }
         shipper = try engine.shipper(context, checkpoints, control.store, history?.store, node)
         var live = LiveBoards.Configuration()
         live.addressCountMax = context.settings.httpStreamsPerAddress
@@ -123,7 +125,7 @@ struct OpenNode {
             .init(service: usage), .init(service: bookkeeper),
             // Stops before them, when the servers have ended and nothing more can be counted.
             .init(service: control.usageReporter(to: service, context.logger)),
-            .init(service: anomalies),
+            .init(service: anomalies), .init(service: NameLookups(directory: names)),
         ]
         services += (historyJobs + retentionJobs + [settler, crossingFinisher]).map(Self.configuration)
         if history != nil { services.append(.init(service: backpressure)) }

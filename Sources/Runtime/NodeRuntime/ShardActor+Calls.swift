@@ -71,7 +71,7 @@ extension ShardActor {
             return nil
         }
         guard !state.isReloading, shard.isMissing(.leaderboard(stored)) else { return nil }
-        if description.definition.isShelf || key.isTrashed { throw .refused(.unknownLeaderboard) }
+        if description.definition.isShelf || key.isTrashed || key.isRoster { throw .refused(.unknownLeaderboard) }
         return try await read(key, relaxed: false) { _ in description }
     }
 }

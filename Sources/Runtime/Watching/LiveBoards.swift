@@ -158,7 +158,9 @@ package final class LiveBoards: Service {
                 watcher: watcher, board: index, user: visitor.user, own: own[index], whenHidden: source.whenHidden)
             let number = state.audiences.add(seat, to: source, pages[index])
             let audience = state.audiences[number]!
-            if visitor.lastEvent != "\(audience.latest.position)" {
+            // A rename doesn't change the position.
+            let hasNames = audience.latest.value.entries.contains { $0.name != nil }
+            if hasNames || visitor.lastEvent != "\(audience.latest.position)" {
                 watcher.offer(audience.event, .page, ofBoard: index)
             }
             if visitor.user != nil {

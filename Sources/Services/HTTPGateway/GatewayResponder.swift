@@ -52,7 +52,7 @@ final class GatewayResponder: Sendable {
     var actions: LeaderboardActions {
         LeaderboardActions(
             service: service, history: configuration.history, gatekeeper: gatekeeper, audit: configuration.audit,
-            publications: configuration.publications)
+            publications: configuration.publications, names: configuration.names)
     }
 
     // MARK: From the request to the answer

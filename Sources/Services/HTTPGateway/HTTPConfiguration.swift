@@ -4,6 +4,7 @@ package import Gzip
 package import HTTPTypes
 package import NIOCore
 package import NIOSSL
+package import NodeCalls
 package import Watching
 
 /// How the gateway listens, and its limits. The nodes of a cluster may differ in all of it.
@@ -69,6 +70,8 @@ package struct HTTPConfiguration: Sendable {
     package var audit: AuditWriter?
     /// Nil if there are no public pages.
     package var publications: Publications?
+    /// Players' display names. The caller runs it.
+    package var names = NameDirectory()
 
     /// Boards that can be watched. The caller runs it. Nil if there are none.
     package var liveBoards: LiveBoards?

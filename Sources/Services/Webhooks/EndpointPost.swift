@@ -124,12 +124,13 @@ final class EndpointPost: Sendable {
 
     /// Sends what is due, one message after another.
     func send(
-        with messenger: any Messenger, from history: any WebhookSender.History, clock: any NodeClock,
+        with messenger: any Messenger, from history: any WebhookSender.History, names: NameDirectory,
+        clock: any NodeClock,
         within bulkhead: Bulkhead
     ) async {
         while let (sending, endpoint) = next(at: clock.now()) {
             let answer = await bulkhead.run(for: subject) {
-                try await send(sending, to: endpoint, messenger, history, clock)
+                try await send(sending, to: endpoint, messenger, history, names, clock)
             }
             guard let answer else {
                 // Stopped, or without a history. The delivery stands as it did.
@@ -157,10 +158,10 @@ final class EndpointPost: Sendable {
 
     private func send(
         _ sending: DeliveryQueue.Sending, to endpoint: WebhookEndpoint,
-        _ messenger: any Messenger, _ history: any WebhookSender.History, _ clock: any NodeClock
+        _ messenger: any Messenger, _ history: any WebhookSender.History, _ names: NameDirectory, _ clock: any NodeClock
     ) async throws -> Answer {
         let delivery = sending.delivery
-        guard let body = try await history.body(of: delivery, isLate: sending.isLate) else {
+        guard let body = try await history.body(of: delivery, isLate: sending.isLate, names) else {
             return Answer(
                 result: .init(status: nil, milliseconds: 0, problem: "The event isn't kept any longer."), isFinal: true)
         }
@@ -256,7 +257,9 @@ final class EndpointPost: Sendable {
 
 extension EventHistory {
     /// Nil if the event isn't kept any longer.
-    fileprivate func body(of delivery: Delivery, isLate: Bool) async throws(FeedError) -> [UInt8]? {
+    fileprivate func body(of delivery: Delivery, isLate: Bool, _ names: NameDirectory) async throws(FeedError)
+        -> [UInt8]?
+    {
         if let data = delivery.details {
             return EventMessage.body(id: delivery.event, type: delivery.type, at: delivery.queuedAt, data: data)
         }
@@ -267,8 +270,9 @@ extension EventHistory {
         // A rare event is found without reading any scores.
         query.types = isEntry ? [.scoreChanged] : EventType.behind(messageTypes: [])
         (query.after, query.limit) = (EventPlace(turn: place.turn, number: place.number - 1), 1)
-        guard let event = try await events(query).events.first, event.id == id,
-            let data = isEntry ? TopEntry.with(id: delivery.event, in: event)?.data : EventMessage.data(of: event)
+        guard let stored = try await events(query).events.first, stored.id == id else { return nil }
+        let event = stored.named(from: await names.names(of: stored.mentionedUsers, in: delivery.endpoint.project))
+        guard let data = isEntry ? TopEntry.with(id: delivery.event, in: event)?.data : EventMessage.data(of: event)
         else { return nil }
         return EventMessage.body(id: delivery.event, type: delivery.type, at: event.at, data: data, isLate: isLate)
     }

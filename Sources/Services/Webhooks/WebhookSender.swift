@@ -38,6 +38,7 @@ package struct WebhookSender: Service {
     private let endpoints: @Sendable () -> Endpoints
     private let isResponsible: @Sendable () async -> Bool
     private let messenger: any Messenger
+    private let names: NameDirectory
     private let clock: any NodeClock
     private let logger: Logger
     private let bulkheads:
@@ -47,13 +48,13 @@ package struct WebhookSender: Service {
     package init(
         _ history: any History, changes: @escaping @Sendable () -> Wakeup,
         endpoints: @escaping @Sendable () -> Endpoints,
-        leaderboards: any LeaderboardService,
+        leaderboards: any LeaderboardService, names: NameDirectory,
         rules: TargetRules, trust: OutboundTrust, trace: @escaping @Sendable (_ event: String) async -> TraceContext?,
         clock: any NodeClock,
         isResponsible: @escaping @Sendable () async -> Bool, logger: Logger
     ) {
         self.init(
-            history, changes: changes, endpoints: endpoints,
+            history, changes: changes, endpoints: endpoints, names: names,
             messenger: ChatMessenger(
                 base: WatchedMessenger(base: HTTPMessenger(rules, trust: trust, clock: clock), trace: trace),
                 leaderboards: leaderboards, clock: clock),
@@ -64,6 +65,7 @@ package struct WebhookSender: Service {
     init(
         _ history: any History, changes: @escaping @Sendable () -> Wakeup = { Wakeup() },
         endpoints: @escaping @Sendable () -> Endpoints,
+        names: NameDirectory = NameDirectory(),
         messenger: any Messenger, clock: any NodeClock, isResponsible: @escaping @Sendable () async -> Bool,
         logger: Logger
     ) {
@@ -72,6 +74,7 @@ package struct WebhookSender: Service {
         self.endpoints = endpoints
         self.isResponsible = isResponsible
         self.messenger = messenger
+        self.names = names
         self.clock = clock
         self.logger = logger
         bulkheads = (
@@ -139,7 +142,8 @@ package struct WebhookSender: Service {
             }
             for _ in 0..<need.senderCount {
                 begin {
-                    await post.send(with: messenger, from: history, clock: clock, within: bulkheads.sending)
+                    await post.send(
+                        with: messenger, from: history, names: names, clock: clock, within: bulkheads.sending)
                     post.wake()
                 }
             }

@@ -55,7 +55,7 @@ extension EventDocument {
     }
 
     /// The first places of an ended season, and the other details. Nil for other events.
-    fileprivate var firstPlaces: (rest: [JSONValue.Member], first: [JSONValue])? {
+    var firstPlaces: (rest: [JSONValue.Member], first: [JSONValue])? {
         let document = Array("{\(details)}".utf8).withUnsafeBytes { try? JSONValue($0) }
         guard case .object(let members)? = document, case .array(let first)? = document?["first"] else { return nil }
         return (members.filter { $0.name != "first" }, first)

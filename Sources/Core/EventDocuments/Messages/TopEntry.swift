@@ -34,6 +34,7 @@ package struct TopEntry: Hashable, Sendable {
         var members = [
             JSONValue.Member("leaderboard", .string(event.leaderboard)), .init("user", .optional(event.user)),
         ]
+        if let name = Self.rankings(of: event).first?["name"] { members.append(JSONValue.Member("name", name)) }
         for name in ["window", "season", "score", "scores", "rank", "previous_rank"] {
             if let value = ranking[name] { members.append(JSONValue.Member(name, value)) }
         }

@@ -35,6 +35,8 @@ final class Members {
     var reviews: ReviewIndex?
     /// Nil unless an entry has had an attachment.
     var attachments: AttachmentStore?
+    /// Nil unless this node has changed the notes of a roster.
+    var renames: RenameJournal?
     /// The last result of `Leaderboard.openSeasons`, until seasons or windows change.
     var openSeasons: (times: Range<Timestamp>, indices: [Int])?
     /// During a checkpoint: the chunks written so far, with their serials.
@@ -48,8 +50,9 @@ final class Members {
 
     var memoryBytes: Int {
         let attachmentBytes: Int = attachments?.memoryBytes ?? 0
+        let journalBytes: Int = renames?.memoryBytes ?? 0
         return table.memoryBytes + values.memoryBytes + days.memoryBytes + withdrawn.capacity * 16 + notes.memoryBytes
-            + (reviews?.memoryBytes ?? 0) + attachmentBytes
+            + (reviews?.memoryBytes ?? 0) + attachmentBytes + journalBytes
     }
 
     func nameHash(of member: UInt32) -> UInt64 {

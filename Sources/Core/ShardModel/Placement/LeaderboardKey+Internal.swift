@@ -15,6 +15,8 @@ extension LeaderboardKey {
         case intent = "i"
         /// The footprint of a crossing's change to the visible key.
         case footprint = "t"
+        /// The project's roster, which has a definition.
+        case roster = "r"
     }
 
     private static let endingByteCount = 17 + shelfID.utf8.count

@@ -33,6 +33,8 @@ package struct Entry: Sendable, Hashable {
     package var rank: Rank
     /// The member's name in UTF-8, as submitted.
     package var user: [UInt8]
+    /// The display name, which `NameDirectory` adds. It isn't sent between nodes.
+    package var name: String?
     package var score: Score
     /// The score as people read it. Nil unless a column has a format or a unit.
     package var display: String?

@@ -14,6 +14,7 @@ struct Export: AsyncParsableCommand {
     @Option(help: "Only entries with this value, such as country:NO.") var dimension: String?
     @Option(help: "Of a plain sorted set: desc begins with the highest score. Default: asc.") var order: Order?
     @Option(help: "How to write it.") var format = RankingExport.Format.csv
+    @Flag(help: "Add the column name even if none of the first 1,000 players has one.") var names = false
     @OptionGroup var project: ProjectOptions
 
     func run() async throws {
@@ -22,7 +23,7 @@ struct Export: AsyncParsableCommand {
             if board.isPlainSet, order == nil {
                 Output.complain("This sorted set is ranked from its least score. --order desc begins with the highest.")
             }
-            var export = RankingExport(format, columnCount: board.columns.count)
+            var export = RankingExport(format, columnCount: board.columns.count, withNames: names)
             var cursor: String?
             repeat {
                 let query = [
@@ -36,6 +37,7 @@ struct Export: AsyncParsableCommand {
                 Output.write(Array(((cursor == nil ? export.head : "") + page.text).utf8))
                 cursor = page.next
             } while cursor != nil
+            if export.hasOmittedNames { Output.complain("Some players have names. Add --names to export them.") }
             if export.hasMoved {
                 throw Failure(
                     .unsound,

@@ -7,7 +7,8 @@ import NIOHTTP1
 
 struct Players: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "A player's personal data: export, erase.", subcommands: [Export.self, Erase.self])
+        abstract: "Players' names and personal data.",
+        subcommands: [Search.self, Rename.self, ResetName.self, AdoptNames.self, Export.self, Erase.self])
 
     struct Export: AsyncParsableCommand {
         static let configuration = CommandConfiguration(

@@ -4,6 +4,8 @@ package import Leaderboards
 package enum LeaderboardCalls {
     /// A new call is added here.
     package static let all: [any LeaderboardCall.Type] = [
+        NamingRequest.self, NameRemovalRequest.self, ProfileQuestion.self, ProfileSearchQuestion.self,
+        NamesQuestion.self,
         CreationRequest.self, UpdateRequest.self, DeletionRequest.self, VersionDeletionRequest.self,
         TrashQuestion.self, UndeletionRequest.self, TrashPurgeRequest.self, TrashErasureRequest.self,
         AbsencesQuestion.self, RestoreStepRequest.self,

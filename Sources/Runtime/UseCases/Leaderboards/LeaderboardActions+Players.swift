@@ -53,6 +53,8 @@ extension LeaderboardActions {
             let erasure = try await service.erase(project: principal.project.text, user: user, after: last)
             try await service.listErasure(of: user, in: principal.project.text)
             guard erasure.last == nil else { return erasure }
+            try await service.eraseProfile(of: user, in: principal.project.text)
+            names.invalidate([user], in: principal.project.text)
             try await service.forget(project: principal.project.text, user: user)
             audit?.enqueue(
                 AuditWriter.Redaction(player: EventDocument.text(of: user), principal: principal, at: clock.now()))

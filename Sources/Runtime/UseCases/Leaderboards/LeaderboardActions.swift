@@ -13,6 +13,7 @@ package import Tenancy
 package struct LeaderboardActions: Sendable {
     let service: any LeaderboardService
     let gatekeeper: Gatekeeper
+    package let names: NameDirectory
     let audit: AuditWriter?
     let publications: Publications?
     let clock: any NodeClock = SystemClock()
@@ -20,9 +21,11 @@ package struct LeaderboardActions: Sendable {
 
     package init(
         service: any LeaderboardService, history: (any ReviewStore & ReplayStore & PlayerScoreStore)?,
-        gatekeeper: Gatekeeper, audit: AuditWriter?, publications: Publications? = nil
+        gatekeeper: Gatekeeper, audit: AuditWriter?, publications: Publications? = nil,
+        names: NameDirectory = NameDirectory()
     ) {
         self.publications = publications
+        self.names = names
         (self.service, store, self.gatekeeper, self.audit) = (service, history, gatekeeper, audit)
     }
 

@@ -16,6 +16,7 @@ package struct PlayerExport: Sendable {
     private let time: Timestamp
     private let history: (any EventHistory)?
     fileprivate var isBanned = false
+    fileprivate var profile = ProfileData()
     fileprivate var leaderboards: [(id: String, data: PlayerData)] = []
     fileprivate var deleted: [(id: String, data: PlayerData)] = []
     fileprivate var reviews: [Review] = []
@@ -37,7 +38,7 @@ package struct PlayerExport: Sendable {
     }
 
     fileprivate var isEmpty: Bool {
-        !isBanned && leaderboards.isEmpty && deleted.isEmpty && reviews.isEmpty
+        !isBanned && leaderboards.isEmpty && deleted.isEmpty && reviews.isEmpty && profile == ProfileData()
             && lists.allSatisfy { $0.page?.events.isEmpty != false }
     }
 
@@ -76,6 +77,8 @@ package struct PlayerExport: Sendable {
         var writer = JSONWriter()
         writer.object {
             $0.member("user", user)
+            if let name = profile.name { $0.member("name", name) }
+            if profile.resetCount > 0 { $0.member("name_resets", profile.resetCount) }
             $0.member("project", project)
             $0.member("exported_at", time)
             $0.member("banned", isBanned)
@@ -111,6 +114,7 @@ extension LeaderboardActions {
         var export = PlayerExport(
             project: project, user: EventDocument.text(of: user), time: clock.now(), history: history)
         export.isBanned = try await service.isBanned(user, in: project)
+        export.profile = try await service.profile(of: user, in: project)
         export.leaderboards = try await service.data(of: user, in: project)
         export.deleted = try await service.deletedData(of: user, in: project)
         export.attachments = AttachmentExport(of: export.leaderboards + export.deleted, in: project, from: service)

@@ -43,6 +43,8 @@ enum AuditWords {
         "player.grant-attempts": "set the extra attempts of",
         "player.hide": "hid the player",
         "player.remove": "removed the entry of",
+        "player.rename": "set the name of",
+        "player.reset-name": "reset the name of",
         "player.show": "showed again the player",
         "player.upgrade-reward": "upgraded the reward of",
         "project.configure": "changed the settings of the project",

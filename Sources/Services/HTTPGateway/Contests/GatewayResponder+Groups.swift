@@ -36,10 +36,11 @@ extension GatewayResponder {
         let question = try question(about: percentDecoded(match[.group]), inquiry.key(match), query)
         let found = try await service.answer(question)
         guard let group = found.value.groups.first else { throw Problem(Refusal.objection(.unknownGroup)) }
+        let members = await nameDirectory.named(found.value.members, in: inquiry.project)
         return answer(at: found.position) {
             $0.members(of: group)
             $0.name("contributions")
-            $0.array(found.value.members.enumerated()) { writer, member in
+            $0.array(members.enumerated()) { writer, member in
                 writer.object {
                     $0.entryMembers(member.element, ReadOptions())
                     $0.member("counts", question.offset + member.offset < group.countedCount)

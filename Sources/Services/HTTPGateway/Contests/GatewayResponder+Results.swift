@@ -26,15 +26,16 @@ extension GatewayResponder {
         let found = try await service.answer(
             ResultQuestion(page.key, page.board, user: page.user, offset: page.offset, limit: page.limit))
         let result = found.value
+        let users = result.places.map(\.user) + result.hiddenClaims.map(\.user)
+        let names = await nameDirectory.names(of: users, in: inquiry.project)
         return answer(at: found.position) {
             $0.summary(of: result, window: page.board.window)
             $0.name("places")
-            $0.array(result.places) { writer, place in writer.object { $0.members(of: place) } }
+            $0.array(result.places) { writer, place in writer.object { $0.members(of: place, names[place.user]) } }
             $0.name("hidden_claims")
             $0.array(result.hiddenClaims) { writer, winner in
                 writer.object {
-                    $0.name("user")
-                    $0.user(winner.user[...])
+                    $0.player(winner.user, named: names[winner.user])
                     $0.members(of: winner.claim)
                 }
             }
@@ -85,10 +86,9 @@ extension JSONWriter {
         json(Array(rules.description.utf8))
     }
 
-    fileprivate mutating func members(of place: SeasonResult.Place) {
+    fileprivate mutating func members(of place: SeasonResult.Place, _ displayName: String?) {
         member("rank", place.rank)
-        name("user")
-        user(place.user[...])
+        player(place.user, named: displayName)
         score(place.score)
         name("cohort")
         if let cohort = place.cohort { integer(Int64(cohort)) } else { null() }

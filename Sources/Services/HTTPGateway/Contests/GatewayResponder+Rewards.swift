@@ -48,11 +48,12 @@ extension GatewayResponder {
         }
         if try await isHidden(question.user, from: inquiry, in: key) { found.value.winners = [] }
         let page = found.value
+        let names = await nameDirectory.names(of: page.winners.map(\.user), in: key.project)
         return answer(at: found.position) {
             $0.member("season", page.season)
             $0.member("final", page.isFinal)
             $0.name("winners")
-            $0.array(page.winners) { writer, winner in writer.object { $0.members(of: winner) } }
+            $0.array(page.winners) { writer, winner in writer.object { $0.members(of: winner, names[winner.user]) } }
             $0.member("next", page.next.map { Cursor(.forward(offset: $0), season: page.season).encoded(for: list) })
         }
     }
@@ -82,9 +83,8 @@ extension Query {
 }
 
 extension JSONWriter {
-    fileprivate mutating func members(of winner: RewardPage.Winner) {
-        name("user")
-        user(winner.user[...])
+    fileprivate mutating func members(of winner: RewardPage.Winner, _ displayName: String? = nil) {
+        player(winner.user, named: displayName)
         members(of: winner.claim)
     }
 }

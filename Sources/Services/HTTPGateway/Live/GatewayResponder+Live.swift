@@ -108,9 +108,11 @@ extension GatewayResponder {
             name:
                 "\(list)\n\(rows)\n\(options.metadata)\(options.relaxed)\(String(describing: options.ageMax))\(findsHidden)",
             page: {
-                try await self.isReversed(key, query)
+                let page =
+                    try await self.isReversed(key, query)
                     ? try await service.reversedPage(key, board, rows, reader)
                     : try await service.page(key, board, .from(offset: rows.lowerBound, limit: rows.count), reader)
+                return await self.nameDirectory.named(page, in: key.project)
             },
             write: { page in
                 var writer = JSONWriter(capacity: 128 * page.value.entries.count + 512)
@@ -156,6 +158,8 @@ extension GatewayResponder {
                 guard case .refused(.unknownUser) = error else { throw error }
             }
         }
+        let names = await nameDirectory.names(of: users, in: key.project)
+        if !names.isEmpty { entries = entries.map { $0?.named(from: names) } }
         return try await isReversed(key, query) ? entries.map { $0?.reversed(in: answer.total) } : entries
     }
 

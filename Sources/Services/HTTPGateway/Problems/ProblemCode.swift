@@ -77,6 +77,8 @@ package enum ProblemCode: String, CaseIterable, ErrorCode {
     case idempotencyKeyForgotten = "idempotency_key_forgotten"
     case limitReached = "limit_reached"
     case alreadyUploaded = "already_uploaded"
+    case nameTaken = "name_taken"
+    case nameBlocked = "name_blocked"
 
     // Refusals by the terms of a score, and by the rules of a contest.
     case conditionFailed = "condition_failed"
@@ -127,7 +129,7 @@ extension ProblemCode {
         case .leaderboardExists, .conditionFailed, .notJoined, .joiningClosed, .tournamentClosed, .tournamentFull,
             .noAttemptsLeft, .seasonNotFinal, .claimsHeld, .alreadyClaimed, .clockGoesBack, .versionConflict,
             .limitReached,
-            .alreadyUploaded, .replayFailed,
+            .alreadyUploaded, .replayFailed, .nameTaken,
             .idempotencyKeyForgotten, .historyIncomplete, .scoreStruck:
             409
         case .preconditionFailed: 412
@@ -135,7 +137,7 @@ extension ProblemCode {
         case .pathTooLong: 414
         case .unsupportedMediaType: 415
         case .unknownField, .buildRefused, .missingField, .duplicateField, .wrongType, .numberOutOfRange, .invalidName,
-            .invalidTime,
+            .invalidTime, .nameBlocked,
             .invalidValue, .tooLong, .tooMany, .lineTooLong, .invalidDefinition, .immutableField, .scoreColumnCount,
             .scoreType, .scoreOutOfBounds, .scoreOverflow, .seasonClosed, .timeInFuture, .idempotencyKeyReused:
             422
@@ -217,6 +219,8 @@ extension ProblemCode {
         case .idempotencyKeyForgotten: "The idempotency key may have been forgotten"
         case .limitReached: "A limit is reached"
         case .alreadyUploaded: "The line was uploaded before"
+        case .nameTaken: "The name is taken"
+        case .nameBlocked: "The name is blocked"
         case .conditionFailed: "The entry isn't as the condition says"
         case .buildRefused: "The build may not send scores"
         case .attachmentNotFound: "The entry has no attachment"

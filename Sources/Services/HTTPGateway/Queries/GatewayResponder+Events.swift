@@ -42,10 +42,11 @@ extension GatewayResponder {
         do throws(FeedError) { page = try await history.events(wanted) } catch {
             throw Problem(.unavailable, "The history can't be read now.", retryAfter: 5)
         }
+        let events = await named(caller.visible(page.events, choice), in: inquiry.project)
         var writer = JSONWriter(capacity: 320 * page.events.count + 64)
         writer.object {
             $0.name("events")
-            $0.array(caller.visible(page.events, choice)) { $0.event($1) }
+            $0.array(events) { $0.event($1) }
             $0.member("next", page.end.cursor(for: list))
             $0.member("more", page.hasMore)
         }
@@ -67,15 +68,18 @@ extension GatewayResponder {
         let (start, isTable) = (wanted, format == "csv")
         // Read before the status is sent, so that an outage is a 503.
         let first = try await history.events(start)
+        let hasNames = await nameDirectory.hasNames(in: inquiry.project)
         let lines = ResponseBody.stream { output in
             var (wanted, page) = (start, first)
-            if isTable { try await output.write(ByteBuffer(string: EventTable.header)) }
+            if isTable { try await output.write(ByteBuffer(string: EventTable.header(withNames: hasNames))) }
             while true {
-                let events = access.caller.visible(page.events, choice)
+                let events = await self.named(access.caller.visible(page.events, choice), in: inquiry.project)
                 guard self.gatekeeper.stillAdmits(access.request, to: events.map(\.leaderboard)) else {
                     throw Problem(Denial.invalidCredential)
                 }
-                if !events.isEmpty { try await output.write(isTable ? Self.table(events) : Self.lines(events)) }
+                if !events.isEmpty {
+                    try await output.write(isTable ? Self.table(events, withNames: hasNames) : Self.lines(events))
+                }
                 guard page.hasMore else { break }
                 wanted.after = page.end
                 page = try await history.events(wanted)
@@ -98,8 +102,8 @@ extension GatewayResponder {
         return writer.buffer
     }
 
-    private static func table(_ events: [EventDocument]) -> ByteBuffer {
-        ByteBuffer(string: events.map(EventTable.row).joined())
+    private static func table(_ events: [EventDocument], withNames: Bool) -> ByteBuffer {
+        ByteBuffer(string: events.map { EventTable.row($0, withName: withNames) }.joined())
     }
 
     func history() throws(Problem) -> any HTTPConfiguration.History {

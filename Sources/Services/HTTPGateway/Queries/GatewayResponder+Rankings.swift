@@ -62,6 +62,7 @@ extension GatewayResponder {
                         isReversed
                         ? try await self.service.reversedPage(key, board, rows, options)
                         : try await self.service.answer(question)
+                    page = await self.nameDirectory.named(page, in: key.project)
                     let me = try await self.ownEntry(user, on: &page, isReversed, key, board, options)
                     let moves = try await self.moves(of: page.value.entries.map(\.user), on: board, query, key)
                     return self.answer(page, list, board, options, me: me, moves)
@@ -81,7 +82,7 @@ extension GatewayResponder {
         do throws(ServiceError) {
             let own = try await service.page(key, board, .around(user: user, radius: 0), options)
             if let age = own.age { page.age = max(age, page.age ?? age) }
-            let entry = own.value.entries.first
+            let entry = await nameDirectory.named(own.value.entries, in: key.project).first
             return .entry(isReversed ? entry?.reversed(in: own.value.total) : entry)
         } catch .refused(.unknownUser) {
             return .entry(nil)
@@ -104,10 +105,11 @@ extension GatewayResponder {
         _ question: PageQuestion, _ query: Query, _ receiver: @escaping Progress.Receiver,
         _ answer: @escaping @Sendable (Positioned<Page>) throws -> Response
     ) {
+        let project = question.key.project
         let rest: Progress.Rest = {
             var page = try await self.service.answer(question)
             if try await self.isReversed(question.key, query) { page.value = page.value.reversed() }
-            return try answer(page)
+            return try await answer(self.nameDirectory.named(page, in: project))
         }
         guard query[.order] == nil, question.options.areUsual,
             let (shards, place) = shard(of: question.key, forRead: true)
@@ -116,7 +118,13 @@ extension GatewayResponder {
         }
         let work = PageWork(question, clock) { result in
             switch result {
-            case .success(let page): receiver(Progress { try answer(page) })
+            case .success(let page):
+                var named = page
+                if self.nameDirectory.addCachedNames(to: &named.value.entries, in: project) {
+                    receiver(Progress { try answer(named) })
+                } else {
+                    receiver(.unfinished { try await answer(self.nameDirectory.named(page, in: project)) })
+                }
             // The scores that the page showed were dropped, and not the page.
             case .failure(.noSpace): receiver(.unfinished(rest))
             case .failure(let error) where error.isFinal(isRepeatable: true): receiver(.failed(error))
@@ -181,7 +189,8 @@ extension GatewayResponder {
         }
         receiver(
             .unfinished {
-                let page = try await self.service.answer(question)
+                let found = try await self.service.answer(question)
+                let page = await self.nameDirectory.named(found, in: question.key.project)
                 let users = page.value.entries.map(\.user)
                 let moves = try await self.moves(of: users, on: question.board, query, question.key)
                 return try self.answer(page, question, moves)
@@ -238,7 +247,7 @@ extension GatewayResponder {
             let total = answers.value.total
             answers.value.entries = answers.value.entries.map { $0?.reversed(in: total) }
         }
-        let entries = answers.value.entries.compactMap(\.self)
+        let entries = await nameDirectory.named(answers.value.entries.compactMap(\.self), in: key.project)
         let isSorted = try query.flag(.sorted)
         var writer = JSONWriter(capacity: 128 * users.count + 256)
         writer.object {

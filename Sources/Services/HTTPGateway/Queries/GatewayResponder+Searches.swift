@@ -37,15 +37,16 @@ extension GatewayResponder {
         let options = try query.readOptions()
         let search = ScoreSearch(
             score, radius: try query.integer(.radius, in: 0...Self.radiusMax) ?? Self.radiusDefault)
-        return try await answer(search, inquiry, match, query) { writer, found, frame in
+        return try await answer(search, inquiry, match, query, showing: { $0.above + $0.below }) {
+            writer, found, frame, names in
             writer.member("rank", found.rank)
             writer.member("percentile", percentile(place: found.place, of: frame.total + 1))
             writer.member("better", found.betterCount)
             writer.member("equal", found.equalCount)
             writer.name("above")
-            writer.array(found.above) { $0.entry($1, options) }
+            writer.array(found.above) { $0.entry($1.named(from: names), options) }
             writer.name("below")
-            writer.array(found.below) { $0.entry($1, options) }
+            writer.array(found.below) { $0.entry($1.named(from: names), options) }
         }
     }
 
@@ -59,9 +60,10 @@ extension GatewayResponder {
             from: query.bound(.scoreMin), through: query.bound(.scoreMax), offset: offset,
             limit: query.integer(.limit, in: 1...Self.limitMax) ?? Self.limitDefault)
         let inSeason = cursor?.season.map { query.replacing(.season, by: [(.season, $0)]) } ?? query
-        return try await answer(search, inquiry, match, inSeason) { writer, found, frame in
+        return try await answer(search, inquiry, match, inSeason, showing: { $0.entries }) {
+            writer, found, frame, names in
             writer.name("entries")
-            writer.array(found.entries) { $0.entry($1, options) }
+            writer.array(found.entries) { $0.entry($1.named(from: names), options) }
             writer.member("count", found.count)
             let end = offset + found.entries.count
             writer.member(
@@ -74,7 +76,7 @@ extension GatewayResponder {
         let search = try HistogramSearch(
             from: query.bound(.scoreMin), through: query.bound(.scoreMax),
             bucketCount: query.integer(.buckets, in: 1...Self.bucketCountMax) ?? Self.bucketCountDefault)
-        return try await answer(search, inquiry, match, query) { writer, found, _ in
+        return try await answer(search, inquiry, match, query, showing: { _ in [] }) { writer, found, _, _ in
             writer.name("buckets")
             writer.array(found.elements) { writer, bucket in
                 writer.object {
@@ -88,24 +90,30 @@ extension GatewayResponder {
     func tiers(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
         let (measure, bounds) = try query.tierBounds()
         let user = try query.user()
-        return try await answer(TierSearch(measure, bounds: bounds, user: user), inquiry, match, query) {
-            writer, found, _ in
+        let search = TierSearch(measure, bounds: bounds, user: user)
+        return try await answer(search, inquiry, match, query, showing: { $0.shownEntries }) {
+            writer, found, _, names in
             writer.name("tiers")
             writer.array(found.tiers.indices) { writer, index in
                 writer.object {
                     $0.member("tier", index + 1)
                     $0.member("count", found.tiers[index].reach - (index == 0 ? 0 : found.tiers[index - 1].reach))
                     $0.name("last")
-                    if let last = found.tiers[index].last { $0.entry(last, ReadOptions()) } else { $0.null() }
+                    if let last = found.tiers[index].last {
+                        $0.entry(last.named(from: names), ReadOptions())
+                    } else {
+                        $0.null()
+                    }
                 }
             }
-            if user != nil { writer.ownTier(found) }
+            if user != nil { writer.ownTier(found, names) }
         }
     }
 
     private func answer<Search: RankingSearch>(
         _ search: Search, _ inquiry: Inquiry, _ match: Route.Match, _ query: Query,
-        _ write: (inout JSONWriter, Search.Finding, _ frame: Page) -> Void
+        showing entries: (Search.Finding) -> [Entry],
+        _ write: (inout JSONWriter, Search.Finding, _ frame: Page, NameDirectory.Names) -> Void
     ) async throws -> Response {
         let key = try inquiry.key(match)
         var question = try SearchQuestion(key, query.board(), query.readOptions(), search)
@@ -113,9 +121,10 @@ extension GatewayResponder {
         question.viewer = try query.user() ?? inquiry.access.caller.userName
         let found = try await service.answer(question)
         let frame = found.value.frame
+        let names = await nameDirectory.names(of: entries(found.value.finding).map(\.user), in: key.project)
         var writer = JSONWriter()
         writer.object {
-            write(&$0, found.value.finding, frame)
+            write(&$0, found.value.finding, frame, names)
             $0.member("total", frame.total)
             $0.seasonMembers(frame.season, frame.nextReset, isOver: isOver(frame))
             $0.positionMembers(found, question.options)
@@ -124,10 +133,14 @@ extension GatewayResponder {
     }
 }
 
+extension TierSearch.Finding {
+    fileprivate var shownEntries: [Entry] { (tiers.map(\.last) + [own]).compactMap(\.self) }
+}
+
 extension JSONWriter {
-    fileprivate mutating func ownTier(_ found: TierSearch.Finding) {
+    fileprivate mutating func ownTier(_ found: TierSearch.Finding, _ names: NameDirectory.Names) {
         name("me")
-        guard let own = found.own else { return null() }
+        guard let own = found.own?.named(from: names) else { return null() }
         let better = found.tiers.prefix { $0.reach <= found.place }
         object {
             $0.entryMembers(own, ReadOptions())

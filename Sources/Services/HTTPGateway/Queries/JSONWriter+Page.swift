@@ -80,8 +80,7 @@ extension JSONWriter {
     @inline(__always)
     mutating func entryMembers(_ entry: Entry, _ options: ReadOptions) {
         member("rank", entry.rank)
-        name("user")
-        user(entry.user[...])
+        player(entry.user, named: entry.name)
         score(entry.score)
         if let display = entry.display { member("display", display) }
         member("updated_at", entry.updatedAt)

@@ -64,7 +64,9 @@ extension GatewayResponder {
         let preview = try await service.preview(&replay)
         let current = try await service.describe(replay.key).value.definition
         let warnings = try await actions.ruleWarnings(for: replay, from: current)
-        return answer(replay, preview, from: current, warnings: warnings)
+        let shown = preview.map { $0.usual.firstBefore + $0.usual.firstAfter } ?? []
+        let names = await nameDirectory.names(of: shown.map(\.user), in: inquiry.project)
+        return answer(replay, preview, from: current, warnings: warnings, names: names)
     }
 
     func dropReplay(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
@@ -80,7 +82,7 @@ extension GatewayResponder {
     private func answer(
         _ replay: Replay, _ preview: DraftPreview? = nil, from current: LeaderboardDefinition? = nil,
         warnings: [String] = [], status: HTTPResponse.Status = .ok,
-        headers: HTTPFields = [:]
+        headers: HTTPFields = [:], names: NameDirectory.Names = [:]
     ) -> Response {
         var writer = JSONWriter(capacity: 2048)
         writer.object {
@@ -93,7 +95,7 @@ extension GatewayResponder {
             }
             if let preview {
                 $0.name("comparison")
-                $0.preview(preview)
+                $0.preview(preview, names)
             }
         }
         return answer(writer, status: status, headers: headers)
@@ -145,13 +147,13 @@ extension JSONWriter {
         value(replay.draft.json)
     }
 
-    fileprivate mutating func preview(_ preview: DraftPreview) {
+    fileprivate mutating func preview(_ preview: DraftPreview, _ names: NameDirectory.Names) {
         object {
             $0.comparison(preview.usual, isSame: preview.isSame)
             $0.name("entries")
-            $0.entries(preview.usual.firstBefore)
+            $0.entries(preview.usual.firstBefore, names)
             $0.name("new_entries")
-            $0.entries(preview.usual.firstAfter)
+            $0.entries(preview.usual.firstAfter, names)
             $0.name("rankings")
             $0.array(preview.rankings) { writer, part in
                 writer.object {
@@ -194,7 +196,7 @@ extension JSONWriter {
         }
     }
 
-    private mutating func entries(_ entries: [Entry]) {
-        array(entries) { $0.entry($1, ReadOptions()) }
+    private mutating func entries(_ entries: [Entry], _ names: NameDirectory.Names) {
+        array(entries) { $0.entry($1.named(from: names), ReadOptions()) }
     }
 }

@@ -83,7 +83,7 @@ extension GatewayResponder {
     static let routes: [Route] = [
         rankingRoutes, [updateRoute], healthRoutes, uploadRoutes, leaderboardRoutes, seasonRoutes, distributionRoutes,
         searchRoutes, liveRoutes, siteRoutes, eventRoutes, moderationRoutes, reviewRoutes, replayRoutes, atomicRoutes,
-        receiptRoutes, [attachmentRoute], tournamentRoutes, rewardRoutes, resultRoutes, groupRoutes,
+        receiptRoutes, [attachmentRoute], tournamentRoutes, rewardRoutes, resultRoutes, groupRoutes, profileRoutes,
         strikeRoutes, playerExportRoutes, testingRoutes, trashRoutes,
     ].flatMap { $0 }
 }

@@ -31,6 +31,7 @@ extension GatewayResponder {
             throw Problem(Denial.replayedSignature)
         }
         sample(updates.batch, answers, inquiry.project)
+        await adoptNames(from: updates.batch, answers, project: inquiry.project)
         return try answer(answers, to: updates)
     }
 }

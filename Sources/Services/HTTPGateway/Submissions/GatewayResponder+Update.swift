@@ -75,7 +75,7 @@ extension GatewayResponder {
         let batch = updates.batch
         // Scores for several leaderboards are divided among their shards.
         // An attachment may take several records.
-        guard !batch.hasAttachment, let id = batch.onlyLeaderboard,
+        guard !batch.hasAttachment, let id = batch.onlyLeaderboard, !mayAdoptNames(from: batch, project: project),
             let (shards, place) = shard(of: LeaderboardKey(project: project, id: id))
         else {
             return receiver(
@@ -127,6 +127,7 @@ extension GatewayResponder {
         let answers = try await service.submit(batch, project: project, upload: upload)
         precondition(answers.count == batch.count, "The service answers every submission.")
         sample(batch, answers, project)
+        await adoptNames(from: batch, answers, project: project)
         return answers
     }
 

@@ -1,0 +1,64 @@
+package import Leaderboards
+import NameRules
+package import ShardModel
+
+extension Shard {
+    package func profileName(of user: [UInt8], in project: String) -> String? {
+        roster(of: project)?.members.notes.storedName(ProfileKey(user: user))?.text
+    }
+
+    package func profileData(of user: [UInt8], in project: String) -> ProfileData {
+        var data = ProfileData()
+        data.name = profileName(of: user, in: project)
+        let hashes = rosterNote(ProfileKey(user: user).resets, of: project) ?? []
+        data.resetCount = hashes.count / IndexedName.hashByteCount
+        return data
+    }
+
+    package func names(of users: [[UInt8]], in project: String, since revision: ContentHash, at now: Timestamp)
+        -> NameLookup
+    {
+        var lookup = NameLookup()
+        guard let roster = roster(of: project) else { return lookup }
+        roster.lastUse = max(now, time)
+        let notes = roster.members.notes
+        lookup.revision = notes.content
+        lookup.hasNames = ProfileKey.tags.contains(notes.firstKey(from: [ProfileKey.tags.lowerBound])?.first ?? 0)
+        lookup.renamed = roster.members.renames?.renamed(from: revision, to: notes.content)
+        lookup.profiles = users.compactMap { user in
+            notes.storedName(ProfileKey(user: user)).map { Profile(user: user, name: $0.text) }
+        }
+        return lookup
+    }
+
+    /// The profiles whose names begin with `prefix`, then those whose ids do.
+    ///
+    /// - Parameter viewer: the only banned player to include; nil includes all
+    package func profiles(matching prefix: String, in project: String, limit: Int, seenBy viewer: [UInt8]?) -> [Profile]
+    {
+        guard limit > 0, let notes = roster(of: project)?.members.notes else { return [] }
+        let banned = viewer == nil ? nil : usage[project]?.banned
+        var (found, seen) = ([Profile](), Set<[UInt8]>())
+        /// Returns whether there is room for more.
+        func add(_ user: [UInt8], _ name: StoredName) -> Bool {
+            let isHidden = user != viewer && user.withUnsafeBytes { banned?.contains($0) ?? false }
+            if !isHidden, seen.insert(user).inserted { found.append(Profile(user: user, name: name.text)) }
+            return found.count < limit
+        }
+        let start = [ProfileKey.searchTag] + Nickname.searchKey(ofPrefix: prefix)
+        notes.forEach(from: start) { key, _ in
+            guard start.count > 1, key.starts(with: start), let end = key.firstIndex(of: 0) else { return false }
+            guard let profile = notes.profile(at: Array(key[(end + 1)...])) else { return true }
+            return add(profile.key.user, profile.name)
+        }
+        let id = Array(prefix.utf8)
+        for bound in ProfileKey.lowerBounds(ofPrefix: id) where found.count < limit {
+            notes.forEach(from: bound) { key, value in
+                guard key.first == bound.first else { return false }
+                let user = ProfileKey(bytes: Array(key)).user
+                return user.starts(with: id) && add(user, StoredName(bytes: Array(value)))
+            }
+        }
+        return found
+    }
+}

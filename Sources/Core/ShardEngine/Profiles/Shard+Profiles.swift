@@ -1,0 +1,137 @@
+package import NameRules
+package import ShardModel
+
+/// A player's new name, or nil for none. Between nodes: run user, optional run name.
+package struct NameChange: ByteCoded {
+    /// Has no zero byte.
+    package let user: [UInt8]
+    package let name: Nickname?
+
+    package init(user: [UInt8], name: Nickname?) { (self.user, self.name) = (user, name) }
+
+    package func write(to writer: inout ByteWriter) {
+        writer.writeRun(user)
+        writer.writeOptional(name?.text)
+    }
+
+    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        let user = try reader.readArray()
+        var name: Nickname?
+        if let text = try reader.readOptionalString() {
+            do { name = try Nickname(text) } catch { throw .invalid("name") }
+        }
+        self.init(user: user, name: name)
+    }
+}
+
+// Changes of profiles. The log has only the resulting notes, so replay doesn't depend on Unicode tables or settings.
+extension Shard {
+    /// How many reset names are remembered for a player.
+    static let resetCountMax = 16
+
+    package func setNames(
+        _ changes: [NameChange], in project: String, from source: NameSource, areUnique: Bool,
+        into record: inout RecordBuilder
+    ) throws(Refusal) -> [NamingOutcome] {
+        guard usesCurrentLog else { throw .objection(.olderNodes) }
+        if changes.contains(where: { $0.user.contains(0) }) { throw .unknownUser }
+        // Players who have a name can change it, even in a project that is over its limit.
+        var growth = 0
+        for change in changes {
+            guard let name = change.name, profileName(of: change.user, in: project) == nil else { continue }
+            growth += change.user.count + name.text.utf8.count + name.searchKey.count
+        }
+        try account(of: project).require(Holdings(storedBytes: growth))
+        var found = roster(of: project)
+        if found == nil, growth > 0 { found = try makeRoster(of: project, into: &record) }
+        guard let roster = found else { return changes.map { _ in .done } }
+        var outcomes: [NamingOutcome] = []
+        for change in changes {
+            let key = ProfileKey(user: change.user)
+            let outcome = roster.members.notes.outcome(of: change.name, for: key, source, isUnique: areUnique)
+            outcomes.append(outcome)
+            guard outcome == .done else { continue }
+            var notes = roster.members.notes.changes(naming: key, change.name, isFromMetadata: source == .metadata)
+            if source == .moderator { notes.append(RosterNote(key.resets, nil)) }
+            if !notes.isEmpty { write(notes, to: roster, renaming: change.user, into: &record) }
+        }
+        return outcomes
+    }
+
+    /// Removes a player's name, and keeps them from using it again. Returns whether they had one.
+    package func resetName(of user: [UInt8], in project: String, into record: inout RecordBuilder) -> Bool {
+        let key = ProfileKey(user: user)
+        guard let roster = roster(of: project), let old = roster.members.notes.storedName(key) else { return false }
+        var hashes = roster.members.notes[key.resets] ?? []
+        if let name = old.nickname { hashes += IndexedName(name).hash }
+        let resets = RosterNote(key.resets, Array(hashes.suffix(Self.resetCountMax * IndexedName.hashByteCount)))
+        write(roster.members.notes.changes(naming: key, nil) + [resets], to: roster, renaming: user, into: &record)
+        return true
+    }
+
+    /// - Parameter keepsResets: for players who erase themselves, which must not undo moderation
+    package func eraseProfile(of user: [UInt8], in project: String, keepsResets: Bool, into record: inout RecordBuilder)
+    {
+        guard let roster = roster(of: project) else { return }
+        let key = ProfileKey(user: user)
+        var notes = roster.members.notes.changes(naming: key, nil)
+        if !keepsResets { notes.append(RosterNote(key.resets, nil)) }
+        write(notes, to: roster, renaming: user, into: &record)
+    }
+}
+
+extension Notes {
+    /// A name whose hash has this many holders counts as taken, whatever their names.
+    private static let comparedNameCountMax = 16
+
+    func storedName(_ key: ProfileKey) -> StoredName? { self[key.bytes].map(StoredName.init(bytes:)) }
+
+    /// The profile that a reference of an index stands for.
+    func profile(at reference: [UInt8]) -> (key: ProfileKey, name: StoredName)? {
+        first(1, withPrefix: reference).first.map { (ProfileKey(bytes: $0.key), StoredName(bytes: $0.value ?? [])) }
+    }
+
+    fileprivate func outcome(of name: Nickname?, for key: ProfileKey, _ source: NameSource, isUnique: Bool)
+        -> NamingOutcome
+    {
+        let (old, resets) = (storedName(key), self[key.resets])
+        if source == .metadata, resets != nil || old?.isFromMetadata == false { return .overridden }
+        // Duplicates from before names were unique stay valid.
+        guard let name, name.text != old?.text else { return .done }
+        if let resets, source != .moderator {
+            let hash = IndexedName(name).hash
+            let starts = stride(from: 0, to: resets.count, by: hash.count)
+            if starts.contains(where: { resets[$0...].starts(with: hash) }) { return .barred }
+        }
+        return isUnique && isTaken(name, except: key) ? .taken : .done
+    }
+
+    private func isTaken(_ name: Nickname, except key: ProfileKey) -> Bool {
+        let prefix = IndexedName(name).uniquenessPrefix
+        let holders = first(Self.comparedNameCountMax, withPrefix: prefix)
+        if holders.count == Self.comparedNameCountMax { return true }
+        return holders.contains { note in
+            guard let holder = profile(at: Array(note.key.dropFirst(prefix.count))) else { return false }
+            return holder.key.bytes != key.bytes && holder.name.nickname?.skeleton == name.skeleton
+        }
+    }
+
+    /// The notes that set or remove a name, in the order in which they must be written.
+    fileprivate func changes(naming key: ProfileKey, _ name: Nickname?, isFromMetadata: Bool = false) -> [RosterNote] {
+        let (old, stem) = (storedName(key), key.stem)
+        let new = name.map { StoredName(text: $0.text, isFromMetadata: isFromMetadata) }
+        if old?.bytes == new?.bytes { return [] }
+        var notes = [RosterNote(key.bytes, new?.bytes)]
+        if let indexed = old?.nickname.map(IndexedName.init) {
+            notes += indexed.removals(key.bytes) + indexed.removals(stem)
+        }
+        guard let name else { return notes }
+        let others = first(2, withPrefix: stem).filter { $0.key != key.bytes }
+        // The stem is about to become ambiguous.
+        if old == nil, others.count == 1, let other = StoredName(bytes: others[0].value ?? []).nickname {
+            let indexed = IndexedName(other)
+            notes += indexed.removals(stem) + indexed.additions(others[0].key)
+        }
+        return notes + IndexedName(name).additions(others.isEmpty ? stem : key.bytes)
+    }
+}

@@ -1,0 +1,30 @@
+package import Leaderboards
+
+/// A note of a project's *roster*: an empty, hidden leaderboard whose notes describe players (`docs/decisions/0068`).
+///
+/// Between nodes: run key, optional run value.
+package struct RosterNote: ByteCoded, Hashable {
+    /// No key may be a prefix of another. Those of profiles begin with 0x80 to 0x8F.
+    package var key: [UInt8]
+    /// Nil removes the note.
+    package var value: [UInt8]?
+
+    package init(_ key: [UInt8], _ value: [UInt8]?) { (self.key, self.value) = (key, value) }
+
+    package func write(to writer: inout ByteWriter) {
+        writer.writeRun(key)
+        writer.writeOptional(value)
+    }
+
+    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        self.init(try reader.readArray(), try reader.readOptionalArray())
+    }
+}
+
+extension LeaderboardKey {
+    private static let rosterID = LeaderboardKey(project: "", id: "\u{2}players").hidden(.roster, 0).id
+
+    package init(rosterOf project: String) { self.init(project: project, id: Self.rosterID) }
+
+    package var isRoster: Bool { id.utf8.elementsEqual(Self.rosterID.utf8) }
+}

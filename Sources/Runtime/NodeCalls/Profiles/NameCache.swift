@@ -1,0 +1,118 @@
+import ShardModel
+
+/// The recently shown names of all projects, and the knowledge that a player has none. Times are uptimes.
+///
+/// Invariant: a project's names are those of its roster at `Project.revision`.
+struct NameCache {
+    /// The oldest revision whose names are used. Streams need the rest of the promised 2 s.
+    static let ageMax = Duration.milliseconds(1200)
+    /// The same while the roster doesn't respond.
+    static let outageAgeMax = Duration.seconds(60)
+    /// From this age on, a read revalidates the names in the background.
+    static let refreshAge = Duration.milliseconds(300)
+    /// The cache has two generations of this size.
+    static let generationCountMax = 24_000
+    private static let projectCountMax = 100_000
+
+    struct Project {
+        var revision = ContentHash.zero
+        var hasNames = false
+        /// Whether the last lookup failed or timed out. Readers don't wait then.
+        var isUnreachable = false
+        /// When `revision` was known to be current.
+        fileprivate var checkedAt: Duration?
+        fileprivate var nextRefresh = Duration.zero
+        /// When this node last changed a name.
+        fileprivate var changedAt = Duration.zero
+        /// Marks the project's slots. A new one drops them all.
+        fileprivate var epoch: UInt64 = 0
+
+        func isUsable(at now: Duration) -> Bool {
+            guard let checkedAt else { return false }
+            return now - checkedAt <= (isUnreachable ? NameCache.outageAgeMax : NameCache.ageMax)
+        }
+    }
+
+    private struct Slot {
+        let epoch: UInt64
+        let user: [UInt8]
+        let name: String?
+    }
+
+    private var projects: [String: Project] = [:]
+    private var recent: [UInt64: Slot] = [:]
+    private var older: [UInt64: Slot] = [:]
+    private var lastEpoch: UInt64 = 0
+
+    mutating func project(_ id: String) -> Project {
+        if let project = projects[id] { return project }
+        if projects.count >= Self.projectCountMax { projects = [:] }
+        var project = Project()
+        project.epoch = nextEpoch()
+        projects[id] = project
+        return project
+    }
+
+    /// Nil on a miss, and `.some(nil)` for a player without a name.
+    mutating func name(of user: [UInt8], in project: Project) -> String?? {
+        let key = Profile.cacheKey(of: user) ^ project.epoch
+        var found = recent[key]
+        if found == nil, let slot = older.removeValue(forKey: key) {
+            insert(slot, at: key)
+            found = slot
+        }
+        guard let found, found.epoch == project.epoch, found.user == user else { return .none }
+        return .some(found.name)
+    }
+
+    /// Whether the caller must revalidate the project's names in the background.
+    mutating func claimRefresh(of id: String, _ project: Project, at now: Duration) -> Bool {
+        guard now >= project.nextRefresh, project.isUnreachable || project.isUsable(at: now) else { return false }
+        projects[id]?.nextRefresh = now + Self.refreshAge
+        return true
+    }
+
+    /// - Parameter time: when the answer was current, at the earliest
+    mutating func learn(_ lookup: NameLookup, from question: NamesQuestion, at time: Duration) {
+        var project = project(question.project)
+        defer { projects[question.project] = project }
+        project.isUnreachable = false
+        if lookup.revision != project.revision {
+            // Another answer came first, and may be newer.
+            guard question.revision == project.revision else { return }
+            for key in lookup.renamed ?? [] { remove(key ^ project.epoch) }
+            if lookup.renamed == nil { project.epoch = nextEpoch() }
+            project.revision = lookup.revision
+        }
+        project.checkedAt = max(time, project.checkedAt ?? time)
+        project.nextRefresh = max(time + Self.refreshAge, project.nextRefresh)
+        project.hasNames = lookup.hasNames || time < project.changedAt
+        guard lookup.hasNames else { return }
+        var profiles = lookup.profiles[...]
+        for user in question.users {
+            let name = profiles.first?.user == user ? profiles.removeFirst().name : nil
+            insert(Slot(epoch: project.epoch, user: user, name: name), at: Profile.cacheKey(of: user) ^ project.epoch)
+        }
+    }
+
+    mutating func noteFailure(of id: String) { projects[id]?.isUnreachable = true }
+
+    mutating func invalidate(_ users: [[UInt8]], in id: String, at now: Duration) {
+        var project = project(id)
+        for user in users { remove(Profile.cacheKey(of: user) ^ project.epoch) }
+        (project.hasNames, project.changedAt) = (true, now)
+        projects[id] = project
+    }
+
+    private mutating func insert(_ slot: Slot, at key: UInt64) {
+        if recent.count >= Self.generationCountMax { (older, recent) = (recent, [:]) }
+        recent[key] = slot
+    }
+
+    private mutating func remove(_ key: UInt64) { (recent[key], older[key]) = (nil, nil) }
+
+    private mutating func nextEpoch() -> UInt64 {
+        lastEpoch &+= 0x9E37_79B9_7F4A_7C15
+        return lastEpoch
+    }
+}

@@ -1,0 +1,161 @@
+package import ShardModel
+import Synchronization
+
+/// Adds players' names to what a node returns, from a cache that it revalidates while a project is being read.
+///
+/// It never fails: if the roster doesn't respond in time, readers get the cached names only.
+package final class NameDirectory: Sendable {
+    package typealias Names = [[UInt8]: String]
+
+    /// How long a reader waits for the roster.
+    private static let patience = Duration.milliseconds(500)
+    /// A local replica of this age may confirm that a project still has no names, which saves a round trip.
+    private static let replicaAgeMax = Duration.milliseconds(700)
+
+    private let service: (any LeaderboardService)?
+    private let clock: any NodeClock
+    private let cache = Mutex(NameCache())
+    private let tasks = BackgroundTasks()
+
+    /// - Parameter service: nil for a directory without names, which needn't run
+    package init(_ service: (any LeaderboardService)? = nil, clock: any NodeClock = SystemClock()) {
+        self.service = service
+        self.clock = clock
+    }
+
+    /// Runs the lookups until it is cancelled.
+    package func runLookups() async { await tasks.runAll() }
+
+    /// Adds cached names without waiting. Returns false if some are unknown, and `named` must be awaited.
+    package func addCachedNames(to entries: inout [Entry], in project: String) -> Bool {
+        if entries.isEmpty { return true }
+        return withCache(of: project) { cache, state, isUsable in
+            guard isUsable else { return state.isUnreachable }
+            guard state.hasNames else { return true }
+            for index in entries.indices {
+                if let name = cache.name(of: entries[index].user, in: state) {
+                    entries[index].name = name
+                } else if !state.isUnreachable {
+                    return false
+                }
+            }
+            return true
+        } ?? true
+    }
+
+    package func named(_ entries: [Entry], in project: String) async -> [Entry] {
+        var entries = entries
+        if addCachedNames(to: &entries, in: project) { return entries }
+        let names = await names(of: entries.map(\.user), in: project)
+        for index in entries.indices { entries[index].name = names[entries[index].user] }
+        return entries
+    }
+
+    package func named(_ page: Positioned<Page>, in project: String) async -> Positioned<Page> {
+        var page = page
+        page.value.entries = await named(page.value.entries, in: project)
+        return page
+    }
+
+    /// The names of those who have one.
+    package func names(of users: [[UInt8]], in project: String) async -> Names {
+        var names = Names()
+        for start in stride(from: 0, to: users.count, by: NamesQuestion.userCountMax) {
+            let batch = Array(users[start...].prefix(NamesQuestion.userCountMax))
+            let missing = addCachedNames(of: batch, in: project, to: &names)
+            if missing.isEmpty { continue }
+            if let lookup = await attempt(in: project, { await self.lookUp(missing, in: project) }) {
+                for profile in lookup.profiles { names[profile.user] = profile.name }
+            } else {
+                _ = addCachedNames(of: missing, in: project, to: &names)
+            }
+        }
+        return names
+    }
+
+    /// Whether any player of the project has a name.
+    package func hasNames(in project: String) async -> Bool {
+        if service == nil { return false }
+        let lookup = await attempt(in: project) { await self.lookUp([], in: project) }
+        return lookup?.hasNames ?? cache.withLock { $0.project(project).hasNames }
+    }
+
+    /// Call this after changing names, so that this node's next read shows them.
+    package func invalidate(_ users: [[UInt8]], in project: String) {
+        let now = clock.uptime()
+        cache.withLock { $0.invalidate(users, in: project, at: now) }
+    }
+
+    /// Runs a call to the project's roster. Returns nil if the roster is known to be unreachable, or doesn't respond in
+    /// time. In the latter case the call goes on.
+    package func attempt<Value: Sendable>(in project: String, _ call: @escaping @Sendable () async -> Value?) async
+        -> Value?
+    {
+        guard withCache(of: project, { _, state, _ in state.isUnreachable }) == false else { return nil }
+        let (results, sink) = AsyncStream<Value?>.makeStream()
+        guard tasks.run({ sink.yield(await call()) }) else { return nil }
+        return await withTaskGroup(of: Void.self, returning: Value?.self) { group in
+            group.addTask {
+                do { try await self.clock.sleep(for: Self.patience) } catch { return }
+                self.cache.withLock { $0.noteFailure(of: project) }
+                sink.finish()
+            }
+            defer { group.cancelAll() }
+            for await result in results { return result }
+            return nil
+        }
+    }
+
+    /// Returns the users who aren't cached.
+    private func addCachedNames(of users: [[UInt8]], in project: String, to names: inout Names) -> [[UInt8]] {
+        withCache(of: project) { cache, state, isUsable -> [[UInt8]] in
+            guard isUsable else { return users }
+            var missing: [[UInt8]] = []
+            for user in users where state.hasNames {
+                if let name = cache.name(of: user, in: state) { names[user] = name } else { missing.append(user) }
+            }
+            return missing
+        } ?? []
+    }
+
+    /// Also starts a revalidation, if one is due. Nil without a service.
+    private func withCache<Value: Sendable>(
+        of project: String, _ body: (inout NameCache, NameCache.Project, _ isUsable: Bool) -> Value
+    ) -> Value? {
+        if service == nil { return nil }
+        let now = clock.uptime()
+        var isDue = false
+        let value = cache.withLock { cache -> Value in
+            let state = cache.project(project)
+            isDue = cache.claimRefresh(of: project, state, at: now)
+            return body(&cache, state, state.isUsable(at: now))
+        }
+        if isDue { _ = tasks.run { _ = await self.lookUp([], in: project) } }
+        return value
+    }
+
+    /// Nil if it fails.
+    private func lookUp(_ users: [[UInt8]], in project: String) async -> NameLookup? {
+        guard let service else { return nil }
+        let (start, state) = (clock.uptime(), cache.withLock { $0.project(project) })
+        let question = NamesQuestion(
+            project: project, users: users, revision: state.revision,
+            options: ReadOptions(ageMax: state.hasNames ? nil : Self.replicaAgeMax))
+        do {
+            let answer = try await service.answer(question)
+            cache.withLock { $0.learn(answer.value, from: question, at: start - (answer.age ?? .zero)) }
+            return answer.value
+        } catch {
+            cache.withLock { $0.noteFailure(of: project) }
+            return nil
+        }
+    }
+}
+
+extension Entry {
+    package func named(from names: NameDirectory.Names) -> Entry {
+        var entry = self
+        entry.name = names[user]
+        return entry
+    }
+}

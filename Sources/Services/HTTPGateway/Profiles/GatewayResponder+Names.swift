@@ -1,0 +1,70 @@
+import ControlPlane
+import EventDocuments
+import HTTPConventions
+import JSON
+import NameRules
+import NodeCalls
+import ShardEngine
+import ShardModel
+import Tenancy
+import UseCases
+
+/// Display names in the responses of other routes, and from the metadata of scores.
+extension GatewayResponder {
+    var nameDirectory: NameDirectory { configuration.names }
+
+    func named(_ events: [EventDocument], in project: String) async -> [EventDocument] {
+        let names = await nameDirectory.names(of: events.flatMap(\.mentionedUsers), in: project)
+        return names.isEmpty ? events : events.map { $0.named(from: names) }
+    }
+
+    /// Whether `adoptNames` may have work to do.
+    func mayAdoptNames(from batch: SubmissionBatch, project: String) -> Bool {
+        batch.submissions.contains { !$0.metadata.isEmpty }
+            && gatekeeper.namePolicy(of: ProjectID(unchecked: project)).isFromMetadata
+    }
+
+    /// Makes `metadata.name` the name of each player whose score wasn't refused, if the project asks for that.
+    ///
+    /// The scores are durable by now, so a name that can't be set doesn't fail them. The player's next score retries.
+    func adoptNames(from batch: SubmissionBatch, _ answers: [SubmissionAnswer], project: String) async {
+        guard mayAdoptNames(from: batch, project: project) else { return }
+        var wanted: [Profile] = []
+        for (submission, answer) in zip(batch.submissions, answers) where !submission.metadata.isEmpty {
+            guard case .success(let outcome) = answer.outcome, !outcome.isReplay else { continue }
+            if case .refused = outcome.status { continue }
+            let user = Array(batch.text(submission.user))
+            let metadata = batch.text(submission.metadata).withUnsafeBytes {
+                try? JSONValue($0, allowsRepeatedNames: true)
+            }
+            guard case .string(let name)? = metadata?["name"], !user.contains(0) else { continue }
+            wanted.append(Profile(user: user, name: name))
+        }
+        var current = await nameDirectory.names(of: wanted.map(\.user), in: project)
+        let changes = wanted.compactMap { profile -> NameChange? in
+            guard profile.name != current[profile.user], let name = try? Nickname(profile.name) else { return nil }
+            let former = current.updateValue(name.text, forKey: profile.user)
+            return former == name.text ? nil : NameChange(user: profile.user, name: name)
+        }
+        if changes.isEmpty { return }
+        let adopt: @Sendable () async -> [NamingOutcome]? = {
+            try? await self.actions.setNames(changes, in: project, from: .metadata)
+        }
+        // An import has no next score to retry with, so it waits as long as it takes.
+        if changes.count > NamingRequest.countMax {
+            _ = await adopt()
+        } else {
+            _ = await nameDirectory.attempt(in: project, adopt)
+        }
+    }
+}
+
+extension JSONWriter {
+    /// The members `user` and, if there is one, `name`.
+    @inline(__always)
+    mutating func player(_ id: [UInt8], named displayName: String?) {
+        name("user")
+        user(id[...])
+        if let displayName { member("name", displayName) }
+    }
+}

@@ -59,19 +59,21 @@ static class Driver
         var options = new LaurelOptions
         {
             Key = given.At<string>("key"), Secret = given.At<string>("secret"), Queue = queue,
+            PublishableKey = given.At<string>("publishable_key"), Project = given.At<string>("project"),
             Delay = given.Span("delay"), Timeout = given.Span("timeout"), Deadline = given.Span("deadline"),
         };
         options.Tries = (int)(given.At<long?>("tries") ?? options.Tries);
         var transport = new WatchedTransport(options.Transport);
         options.Transport = transport;
         var used = 0;
-        if (options.Key == null) options.Token = () => Task.FromResult(given.At<List<object>>("tokens")[used++].ToString());
+        if (given.ContainsKey("tokens")) options.Token = () => Task.FromResult(given.At<List<object>>("tokens")[used++].ToString());
         using (laurel = new LaurelClient(given.At<string>("url"), options))
         {
             for (string line; (line = await Task.Factory.StartNew(() => Console.ReadLine(), TaskCreationOptions.LongRunning)) != null;)
             {
                 try { Console.WriteLine(Json.Write(await Call((Document)Json.Parse(line)))); }
                 catch (LaurelException error) { Console.WriteLine(Json.Write(Problem(error))); }
+                catch (NotSupportedException error) { Console.WriteLine(Json.Write(One("error", error.Message))); }
             }
         }
         // If Dispose leaves a request or a pause running, the driver doesn't end.
@@ -90,6 +92,7 @@ static class Driver
             Dimensions = step.At<Document>("dimensions")?.ToDictionary(pair => pair.Key, pair => (string)pair.Value),
         };
         if (step.ContainsKey("at")) details.At = DateTimeOffset.FromUnixTimeMilliseconds(step.At<long>("at"));
+        if (step.ContainsKey("attachment")) details.Attachment = Convert.FromBase64String(step.At<string>("attachment"));
         var ranking = new Ranking
         {
             Window = step.At<string>("window"), Season = step.At<string>("season"), Dimension = step.At<string>("dimension"), Metadata = true,
@@ -114,6 +117,7 @@ static class Driver
                 {
                     ["entry"] = Row(entry), ["metadata"] = entry?.Metadata, ["percentile"] = entry?.Percentile,
                     ["at"] = entry?.UpdatedAt.Value.ToUnixTimeMilliseconds(),
+                    ["name"] = entry?.Name, ["display"] = entry?.Display, ["attachment_bytes"] = entry?.AttachmentBytes,
                 };
             case "ranks":
                 var users = step.At<List<object>>("users").Cast<string>();
@@ -143,17 +147,83 @@ static class Driver
                 var headers = step.At<Document>("headers")?.ToDictionary(pair => pair.Key, pair => (string)pair.Value);
                 var answer = await laurel.RequestAsync(step.At<string>("method"), step.At<string>("path"), step.At<object>("body"), headers);
                 return new Document { ["answer"] = answer };
-            case "live": Watch(board, limit, user); break;
+            case "live": Watch(board, limit, user, step.At<bool>("report")); break;
             case "stop": stop.Cancel(); break;
             case "enqueue": laurel.Queue.Submit(board.Id, user, scores, details); break;
             case "flush": await laurel.Queue.FlushAsync(); break;
         }
-        return new Document { ["count"] = laurel.Queue.Count };
+        return await PlayerCall(step) ?? await BoardCall(step, board, scores, ranking) ?? One("count", laurel.Queue.Count);
     }
 
-    static async void Watch(Leaderboard board, int limit, string user)
+    static Document One(string name, object value) => new Document { [name] = value };
+    static Document Named(PlayerProfile player) => new Document { ["user"] = player.User, ["name"] = player.Name };
+    static string Line(RankedGroup each) => $"{each.Rank} {each.Group} {each.Score} {each.Members}";
+
+    static async Task<Document> PlayerCall(Document step)
     {
-        try { await board.LiveAsync(live => Tell("page", Rows(live)), limit, user: user, cancel: stop.Token); }
+        string user = step.At<string>("user"), code = step.At<string>("transfer_code"), token = step.At<string>("id_token");
+        var updates = step.At<List<object>>("updates")?.Cast<Document>().Select(
+            each => new ScoreUpdate(each.At<string>("board"), each.At<string>("user"), Number(each.At<string>("score"))));
+        switch (step.At<string>("call"))
+        {
+            case "sign_in":
+                if (code != null) return Named(await laurel.SignInAsync(SignInProof.TransferCode(code)));
+                return Named(await (token == null ? laurel.SignInAsync() : laurel.SignInAsync(SignInProof.IdToken(token))));
+            case "sign_in_twice": return One("users", (await Task.WhenAll(laurel.SignInAsync(), laurel.SignInAsync())).Select(each => each.User));
+            case "sign_out": await laurel.SignOutAsync(); break;
+            case "link": await laurel.LinkAsync(SignInProof.IdToken(token)); break;
+            case "transfer_code": return One("code", (await laurel.TransferCodeAsync()).Code);
+            case "profile": return Named(await laurel.ProfileAsync(user));
+            case "set_name": return Named(await laurel.SetNameAsync(step.At<string>("name"), user));
+            case "reset_name": await laurel.ResetNameAsync(user); break;
+            case "find_players": return One("players", (await laurel.FindPlayersAsync(step.At<string>("prefix"))).Select(each => $"{each.User} {each.Name}"));
+            case "export": return await laurel.ExportUserAsync(user);
+            case "erase": await laurel.EraseUserAsync(user); break;
+            case "player_token": return One("token", PlayerToken.Create(user, "default", "k", step.At<string>("secret"), leaderboards: new[] { "race" }));
+            case "batch": return One("results", (await laurel.SubmitBatchAsync(updates)).Select(each => each.Error?.Code ?? each.Place.Score.ToString()));
+            case "atomic": return One("results", (await laurel.SubmitAtomicAsync(updates)).Select(each => each.Score.ToString()));
+        }
+        return null;
+    }
+
+    static async Task<Document> BoardCall(Document step, Leaderboard board, Score[] scores, Ranking ranking)
+    {
+        string call = step.At<string>("call"), user = step.At<string>("user"), name = step.At<string>("group");
+        switch (call)
+        {
+            case "attachment":
+                var bytes = await board.AttachmentAsync(user, ranking);
+                return One("attachment", bytes == null ? null : Convert.ToBase64String(bytes));
+            case "describe": return One("title", (await board.DescribeAsync()).Title);
+            case "seasons": return One("seasons", (await board.SeasonsAsync()).Seasons.Select(each => $"{each.Window} {each.Season} {each.Entries}"));
+            case "resets": return One("seasons", (await board.ResetsAsync(null, (int)step.At<long>("limit"))).Select(each => $"{each.Window} {each.Season}"));
+            case "tournament":
+            case "join":
+                var cup = await (call == "join" ? board.JoinAsync(user) : board.TournamentAsync(user));
+                return new Document { ["season"] = cup.Season, ["players"] = cup.Players, ["cohort"] = cup.Me?.Cohort, ["attempts_left"] = cup.Me?.AttemptsLeft };
+            case "groups": return One("groups", (await board.GroupsAsync()).Groups.Select(Line));
+            case "group":
+                var clan = await board.GroupAsync(name);
+                return new Document { ["group"] = Line(clan.Group), ["entries"] = clan.Contributions.Select(each => Row(each.Entry)) };
+            case "join_group": await board.JoinGroupAsync(user, name); break;
+            case "leave_group": await board.LeaveGroupAsync(user); break;
+            case "place": return One("rank", (await board.PlaceAsync(scores, null, ranking)).Rank);
+            case "range": return One("entries", (await board.RangeAsync(step.At<long>("min_score"), step.At<long>("max_score"))).Entries.Select(Row));
+            case "histogram": return One("counts", (await board.HistogramAsync((int)step.At<long>("buckets"), ranking: ranking)).Select(each => each.Count));
+            case "tiers":
+                var tiers = await board.TiersAsync(TierBounds.Ranks(step.At<List<object>>("ranks").Cast<long>().ToArray()), user, ranking);
+                return new Document { ["counts"] = tiers.Tiers.Select(each => each.Count), ["tier"] = tiers.Me?.Tier };
+            case "distribution":
+                var mark = (await board.DistributionAsync(ranking)).Last();
+                return One("last", $"{mark.Percent} {mark.Rank} {mark.Scores[0]}");
+        }
+        return null;
+    }
+
+    static async void Watch(Leaderboard board, int limit, string user, bool reports)
+    {
+        Action<LaurelException> report = error => Tell("reconnecting", Problem(error));
+        try { await board.LiveAsync(live => Tell("page", Rows(live)), limit, user: user, cancel: stop.Token, onWaiting: reports ? report : null); }
         catch (LaurelException error) { Tell("ended", Problem(error)); }
     }
 }

@@ -58,6 +58,7 @@ func client(_ given: JSON) throws -> Laurel {
     options.delay = .milliseconds(given["delay"].int!)
     options.timeout = .milliseconds(given["timeout"].int!)
     options.deadline = .milliseconds(given["deadline"].int!)
+    options.project = given["project"].string
     if let secret = given["secret"].string { options.sign = { hmac($0, secret) } }
     var queue = ScoreQueue.Options(
         store: try DirectoryStore(URL(filePath: given["store"].string!)),
@@ -66,6 +67,10 @@ func client(_ given: JSON) throws -> Laurel {
     queue.onSent = { item, _ in say([:], event: "sent \(user(item))") }
     queue.onWaiting = { _ in say([:], event: "waiting") }
     queue.isAutomatic = given["automatic"] == true
+    if let key = given["publishable_key"].string {
+        return Laurel(
+            url: given["url"].string!, publishableKey: key, store: queue.store, options: options, queue: queue)
+    }
     if let key = given["key"].string {
         return Laurel(url: given["url"].string!, key: key, options: options, queue: queue)
     }
@@ -94,11 +99,12 @@ struct Driver {
             window: step["window"].string, season: step["season"].string, dimension: step["dimension"].string,
             metadata: true)
         let (window, season) = (step["window"].string ?? "", step["season"].string ?? "previous")
+        let attachment = step["attachment"].string.flatMap { Data(base64Encoded: $0) }
         switch step["call"] {
         case "submit":
             let place = try await board.submit(
                 user: user!, scores: scores, at: at, metadata: metadata, dimensions: dimensions,
-                build: step["build"].string, key: step["key"].string)
+                build: step["build"].string, attachment: attachment, key: step["key"].string)
             return try [
                 "rank": json(place.rank), "previous_rank": json(place.previousRank), "score": json(text(place.scores)),
                 "previous_score": json(text(place.previousScores)), "accepted": json(place.accepted),
@@ -115,7 +121,8 @@ struct Driver {
             let time = entry?.updatedAt.map { ($0.timeIntervalSince1970 * 1000).rounded() }
             return try [
                 "entry": row(entry), "metadata": json(entry?.metadata), "percentile": json(entry?.percentile),
-                "at": json(time),
+                "at": json(time), "name": json(entry?.name), "display": json(entry?.display),
+                "attachment_bytes": json(entry?.attachmentBytes),
             ]
         case "ranks":
             let users = step["users"].array!.map { $0.string! }
@@ -160,7 +167,10 @@ struct Driver {
         case "live":
             watching = Task {
                 do {
-                    for try await page in board.live(limit: limit, user: user) { say(try rows(page), event: "page") }
+                    let pages = board.live(limit: limit, user: user) {
+                        if step["report"] == true { say(["error": .string($0.code)], event: "reconnecting") }
+                    }
+                    for try await page in pages { say(try rows(page), event: "page") }
                 } catch let error as LaurelError {
                     say(try problem(error), event: "ended")
                 }
@@ -168,12 +178,104 @@ struct Driver {
         case "stop": watching?.cancel()
         case "enqueue":
             try await laurel.queue!.submit(
-                to: board.id, user: user!, scores: scores, at: at ?? .now, metadata: metadata, dimensions: dimensions,
-                build: step["build"].string)
+                to: board.id, user: user, scores: scores, at: at, metadata: metadata, dimensions: dimensions,
+                build: step["build"].string, attachment: attachment)
         case "flush": try await laurel.queue!.flush()
-        default: break
+        default:
+            if let answer = try await playerCall(step) { return answer }
+            if let answer = try await boardCall(step, board, scores, ranking) { return answer }
         }
         return try await .object(rows(page).object!.merging(["count": json(laurel.queue!.count)]) { $1 })
+    }
+
+    func playerCall(_ step: JSON) async throws -> JSON? {
+        func named(_ player: PlayerProfile) throws -> JSON {
+            try ["user": json(player.user), "name": json(player.name)]
+        }
+        let (user, login) = (step["user"].string, step["id_token"].string.map(ExternalLogin.idToken))
+        let updates = (step["updates"].array ?? []).map {
+            ScoreUpdate(
+                leaderboard: $0["board"].string!, user: $0["user"].string!, scores: [Score($0["score"].string!)!])
+        }
+        switch step["call"] {
+        case "sign_in":
+            if let code = step["transfer_code"].string { return try await named(laurel.signIn(transferCode: code)) }
+            if let login { return try await named(laurel.signIn(with: login)) }
+            return try await named(laurel.signIn())
+        case "sign_in_twice":
+            async let other = laurel.signIn()
+            let player = try await laurel.signIn()
+            return try await ["users": json([player.user, other.user])]
+        case "sign_out": try await laurel.signOut()
+        case "link": try await laurel.link(login!)
+        case "transfer_code": return try await ["code": .string(laurel.transferCode().code)]
+        case "profile": return try await named(laurel.profile(user: user))
+        case "set_name": return try await named(laurel.setName(step["name"].string, user: user))
+        case "reset_name": try await laurel.resetName(user: user)
+        case "find_players":
+            let players = try await laurel.findPlayers(prefix: step["prefix"].string!)
+            return ["players": .array(players.map { "\($0.user) \($0.name ?? "")" })]
+        case "export": return try await laurel.exportUser(user)
+        case "erase": try await laurel.eraseUser(user)
+        case "player_token":
+            let secret = String(decoding: Data(base64Encoded: step["secret"].string!)!, as: UTF8.self)
+            let token = try Laurel.playerToken(user: user!, project: "default", keyID: "k", leaderboards: ["race"]) {
+                hmac($0, secret)
+            }
+            return ["token": .string(token)]
+        case "batch":
+            let results: [String] = try await laurel.submitBatch(updates).map {
+                switch $0 {
+                case .success(let place): text(place.scores)
+                case .failure(let error): error.code
+                }
+            }
+            return try ["results": json(results)]
+        case "atomic": return try await ["results": json(laurel.submitAtomic(updates).map { text($0.scores) })]
+        default: break
+        }
+        return nil
+    }
+
+    func boardCall(_ step: JSON, _ board: Leaderboard, _ scores: [Score], _ ranking: Ranking) async throws -> JSON? {
+        func line(_ each: RankedGroup) -> JSON { "\(each.rank) \(each.group) \(each.score) \(each.members)" }
+        let (user, group) = (step["user"].string, step["group"].string)
+        switch step["call"] {
+        case "attachment": return try await ["attachment": json(board.attachment(user: user!, in: ranking))]
+        case "describe": return try await ["title": json(board.describe().title)]
+        case "seasons":
+            let seasons = try await board.seasons().seasons
+            return ["seasons": .array(seasons.map { "\($0.window) \($0.season) \($0.entries)" })]
+        case "resets":
+            let seasons = try await board.resets(limit: step["limit"].int)
+            return ["seasons": .array(seasons.map { "\($0.window) \($0.season)" })]
+        case "tournament", "join":
+            let found = try await step["call"] == "join" ? board.join(user: user!) : board.tournament(user: user)
+            return try [
+                "season": json(found.season), "players": json(found.players), "cohort": json(found.me?.cohort),
+                "attempts_left": json(found.me?.attemptsLeft),
+            ]
+        case "groups": return try await ["groups": .array(board.groups().groups.map(line))]
+        case "group":
+            let found = try await board.group(group!)
+            return ["group": line(found.group), "entries": .array(found.contributions.map { row($0.entry) })]
+        case "join_group": try await board.joinGroup(user: user!, group: group!)
+        case "leave_group": try await board.leaveGroup(user: user!)
+        case "place": return try await ["rank": json(board.place(scores: scores, in: ranking).rank)]
+        case "range":
+            let found = try await board.range(min: step["min_score"].number, max: step["max_score"].number, in: ranking)
+            return ["entries": .array(found.entries.map(row))]
+        case "histogram":
+            return try await ["counts": json(board.histogram(buckets: step["buckets"].int!, in: ranking).map(\.count))]
+        case "tiers":
+            let found = try await board.tiers(.ranks(step["ranks"].array!.compactMap(\.int)), user: user, in: ranking)
+            return try ["counts": json(found.tiers.map(\.count)), "tier": json(found.me?.tier)]
+        case "distribution":
+            let mark = try await board.distribution(in: ranking).last!
+            return ["last": "\(mark.percent) \(mark.rank) \(text(mark.scores))"]
+        default: break
+        }
+        return nil
     }
 }
 

@@ -129,6 +129,9 @@ namespace UnityEngine.Networking
 
         public AsyncOperation SendWebRequest()
         {
+            // Since 2022, Unity does this by default for every host but loopback.
+            if (request.RequestUri.Scheme == "http" && Environment.GetEnvironmentVariable("UNITY_REFUSES_HTTP") != null)
+                throw new InvalidOperationException("Insecure connection not allowed");
             var operation = new AsyncOperation();
             Send(operation);
             return operation;

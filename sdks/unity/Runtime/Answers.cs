@@ -9,6 +9,12 @@ namespace Laurel
     {
         public readonly long Rank;
         public readonly string User;
+        /// <summary>Null if the player has none.</summary>
+        public readonly string Name;
+        /// <summary>The formatted score, such as 1:23.456. Null unless a column has a format or unit.</summary>
+        public readonly string Display;
+        /// <summary>Null without an attachment.</summary>
+        public readonly long? AttachmentBytes;
         /// <summary>One for each column.</summary>
         public readonly IReadOnlyList<Score> Scores;
         public Score Score => Scores[0];
@@ -23,10 +29,12 @@ namespace Laurel
 
         internal Entry(object json)
         {
-            if (json.Number("rank") == null) throw LaurelException.BadAnswer(null);
-            Rank = json.Number("rank").Value;
+            Rank = json.RequiredNumber("rank");
             User = json.Text("user");
             Scores = json.Scores();
+            Name = json.Text("name");
+            Display = json.Text("display");
+            AttachmentBytes = json.Number("attachment_bytes");
             UpdatedAt = json.Time("updated_at");
             Metadata = json.Get("metadata") as Dictionary<string, object>;
             Total = json.Number("total");

@@ -35,23 +35,25 @@ namespace Laurel
             bytes.Write(data, start, count - start);
         }
 
+        public string Text => Encoding.UTF8.GetString(bytes.GetBuffer(), 0, (int)bytes.Length);
+
         public string Take()
         {
-            var text = Encoding.UTF8.GetString(bytes.GetBuffer(), 0, (int)bytes.Length);
+            var text = Text;
             bytes.SetLength(0);
             return text;
         }
 
         public object Result(ResponseHead head)
         {
+            if (head.Status < 300 && head.Type.Contains("octet-stream")) return bytes.ToArray();
             var text = Take();
             if (head.Status == 204) return null;
             if (head.Status < 300 && (head.Type.Contains("ndjson") || head.Type.Contains("csv"))) return text;
             var json = Fields.Parse(text);
             if (head.Status < 300 && json != null) return json;
             if (!head.Type.Contains("problem+json") || json.Text("code") == null) throw LaurelException.BadAnswer(head);
-            var errors = json.Get("errors") as List<object> ?? new List<object>();
-            throw new LaurelException(json.Text("code"), json.Text("detail"), head) { Errors = errors.ConvertAll(each => new FieldError(each)) };
+            throw LaurelException.FromProblem(json, head);
         }
 
         void Read(string line)

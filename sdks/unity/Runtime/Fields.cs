@@ -21,6 +21,12 @@ namespace Laurel
         public static long? Number(this object json, string name) => json.Get(name) as long?;
         public static bool Flag(this object json, string name) => true.Equals(json.Get(name));
 
+        public static long RequiredNumber(this object json, string name)
+        {
+            if (json.Get(name) is long number) return number;
+            throw LaurelException.BadAnswer(null);
+        }
+
         public static DateTimeOffset? Time(this object json, string name) =>
             json.Get(name) is string text ? DateTimeOffset.Parse(text, CultureInfo.InvariantCulture) : (DateTimeOffset?)null;
 

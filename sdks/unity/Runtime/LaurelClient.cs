@@ -11,6 +11,12 @@ namespace Laurel
         public string Key;
         /// <summary>Fetches a player's token: for the first request, and whenever the server refuses the last one.</summary>
         public Func<Task<string>> Token;
+        /// <summary>For a game without a server. It can read rankings at once, and submit after SignInAsync.</summary>
+        public string PublishableKey;
+        /// <summary>Keeps the signed-in player's device secret. By default the queue's store.</summary>
+        public IStore Store;
+        /// <summary>The project's ID, for tokens without a prj claim.</summary>
+        public string Project;
         /// <summary>The project's submit secret, if it wants scores signed.</summary>
         public string Secret;
         public QueueOptions Queue;
@@ -29,7 +35,7 @@ namespace Laurel
     }
 
     /// <summary>A client of a Laurel server. In Unity, call it on the main thread; results and handlers come there too.</summary>
-    public sealed class LaurelClient : IDisposable
+    public sealed partial class LaurelClient : IDisposable
     {
         readonly Session session;
 
@@ -47,7 +53,7 @@ namespace Laurel
 
         public Leaderboard Leaderboard(string id) => new Leaderboard(session, id);
 
-        /// <summary>Calls any route. A string is sent as it is. Returns parsed <see cref="Json"/>, the text of an export, or null.</summary>
+        /// <summary>Calls any route. A string is sent as it is. Returns parsed <see cref="Json"/>, the text of an export, bytes or null.</summary>
         public Task<object> RequestAsync(
             string method, string path, object body = null, IDictionary<string, string> headers = null,
             CancellationToken cancel = default(CancellationToken)) =>
@@ -55,7 +61,7 @@ namespace Laurel
 
         /// <summary>Follows any live route until it is cancelled. Events are named page, me or overtaken. Not in WebGL.</summary>
         public Task EventsAsync(string path, Action<string, object> onEvent, CancellationToken cancel = default(CancellationToken)) =>
-            session.WatchAsync(path, null, onEvent, cancel);
+            session.WatchAsync(path, null, onEvent, null, cancel);
 
         /// <summary>Ends requests, live boards and the queue's work. Queued scores stay in their store.</summary>
         public void Dispose() => session.Closing.Cancel();

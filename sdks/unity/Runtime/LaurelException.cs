@@ -23,7 +23,7 @@ namespace Laurel
         static readonly string[] Waiting =
             { "address_denied", "bad_answer", "missing_scope", "not_found", "plan_limit", "slow_body", "tenant_suspended" };
 
-        /// <summary>One of docs/reference/errors.md, or network, timeout, no_token, bad_answer, queue_full.</summary>
+        /// <summary>One of docs/reference/errors.md, or network, timeout, no_token, not_signed_in, bad_answer, queue_full.</summary>
         public string Code { get; }
         public string Detail { get; }
         /// <summary>Often empty.</summary>
@@ -34,6 +34,8 @@ namespace Laurel
         public TimeSpan? RetryAfter { get; }
         /// <summary>Of a submission: with this key it can be sent again.</summary>
         public string IdempotencyKey { get; internal set; }
+        /// <summary>A failed token renewal says nothing about the request that needed the token.</summary>
+        internal bool IsFromRenewal;
 
         internal LaurelException(string code, string detail, ResponseHead head = null, Exception cause = null) : base($"{code}: {detail}", cause)
         {
@@ -46,9 +48,19 @@ namespace Laurel
 
         internal static LaurelException BadAnswer(ResponseHead head) => new LaurelException("bad_answer", "The answer isn't from Laurel.", head);
 
+        internal static LaurelException NotSignedIn() => new LaurelException("not_signed_in", "Sign in first. That needs a client with a PublishableKey.");
+
+        /// <summary>Reads a problem document, or one element of a batch's results.</summary>
+        internal static LaurelException FromProblem(object json, ResponseHead head = null)
+        {
+            var errors = json.Get("errors") as List<object> ?? new List<object>();
+            head = head ?? new ResponseHead((int)json.RequiredNumber("status"), name => null);
+            return new LaurelException(json.Text("code"), json.Text("detail"), head) { Errors = errors.ConvertAll(each => new FieldError(each)) };
+        }
+
         internal bool IsPassing => Status == 0 || Status == 429 || (Status >= 502 && Status <= 504);
 
         /// <summary>Whether it settles a queued score.</summary>
-        internal bool IsFinal => Status >= 400 && Status < 500 && Status != 401 && Status != 429 && !Waiting.Contains(Code);
+        internal bool IsFinal => !IsFromRenewal && Status >= 400 && Status < 500 && Status != 401 && Status != 429 && !Waiting.Contains(Code);
     }
 }

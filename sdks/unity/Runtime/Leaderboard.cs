@@ -16,6 +16,8 @@ namespace Laurel
         public Dictionary<string, string> Dimensions;
         /// <summary>The version of the game, which a leaderboard can refuse.</summary>
         public string Build;
+        /// <summary>Up to 1 MiB, such as a ghost. Not in batches.</summary>
+        public byte[] Attachment;
         /// <summary>The idempotency key. By default, and in the queue, a random one.</summary>
         public string Key;
     }
@@ -34,7 +36,7 @@ namespace Laurel
         public int? MaxAgeMs;
     }
 
-    public sealed class Leaderboard
+    public sealed partial class Leaderboard
     {
         readonly Session session;
         public string Id { get; }
@@ -51,7 +53,7 @@ namespace Laurel
 
         /// <summary>The same with a score for each column.</summary>
         public Task<Place> SubmitAsync(string user, Score[] scores, Details details = null, CancellationToken cancel = default(CancellationToken)) =>
-            session.SubmitAsync(Submission(Id, user, scores, details, details?.At), details?.Key, 0, cancel);
+            session.SubmitAsync(Json.Write(Submission(Id, user, scores, details, details?.At)), details?.Key, 0, cancel);
 
         /// <summary>With a user, the page has their entry as Me.</summary>
         public Task<Page> TopAsync(
@@ -75,6 +77,20 @@ namespace Laurel
             }
         }
 
+        /// <summary>Null if the user has no entry, or the entry has no attachment.</summary>
+        public async Task<byte[]> AttachmentAsync(string user, Ranking ranking = null, CancellationToken cancel = default(CancellationToken))
+        {
+            object answer;
+            try { answer = await CallAsync("GET", $"entries/{Segment(user)}/attachment", Selection(ranking), cancel); }
+            catch (LaurelException error)
+            {
+                if (error.Code == "unknown_user" || error.Code == "attachment_not_found") return null;
+                throw;
+            }
+            if (!(answer is byte[])) throw LaurelException.BadAnswer(null);
+            return (byte[])answer;
+        }
+
         /// <summary>Up to 500 users, in the given order.</summary>
         public Task<Ranks> RanksAsync(IEnumerable<string> users, Ranking ranking = null, CancellationToken cancel = default(CancellationToken)) =>
             RanksAsync(users, false, ranking, cancel);
@@ -87,10 +103,13 @@ namespace Laurel
             return new Ranks(await session.RequestAsync(request, 0, cancel));
         }
 
-        /// <summary>Calls onPage at once and after changes, and reconnects by itself. Ends without an error when it is cancelled.</summary>
+        /// <summary>
+        /// Calls onPage at once and after changes. After a failed connection, it calls onWaiting and reconnects. Ends without an error
+        /// when it is cancelled.
+        /// </summary>
         public Task LiveAsync(
             Action<Page> onPage, int limit = 10, long fromRank = 1, string user = null, Ranking ranking = null,
-            CancellationToken cancel = default(CancellationToken))
+            CancellationToken cancel = default(CancellationToken), Action<LaurelException> onWaiting = null)
         {
             string query = Query(ranking) + Pair("limit", limit) + Pair("user", user), first = query + Pair("from_rank", fromRank);
             var board = new Dictionary<string, object>();
@@ -99,7 +118,7 @@ namespace Laurel
                 if (name != "page" && name != "me") return;
                 foreach (var member in (Dictionary<string, object>)data) board[member.Key] = member.Value;
                 if (board.ContainsKey("entries")) onPage(PageOf(board, query));
-            }, cancel);
+            }, onWaiting, cancel);
         }
 
         /// <summary>Needs the admin scope. With a user, returns only their place.</summary>
@@ -140,25 +159,33 @@ namespace Laurel
 
         string Path(string route, string query) => $"/v1/leaderboards/{Segment(Id)}/{route}?{query.TrimStart('&')}";
 
-        static string Query(Ranking ranking) => ranking == null ? "" :
-            Pair("window", ranking.Window) + Pair("season", ranking.Season) + Pair("dimension", ranking.Dimension)
-            + Pair("metadata", ranking.Metadata ? "true" : null) + Pair("max_age_ms", ranking.MaxAgeMs);
+        Task<object> CallAsync(string method, string route, string query, CancellationToken cancel) =>
+            session.RequestAsync(new Request(method, Path(route, query)), 0, cancel);
 
-        static string Pair(string name, object value) => value == null ? "" : $"&{name}={Uri.EscapeDataString(value.ToString())}";
+        // Routes reject parameters that they don't use.
+        static string Selection(Ranking ranking) => Pair("window", ranking?.Window) + Pair("season", ranking?.Season) + Pair("dimension", ranking?.Dimension);
+        static string StatisticsQuery(Ranking ranking) => Selection(ranking) + Pair("max_age_ms", ranking?.MaxAgeMs);
+        static string Query(Ranking ranking) => StatisticsQuery(ranking) + Pair("metadata", ranking != null && ranking.Metadata ? "true" : null);
+
+        internal static string Pair(string name, object value) => value == null ? "" : $"&{name}={Uri.EscapeDataString(value.ToString())}";
 
         /// <summary>A name in a path, where URLs would drop "." and "..".</summary>
         internal static string Segment(string name) => name == "." || name == ".." ? "%1A2e" + name.Substring(1) : Uri.EscapeDataString(name);
 
-        internal static string Submission(string leaderboard, string user, Score[] scores, Details details, DateTimeOffset? at) =>
-            Json.Write(new Dictionary<string, object>
+        internal static Dictionary<string, object> Submission(string leaderboard, string user, Score[] scores, Details details, DateTimeOffset? at)
+        {
+            var body = new Dictionary<string, object>
             {
                 ["leaderboard"] = leaderboard,
                 ["user"] = user,
-                ["scores"] = scores.Select(score => score.ToString()),
+                ["scores"] = scores.Select(score => score.ToString()).ToList(),
                 ["at"] = at?.UtcDateTime.ToString("o", CultureInfo.InvariantCulture),
                 ["metadata"] = details?.Metadata,
                 ["dimensions"] = details?.Dimensions,
                 ["build"] = details?.Build,
-            });
+            };
+            if (details?.Attachment != null) body["attachment"] = Convert.ToBase64String(details.Attachment);
+            return body;
+        }
     }
 }

@@ -9,9 +9,11 @@ namespace Laurel
     /// <summary>A request through all its tries.</summary>
     sealed class Request
     {
-        public const string Update = "/v1/scores/update";
+        public const string Update = "/v1/scores/update", Sessions = "/v1/sessions";
         public readonly string Method, Path, Body;
         public readonly Dictionary<string, string> Headers = new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase);
+        /// <summary>Overrides the option.</summary>
+        public int? Tries;
 
         public Request(string method, string path, string body = null, IDictionary<string, string> headers = null)
         {
@@ -33,7 +35,8 @@ namespace Laurel
         public string Key => Headers.TryGetValue("Idempotency-Key", out var key) ? key : null;
 
         public bool IsRepeatable =>
-            Key != null || Method == "GET" || Method == "PUT" || (Method == "POST" && Path.Split('?')[0].EndsWith("/ranks", StringComparison.Ordinal));
+            Key != null || Method == "GET" || Method == "PUT" || Path == Sessions
+            || (Method == "POST" && Path.Split('?')[0].EndsWith("/ranks", StringComparison.Ordinal));
 
         /// <summary>Tells the server how long ago the first try was: a day if the clock was set back.</summary>
         public void SetAge(long sentAt) => Headers["Idempotency-Age"] = (Now < sentAt ? 86400 : (Now - sentAt + 999) / 1000).ToString();

@@ -42,7 +42,7 @@ namespace Laurel
     {
         /// <summary>Within the cohort, if there is one.</summary>
         public readonly long Rank;
-        public readonly string User;
+        public readonly string User, Name;
         public readonly IReadOnlyList<Score> Scores;
         public Score Score => Scores[0];
         public readonly long? Cohort;
@@ -55,9 +55,9 @@ namespace Laurel
 
         internal Placing(object json)
         {
-            if (json.Number("rank") == null) throw LaurelException.BadAnswer(null);
-            Rank = json.Number("rank").Value;
+            Rank = json.RequiredNumber("rank");
             User = json.Text("user");
+            Name = json.Text("name");
             Scores = json.Scores();
             Cohort = json.Number("cohort");
             League = json.Text("league");
@@ -71,17 +71,17 @@ namespace Laurel
 
     public sealed class Winner
     {
-        public readonly string User, Reward;
+        public readonly string User, Name, Reward;
         public readonly long Rank;
         public readonly Dictionary<string, object> Prize;
         public readonly DateTimeOffset? ClaimedAt;
 
         internal Winner(object json, string user = null)
         {
-            if (json.Number("rank") == null) throw LaurelException.BadAnswer(null);
             User = user ?? json.Text("user");
+            Name = json.Text("name");
             Reward = json.Text("reward");
-            Rank = json.Number("rank").Value;
+            Rank = json.RequiredNumber("rank");
             Prize = json.Get("prize") as Dictionary<string, object>;
             ClaimedAt = json.Time("claimed_at");
         }

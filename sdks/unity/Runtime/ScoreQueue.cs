@@ -1,5 +1,6 @@
 using System;
 using System.Collections.Generic;
+using System.Globalization;
 using System.Linq;
 using System.Threading;
 using System.Threading.Tasks;
@@ -38,6 +39,7 @@ namespace Laurel
         internal readonly string Name, Body;
         internal readonly long SentAt;
         internal string Leaderboard => Submission.Text("leaderboard");
+        internal bool IsUnassigned => Submission != null && Submission.ContainsKey("user") && Submission["user"] == null;
 
         internal Queued(string name, string record)
         {
@@ -60,6 +62,9 @@ namespace Laurel
         readonly object gate = new object();
         Task flushing = Task.CompletedTask;
         Task running;
+        // The latest time that the server can have given to any score sent so far, and to a settled one. Latency makes a score look
+        // newer, so the next one must not claim to be older than that.
+        long latestSent, latestSettled;
 
         internal ScoreQueue(Session session, QueueOptions options)
         {
@@ -71,13 +76,18 @@ namespace Laurel
 
         public int Count => Names().Count;
 
-        /// <summary>Stores a score and returns its key. It is sent in the background.</summary>
+        /// <summary>
+        /// Stores a score and returns its key. It is sent in the background. A null user is the signed-in player, or the guest who signs in later.
+        /// </summary>
         public string Submit(string leaderboard, string user, Score score, Details details = null) => Submit(leaderboard, user, new[] { score }, details);
 
         /// <summary>The same with a score for each column.</summary>
         public string Submit(string leaderboard, string user, Score[] scores, Details details = null)
         {
-            string body = Leaderboard.Submission(leaderboard, user, scores, details, details?.At ?? DateTimeOffset.UtcNow), key = Request.RandomKey();
+            if (user == null && session.Account == null) throw LaurelException.NotSignedIn();
+            var submission = Leaderboard.Submission(leaderboard, user ?? session.Account.User, scores, details, details?.At ?? DateTimeOffset.UtcNow);
+            if (details?.At == null) submission["age_ms"] = 0;
+            string body = Json.Write(submission), key = Request.RandomKey();
             lock (gate)
             {
                 var names = Names();
@@ -93,6 +103,12 @@ namespace Laurel
         public Task FlushAsync(CancellationToken cancel = default(CancellationToken))
         {
             lock (gate) return flushing = DrainAsync(flushing, cancel);
+        }
+
+        internal void Discard(string user)
+        {
+            var current = session.Account?.User;
+            lock (gate) foreach (var name in Names()) if ((Read(name)?.Submission.Text("user") ?? current) == user) store.Remove(name);
         }
 
         void Wake()
@@ -134,9 +150,36 @@ namespace Laurel
                 {
                     var item = Read(name);
                     if (item?.Leaderboard != null && item.SentAt == 0 && reached.Add(item.Leaderboard)) await DescribeAsync(item.Leaderboard, cancel);
+                    if (item != null && item.IsUnassigned && session.Account != null) await AssignUserAsync(name, cancel);
                     await SettleAsync(name, cancel);
+                    latestSettled = latestSent;
                 }
             }
+        }
+
+        async Task AssignUserAsync(string name, CancellationToken cancel)
+        {
+            var user = session.Account.User ?? (await session.Account.ResumeAsync(cancel)).User;
+            lock (gate)
+            {
+                var item = Read(name);
+                if (item == null || !item.IsUnassigned) return;
+                item.Submission["user"] = user;
+                store.Write(name, "0\n" + Json.Write(item.Submission));
+            }
+        }
+
+        /// <summary>A record marked with age_ms is sent with its age instead of its time, so the device's clock doesn't matter.</summary>
+        async Task<Place> SendAsync(Queued item, CancellationToken cancel)
+        {
+            DateTimeOffset at;
+            if (item.Submission.Get("age_ms") == null || !DateTimeOffset.TryParse(item.Submission.Text("at"), CultureInfo.InvariantCulture, DateTimeStyles.None, out at))
+                return await session.SubmitAsync(item.Body, item.Key, item.SentAt, cancel);
+            var age = Math.Max(0, Request.Now - Math.Max(at.ToUnixTimeMilliseconds(), latestSettled));
+            var body = new Dictionary<string, object>(item.Submission) { ["age_ms"] = age };
+            body.Remove("at");
+            try { return await session.SubmitAsync(Json.Write(body), item.Key, item.SentAt, cancel); }
+            finally { latestSent = Math.Max(latestSent, Request.Now - age + 1); }
         }
 
         async Task SettleAsync(string name, CancellationToken cancel)
@@ -149,7 +192,7 @@ namespace Laurel
             }
             Place place = null;
             LaurelException refusal = null;
-            try { place = await session.SubmitAsync(item.Body, item.Key, item.SentAt, cancel); }
+            try { place = await SendAsync(item, cancel); }
             catch (LaurelException error)
             {
                 if (!error.IsFinal) throw;
@@ -160,6 +203,12 @@ namespace Laurel
             else if (refusal.Code == "time_in_future" && item.Submission.Remove("at"))
             {
                 lock (gate) store.Write(name, "0\n" + Json.Write(item.Submission));
+                await SettleAsync(name, cancel);
+            }
+            else if (refusal.Errors.Any(each => each.Field.EndsWith("age_ms", StringComparison.Ordinal)) && item.Submission.Remove("age_ms"))
+            {
+                // Older servers only know "at".
+                lock (gate) store.Write(name, $"{item.SentAt}\n{Json.Write(item.Submission)}");
                 await SettleAsync(name, cancel);
             }
             else options.OnRefused(item, refusal);

@@ -15,6 +15,8 @@ namespace Laurel
         static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(2);
 
         public readonly CancellationTokenSource Closing = new CancellationTokenSource();
+        /// <summary>Null without a publishable key.</summary>
+        public readonly Account Account;
         readonly string url;
         readonly LaurelOptions options;
         readonly Random random = new Random(Guid.NewGuid().GetHashCode());
@@ -27,6 +29,11 @@ namespace Laurel
                 throw new ArgumentException("url must begin with http:// or https://");
             this.url = url.TrimEnd('/');
             this.options = options;
+            if (options.PublishableKey == null) return;
+            if (options.Key != null || options.Token != null) throw new ArgumentException("PublishableKey excludes Key and Token.");
+            var store = options.Store ?? options.Queue?.Store;
+            if (store == null) throw new ArgumentException("PublishableKey needs a Store or a Queue.");
+            Account = new Account(this, store);
         }
 
         public async Task<Place> SubmitAsync(string body, string key, long sentAt, CancellationToken cancel)
@@ -49,14 +56,14 @@ namespace Laurel
                     error.IdempotencyKey = request.Key;
                     pause = Backoff(1, count, 5, error);
                     var again = request.IsRepeatable ? error.IsPassing : error.Status == 429;
-                    if (!again || count + 1 >= options.Tries || clock.Elapsed + pause >= options.Deadline) throw;
+                    if (!again || count + 1 >= (request.Tries ?? options.Tries) || clock.Elapsed + pause >= options.Deadline) throw;
                 }
                 await DelayAsync(pause, cancel);
             }
         }
 
         /// <summary>Follows a stream, or polls a page where there are none. Returns when it is cancelled.</summary>
-        public async Task WatchAsync(string stream, string page, Action<string, object> onEvent, CancellationToken cancel)
+        public async Task WatchAsync(string stream, string page, Action<string, object> onEvent, Action<LaurelException> onWaiting, CancellationToken cancel)
         {
             if (page == null && !options.Transport.CanStream) throw new NotSupportedException("This platform has no streams. Use LiveAsync.");
             var count = 0;
@@ -78,6 +85,7 @@ namespace Laurel
                     catch (LaurelException error)
                     {
                         if (!error.IsPassing && error.Code != "bad_answer") throw;
+                        onWaiting?.Invoke(error);
                         pause = LongBackoff(count++, error);
                     }
                     await DelayAsync(pause, cancel);
@@ -129,17 +137,22 @@ namespace Laurel
         async Task<ResponseHead> SendAsync(Request request, Body body, CancellationToken cancel)
         {
             var content = request.Body == null ? null : Encoding.UTF8.GetBytes(request.Body);
+            if (options.Project != null) request.Headers["Laurel-Project"] = options.Project;
             for (Task<string> refused = null; ; body.Take())
             {
-                var asked = TokenAfter(refused);
+                var asked = Account == null || request.Path == Request.Sessions ? TokenAfter(refused) : Account.TokenAfter(refused);
                 var credential = await asked;
+                var canRenew = refused == null && (Account == null ? options.Token != null : credential != null);
+                credential = credential ?? options.PublishableKey;
                 cancel.ThrowIfCancellationRequested();
                 if (!string.IsNullOrEmpty(credential)) request.Headers["Authorization"] = "Bearer " + string.Concat(credential.Split());
                 if (options.Secret != null && request.HasScores) request.Sign(options.Secret);
                 ResponseHead head;
                 try { head = await options.Transport.SendAsync(request.Method, url + request.Path, request.Headers, content, body.Receive, cancel); }
+                // Retrying can't change a platform's setting.
+                catch (NotSupportedException) { throw; }
                 catch (Exception error) { throw new LaurelException("network", error.GetBaseException().Message, null, error); }
-                if (head.Status != 401 || options.Token == null || refused != null) return head;
+                if (head.Status != 401 || !canRenew || Fields.Parse(body.Text).Text("code") == "login_refused") return head;
                 refused = asked;
             }
         }

@@ -31,13 +31,22 @@ namespace Laurel
             {
                 if (body != null) request.uploadHandler = new UploadHandlerRaw(body);
                 foreach (var header in headers) request.SetRequestHeader(header.Key, header.Value);
-                var sending = request.SendWebRequest();
+                var sending = Start(request);
                 while (!sending.isDone && !cancel.IsCancellationRequested) await Task.Yield();
                 if (!sending.isDone) request.Abort();
                 cancel.ThrowIfCancellationRequested();
                 if (request.result != UnityWebRequest.Result.Success && request.result != UnityWebRequest.Result.ProtocolError)
                     throw new IOException(request.error);
                 return new ResponseHead((int)request.responseCode, request.GetResponseHeader);
+            }
+        }
+
+        static AsyncOperation Start(UnityWebRequest request)
+        {
+            try { return request.SendWebRequest(); }
+            catch (InvalidOperationException error) when (error.Message.Contains("Insecure connection"))
+            {
+                throw new NotSupportedException("Unity blocks http://. Use https://, or set \"Allow downloads over HTTP\" in Player Settings.", error);
             }
         }
 

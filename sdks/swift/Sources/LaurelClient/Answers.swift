@@ -3,6 +3,11 @@ import Foundation
 public struct Entry: Sendable, Hashable {
     public let rank: Int
     public let user: String
+    public let name: String?
+    /// The formatted score, such as `1:23.456`. Nil unless a column has a format or unit.
+    public let display: String?
+    /// Nil without an attachment.
+    public let attachmentBytes: Int?
     /// One for each column.
     public let scores: [Score]
     public var score: Score { scores[0] }
@@ -19,6 +24,9 @@ public struct Entry: Sendable, Hashable {
         rank = try required(json["rank"].int)
         user = try required(json["user"].string)
         scores = try required(json.scores())
+        name = json["name"].string
+        display = json["display"].string
+        attachmentBytes = json["attachment_bytes"].int
         updatedAt = json["updated_at"].date
         metadata = json["metadata"]
         total = json["total"].int
@@ -116,6 +124,10 @@ extension JSON {
         }
         return scores.isEmpty ? nil : scores
     }
+
+    func list<Element>(_ read: (JSON) throws -> Element) throws -> [Element] { try required(array).map(read) }
+
+    func optional<Value>(_ read: (JSON) throws -> Value) rethrows -> Value? { self == .null ? nil : try read(self) }
 
     var date: Date? {
         string.flatMap { try? Date.ISO8601FormatStyle(includingFractionalSeconds: $0.contains(".")).parse($0) }

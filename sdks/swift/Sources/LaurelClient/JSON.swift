@@ -18,6 +18,13 @@ public enum JSON: Sendable, Hashable {
     public var array: [JSON]? { if case .array(let value) = self { value } else { nil } }
     public var object: [String: JSON]? { if case .object(let value) = self { value } else { nil } }
 
+    /// A copy with one member replaced, or removed if the value is nil.
+    func setting(_ name: String, _ value: JSON?) -> JSON {
+        var members = object ?? [:]
+        members[name] = value
+        return .object(members)
+    }
+
     init(parsing data: Data) { self = (try? JSONDecoder().decode(Self.self, from: data)) ?? .null }
 
     /// Always the same text for the same value, as a repeated request needs it.

@@ -12,13 +12,15 @@ public final class Laurel: Sendable {
         public var deadline = Duration.seconds(30)
         /// If the project wants scores signed: returns the HMAC-SHA256 of a message under its submit secret.
         public var sign: (@Sendable (Data) -> Data)?
+        /// The project's ID, for tokens without a `prj` claim.
+        public var project: String?
 
         public init() {}
     }
 
     /// Nil unless the client was made with one.
     public let queue: ScoreQueue?
-    private let session: Session
+    let session: Session
 
     /// - Parameters:
     ///   - url: such as `https://scores.example`, without `/v1`
@@ -33,9 +35,23 @@ public final class Laurel: Sendable {
         self.queue = queue.map { ScoreQueue(session, $0) }
     }
 
+    /// A client for a game without a server. It can read rankings at once, and submit after `signIn`.
+    ///
+    /// - Parameter store: keeps the guest's device secret. It can be the queue's store.
+    public init(
+        url: String, publishableKey: String, store: any QueueStore, options: Options = Options(),
+        queue: ScoreQueue.Options? = nil
+    ) {
+        var session = Session(url: url, credential: Credential(key: publishableKey, fetch: nil), options: options)
+        session.account = Account(anonymous: session, store: store)
+        self.session = session
+        self.queue = queue.map { ScoreQueue(session, $0) }
+    }
+
     public func leaderboard(_ id: String) -> Leaderboard { Leaderboard(id: id, session: session) }
 
-    /// Calls any route. A string is sent as it is. Returns JSON as the server wrote it, the text of an export, or null.
+    /// Calls any route. A string is sent as it is. Returns JSON as the server wrote it, the text of an export,
+    /// an attachment in base64, or null.
     @discardableResult
     public func request(_ method: String, _ path: String, _ body: JSON? = nil, headers: [String: String] = [:])
         async throws -> JSON
@@ -46,7 +62,9 @@ public final class Laurel: Sendable {
 
     /// Follows any live route until the loop is left. Events are named `page`, `me` or `overtaken`. The newest 1000 wait for a slow reader.
     public func events(_ path: String) -> AsyncThrowingStream<(name: String, data: JSON), any Error> {
-        AsyncThrowingStream(keeping: 1000) { [session] yield in try await session.watch(path) { yield(($0, $1)) } }
+        AsyncThrowingStream(keeping: 1000) { [session] yield in
+            try await session.watch(path, onWaiting: nil) { yield(($0, $1)) }
+        }
     }
 
     /// Ends the queue's work. Queued scores stay in their store.

@@ -14,7 +14,7 @@ public struct FieldError: Sendable, Hashable {
 }
 
 public struct LaurelError: Error, Hashable, LocalizedError, CustomStringConvertible {
-    /// One of docs/reference/errors.md, or `network`, `timeout`, `no_token`, `bad_answer`, `queue_full`.
+    /// One of docs/reference/errors.md, or `network`, `timeout`, `no_token`, `not_signed_in`, `bad_answer`, `queue_full`.
     public let code: String
     public let detail: String
     /// Often empty.
@@ -25,6 +25,8 @@ public struct LaurelError: Error, Hashable, LocalizedError, CustomStringConverti
     public let retryAfter: Duration?
     /// Of a submission or claim: with this key it can be sent again.
     public internal(set) var idempotencyKey: String?
+    /// A failed token renewal says nothing about the request that needed the token.
+    var isFromRenewal = false
 
     init(_ code: String, _ detail: String, _ head: Head? = nil, errors: [FieldError] = []) {
         self.code = code
@@ -35,15 +37,27 @@ public struct LaurelError: Error, Hashable, LocalizedError, CustomStringConverti
         retryAfter = head?.retryAfter
     }
 
+    /// Reads a problem document, or one element of a batch's results.
+    init(problem json: JSON, _ head: Head? = nil) {
+        self.init(
+            json["code"].string ?? "bad_answer", json["detail"].string ?? "",
+            head ?? Head(status: json["status"].int ?? 0, type: "", requestID: nil, retryAfter: nil),
+            errors: (json["errors"].array ?? []).map { FieldError($0) })
+    }
+
     public var description: String { "\(code): \(detail)" }
     public var errorDescription: String? { description }
 
     static func badAnswer(_ head: Head? = nil) -> Self { Self("bad_answer", "The answer isn't from Laurel.", head) }
 
+    static let notSignedIn = Self("not_signed_in", "Sign in first. That needs a client with a publishable key.")
+
     var isPassing: Bool { [0, 429, 502, 503, 504].contains(status) }
 
     /// Whether it settles a queued score.
-    var isFinal: Bool { 400..<500 ~= status && status != 401 && status != 429 && !Self.waiting.contains(code) }
+    var isFinal: Bool {
+        !isFromRenewal && 400..<500 ~= status && status != 401 && status != 429 && !Self.waiting.contains(code)
+    }
 
     /// Refusals that aren't about the score.
     private static let waiting: Set = [

@@ -18,6 +18,9 @@ public struct Ranking: Sendable {
             ("max_age_ms", maxAge.map { "\(Int64($0 / .milliseconds(1)))" }),
         ]
     }
+
+    /// Routes reject parameters that they don't use.
+    func query(without names: String...) -> Query { query.filter { !names.contains($0.name) } }
 }
 
 typealias Query = [(name: String, value: String?)]
@@ -31,22 +34,25 @@ public struct Leaderboard: Sendable {
     /// - Parameters:
     ///   - at: when the score was reached; by default now
     ///   - build: the version of the game, which a leaderboard can refuse
+    ///   - attachment: up to 1 MiB, such as a ghost
     ///   - key: the idempotency key; by default a random one
     @discardableResult
     public func submit(
         user: String, score: some Numeric & LosslessStringConvertible, at: Date? = nil, metadata: [String: JSON]? = nil,
-        dimensions: [String: String] = [:], build: String? = nil, key: String? = nil
+        dimensions: [String: String] = [:], build: String? = nil, attachment: Data? = nil, key: String? = nil
     ) async throws -> Place {
-        try await session.submit(submission(id, user, [score], at, metadata, dimensions, build), key: key)
+        try await session.submit(
+            submission(id, user, [score], at, metadata, dimensions, build, attachment).text(), key: key)
     }
 
     /// The same with a score for each column.
     @discardableResult
     public func submit(
         user: String, scores: [Score], at: Date? = nil, metadata: [String: JSON]? = nil,
-        dimensions: [String: String] = [:], build: String? = nil, key: String? = nil
+        dimensions: [String: String] = [:], build: String? = nil, attachment: Data? = nil, key: String? = nil
     ) async throws -> Place {
-        try await session.submit(submission(id, user, scores, at, metadata, dimensions, build), key: key)
+        try await session.submit(
+            submission(id, user, scores, at, metadata, dimensions, build, attachment).text(), key: key)
     }
 
     /// - Parameter user: whose entry is `me`
@@ -72,6 +78,17 @@ public struct Leaderboard: Sendable {
         }
     }
 
+    /// Nil if the user has no entry, or the entry has no attachment.
+    public func attachment(user: String, in ranking: Ranking = Ranking()) async throws -> Data? {
+        do {
+            let json = try await read(
+                "entries/\(segment(user))/attachment", ranking.query(without: "metadata", "max_age_ms"))
+            return try required(json.string.flatMap { Data(base64Encoded: $0) }) as Data
+        } catch let error as LaurelError where ["unknown_user", "attachment_not_found"].contains(error.code) {
+            return nil
+        }
+    }
+
     /// Up to 500 users, in the given order, or with `sorted` in that of their ranks.
     public func ranks(users: [String], sorted: Bool = false, in ranking: Ranking = Ranking()) async throws -> Ranks {
         let query: Query = ranking.query + [("sorted", sorted ? "true" : nil)]
@@ -80,13 +97,19 @@ public struct Leaderboard: Sendable {
     }
 
     /// Yields the page at once and after changes, and reconnects by itself. A slow reader gets the newest one.
-    public func live(limit: Int = 10, fromRank: Int = 1, user: String? = nil, in ranking: Ranking = Ranking())
+    ///
+    /// - Parameter onWaiting: called with the reason for each failed connection
+    public func live(
+        limit: Int = 10, fromRank: Int = 1, user: String? = nil, in ranking: Ranking = Ranking(),
+        onWaiting: (@Sendable (LaurelError) -> Void)? = nil
+    )
         -> AsyncThrowingStream<Page, any Error>
     {
         let query = ranking.query + [("limit", "\(limit)"), ("user", user)]
         return AsyncThrowingStream(keeping: 1) { yield in
             var board: [String: JSON] = [:]
-            try await session.watch(path("live", query + [("from_rank", "\(fromRank)")])) { name, data in
+            let stream = path("live", query + [("from_rank", "\(fromRank)")])
+            try await session.watch(stream, onWaiting: onWaiting) { name, data in
                 guard name == "page" || name == "me" else { return }
                 board.merge(data.object ?? [:]) { $1 }
                 if board["entries"] != nil { yield(try page(.object(board), query)) }
@@ -105,24 +128,30 @@ public struct Leaderboard: Sendable {
     }
 
     func path(_ route: String, _ query: Query) -> String {
-        let pairs = query.compactMap { name, value in value.map { "\(name)=\(escaped($0))" } }
-        return "/v1/leaderboards/\(segment(id))/\(route)?\(pairs.joined(separator: "&"))"
+        "/v1/leaderboards/\(segment(id))/\(route)" + queryString(query)
     }
 }
 
+func queryString(_ query: Query) -> String {
+    let pairs = query.compactMap { name, value in value.map { "\(name)=\(escaped($0))" } }
+    return "?" + pairs.joined(separator: "&")
+}
+
 func submission(
-    _ leaderboard: String, _ user: String, _ scores: [some CustomStringConvertible], _ at: Date?,
-    _ metadata: [String: JSON]?, _ dimensions: [String: String], _ build: String?
-) throws -> String {
+    _ leaderboard: String, _ user: String?, _ scores: [some CustomStringConvertible], _ at: Date?,
+    _ metadata: [String: JSON]?, _ dimensions: [String: String], _ build: String?, _ attachment: Data?
+) -> JSON {
     var body: [String: JSON] = [
-        "leaderboard": .string(leaderboard), "user": .string(user), "scores": .array(scores.map { "\($0)" }),
+        "leaderboard": .string(leaderboard), "user": user.map(JSON.string) ?? .null,
+        "scores": .array(scores.map { "\($0)" }),
     ]
     // The format cuts digits off, and a date is seldom an exact millisecond.
     body["at"] = at.map { .string(Date.ISO8601FormatStyle(includingFractionalSeconds: true).format($0 + 0.0001)) }
     body["metadata"] = metadata.map(JSON.object)
     body["dimensions"] = dimensions.isEmpty ? nil : .object(dimensions.mapValues(JSON.string))
     body["build"] = build.map(JSON.string)
-    return try JSON.object(body).text()
+    body["attachment"] = attachment.map { .string($0.base64EncodedString()) }
+    return .object(body)
 }
 
 /// A name in a path, where URLs would drop "." and "..".

@@ -8,7 +8,8 @@ public protocol QueueStore: Sendable {
     func remove(_ name: String) throws
 }
 
-/// One player's records as files in a directory, which is created if need be.
+/// One player's records as files in a directory, which is created if need be. On Apple's systems, put it in
+/// `URL.applicationSupportDirectory`.
 public struct DirectoryStore: QueueStore {
     private let directory: URL
 
@@ -29,6 +30,9 @@ public struct DirectoryStore: QueueStore {
 
     public func write(_ name: String, _ text: String) throws {
         let draft = directory.appending(path: ".\(randomKey())")
+        let file = creat(draft.path, name == Account.recordName ? 0o600 : 0o666)
+        try check(file)
+        close(file)
         try Data(text.utf8).write(to: draft)
         try sync(draft)
         try check(rename(draft.path, directory.appending(path: name).path))

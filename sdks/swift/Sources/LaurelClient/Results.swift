@@ -43,6 +43,7 @@ public struct Placing: Sendable, Hashable {
     /// Within the cohort, if there is one.
     public let rank: Int
     public let user: String
+    public let name: String?
     public let scores: [Score]
     public var score: Score { scores[0] }
     public let cohort: Int?
@@ -57,6 +58,7 @@ public struct Placing: Sendable, Hashable {
     init(_ json: JSON) throws {
         rank = try required(json["rank"].int)
         user = try required(json["user"].string)
+        name = json["name"].string
         scores = try required(json.scores())
         cohort = json["cohort"].int
         league = json["league"].string
@@ -70,6 +72,7 @@ public struct Placing: Sendable, Hashable {
 
 public struct Winner: Sendable, Hashable {
     public let user: String
+    public let name: String?
     public let reward: String
     public let rank: Int
     public let prize: JSON
@@ -77,6 +80,7 @@ public struct Winner: Sendable, Hashable {
 
     init(_ json: JSON, user: String? = nil) throws {
         self.user = try required(user ?? json["user"].string)
+        name = json["name"].string
         reward = try required(json["reward"].string)
         rank = try required(json["rank"].int)
         prize = json["prize"]

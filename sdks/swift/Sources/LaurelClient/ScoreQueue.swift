@@ -36,6 +36,8 @@ public actor ScoreQueue {
         let sentAt: Date?
         let body: String
         var leaderboard: String? { item.submission["leaderboard"].string }
+        var isUnassigned: Bool { item.submission.object?["user"] == JSON.null }
+        var sendsAge: Bool { item.submission["age_ms"] != .null }
     }
 
     private static let countMax = 1000
@@ -44,6 +46,10 @@ public actor ScoreQueue {
     private var store: any QueueStore { options.store }
     private var running: Task<Void, Never>?
     private var flushing: Task<Void, any Error>?
+    /// The latest time that the server can have given to any score sent so far, and to a settled one. Latency makes
+    /// a score look newer, so the next one must not claim to be older than that.
+    private var latestSent = Date.distantPast
+    private var latestSettled = Date.distantPast
 
     init(_ session: Session, _ options: Options) {
         self.session = session
@@ -54,19 +60,28 @@ public actor ScoreQueue {
     public var count: Int { get throws { try names().count } }
 
     /// Stores a score and returns its key. It is sent in the background.
+    ///
+    /// - Parameter user: by default the signed-in player, or the guest who signs in later
     @discardableResult
     public func submit(
-        to leaderboard: String, user: String, score: some Numeric & LosslessStringConvertible & Sendable,
-        at: Date = .now,
-        metadata: [String: JSON]? = nil, dimensions: [String: String] = [:], build: String? = nil
-    ) throws -> String { try add(submission(leaderboard, user, [score], at, metadata, dimensions, build)) }
+        to leaderboard: String, user: String? = nil, score: some Numeric & LosslessStringConvertible & Sendable,
+        at: Date? = nil,
+        metadata: [String: JSON]? = nil, dimensions: [String: String] = [:], build: String? = nil,
+        attachment: Data? = nil
+    ) throws -> String {
+        let json = submission(leaderboard, user, [score], at ?? .now, metadata, dimensions, build, attachment)
+        return try add(json, sendsAge: at == nil)
+    }
 
     /// The same with a score for each column.
     @discardableResult
     public func submit(
-        to leaderboard: String, user: String, scores: [Score], at: Date = .now, metadata: [String: JSON]? = nil,
-        dimensions: [String: String] = [:], build: String? = nil
-    ) throws -> String { try add(submission(leaderboard, user, scores, at, metadata, dimensions, build)) }
+        to leaderboard: String, user: String? = nil, scores: [Score], at: Date? = nil, metadata: [String: JSON]? = nil,
+        dimensions: [String: String] = [:], build: String? = nil, attachment: Data? = nil
+    ) throws -> String {
+        let json = submission(leaderboard, user, scores, at ?? .now, metadata, dimensions, build, attachment)
+        return try add(json, sendsAge: at == nil)
+    }
 
     /// Sends now. Returns when the queue is empty, or throws the reason why it isn't.
     public func flush() async throws {
@@ -81,7 +96,21 @@ public actor ScoreQueue {
         flushing?.cancel()
     }
 
-    private func add(_ body: String) throws -> String {
+    func discard(scoresOf user: String) throws {
+        let current = try session.account?.stored()["user"].string
+        for name in try names() {
+            let owner = try read(name)?.item.submission["user"].string ?? current
+            if owner == user { try store.remove(name) }
+        }
+    }
+
+    private func add(_ submission: JSON, sendsAge: Bool) throws -> String {
+        var submission = sendsAge ? submission.setting("age_ms", 0) : submission
+        if submission["user"] == .null {
+            guard let account = session.account else { throw LaurelError.notSignedIn }
+            submission = try submission.setting("user", account.stored()["user"])
+        }
+        let body = try submission.text()
         let (names, key) = (try names(), randomKey())
         if names.count >= Self.countMax { try makeRoom(among: names) }
         let last = names.last.flatMap { Int64($0.prefix(10)) } ?? 0
@@ -117,9 +146,35 @@ public actor ScoreQueue {
                 {
                     try await describe(id)
                 }
+                try await assignUser(name)
                 try await settle(name)
+                latestSettled = latestSent
             }
         }
+    }
+
+    private func assignUser(_ name: String) async throws {
+        guard try read(name)?.isUnassigned == true, let account = session.account else { return }
+        if try account.stored() == .null { _ = try await account.signIn() }
+        guard let record = try read(name), record.isUnassigned else { return }
+        guard let user = try account.stored()["user"].string else { throw LaurelError.notSignedIn }
+        try rewrite(name, record.item.submission.setting("user", .string(user)), sentAt: nil)
+    }
+
+    /// A record marked with `age_ms` is sent with its age instead of its time, so the device's clock doesn't matter.
+    private func send(_ record: Record) async throws -> Place {
+        let (json, key) = (record.item.submission, record.item.key)
+        guard record.sendsAge, let at = json["at"].date else {
+            return try await session.submit(record.body.isEmpty ? "?" : record.body, key: key, sentAt: record.sentAt)
+        }
+        let age = max(0, Date.now.timeIntervalSince(max(at, latestSettled)))
+        defer { latestSent = max(latestSent, Date.now - age + 0.002) }
+        let body = try json.setting("at", nil).setting("age_ms", .number(.integer(Int64(age * 1000)))).text()
+        return try await session.submit(body, key: key, sentAt: record.sentAt)
+    }
+
+    private func rewrite(_ name: String, _ submission: JSON, sentAt: Date?) throws {
+        try store.write(name, "\(Int64((sentAt?.timeIntervalSince1970 ?? 0) * 1000))\n" + submission.text())
     }
 
     private func settle(_ name: String) async throws {
@@ -130,13 +185,15 @@ public actor ScoreQueue {
         }
         let place: Place
         do {
-            place = try await session.submit(
-                record.body.isEmpty ? "?" : record.body, key: record.item.key, sentAt: record.sentAt)
+            place = try await send(record)
         } catch let error as LaurelError where error.isFinal {
             switch error.code {
             case "time_in_future":
-                try store.write(
-                    name, "0\n" + JSON.object(record.item.submission.object?.filter { $0.key != "at" } ?? [:]).text())
+                try rewrite(name, record.item.submission.setting("at", nil), sentAt: nil)
+                return try await settle(name)
+            case _ where record.sendsAge && error.errors.contains(where: { $0.field.hasSuffix("age_ms") }):
+                // Older servers only know `at`.
+                try rewrite(name, record.item.submission.setting("age_ms", nil), sentAt: record.sentAt)
                 return try await settle(name)
             case "idempotency_key_forgotten": try options.onUncertain(record.item)
             default: try options.onRefused(record.item, error)

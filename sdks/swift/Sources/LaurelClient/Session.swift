@@ -4,7 +4,9 @@ import Foundation
 struct Session: Sendable {
     let url: String
     let credential: Credential
-    let options: Laurel.Options
+    var options: Laurel.Options
+    /// Only with a publishable key, which is then the `credential`.
+    var account: Account?
     private let transport = Transport()
 
     /// The server speaks at least every 15 seconds.
@@ -21,8 +23,7 @@ struct Session: Sendable {
         let end = ContinuousClock.now + options.deadline
         let key = request.headers["idempotency-key"] ?? (request.path.hasPrefix("/v1/scores/") ? randomKey() : nil)
         request.headers["idempotency-key"] = key
-        let isRanks = request.method == "POST" && request.path.prefix { $0 != "?" }.hasSuffix("/ranks")
-        let isRepeatable = key != nil || isRanks || ["GET", "PUT"].contains(request.method)
+        let isRepeatable = key != nil || request.isIdempotent
         while true {
             if key != nil, let age = sentAt?.distance(to: .now) {
                 // A day if the clock was set back.
@@ -45,7 +46,10 @@ struct Session: Sendable {
     }
 
     /// Follows server-sent events until it is cancelled or refused.
-    func watch(_ path: String, _ take: (_ name: String, _ data: JSON) throws -> Void) async throws {
+    func watch(
+        _ path: String, onWaiting: (@Sendable (LaurelError) -> Void)?,
+        _ take: (_ name: String, _ data: JSON) throws -> Void
+    ) async throws {
         var count = 0
         while true {
             var failure: LaurelError?
@@ -66,6 +70,7 @@ struct Session: Sendable {
                 }
             } catch let error as LaurelError where error.isPassing || error.code == "bad_answer" {
                 failure = error
+                onWaiting?(error)
             }
             try await Task.sleep(for: backoff(options.delay * 5, count, atMost: .seconds(30), after: failure))
             count += 1
@@ -84,7 +89,11 @@ struct Session: Sendable {
             throw URLError(.badURL, userInfo: [NSLocalizedDescriptionKey: "url must begin with http:// or https://"])
         }
         var request = request
-        let token = try await credential.value(refused: refused ?? "")
+        let playerToken = try await account?.token(refused: refused)
+        let fallback = try await credential.value(refused: refused ?? "")
+        let token = playerToken ?? fallback
+        let canRenew = refused == nil && (playerToken != nil || credential.isRenewable)
+        if let project = options.project { request.headers["laurel-project"] = project }
         if !token.isEmpty { request.headers["authorization"] = "Bearer " + token.filter { !$0.isWhitespace } }
         if let sign = options.sign, request.path.hasPrefix("/v1/scores/") {
             let (time, nonce) = (Int64(Date.now.timeIntervalSince1970), randomKey())
@@ -97,7 +106,7 @@ struct Session: Sendable {
             case .body(let bytes):
                 body += bytes
                 try consume(&body)
-            case .end(let head) where head.status == 401 && refused == nil && credential.isRenewable:
+            case .end(let head) where head.status == 401 && canRenew && JSON(parsing: body)["code"] != "login_refused":
                 return try await attempt(request, refused: token, consume: consume)
             case .end(let head): return try answer(head, body)
             }
@@ -111,13 +120,13 @@ struct Session: Sendable {
         if isGood, head.type.contains("ndjson") || head.type.contains("csv") {
             return .string(String(decoding: body, as: UTF8.self))
         }
+        if isGood, head.type.contains("octet-stream") { return .string(body.base64EncodedString()) }
         let json = JSON(parsing: body)
         if isGood, json.object != nil { return json }
-        guard head.type.contains("problem+json"), let code = json["code"].string else {
+        guard head.type.contains("problem+json"), json["code"].string != nil else {
             throw LaurelError.badAnswer(head)
         }
-        let errors = (json["errors"].array ?? []).map { FieldError($0) }
-        throw LaurelError(code, json["detail"].string ?? "", head, errors: errors)
+        throw LaurelError(problem: json, head)
     }
 }
 

@@ -10,9 +10,13 @@ struct Request: Sendable {
     let body: String?
     /// With names in small letters.
     var headers: [String: String]
+    /// Whether it is safe to retry without an idempotency key.
+    var isIdempotent: Bool
 
     init(_ method: String, _ path: String, body: String? = nil, headers: [String: String] = [:]) {
         (self.method, self.path, self.body) = (method, path, body)
+        let isRanks = method == "POST" && path.prefix { $0 != "?" }.hasSuffix("/ranks")
+        isIdempotent = isRanks || ["GET", "PUT"].contains(method)
         self.headers = body == nil ? [:] : ["content-type": "application/json"]
         for (name, value) in headers { self.headers[name.lowercased()] = value }
     }

@@ -6,7 +6,7 @@ using UnityEngine;
 public sealed class Clicker : MonoBehaviour
 {
     public string url = "http://127.0.0.1:8080";
-    [Tooltip("Only to try it. Players can read a key in a game: give them LaurelOptions.Token.")]
+    [Tooltip("Only to try it. Players can read a key in a game: use LaurelOptions.PublishableKey or Token.")]
     public string key = "";
     public string leaderboard = "clicks";
     public string player = "ann";
@@ -38,6 +38,6 @@ public sealed class Clicker : MonoBehaviour
         GUI.skin.label.richText = false;
         if (GUILayout.Button("Click")) laurel.Queue.Submit(leaderboard, player, 1);
         GUILayout.Label(news);
-        foreach (var entry in page?.Entries ?? Array.Empty<Entry>()) GUILayout.Label($"{entry.Rank}. {entry.User} {entry.Score}");
+        foreach (var entry in page?.Entries ?? Array.Empty<Entry>()) GUILayout.Label($"{entry.Rank}. {entry.Name ?? entry.User} {entry.Display ?? entry.Score.ToString()}");
     }
 }

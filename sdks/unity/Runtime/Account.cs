@@ -1,0 +1,121 @@
+using System;
+using System.Collections.Generic;
+using System.Threading;
+using System.Threading.Tasks;
+
+namespace Laurel
+{
+    /// <summary>
+    /// The signed-in player. The store keeps their ID, name and device secret, and the token stays in memory. Sign-ins, renewals and
+    /// sign-outs run one at a time, so concurrent calls create one guest.
+    /// </summary>
+    sealed class Account
+    {
+        const string RecordName = "session";
+        readonly Session session;
+        readonly IStore store;
+        readonly object gate = new object();
+        Task last = Task.CompletedTask;
+        Task<string> token;
+
+        public Account(Session session, IStore store)
+        {
+            this.session = session;
+            this.store = store;
+        }
+
+        public string User => Stored.Text("user");
+
+        object Stored
+        {
+            get { lock (gate) return Fields.Parse(store.Read(RecordName) ?? "null"); }
+        }
+
+        /// <summary>Results in null if nobody is signed in.</summary>
+        public Task<string> TokenAfter(Task<string> refused)
+        {
+            lock (gate) return token = token == null || token == refused || token.IsFaulted ? Enqueue(RenewAsync) : token;
+        }
+
+        public Task<PlayerProfile> ResumeAsync(CancellationToken cancel) => Enqueue(async () =>
+        {
+            var stored = Stored;
+            var proof = SignInProof.Of(stored);
+            try { if (proof != null) return Adopt(await ExchangeAsync(proof, null, cancel)); }
+            catch (LaurelException error)
+            {
+                if (error.IsPassing || error.Code == "bad_answer") return new PlayerProfile(stored);
+                if (error.Code != "invalid_device_secret") throw;
+            }
+            return Adopt(await ExchangeAsync(SignInProof.NewGuest, null, cancel));
+        });
+
+        public Task<PlayerProfile> SignInAsync(SignInProof proof, CancellationToken cancel) =>
+            Enqueue(async () => Adopt(await ExchangeAsync(proof, proof.IsSingleUse ? 1 : (int?)null, cancel)));
+
+        public Task SignOutAsync() => Enqueue(() =>
+        {
+            lock (gate)
+            {
+                store.Remove(RecordName);
+                token = null;
+            }
+            return Task.FromResult(true);
+        });
+
+        public void Remember(string user, string name)
+        {
+            lock (gate) if (user == User) Save(user, name, Stored.Text("device_secret"));
+        }
+
+        Task<T> Enqueue<T>(Func<Task<T>> work)
+        {
+            lock (gate)
+            {
+                var task = RunAfterAsync(last, work);
+                last = task;
+                return task;
+            }
+        }
+
+        static async Task<T> RunAfterAsync<T>(Task before, Func<Task<T>> work)
+        {
+            // Its error is for its own caller.
+            await Task.WhenAny(before);
+            return await work();
+        }
+
+        async Task<string> RenewAsync()
+        {
+            var proof = SignInProof.Of(Stored);
+            if (proof == null) return null;
+            // The request that needs the token does the retrying.
+            try { return (await ExchangeAsync(proof, 1, CancellationToken.None)).Text("token"); }
+            catch (LaurelException error)
+            {
+                error.IsFromRenewal = true;
+                throw;
+            }
+        }
+
+        async Task<object> ExchangeAsync(SignInProof proof, int? tries, CancellationToken cancel)
+        {
+            var grant = await session.RequestAsync(new Request("POST", Request.Sessions, Json.Write(proof.Body)) { Tries = tries }, 0, cancel);
+            if (grant.Text("token") == null || grant.Text("user") == null) throw LaurelException.BadAnswer(null);
+            Save(grant.Text("user"), grant.Text("name"), grant.Text("device_secret") ?? proof.Body.Text("device_secret"));
+            return grant;
+        }
+
+        PlayerProfile Adopt(object grant)
+        {
+            lock (gate) token = Task.FromResult(grant.Text("token"));
+            return new PlayerProfile(grant);
+        }
+
+        void Save(string user, string name, string secret)
+        {
+            var text = Json.Write(new Dictionary<string, object> { ["user"] = user, ["name"] = name, ["device_secret"] = secret });
+            lock (gate) if (text != store.Read(RecordName)) store.Write(RecordName, text);
+        }
+    }
+}

@@ -123,6 +123,10 @@ extension Route: CustomTestStringConvertible {
         Row(method: .get, path: "/v1/leaderboards/race/strikes", needs: .admin),
         Row(method: .put, path: "/v1/leaderboards/race/strikes/none", needs: .admin, success: 404),
         Row(method: .delete, path: "/v1/leaderboards/race/strikes/none", needs: .admin, success: 404),
+        Row(method: .post, path: "/v1/sessions", needs: .publishable, body: "{}", foreign: "missing_scope"),
+        // None of these credentials is a session's token, which only a publishable key can get.
+        Row(method: .post, path: "/v1/players/ann/links", needs: .publishable, foreign: "missing_scope"),
+        Row(method: .post, path: "/v1/players/ann/transfer-codes", needs: .publishable, foreign: "missing_scope"),
         Row(method: .get, path: "/v1/users/ann/export", needs: .admin, foreign: ""),
         Row(method: .get, path: "/v1/leaderboards/race/entries/ann/attachment", needs: .read, success: 404),
         Row(method: .get, path: "/v1/leaderboards/race/groups", needs: .read, success: 404),
@@ -146,7 +150,7 @@ extension Route: CustomTestStringConvertible {
         case .none: return "missing_api_key"
         case .malformed, .unknown, .revoked, .expired: return "invalid_api_key"
         case .suspended: return "tenant_suspended"
-        case .everything: return nil
+        case .everything: return unless(.all)
         case .reads: return unless(.read)
         case .writes: return unless(.write)
         case .administers: return unless(.admin)
@@ -155,10 +159,11 @@ extension Route: CustomTestStringConvertible {
                 "GET /v1/leaderboards", "GET /v1/events", "GET /v1/events/export", "GET /v1/reviews",
                 "POST /v1/live/tickets", "GET /v1/players/{user}",
             ]
+            if let refusal = unless(.all) { return refusal }
             return open.contains(route.testDescription) ? nil : "foreign_leaderboard"
         case .player: return unless([.read, .write])
         case .otherPlayer:
-            // A receipt is for those who know its key.
+            // Players look receipts up among their own.
             return needs == .write && !route.template.hasSuffix("/receipts/{key}")
                 ? "foreign_user" : unless([.read, .write])
         case .otherTenant: return row.foreign.isEmpty ? nil : row.foreign

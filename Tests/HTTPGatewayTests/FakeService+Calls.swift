@@ -21,6 +21,7 @@ extension FakeService {
         case let question as SearchQuestion<RangeSearch>: answer = try await search(question)
         case let question as SearchQuestion<HistogramSearch>: answer = try await search(question)
         case let question as SearchQuestion<TierSearch>: answer = try await search(question)
+        case _ where Question.operation.rawValue == "listed-for-player": answer = try await describe(question.key)
         case let question as HiddenQuestion: answer = try hidden(question)
         case let question as BannedQuestion:
             answer = try read { state in

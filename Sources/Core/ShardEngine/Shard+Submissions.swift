@@ -19,8 +19,14 @@ extension Shard {
     ) -> [SubmissionOutcome] {
         var outcomes: [SubmissionOutcome] = []
         outcomes.reserveCapacity(indices.count)
-        let uploadName = upload.map { "\(project)/\($0)" }
-        let covered = uploadName.map { uploads.line(of: $0, at: record.time) } ?? 0
+        var uploadName: String?
+        var covered: UInt64 = 0
+        if let upload {
+            // A player's upload may have begun when all uploads of a project shared their names.
+            let (shared, own) = ("\(project)/\(upload)", "\(project)/\(batch.storedName(ofUpload: upload))")
+            uploadName = usesCurrentLog ? own : shared
+            covered = max(uploads.line(of: shared, at: record.time), uploads.line(of: own, at: record.time))
+        }
         var lastLine = covered
         batch.bytes.withUnsafeBytes { bytes in
             var lookahead = Lookahead(batch, in: bytes, project: project, at: record.time)
@@ -78,8 +84,25 @@ extension Shard {
         // First, because a retry must succeed even if the definition would refuse the score by now.
         let fingerprint = submission.requestKey.isEmpty ? 0 : fingerprint(of: submission, in: bytes)
         var isKeyReused = false
+        var requestKey = bytes[submission.requestKey]
+        var ownKey: UnsafeMutableRawBufferPointer?
+        defer { ownKey?.deallocate() }
+        if offlineSecondsMax != nil, !requestKey.isEmpty {
+            let scoped = PlayerScope.key(requestKey, of: bytes[submission.user])
+            let copy = UnsafeMutableRawBufferPointer.allocate(byteCount: scoped.count, alignment: 1)
+            copy.copyBytes(from: scoped)
+            ownKey = copy
+            // Older nodes remember a player's keys among the project's, so a retry may be known in either form.
+            var otherKey = UnsafeRawBufferPointer(copy)
+            if usesCurrentLog { swap(&requestKey, &otherKey) }
+            if passage.isChecked, let earlier = try knownRequest(otherKey, in: leaderboard, at: record.time),
+                earlier.fingerprint == fingerprint, let outcome = try outcome(of: earlier)
+            {
+                return outcome
+            }
+        }
         if !submission.requestKey.isEmpty, passage.isChecked,
-            let earlier = try knownRequest(bytes[submission.requestKey], in: leaderboard, at: record.time)
+            let earlier = try knownRequest(requestKey, in: leaderboard, at: record.time)
         {
             isKeyReused = earlier.fingerprint != fingerprint
             if !isKeyReused, let outcome = try outcome(of: earlier) { return outcome }
@@ -98,13 +121,18 @@ extension Shard {
         var operation = SubmissionOperation(
             leaderboard: leaderboard.number, version: leaderboard.form.definition.version,
             at: submission.at ?? now, user: bytes[submission.user], score: score)
+        if let age = submission.ageMilliseconds {
+            // Older nodes couldn't read the transaction's promise.
+            if passage == .trial, !usesCurrentLog { throw .objection(.busy) }
+            operation.at = Timestamp(milliseconds: max(0, now.milliseconds - age))
+        }
         operation.metadata = bytes[submission.metadata]
         operation.attributes = bytes[submission.attributes]
         operation.terms = bytes[submission.terms]
         if !operation.attributes.isEmpty { try check(operation.attributes, leaderboard) }
         if isKeyReused { throw .requestKeyReused }
         if !submission.requestKey.isEmpty {
-            operation.requestKey = bytes[submission.requestKey]
+            operation.requestKey = requestKey
             operation.fingerprint = fingerprint
         }
         if mayHaveNotes, submission.at != nil, passage.isChecked, leaderboard.isStruck(operation) {

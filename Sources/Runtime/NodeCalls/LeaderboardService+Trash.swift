@@ -32,10 +32,12 @@ extension LeaderboardService {
     /// Erases a player from a project's deleted leaderboards. Idempotent.
     ///
     /// An erasure does this before and after it visits the others, since leaderboards can change sides meanwhile.
-    package func eraseFromTrash(project: String, user: [UInt8], includingUndeleted: Bool = false)
+    package func eraseFromTrash(
+        project: String, user: [UInt8], includingUndeleted: Bool = false, kind: ErasureKind = .complete
+    )
         async throws(ServiceError)
     {
-        let walk = TrashWalk(includingUndeleted: includingUndeleted)
+        let walk = TrashWalk(includingUndeleted: includingUndeleted, kind: kind)
         var covered: [LeaderboardKey] = []
         // Repeated if shards were divided meanwhile.
         while case let keys = try await keysOfShards(of: project), keys != covered {

@@ -1,5 +1,5 @@
 import Leaderboards
-import ShardModel
+package import ShardModel
 import TaskGroups
 
 // What concerns a user in all leaderboards of a project. Every shard has to know, so each is told. All of this can be
@@ -24,9 +24,9 @@ extension LeaderboardService {
     }
 
     /// Ends the erasure of a person who is in no leaderboard any more.
-    package func forget(project: String, user: [UInt8]) async throws(ServiceError) {
-        try await eraseFromTrash(project: project, user: user, includingUndeleted: true)
-        try await tellShards(of: project, user, .forget)
+    package func forget(project: String, user: [UInt8], kind: ErasureKind = .complete) async throws(ServiceError) {
+        try await eraseFromTrash(project: project, user: user, includingUndeleted: true, kind: kind)
+        try await tellShards(of: project, user, kind == .complete ? .forget : .forgetKeepingBan)
     }
 
     /// The first shard is told last and makes the event. So what it says holds everywhere.
@@ -106,9 +106,9 @@ extension LeaderboardService {
     ///
     /// - Parameter id: the last one that an earlier call has looked at
     package func erase(
-        project: String, user: [UInt8], after id: String?
+        project: String, user: [UInt8], after id: String?, kind: ErasureKind = .complete
     ) async throws(ServiceError) -> Erasure {
-        if id == nil { try await eraseFromTrash(project: project, user: user) }
+        if id == nil { try await eraseFromTrash(project: project, user: user, kind: kind) }
         var erasure = Erasure()
         var last = id
         var count = 0
@@ -117,7 +117,7 @@ extension LeaderboardService {
             let keys = try await keys(ofProject: project, after: last, countMax: 1000)
             guard let key = keys.last else { return erasure }
             for start in stride(from: 0, to: keys.count, by: 64) {
-                erasure.leaderboardCount += try await erase(user, from: keys[start...].prefix(64))
+                erasure.leaderboardCount += try await erase(user, kind, from: keys[start...].prefix(64))
             }
             last = key.id
             count += keys.count
@@ -129,9 +129,11 @@ extension LeaderboardService {
     }
 
     /// Returns how many of the leaderboards had the person.
-    private func erase(_ user: [UInt8], from keys: ArraySlice<LeaderboardKey>) async throws(ServiceError) -> Int {
+    private func erase(_ user: [UInt8], _ kind: ErasureKind, from keys: ArraySlice<LeaderboardKey>)
+        async throws(ServiceError) -> Int
+    {
         let answers = await keys.concurrentResults { key throws(ServiceError) in
-            try await self.apply(ErasureRequest(key, user: user)).value.value
+            try await self.apply(ErasureRequest(key, user: user, kind: kind)).value.value
         }
         var count = 0
         for answer in answers {

@@ -38,7 +38,8 @@ package struct PlayerService: LeaderboardService {
     package func list(
         project: String, after id: String?, limit: Int
     ) async throws(ServiceError) -> [LeaderboardDescription] {
-        try await base.list(project: project, after: id, limit: limit)
+        let listed = try await base.list(project: project, after: id, limit: limit)
+        return try await base.recount(listed, for: player)
     }
 
     package func keys(

@@ -115,16 +115,26 @@ final class GatewayResponder: Sendable {
                 request: request, requestID: requestID, context: context,
                 access: Access(caller: caller, request: access), figures: figures)
         }
-        switch gatekeeper.judge(access) {
-        case .admitted(let caller, let figures): answer(admitted(caller, figures), match, query, receiver)
+        let verdict = gatekeeper.judge(access)
+        if case .admitted(let caller, let figures) = verdict,
+            let known = gatekeeper.resolved(caller, isReading: scope == .read)
+        {
+            return answer(admitted(known, figures), match, query, receiver)
+        }
+        switch verdict {
         case .denied(let denial): throw Problem(denial)
-        case .unverified:
+        case .admitted, .unverified:
             receiver(
                 .unfinished {
                     let inquiry: Inquiry
                     do {
-                        let (caller, figures) = try await self.admit(access)
-                        inquiry = admitted(caller, figures)
+                        if case .admitted(let caller, let figures) = verdict {
+                            let player = try await self.resolve(caller, access)
+                            inquiry = admitted(player, figures)
+                        } else {
+                            let (caller, figures) = try await self.admit(access)
+                            inquiry = admitted(caller, figures)
+                        }
                     } catch {
                         return try await self.refusal(error, requestID).end()
                     }

@@ -40,6 +40,8 @@ extension Note {
         case "J": _ = try ReviewWait.decode(value)
         case "r": _ = try [Reward].decode(value)
         case "c": _ = try Claim.decode(value)
+        case "\u{90}": _ = try PlayerAccount.decode(value)
+        case "\u{92}": _ = try PendingTransfer.decode(value)
         // Written by a newer version, and never read by this one.
         default: break
         }

@@ -36,6 +36,18 @@ extension Shard {
         -> [MissingPiece]
     {
         guard indices.contains(where: { !batch.submissions[$0].requestKey.isEmpty }) else { return [] }
+        if batch.isFromPlayer {
+            // Both forms of each key in one lookup, because a second one might evict the first.
+            var keys = SubmissionBatch()
+            var slices: [Submission.Slice] = []
+            for submission in indices.map({ batch.submissions[$0] }) {
+                slices.append(keys.append(batch.text(submission.requestKey)))
+                slices.append(keys.append(batch.storedKey(of: submission)))
+            }
+            return keys.bytes.withUnsafeBytes { bytes in
+                missing(forRequestKeys: slices.map { bytes[$0] }, project: project)
+            }
+        }
         return batch.bytes.withUnsafeBytes { bytes in
             missing(forRequestKeys: indices.lazy.map { bytes[batch.submissions[$0].requestKey] }, project: project)
         }

@@ -7,8 +7,12 @@ package struct TrashWalk: Hashable, Sendable {
     package var last = ""
     /// Whether to cover leaderboards that were undeleted recently. The erasure may have passed their ids before that.
     package var includesUndeleted: Bool
+    package var kind: ErasureKind
 
-    package init(includingUndeleted: Bool) { includesUndeleted = includingUndeleted }
+    package init(includingUndeleted: Bool, kind: ErasureKind = .complete) {
+        includesUndeleted = includingUndeleted
+        self.kind = kind
+    }
 }
 
 extension Shard {
@@ -34,7 +38,7 @@ extension Shard {
         let live: [LeaderboardKey] = undeleted(in: walk, of: project).contains(key) ? [key] : []
         for target in numbers.trash.copies(of: key).map(\.trashKey) + live {
             guard let whole = numbers[target].map(residentLeaderboard), !whole.isPlainSet else { continue }
-            _ = erase(user, fromWhole: whole, into: &record)
+            _ = erase(user, fromWhole: whole, walk.kind, into: &record)
         }
         return key
     }

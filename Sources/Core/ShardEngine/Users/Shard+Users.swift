@@ -36,15 +36,16 @@ extension Shard {
     ///
     /// Returns false if the leaderboard doesn't know them.
     package func erase(
-        _ key: LeaderboardKey, user: [UInt8], into record: inout RecordBuilder
+        _ key: LeaderboardKey, user: [UInt8], kind: ErasureKind = .complete, into record: inout RecordBuilder
     ) throws(Refusal) -> Bool {
         let leaderboard = try resident(key, at: record.time)
+        if kind != .complete, !usesCurrentLog { throw .objection(.olderNodes) }
         if leaderboard.isPlainSet {
             do throws(Refusal) { try removeEntry(key, user: user, into: &record) } catch .unknownUser { return false }
             return true
         }
         try requireNewOperations()
-        return erase(user, fromWhole: leaderboard, into: &record)
+        return erase(user, fromWhole: leaderboard, kind, into: &record)
     }
 
     /// Precondition: the leaderboard has a definition, and its parts are in memory.

@@ -61,6 +61,10 @@ package import Leaderboards
     package var score = Score()
     /// When the score was reached, if the client gives a time.
     package var at: Timestamp?
+    /// Instead of `at`: how long before the leaderboard's present time. Retries differ in it.
+    package var ageMilliseconds: Int64?
+    /// Ten years. Greater ages are reduced to it.
+    package static let ageMillisecondsMax: Int64 = 315_360_000_000
     /// A JSON object, at most 1 KiB.
     package var metadata = Slice.absent
     /// Values of dimensions: pairs of name and value, each after a length byte.

@@ -7,7 +7,7 @@ import Leaderboards
 //             leaderboard, user, metadata, attributes, request key: varint place in the texts, varint length
 //             the score
 //             u8 flags: 1 and i64 milliseconds when it was reached; 2 and place and length of its terms;
-//             4 and the same of its attachment
+//             4 and the same of its attachment; 8 and varint age in milliseconds
 //             varint line
 extension SubmissionBatch: ByteCoded {
     private static let texts: [any WritableKeyPath<Submission, Submission.Slice> & Sendable] = [
@@ -23,10 +23,12 @@ extension SubmissionBatch: ByteCoded {
             submission.score.write(to: &writer)
             var flags: UInt8 = (submission.at == nil ? 0 : 1) | (submission.terms.isEmpty ? 0 : 2)
             if !submission.attachment.isEmpty { flags |= 4 }
+            if submission.ageMilliseconds != nil { flags |= 8 }
             writer.write(flags)
             if let at = submission.at { writer.write(at.milliseconds) }
             if !submission.terms.isEmpty { write(submission.terms, to: &writer) }
             if !submission.attachment.isEmpty { write(submission.attachment, to: &writer) }
+            if let age = submission.ageMilliseconds { writer.writeVarint(UInt64(age)) }
             writer.writeVarint(submission.line)
         }
     }
@@ -41,8 +43,11 @@ extension SubmissionBatch: ByteCoded {
             if flags & 1 != 0 { submission.at = try reader.readTime() }
             if flags & 2 != 0 { submission.terms = try readSlice(&reader) }
             if flags & 4 != 0 { submission.attachment = try readSlice(&reader) }
+            if flags & 8 != 0 {
+                submission.ageMilliseconds = Int64(try reader.readCount(atMost: Int(Submission.ageMillisecondsMax)))
+            }
             submission.line = try reader.readVarint()
-            guard flags < 8, isWellFormed(submission) else { throw .invalid("submission") }
+            guard flags < 16, isWellFormed(submission) else { throw .invalid("submission") }
             submissions.append(submission)
         }
         if count > 1, submissions.contains(where: { !$0.attachment.isEmpty }) { throw .invalid("attachment") }

@@ -4,7 +4,7 @@ import JSON
 struct Keys: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Keys of a project: list, create, show, change, rotate, revoke.",
-        subcommands: [List.self, Create.self, Show.self, Change.self, Rotate.self, Revoke.self])
+        subcommands: [List.self, Create.self, Publishable.self, Show.self, Change.self, Rotate.self, Revoke.self])
 
     static let columns: [JSONColumn] = ["id", "name", "hint", "status", "scopes", "expires_at", "last_used_at"]
     static let fields: [JSONColumn] = [
@@ -101,7 +101,7 @@ struct Keys: AsyncParsableCommand {
 
 /// The rights of a key.
 struct GrantOptions: ParsableArguments {
-    @Option(help: "read, write, admin: one or more, repeated or comma-separated. Default for a new key read,write.")
+    @Option(help: "read, write, admin (repeated or comma-separated), or publishable. Default for a new key read,write.")
     var scopes: [ListArgument] = []
     @Option(
         name: .customLong("leaderboard"),

@@ -16,7 +16,8 @@ package struct APIKey: Sendable, Hashable {
         let bytes = Array(text.utf8)
         let count = Self.byteCount
         guard bytes.count == count,
-            Project.Environment.allCases.contains(where: { bytes.starts(with: Self.prefix(of: $0).utf8) })
+            bytes.starts(with: Self.publishablePrefix.utf8)
+                || Project.Environment.allCases.contains(where: { bytes.starts(with: Self.prefix(of: $0).utf8) })
         else { return nil }
         let random = bytes[(count - Self.checksumCount - Self.randomCount)..<(count - Self.checksumCount)]
         guard random.allSatisfy(digits.contains) else { return nil }
@@ -25,15 +26,19 @@ package struct APIKey: Sendable, Hashable {
     }
 
     /// Precondition: 24 cryptographically random bytes.
-    package init(random: [UInt8], environment: Project.Environment = .live) {
+    package init(random: [UInt8], environment: Project.Environment = .live, isPublishable: Bool = false) {
         precondition(random.count == Self.seedByteCount)
         // A number of 192 bits in base 62, of which 32 digits are kept: they hold 190 bits.
         var number = random
         var letters: [UInt8] = []
         for _ in 0..<Self.randomCount { letters.append(digits[remainder(dividing: &number, by: 62)]) }
         let checksum = Self.checksum(of: letters[...])
-        text = Self.prefix(of: environment) + String(decoding: letters + checksum, as: UTF8.self)
+        let prefix = isPublishable ? Self.publishablePrefix : Self.prefix(of: environment)
+        text = prefix + String(decoding: letters + checksum, as: UTF8.self)
     }
+
+    /// Tells people and scanners that a key isn't secret.
+    package static let publishablePrefix = "lrl_publ_"
 
     package static func prefix(of environment: Project.Environment) -> String { "lrl_\(environment.rawValue)_" }
 

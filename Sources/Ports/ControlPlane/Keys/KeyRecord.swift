@@ -79,9 +79,13 @@ package struct Scopes: OptionSet, Hashable, Sendable {
     package static let write = Scopes(rawValue: 2)
     /// Create, change and delete leaderboards; remove entries.
     package static let admin = Scopes(rawValue: 4)
+    /// Sign players in and read rankings. Never combined with others, so older nodes grant such a key nothing.
+    package static let publishable = Scopes(rawValue: 8)
     package static let all: Scopes = [.read, .write, .admin]
 
-    private static let names: [(String, Scopes)] = [("read", .read), ("write", .write), ("admin", .admin)]
+    private static let names: [(String, Scopes)] = [
+        ("read", .read), ("write", .write), ("admin", .admin), ("publishable", .publishable),
+    ]
 
     package init?(names: [String]) {
         self = []

@@ -13,6 +13,7 @@ package enum LeaderboardCalls {
         RemovalRequest.self, ReviewRulesQuestion.self, ReviewRulesRequest.self, ReviewsQuestion.self,
         ReviewDecisionRequest.self, ReviewImportRequest.self, ReviewedBoardsQuestion.self,
         StrikesQuestion.self, ScoreWatchRequest.self, StrikeRequest.self, PurgeRequest.self, PlayerDataRequest.self,
+        AccountQuestion.self, AccountRequest.self, ListedForPlayerQuestion.self,
         ResultQuestion.self, ConfirmationRequest.self, ClaimUpgradeRequest.self, DraftPlayersQuestion.self,
         DescriptionQuestion.self, SeasonsQuestion.self, PageQuestion.self, EntriesQuestion.self,
         DistributionQuestion.self, HidingRequest.self, ReportedHidingRequest.self, HiddenQuestion.self,

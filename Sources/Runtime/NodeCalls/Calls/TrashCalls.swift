@@ -120,6 +120,7 @@ package struct TrashErasureRequest: LeaderboardChange, Hashable {
         writer.writeRun(user)
         writer.write(flag: walk.includesUndeleted)
         writer.writeRun(walk.last)
+        walk.kind.write(to: &writer)
     }
 
     package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
@@ -127,6 +128,7 @@ package struct TrashErasureRequest: LeaderboardChange, Hashable {
         user = try reader.readArray()
         walk = TrashWalk(includingUndeleted: try reader.readFlag())
         walk.last = try reader.readString()
+        walk.kind = try reader.readValue()
     }
 }
 

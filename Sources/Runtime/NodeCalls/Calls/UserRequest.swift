@@ -11,7 +11,7 @@ package struct UserRequest: LeaderboardChange, Hashable {
     package enum Change: UInt8, Sendable {
         case pardon, ban
         /// The last step of an erasure.
-        case forget
+        case forget, forgetKeepingBan
     }
 
     /// No leaderboard has this name.
@@ -34,6 +34,7 @@ package struct UserRequest: LeaderboardChange, Hashable {
         switch change {
         case .pardon, .ban:
             try shard.setBanned(change == .ban, project: project, user: user, isTold: isTold, into: &record)
+        case .forgetKeepingBan: try shard.forgetKeepingBan(project: project, user: user, isTold: isTold, into: &record)
         case .forget: try shard.forget(project: project, user: user, isTold: isTold, into: &record)
         }
         return PeerNothing()
@@ -88,7 +89,7 @@ package struct BannedQuestion: LeaderboardQuestion, Hashable {
     }
 }
 
-/// Removes a person from every ranking of one leaderboard and forgets the name: the leaderboard's name, run user.
+/// Removes a person from every ranking of one leaderboard and forgets the name: the leaderboard's name, run user, the kind.
 /// Answers whether the leaderboard knew them.
 package struct ErasureRequest: LeaderboardChange, Hashable {
     package typealias Answer = PeerFlag
@@ -96,8 +97,10 @@ package struct ErasureRequest: LeaderboardChange, Hashable {
 
     package var key: LeaderboardKey
     package var user: [UInt8]
+    package var kind: ErasureKind
 
-    package init(_ key: LeaderboardKey, user: [UInt8]) {
+    package init(_ key: LeaderboardKey, user: [UInt8], kind: ErasureKind = .complete) {
+        self.kind = kind
         self.key = key
         self.user = user
     }
@@ -105,17 +108,19 @@ package struct ErasureRequest: LeaderboardChange, Hashable {
     package func apply(
         to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64
     ) throws(Refusal) -> PeerFlag {
-        PeerFlag(try shard.erase(key, user: user, into: &record))
+        PeerFlag(try shard.erase(key, user: user, kind: kind, into: &record))
     }
 
     package func write(to writer: inout ByteWriter) {
         key.write(to: &writer)
         writer.writeRun(user)
+        kind.write(to: &writer)
     }
 
     package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         key = try LeaderboardKey(from: &reader)
         user = try reader.readArray()
+        kind = try reader.readValue()
     }
 }
 

@@ -14,6 +14,8 @@ package final class Caller: Sendable {
     /// How far back a player may date a score; nil for a key.
     package let offlineSecondsMax: Int?
     package let scopes: Scopes
+    /// The `AccountState.generation` of a session token; nil for other credentials.
+    package let sessionGeneration: Int?
     /// When the key or token ends.
     package let expiresAt: Timestamp?
     /// Whether scores need a signature.
@@ -33,9 +35,11 @@ package final class Caller: Sendable {
         tenant: TenantID, project: ProjectID, key: KeyID?, scopes: Scopes, leaderboards: LeaderboardFilter? = nil,
         mustSign: Bool, user: String? = nil, authoritative: LeaderboardFilter? = nil,
         filter: ProjectFilter? = nil, traffic: [TrafficCounter] = [], expiresAt: Timestamp? = nil,
-        isForTests: Bool = false, offlineSecondsMax: Int? = nil, state: ProjectState? = nil
+        isForTests: Bool = false, offlineSecondsMax: Int? = nil, state: ProjectState? = nil,
+        sessionGeneration: Int? = nil
     ) {
         self.state = state
+        self.sessionGeneration = sessionGeneration
         self.offlineSecondsMax = offlineSecondsMax
         self.expiresAt = expiresAt
         self.isForTests = isForTests
@@ -50,6 +54,15 @@ package final class Caller: Sendable {
         self.authoritative = authoritative
         userBytes = Array((user ?? "").utf8)
         self.traffic = traffic
+    }
+
+    /// The same permissions for another user, such as the guest whom a login is linked to.
+    package func acting(as user: String, sessionGeneration: Int? = nil) -> Caller {
+        Caller(
+            tenant: tenant, project: project, key: key, scopes: scopes, leaderboards: leaderboards, mustSign: mustSign,
+            user: user, authoritative: authoritative, filter: filter, traffic: traffic, expiresAt: expiresAt,
+            isForTests: isForTests, offlineSecondsMax: offlineSecondsMax, state: state,
+            sessionGeneration: sessionGeneration ?? self.sessionGeneration)
     }
 
     /// Counts admitted requests that failed with an error.

@@ -20,7 +20,10 @@ extension Gatekeeper {
     /// Charges the cost of a request to all of its limits, or to none. Returns the state of the limit that it came
     /// closest to; nil if there is no limit.
     func charge(_ subjects: Subjects, cost: Int) -> Result<RateFigures?, Denial> {
-        let claims = claims(of: subjects, cost: cost)
+        charge(claims(of: subjects, cost: cost))
+    }
+
+    func charge(_ claims: [(subject: RateFigures.Subject, claim: RateClaim)]) -> Result<RateFigures?, Denial> {
         guard !claims.isEmpty else { return .success(nil) }
         let decision = rates.decide(claims.map { $0.claim }, now: clock.uptime())
         let (subject, claim) = claims[decision.claim]

@@ -26,12 +26,13 @@ extension Gatekeeper {
             : key(digest, at: now).map { ($0.caller, $0.project) }
         return found.flatMap { caller, project in
             guard project.addresses.admit(request.address) else { return .failure(.addressDenied) }
-            return caller.scopes.isSuperset(of: request.scope)
+            return caller.hasScope(for: request)
                 ? .success(caller) : .failure(.missingScope(request.scope))
         }
     }
 
     private func player(_ token: PlayerToken, at now: Timestamp) -> Result<(Caller, ProjectAccess), Denial> {
+        if SessionPass.Kind.token.marks(token.text) { return session(token.text, at: now) }
         var player = players.known(token.digest)
         guard let id = player?.caller.project ?? players.parse(token).flatMap({ ProjectID($0.project) }),
             let project = directory.project(id)

@@ -3,6 +3,7 @@ package import ControlPlane
 internal import Leaderboards
 package import Logging
 internal import ServiceLifecycle
+internal import Synchronization
 
 /// Authenticates and authorizes every request, and applies the rate limits.
 ///
@@ -13,6 +14,8 @@ package final class Gatekeeper: Service {
     let pepper: KeyPepper
     let players: PlayerTokens
     let rates: RateTable
+    let sessionSigner: SessionSigner
+    let accounts = Mutex(AccountCache())
     /// Gateways add the submitted scores here.
     package let scores = ScoreSamples()
     var clock: AccessClock { directory.clock }
@@ -32,6 +35,7 @@ package final class Gatekeeper: Service {
     ) {
         self.directory = directory
         self.pepper = pepper
+        sessionSigner = SessionSigner(pepper)
         start = directory.clock.now()
         rates = RateTable(capacity: configuration.rateCapacity)
         players = PlayerTokens(configuration.players, fetcher: keySets, clock: directory.clock, logger: logger)
@@ -50,7 +54,10 @@ package final class Gatekeeper: Service {
 
     package func judge(_ request: AccessRequest) -> Verdict {
         guard let credential = request.credential, !credential.isEmpty else { return .denied(.missingCredential) }
-        if PlayerToken.looksLikeOne(credential) { return judgePlayer(credential, request) }
+        if PlayerToken.looksLikeOne(credential) {
+            return SessionPass.Kind.token.marks(credential)
+                ? judgeSession(credential, request) : judgePlayer(credential, request)
+        }
         guard credential.utf8.count == APIKey.byteCount else { return .denied(.invalidCredential) }
         let now = clock.now()
         let digest = request.known?.digest(of: credential, with: pepper) ?? pepper.digest(of: credential)
@@ -98,7 +105,7 @@ package final class Gatekeeper: Service {
         case .success(let known): figures = known
         case .failure(let denial): return .denied(denial)
         }
-        guard caller.scopes.isSuperset(of: request.scope) else { return .denied(.missingScope(request.scope)) }
+        guard caller.hasScope(for: request) else { return .denied(.missingScope(request.scope)) }
         if let id = request.leaderboard, !caller.mayUse(leaderboard: id.utf8) { return .denied(.foreignLeaderboard) }
         if let denial = countInMonth(project, request.cost, now) { return .denied(denial) }
         return .admitted(caller, figures)
@@ -121,6 +128,7 @@ package struct AccessRequest: Sendable {
     package var project: String?
     package var address: IPAddress?
     package var scope: Scopes
+    package var exemption: ScopeExemption
     /// The leaderboard of the request; nil if it isn't about a single one.
     package var leaderboard: String?
     /// The number of requests that it counts as.
@@ -132,12 +140,14 @@ package struct AccessRequest: Sendable {
 
     package init(
         credential: String?, project: String? = nil, address: IPAddress? = nil, scope: Scopes,
-        leaderboard: String? = nil, cost: Int = 1, country: CountryCode? = nil, known: KnownKey? = nil
+        leaderboard: String? = nil, cost: Int = 1, country: CountryCode? = nil, known: KnownKey? = nil,
+        exemption: ScopeExemption = .nobody
     ) {
         self.credential = credential
         self.project = project
         self.address = address
         self.scope = scope
+        self.exemption = exemption
         self.leaderboard = leaderboard
         self.cost = cost
         self.country = country

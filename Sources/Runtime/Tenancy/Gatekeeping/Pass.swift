@@ -28,13 +28,14 @@ package struct Pass: Sendable {
 }
 
 extension Gatekeeper {
-    /// Authenticates a connection. It needs a key; players' tokens aren't accepted.
+    /// Authenticates a connection. It needs a secret key: neither a publishable one nor a player's token.
     package func open(_ credential: String, from address: IPAddress?) -> Result<Pass, Denial> {
         guard credential.utf8.count == APIKey.byteCount else { return .failure(.invalidCredential) }
         let generation = directory.generation
         let now = clock.now()
         let digest = pepper.digest(of: credential)
         return key(digest, at: now).flatMap { key in
+            guard !key.caller.isPublishable else { return .failure(.invalidCredential) }
             guard key.project.addresses.admit(address) else { return .failure(.addressDenied) }
             key.use.note(now)
             return .success(Pass(key, digest, address, generation))

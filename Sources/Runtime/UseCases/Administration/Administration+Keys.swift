@@ -10,7 +10,7 @@ package struct FreshKey: Sendable {
 extension Administration {
     package func createKey(_ new: NewKey, in project: ProjectID, _ call: AdminCall) async throws -> FreshKey {
         let environment = try await reading { try await existingProject(project, call).environment }
-        let material = newMaterial(environment)
+        let material = newMaterial(environment, new.grant)
         let record = try await carryOut(call) { now in
             let owner = try await existingProject(project, call)
             try call.administrator.check(.manage, in: owner.tenant)
@@ -26,8 +26,8 @@ extension Administration {
 
     /// The old key stays valid for `overlapSeconds`, which leaves time to deploy the new one.
     package func rotateKey(_ id: KeyID, overlapSeconds: Int64, _ call: AdminCall) async throws -> FreshKey {
-        let environment = try await reading { try await existingKey(id, call).1.environment }
-        let material = newMaterial(environment)
+        let old = try await reading { try await existingKey(id, call) }
+        let material = newMaterial(old.1.environment, old.0.grant)
         let record = try await changeKey(id, call) { key, project, now in
             try key.rotated(to: material, overlapSeconds: overlapSeconds, in: project, at: now)
         }
@@ -77,8 +77,10 @@ extension Administration {
         }
     }
 
-    private func newMaterial(_ environment: Project.Environment) -> KeyMaterial {
-        let key = APIKey(random: random(APIKey.seedByteCount), environment: environment)
+    private func newMaterial(_ environment: Project.Environment, _ grant: KeyGrant) -> KeyMaterial {
+        let key = APIKey(
+            random: random(APIKey.seedByteCount), environment: environment,
+            isPublishable: grant.scopes.contains(.publishable))
         return KeyMaterial(id: newID(), key: key, digest: pepper.digest(of: key.text))
     }
 

@@ -65,6 +65,10 @@ extension KeyRecord {
         var record = self
         if let name = edit.name { record.name = name }
         if let grant = edit.grant { record.grant = grant }
+        guard record.grant.scopes.contains(.publishable) == grant.scopes.contains(.publishable) else {
+            let message = "A key can't change between publishable and secret. Create another."
+            throw AdminProblem(fields: [DefinitionProblem(field: "scopes", code: "invalid_value", message: message)])
+        }
         if let rate = edit.rate { record.rate = rate }
         if let expiresAt = edit.expiresAt {
             try checkFuture(expiresAt, after: now)

@@ -47,21 +47,30 @@ extension LeaderboardActions {
     /// The last step is audited even if no leaderboard had the player, because it also erases their history.
     package func erase(_ user: [UInt8], after last: String?, by principal: Principal) async throws -> Erasure {
         try principal.authorizeAllLeaderboards()
+        return try await eraseNext(user, .complete, after: last, by: principal)
+    }
+
+    /// Precondition: the principal is authorized.
+    func eraseNext(_ user: [UInt8], _ kind: ErasureKind, after last: String?, by principal: Principal) async throws
+        -> Erasure
+    {
         let isChange = { (erasure: Erasure) in erasure.last == nil || erasure.leaderboardCount > 0 }
         let result = try await audited("player.forget", AuditNote.erasedPlayer, by: principal, if: isChange) {
             try await service.listErasure(of: user, in: principal.project.text)
-            let erasure = try await service.erase(project: principal.project.text, user: user, after: last)
+            let erasure = try await service.erase(project: principal.project.text, user: user, after: last, kind: kind)
             try await service.listErasure(of: user, in: principal.project.text)
             guard erasure.last == nil else { return erasure }
             try await service.eraseProfile(of: user, in: principal.project.text)
             names.invalidate([user], in: principal.project.text)
-            try await service.forget(project: principal.project.text, user: user)
+            try await service.forget(project: principal.project.text, user: user, kind: kind)
+            // Last, so that a player can repeat an erasure that failed.
+            try await accounts(of: principal).erase(user, kind)
             audit?.enqueue(
                 AuditWriter.Redaction(player: EventDocument.text(of: user), principal: principal, at: clock.now()))
             return erasure
         }
         // Without a `user.erased` event, nothing would repeat the redaction after a crash.
-        if result.last == nil, store == nil || !gatekeeper.keepsEvents(of: principal.project),
+        if kind == .complete, result.last == nil, store == nil || !gatekeeper.keepsEvents(of: principal.project),
             audit?.isRedactionPending(for: EventDocument.text(of: user)) == true
         {
             throw ServiceError.unavailable("the audit log may still name the player; repeat the erasure", retryAfter: 5)

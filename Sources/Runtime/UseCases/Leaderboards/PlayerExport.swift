@@ -6,6 +6,7 @@ import JSON
 import Leaderboards
 import NodeCalls
 import ShardModel
+import Tenancy
 
 /// Everything that a project stores about a player, as one JSON document.
 ///
@@ -17,6 +18,9 @@ package struct PlayerExport: Sendable {
     private let history: (any EventHistory)?
     fileprivate var isBanned = false
     fileprivate var profile = ProfileData()
+    fileprivate var accounts: [String] = []
+    /// Set if the player reads it, who must see no sign of moderation.
+    fileprivate var reader: Caller?
     fileprivate var leaderboards: [(id: String, data: PlayerData)] = []
     fileprivate var deleted: [(id: String, data: PlayerData)] = []
     fileprivate var reviews: [Review] = []
@@ -39,6 +43,7 @@ package struct PlayerExport: Sendable {
 
     fileprivate var isEmpty: Bool {
         !isBanned && leaderboards.isEmpty && deleted.isEmpty && reviews.isEmpty && profile == ProfileData()
+            && accounts.isEmpty
             && lists.allSatisfy { $0.page?.events.isEmpty != false }
     }
 
@@ -51,7 +56,11 @@ package struct PlayerExport: Sendable {
         guard var list = lists.first else { return nil }
         var text = (hasBegun ? "" : head) + (list.hasBegun ? "" : ",\"\(list.name)\":[")
         (hasBegun, list.hasBegun) = (true, true)
-        if let events = list.page?.events, !events.isEmpty {
+        var events = list.page?.events ?? []
+        if let reader {
+            events = events.filter { reader.mayUse(leaderboard: $0.leaderboard.utf8) }.map(\.withoutHiddenFlag)
+        }
+        if !events.isEmpty {
             text += list.separator + Self.text(of: events)
             list.separator = ","
         }
@@ -68,8 +77,21 @@ package struct PlayerExport: Sendable {
     fileprivate mutating func addList(_ name: String, ofEventsIn project: String) async throws {
         var query = EventQuery(project: project)
         (query.user, query.limit) = (user, 1000)
+        if reader != nil { query.types = Set(EventType.allCases.filter(\.isForPlayers)) }
         let page = try await history?.events(query)
         lists.append(EventList(name: name, query: query, page: page))
+    }
+
+    fileprivate mutating func restrict(to player: Caller) {
+        func visible(_ board: (id: String, data: PlayerData)) -> (id: String, data: PlayerData)? {
+            guard player.mayUse(leaderboard: board.id.utf8), let data = board.data.withoutModeration else { return nil }
+            return (board.id, data)
+        }
+        reader = player
+        isBanned = false
+        reviews = []
+        leaderboards = leaderboards.compactMap(visible)
+        deleted = deleted.compactMap(visible)
     }
 
     /// The opening brace and the members before the events.
@@ -81,6 +103,10 @@ package struct PlayerExport: Sendable {
             if profile.resetCount > 0 { $0.member("name_resets", profile.resetCount) }
             $0.member("project", project)
             $0.member("exported_at", time)
+            if !accounts.isEmpty {
+                $0.name("accounts")
+                $0.value(.strings(accounts))
+            }
             $0.member("banned", isBanned)
             $0.name("leaderboards")
             $0.array(leaderboards) { $0.leaderboard($1.id, $1.data) }
@@ -106,6 +132,13 @@ extension LeaderboardActions {
         _ user: [UInt8], withEventsFrom history: (any EventHistory)?, by principal: Principal
     ) async throws -> PlayerExport {
         try principal.authorizeAllLeaderboards()
+        return try await collectExport(of: user, isForPlayer: false, history, principal)
+    }
+
+    /// Precondition: the principal is authorized.
+    func collectExport(of user: [UInt8], isForPlayer: Bool, _ history: (any EventHistory)?, _ principal: Principal)
+        async throws -> PlayerExport
+    {
         let project = principal.project.text
         let askedAt = clock.now()
         try await waitForHistory(toReach: "this project's scores") {
@@ -128,6 +161,8 @@ extension LeaderboardActions {
         for (id, data) in export.deleted {
             export.reviews += data.reviews.map { Review($0, on: LeaderboardKey(project: project, id: id)) }
         }
+        export.accounts = try await accounts(of: principal).links(of: user)
+        if isForPlayer, let caller = principal.caller { export.restrict(to: caller) }
         try await export.addList("events", ofEventsIn: project)
         try await export.addList("unranked_scores", ofEventsIn: EventQuery.reserve(of: project))
         // An export that verifies an erasure must not bring the id back into the audit log.

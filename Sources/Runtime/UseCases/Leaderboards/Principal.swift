@@ -27,7 +27,7 @@ package struct Principal: Sendable {
     }
 
     /// As the audit log stores it.
-    var actor: String { caller == nil ? name : "key \(name)" }
+    var actor: String { caller == nil ? name : caller?.user == nil ? "key \(name)" : "player" }
 
     /// Throws unless the key's scope or the member's role allows changes.
     func authorize() throws {

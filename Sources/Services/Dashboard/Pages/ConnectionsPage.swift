@@ -16,6 +16,7 @@ struct ConnectionsPage: DashboardPage {
 
     private static let uses: [(name: String, scopes: Scopes, words: String)] = [
         ("game", [.read, .write], "send scores, read"), ("site", .read, "read"), ("all", .all, "everything"),
+        ("publishable", .publishable, "sign players in, read rankings (safe to publish)"),
     ]
 
     static func load(_ context: RequestContext) async throws -> any View { try await read(context) }

@@ -30,13 +30,15 @@ extension GatewayResponder {
             address: context.client, scope: scope,
             // An invalid id is reported later, by the route.
             leaderboard: match.route.namesLeaderboard ? (try? match.leaderboardID()) : nil,
-            country: context.country, known: context.knownKey)
+            country: context.country, known: context.knownKey, exemption: match.route.exemption)
     }
 
     /// Admits a request, or throws the reason why not.
     func admit(_ access: AccessRequest) async throws(Problem) -> (Caller, RateFigures?) {
         switch await gatekeeper.admit(access) {
-        case .admitted(let caller, let figures): return (caller, figures)
+        case .admitted(let caller, let figures):
+            let player = try await resolve(caller, access)
+            return (player, figures)
         case .denied(let denial): throw Problem(denial)
         case .unverified: preconditionFailure("admit verifies")
         }

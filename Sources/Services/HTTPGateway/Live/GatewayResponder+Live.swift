@@ -61,7 +61,7 @@ extension GatewayResponder {
             lastEvent: lastEvent, expiresAt: caller.expiresAt,
             mayStay: { [gatekeeper, request = inquiry.access.request] in gatekeeper.stillAdmits(request, to: ids) })
         let sources = try keys.map { key in
-            guard let player = caller.userName else { return try source(key, query) }
+            guard let player = caller.viewer else { return try source(key, query) }
             return try source(key, query, of: player)
         }
         return try await watch(sources, visitor)

@@ -13,6 +13,7 @@ extension Problem {
         case let error as JSONError: self.init(error)
         case let error as ServiceError: self.init(error)
         case let error as ActionError: self.init(error)
+        case let error as SessionError: self.init(error)
         case let denial as Denial: self.init(denial)
         case is FeedError: self.init(.unavailable, "The history can't be read now.", retryAfter: 5)
         default: return nil

@@ -36,6 +36,14 @@ package enum ProblemCode: String, CaseIterable, ErrorCode {
     case tooManyStreams = "too_many_streams"
     case historyBehind = "history_behind"
 
+    // Sign-in.
+    case invalidDeviceSecret = "invalid_device_secret"
+    case invalidTransferCode = "invalid_transfer_code"
+    case loginRefused = "login_refused"
+    case guestsDisabled = "guests_disabled"
+    case accountInUse = "account_in_use"
+    case notAGuest = "not_a_guest"
+
     // Bodies that are JSON but not what was asked for.
     case unknownField = "unknown_field"
     case missingField = "missing_field"
@@ -114,6 +122,9 @@ extension ProblemCode {
             .unknownParameter, .invalidHeader, .invalidCursor, .invalidEncoding:
             400
         case .missingAPIKey, .invalidAPIKey, .signatureInvalid, .signatureReplayed: 401
+        case .invalidDeviceSecret, .invalidTransferCode, .loginRefused: 401
+        case .guestsDisabled: 403
+        case .accountInUse, .notAGuest: 409
         case .missingScope, .liveProject, .foreignLeaderboard, .foreignUser, .tenantSuspended, .addressDenied,
             .planLimit,
             .requestBlocked:
@@ -164,6 +175,12 @@ extension ProblemCode {
         case .invalidAPIKey: "The API key is not valid"
         case .signatureInvalid: "The signature is not valid"
         case .signatureReplayed: "The signature was used before"
+        case .invalidDeviceSecret: "The device secret is not valid"
+        case .invalidTransferCode: "The transfer code is not valid"
+        case .loginRefused: "The login was refused"
+        case .guestsDisabled: "The project takes no new guests"
+        case .accountInUse: "The account already has a player"
+        case .notAGuest: "The player is not a guest"
         case .missingScope: "The key lacks the required scope"
         case .foreignLeaderboard: "The key is not for this leaderboard"
         case .foreignUser: "The token is not for this user"

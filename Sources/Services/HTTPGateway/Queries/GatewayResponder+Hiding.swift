@@ -7,6 +7,7 @@ import JSON
 import Leaderboards
 import NodeCalls
 import ShardModel
+import Tenancy
 
 /// Users whom others don't see.
 extension GatewayResponder {
@@ -77,6 +78,7 @@ extension GatewayResponder {
     }
 
     func erase(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
+        if inquiry.access.caller.sessionGeneration != nil { return try await eraseSelf(inquiry, match, query) }
         try inquiry.principal.authorizeAllLeaderboards()
         let list = "\(inquiry.project)\nerasure"
         let erasure = try await actions.erase(match.userName(), after: query.name(behind: list), by: inquiry.principal)

@@ -13,9 +13,16 @@ extension GatewayResponder {
 
     /// If the history fails or the caller loses access in the middle, the connection is closed.
     func exportPlayer(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
-        try inquiry.principal.authorizeAllLeaderboards()
-        let export = try await actions.export(
-            match.userName(), withEventsFrom: configuration.history, by: inquiry.principal)
+        let export: PlayerExport
+        if inquiry.access.caller.sessionGeneration != nil {
+            export = try await actions.exportSelf(
+                match.userName(), withEventsFrom: configuration.history, by: inquiry.principal,
+                from: inquiry.context.client)
+        } else {
+            try inquiry.principal.authorizeAllLeaderboards()
+            export = try await actions.export(
+                match.userName(), withEventsFrom: configuration.history, by: inquiry.principal)
+        }
         let request = inquiry.access.request
         let body = ResponseBody.stream { output in
             var export = export

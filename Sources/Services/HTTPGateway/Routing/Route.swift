@@ -1,6 +1,7 @@
 import ControlPlane
 import HTTPTypes
 import Synchronization
+import Tenancy
 
 /// A route of the HTTP API. Each is declared beside its handler, and described in `docs/openapi.yaml`.
 ///
@@ -21,6 +22,7 @@ struct Route: Hashable, @unchecked Sendable {
         var scope: Scopes?
         var namesLeaderboard = false
         var playerView = PlayerView.always
+        var exemption = ScopeExemption.nobody
         // Not optional: a function in a generic container is called through a thunk.
         var begin: DirectHandler = { _, _, _, _, _ in preconditionFailure("the route has no scope") }
         var respond: UnauthenticatedHandler = { _, _, _, _ in preconditionFailure("the route has a scope") }
@@ -48,7 +50,8 @@ struct Route: Hashable, @unchecked Sendable {
         Route(
             Declaration(
                 method: method, template: template, parameters: query, scope: scope,
-                namesLeaderboard: template.hasPrefix("/v1/leaderboards/{id}"), playerView: playerView, begin: handler))
+                namesLeaderboard: template.hasPrefix("/v1/leaderboards/{id}"), playerView: playerView,
+                exemption: Route.exemption(of: method, template), begin: handler))
     }
 
     static func unauthenticated(
@@ -74,6 +77,7 @@ struct Route: Hashable, @unchecked Sendable {
     /// Whether `{id}` is a leaderboard, which the key must have access to.
     var namesLeaderboard: Bool { declaration.pointee.namesLeaderboard }
     var playerView: PlayerView { declaration.pointee.playerView }
+    var exemption: ScopeExemption { declaration.pointee.exemption }
     var begin: DirectHandler { declaration.pointee.begin }
     var respond: UnauthenticatedHandler { declaration.pointee.respond }
 }
@@ -81,7 +85,8 @@ struct Route: Hashable, @unchecked Sendable {
 extension GatewayResponder {
     /// All routes, in the order in which they are matched: the most frequent first.
     static let routes: [Route] = [
-        rankingRoutes, [updateRoute], healthRoutes, uploadRoutes, leaderboardRoutes, seasonRoutes, distributionRoutes,
+        rankingRoutes, [updateRoute], sessionRoutes, healthRoutes, uploadRoutes, leaderboardRoutes, seasonRoutes,
+        distributionRoutes,
         searchRoutes, liveRoutes, siteRoutes, eventRoutes, moderationRoutes, reviewRoutes, replayRoutes, atomicRoutes,
         receiptRoutes, [attachmentRoute], tournamentRoutes, rewardRoutes, resultRoutes, groupRoutes, profileRoutes,
         strikeRoutes, playerExportRoutes, testingRoutes, trashRoutes,

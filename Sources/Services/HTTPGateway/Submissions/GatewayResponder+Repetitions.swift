@@ -6,17 +6,26 @@ import Leaderboards
 import NodeCalls
 import ShardEngine
 import ShardModel
+import Tenancy
 
 /// Scores that are sent again, so much later that their keys may be forgotten (docs/decisions/0008).
 extension GatewayResponder {
     static let receiptRoutes = [
-        Route(.get, "/v1/leaderboards/{id}/receipts/{key}", scope: .write) { try await $0.receipt($1, $2, $3) }
+        Route(.get, "/v1/leaderboards/{id}/receipts/{key}", scope: .write, query: [.user]) {
+            try await $0.receipt($1, $2, $3)
+        }
     ]
 
-    func receipt(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
+    func receipt(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
         let key = try inquiry.key(match)
+        var requestKey = Array(try percentDecoded(match[.key]).utf8)
+        let player = inquiry.access.caller.userName
+        if let user = try query.user() ?? player {
+            guard player ?? user == user else { throw Problem(Denial.foreignUser) }
+            requestKey = PlayerScope.key(requestKey, of: user)
+        }
         let found = try await service.answer(
-            ReceiptQuestion(key, requestKey: Array(try percentDecoded(match[.key]).utf8)))
+            ReceiptQuestion(key, requestKey: requestKey))
         return answer(at: found.position) {
             $0.member("leaderboard", key.id)
             $0.members(of: found.value)
@@ -39,7 +48,7 @@ extension GatewayResponder {
         for submission in batch.submissions {
             let key = LeaderboardKey(project: project, id: batch.string(submission.leaderboard))
             var question = RepetitionQuestion(
-                key, requestKey: Array(batch.text(submission.requestKey)), ageSeconds: age)
+                key, requestKey: batch.storedKey(of: submission), ageSeconds: age)
             question.isOverriding = batch.terms(of: submission).override != nil
             var mayRepeat = Duration.seconds(age) < ShardSettings().requestHorizon
             do throws(ServiceError) {

@@ -45,7 +45,7 @@ extension GatewayResponder {
             let board = LeaderboardKey(project: inquiry.project, id: batch.string(submission.leaderboard))
             do throws(ServiceError) {
                 _ = try await service.answer(
-                    ReceiptQuestion(board, requestKey: Array(batch.text(submission.requestKey))))
+                    ReceiptQuestion(board, requestKey: batch.storedKey(of: submission)))
                 return updates
             } catch {
                 guard case .refused = error else { throw error }

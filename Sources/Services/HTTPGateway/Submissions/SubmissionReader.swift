@@ -27,7 +27,7 @@ struct SubmissionReader {
     }
 
     private enum Field: UInt8 {
-        case leaderboard, user, score, scores, at, metadata, dimensions, attachment, build, `operator`, `if`
+        case leaderboard, user, score, scores, at, age, metadata, dimensions, attachment, build, `operator`, `if`
 
         @inline(__always)
         init?(_ name: JSONString) {
@@ -35,6 +35,7 @@ struct SubmissionReader {
             case 2 where name.equals("at"): self = .at
             case 4 where name.equals("user"): self = .user
             case 5 where name.equals("score"): self = .score
+            case 6 where name.equals("age_ms"): self = .age
             case 6 where name.equals("scores"): self = .scores
             case 8 where name.equals("metadata"): self = .metadata
             case 10 where name.equals("dimensions"): self = .dimensions
@@ -56,7 +57,7 @@ struct SubmissionReader {
             self = field
         }
 
-        var name: String { "\(self)" }
+        var name: String { self == .age ? "age_ms" : "\(self)" }
         var bit: UInt16 { 1 << rawValue }
         var isRequired: Bool { self == .leaderboard || self == .user }
     }
@@ -95,6 +96,9 @@ struct SubmissionReader {
         }
         try require(.leaderboard, seen)
         try require(.user, seen)
+        if given & Field.age.bit != 0, submission.at != nil {
+            throw JSONError(.invalidValue, at: "age_ms", "Give either at or age_ms.")
+        }
         switch given & (Field.score.bit | Field.scores.bit) {
         case 0 where seen & Field.score.bit != 0:
             throw JSONError(.wrongType, at: "score", "Expected a number, not null.")
@@ -121,6 +125,7 @@ struct SubmissionReader {
         case .score: submission.score.append(try score(&scanner))
         case .scores: try scores(&scanner, &submission.score)
         case .at: submission.at = try time(scanner.string())
+        case .age: submission.ageMilliseconds = try age(scanner.number())
         case .metadata: submission.metadata = try metadata(&scanner, &batch)
         case .dimensions: submission.attributes = try dimensions(&scanner, &batch)
         case .attachment:
@@ -203,6 +208,16 @@ extension SubmissionReader {
             return Column.Value(try scanner.number())
         }
         return try scanner.string().number()
+    }
+
+    private func age(_ number: JSONNumber) throws(JSONError) -> Int64 {
+        let milliseconds: Double =
+            switch number {
+            case .integer(let whole): Double(whole)
+            case .decimal(let decimal): decimal
+            }
+        guard milliseconds >= 0 else { throw JSONError(.numberOutOfRange, "An age is 0 or more milliseconds.") }
+        return Int64(min(milliseconds, Double(Submission.ageMillisecondsMax)))
     }
 
     private func time(_ text: JSONString) throws(JSONError) -> Timestamp {

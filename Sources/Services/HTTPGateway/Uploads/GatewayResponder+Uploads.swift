@@ -113,7 +113,9 @@ private struct Upload: Sendable {
         var isFirst = true
         while part.lineCount > 0 {
             // Rights can change during an upload. If they have ended, `submit` reports that.
-            if case .success(let present) = responder.gatekeeper.presentCaller(of: access.request) { caller = present }
+            if case .success(let present) = responder.gatekeeper.presentCaller(of: access.request) {
+                caller = caller.user.map { present.acting(as: $0) } ?? present
+            }
             part.refuseForeign(to: caller)
             part.batch.offlineSecondsMax = caller.offlineSecondsMax
             if let filter { part.refuseBlocked(by: filter) }

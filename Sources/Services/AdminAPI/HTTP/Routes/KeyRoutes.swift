@@ -82,6 +82,9 @@ extension ObjectReader {
         }
         guard let names, let scopes = Scopes(names: names) else { return nil }
         if scopes.isEmpty { findings.add(field(name), .value, "A key needs at least one scope.") }
+        if scopes.contains(.publishable), scopes != .publishable {
+            findings.add(field(name), .value, "A publishable key can't have other scopes.")
+        }
         return scopes
     }
 

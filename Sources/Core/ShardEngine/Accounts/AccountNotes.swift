@@ -1,0 +1,77 @@
+import Cryptography
+import Leaderboards
+import ShardModel
+
+/// The roster's notes about sign-in. A key is this byte and 16 bytes of SHA-256, so it can outlive an erasure.
+enum AccountNote: UInt8 {
+    /// A `PlayerAccount`, by user id. A guest who was never linked, moved or erased has none.
+    case player = 0x90
+    /// By a login's id: the guest whom it is linked to, or no bytes if it is a player of its own.
+    case login = 0x91
+    /// A `PendingTransfer`, by the digest of its code.
+    case transfer = 0x92
+
+    func key(_ id: [UInt8]) -> [UInt8] { [rawValue] + Array(SHA256.digest(of: id).bytes.prefix(16)) }
+}
+
+/// Stored as varint generation, the links, optional run transfer key.
+struct PlayerAccount: Hashable {
+    /// Stored as run key, optional run login.
+    struct Link: Hashable {
+        /// Of the login's note.
+        var key: [UInt8]
+        /// Nil after the player has erased themselves.
+        var login: String?
+    }
+
+    var generation = 0
+    var links: [Link] = []
+    /// The key of the player's only `PendingTransfer`.
+    var transferKey: [UInt8]?
+
+    func note(of user: [UInt8]) -> RosterNote {
+        RosterNote(AccountNote.player.key(user), self == PlayerAccount() ? nil : encoded)
+    }
+}
+
+/// Stored as run user, i64 expiry.
+struct PendingTransfer {
+    var user: [UInt8]
+    var expiresAt: Timestamp
+}
+
+extension PlayerAccount: ByteCoded {
+    func write(to writer: inout ByteWriter) {
+        writer.writeCount(generation)
+        links.write(to: &writer)
+        writer.writeOptional(transferKey)
+    }
+
+    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        self.init(
+            generation: try reader.readCount(), links: try reader.readValue(),
+            transferKey: try reader.readOptionalArray())
+    }
+}
+
+extension PlayerAccount.Link: ByteCoded {
+    func write(to writer: inout ByteWriter) {
+        writer.writeRun(key)
+        writer.writeOptional(login)
+    }
+
+    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        self.init(key: try reader.readArray(), login: try reader.readOptionalString())
+    }
+}
+
+extension PendingTransfer: ByteCoded {
+    func write(to writer: inout ByteWriter) {
+        writer.writeRun(user)
+        writer.write(expiresAt.milliseconds)
+    }
+
+    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        self.init(user: try reader.readArray(), expiresAt: try reader.readTime())
+    }
+}

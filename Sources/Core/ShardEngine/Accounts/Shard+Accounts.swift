@@ -1,0 +1,120 @@
+import Leaderboards
+package import ShardModel
+
+// Links, transfer codes and revocations (docs/decisions/0069). Precondition: the project's roster is loaded.
+extension Shard {
+    package static let linkCountMax = 8
+    package static let transferSeconds = 600
+
+    /// The player whom the id of a guest or a login stands for.
+    package func accountState(of id: [UInt8], in project: String) -> AccountState {
+        let target = rosterNote(AccountNote.login.key(id), of: project)
+        var state = AccountState(user: target.flatMap { $0.isEmpty ? nil : $0 } ?? id)
+        let account = playerAccount(of: state.user, in: project)
+        state.generation = account.generation
+        state.hasLogin = target != nil || !account.links.isEmpty
+        state.links = account.links.compactMap(\.login)
+        state.name = profileName(of: state.user, in: project)
+        return state
+    }
+
+    /// Makes a login a player of its own, unless it has a player.
+    package func register(login: [UInt8], in project: String, into record: inout RecordBuilder) throws(Refusal) {
+        let key = AccountNote.login.key(login)
+        guard rosterNote(key, of: project) == nil else { return }
+        try writeRoster([RosterNote(key, [])], of: project, into: &record)
+    }
+
+    /// Links a login to a guest, unless it has a player. A banned one counts as that, even if it has never played.
+    package func link(
+        login: [UInt8], to guest: [UInt8], in project: String, into record: inout RecordBuilder
+    ) throws(Refusal) {
+        let key = AccountNote.login.key(login)
+        let isBanned = login.withUnsafeBytes { usage[project]?.banned?.contains($0) ?? false }
+        guard rosterNote(key, of: project) == nil, !isBanned else { return }
+        var account = playerAccount(of: guest, in: project)
+        guard account.links.count < Self.linkCountMax else {
+            throw .limitReached(what: "linked accounts of a player", limit: Self.linkCountMax)
+        }
+        account.links.append(PlayerAccount.Link(key: key, login: String(decoding: login, as: UTF8.self)))
+        try writeRoster([RosterNote(key, guest), account.note(of: guest)], of: project, into: &record)
+    }
+
+    /// Stores a transfer code in place of the guest's previous one.
+    package func offerTransfer(
+        of guest: [UInt8], code: [UInt8], in project: String, into record: inout RecordBuilder
+    ) throws(Refusal) {
+        let key = AccountNote.transfer.key(code)
+        guard rosterNote(key, of: project) == nil else { throw .objection(.busy) }
+        var account = playerAccount(of: guest, in: project)
+        var notes: [RosterNote] = account.transferKey.map { [RosterNote($0, nil)] } ?? []
+        let transfer = PendingTransfer(user: guest, expiresAt: record.time.advanced(by: .seconds(Self.transferSeconds)))
+        account.transferKey = key
+        notes += [RosterNote(key, transfer.encoded), account.note(of: guest)]
+        try writeRoster(notes, of: project, into: &record)
+        // Keys are random, so each new code clears the expired ones of a random 256th of them.
+        for note in rosterNotes(withPrefix: Array(key.prefix(2)), of: project, limit: 64) {
+            guard let other = pendingTransfer(at: note.key, in: project), other.expiresAt <= record.time else {
+                continue
+            }
+            try endTransfer(of: other.user, in: project, into: &record)
+        }
+    }
+
+    /// Uses a transfer code up, and returns its guest. Nil if it is unknown or has expired.
+    package func redeemTransfer(code: [UInt8], in project: String, into record: inout RecordBuilder) throws(Refusal)
+        -> [UInt8]?
+    {
+        guard let transfer = pendingTransfer(at: AccountNote.transfer.key(code), in: project),
+            record.time < transfer.expiresAt
+        else { return nil }
+        try endTransfer(of: transfer.user, in: project, into: &record)
+        return transfer.user
+    }
+
+    /// Ends a player's secrets, tokens and transfer code, and forgets the ids of their logins.
+    ///
+    /// - Parameter keepsLogins: whether their logins still lead to this player, and so to their bans
+    package func eraseAccount(
+        of user: [UInt8], keepsLogins: Bool, in project: String, into record: inout RecordBuilder
+    ) throws(Refusal) {
+        try endTransfer(of: user, in: project, into: &record)
+        let old = playerAccount(of: user, in: project)
+        var account = PlayerAccount(generation: old.generation + 1)
+        var notes: [RosterNote] = []
+        if keepsLogins {
+            account.links = old.links.map { PlayerAccount.Link(key: $0.key, login: nil) }
+        } else {
+            notes = old.links.map { RosterNote($0.key, nil) }
+            notes += removal(ofLogin: user, in: project)
+        }
+        try writeRoster(notes + [account.note(of: user)], of: project, ignoresPlan: true, into: &record)
+    }
+
+    private func removal(ofLogin login: [UInt8], in project: String) -> [RosterNote] {
+        let key = AccountNote.login.key(login)
+        guard let guest = rosterNote(key, of: project) else { return [] }
+        if guest.isEmpty { return [RosterNote(key, nil)] }
+        var account = playerAccount(of: guest, in: project)
+        account.links.removeAll { $0.key == key }
+        return [RosterNote(key, nil), account.note(of: guest)]
+    }
+
+    private func endTransfer(of user: [UInt8], in project: String, into record: inout RecordBuilder) throws(Refusal) {
+        var account = playerAccount(of: user, in: project)
+        guard let key = account.transferKey else { return }
+        account.transferKey = nil
+        try writeRoster([RosterNote(key, nil), account.note(of: user)], of: project, ignoresPlan: true, into: &record)
+    }
+
+    private func playerAccount(of user: [UInt8], in project: String) -> PlayerAccount {
+        guard let bytes = rosterNote(AccountNote.player.key(user), of: project) else { return PlayerAccount() }
+        return Note.value(validated: bytes)
+    }
+
+    private func pendingTransfer(at key: [UInt8], in project: String) -> PendingTransfer? {
+        guard let bytes = rosterNote(key, of: project) else { return nil }
+        let transfer: PendingTransfer = Note.value(validated: bytes)
+        return transfer
+    }
+}

@@ -1,0 +1,58 @@
+/// What a project's roster knows about a guest or a login. Sent between nodes as its properties in order.
+package struct AccountState: Hashable, Sendable {
+    /// The player. For a linked login, this is the guest.
+    package var user: [UInt8]
+    /// How often the player was erased. Secrets and tokens of earlier generations are invalid.
+    package var generation = 0
+    /// Whether a login leads to this player.
+    package var hasLogin = false
+    /// The ids of the linked logins.
+    package var links: [String] = []
+    package var name: String?
+
+    package init(user: [UInt8]) { self.user = user }
+}
+
+extension AccountState: ByteCoded {
+    package func write(to writer: inout ByteWriter) {
+        writer.writeRun(user)
+        writer.writeCount(generation)
+        writer.write(flag: hasLogin)
+        writer.writeRuns(links)
+        writer.writeOptional(name)
+    }
+
+    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        self.init(user: try reader.readArray())
+        generation = try reader.readCount()
+        hasLogin = try reader.readFlag()
+        links = try reader.readStrings()
+        name = try reader.readOptionalString()
+    }
+}
+
+/// What an erasure leaves. Players who erase themselves must gain nothing by it.
+package enum ErasureKind: UInt8, Sendable {
+    case complete
+    case keepingBans
+    /// For a player who can return with a login: their seats in running tournaments stay too.
+    case keepingBansAndSeats
+}
+
+// The last byte of a request. It is absent for `complete`, which older nodes understand.
+extension ErasureKind: ByteCoded {
+    package func write(to writer: inout ByteWriter) {
+        if self != .complete { writer.write(rawValue) }
+    }
+
+    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        if reader.isAtEnd {
+            self = .complete
+            return
+        }
+        guard let kind = ErasureKind(rawValue: try reader.read(UInt8.self)), kind != .complete else {
+            throw .invalid("kind of erasure")
+        }
+        self = kind
+    }
+}

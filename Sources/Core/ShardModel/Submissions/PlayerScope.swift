@@ -1,0 +1,29 @@
+import Cryptography
+
+/// Gives each player their own idempotency keys, so that a device can't use up or look up anybody else's.
+package enum PlayerScope {
+    /// The stored form of a key that came with a player's token. No client can send it, because it has a space.
+    package static func key(_ key: some Sequence<UInt8>, of user: some Collection<UInt8>) -> [UInt8] {
+        var scoped = Array(base64URL(Array(SHA256.digest(of: user).bytes.prefix(12))).utf8)
+        scoped.append(UInt8(ascii: " "))
+        scoped.append(contentsOf: key)
+        return scoped
+    }
+}
+
+extension SubmissionBatch {
+    /// Whether it came with a player's token. If so, all its scores are that player's.
+    package var isFromPlayer: Bool { offlineSecondsMax != nil }
+
+    /// The request key under which a shard remembers a submission.
+    package func storedKey(of submission: Submission) -> [UInt8] {
+        let key = text(submission.requestKey)
+        return isFromPlayer && !key.isEmpty ? PlayerScope.key(key, of: text(submission.user)) : Array(key)
+    }
+
+    /// The name under which a shard remembers the progress of an upload.
+    package func storedName(ofUpload name: String) -> String {
+        guard isFromPlayer, let first = submissions.first else { return name }
+        return String(decoding: PlayerScope.key(name.utf8, of: text(first.user)), as: UTF8.self)
+    }
+}

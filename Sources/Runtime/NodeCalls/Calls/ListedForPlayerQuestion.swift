@@ -1,0 +1,51 @@
+import Leaderboards
+import ShardEngine
+import ShardModel
+import TaskGroups
+
+/// Describes a leaderboard for a player's list, counting them even if they are hidden: its name, run player.
+///
+/// Unlike a `PlayerQuestion` it loads nothing, so that one list can't bring a hundred leaderboards into memory.
+struct ListedForPlayerQuestion: LeaderboardQuestion {
+    typealias Answer = LeaderboardDescription
+    static let operation: PeerOperation = "listed-for-player"
+    static let answerFromDescription: (@Sendable (LeaderboardDescription) -> LeaderboardDescription)? = { $0 }
+
+    let key: LeaderboardKey
+    let player: [UInt8]
+
+    func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> LeaderboardDescription {
+        try PlayerQuestion(DescriptionQuestion(key), of: player).answer(from: shard, at: now)
+    }
+}
+
+extension ListedForPlayerQuestion {
+    func write(to writer: inout ByteWriter) {
+        key.write(to: &writer)
+        writer.writeRun(player)
+    }
+
+    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        self.init(key: try reader.readValue(), player: try reader.readArray())
+    }
+}
+
+extension LeaderboardService {
+    func recount(_ listed: [LeaderboardDescription], for player: [UInt8]) async throws(ServiceError)
+        -> [LeaderboardDescription]
+    {
+        let answers = await listed.concurrentResults { one throws(ServiceError) in
+            try await self.answer(ListedForPlayerQuestion(key: one.key, player: player)).value.entryCount
+        }
+        var recounted = listed
+        for (index, answer) in answers.enumerated() {
+            do throws(ServiceError) {
+                recounted[index].entryCount = try answer.get()
+            } catch {
+                // Its owner is an older node, or it was deleted in the meantime.
+                guard error == .unknownOperation || error == .refused(.unknownLeaderboard) else { throw error }
+            }
+        }
+        return recounted
+    }
+}

@@ -1,0 +1,24 @@
+internal import ControlPlane
+
+/// Who may make a request without having its scope.
+package enum ScopeExemption: Sendable {
+    case nobody, publishableKeys
+    /// Players with one of Laurel's own tokens.
+    case sessions
+}
+
+extension Caller {
+    package var isPublishable: Bool { scopes.contains(.publishable) }
+
+    /// Whose point of view reads have: the player's, or nobody's (empty) for a publishable key. Nil for a secret key.
+    package var viewer: [UInt8]? { isPublishable ? [] : userName }
+
+    func hasScope(for request: AccessRequest) -> Bool {
+        if scopes.isSuperset(of: request.scope) { return true }
+        switch request.exemption {
+        case .nobody: return false
+        case .publishableKeys: return isPublishable
+        case .sessions: return sessionGeneration != nil
+        }
+    }
+}

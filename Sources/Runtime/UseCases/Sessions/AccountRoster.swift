@@ -1,0 +1,67 @@
+import ControlPlane
+import NodeCalls
+import ShardModel
+import Tenancy
+
+/// Reads and changes a project's accounts, and keeps this node's cache of them current.
+struct AccountRoster: Sendable {
+    let service: any LeaderboardService
+    let gatekeeper: Gatekeeper
+    let project: ProjectID
+
+    func state(of id: String) async throws(ServiceError) -> AccountState {
+        var state = AccountState(user: Array(id.utf8))
+        guard LoginNamespace.reserves(id) else { return state }
+        do throws(ServiceError) {
+            state = try await service.answer(AccountQuestion(state.user, in: project.text)).value
+        } catch {
+            // There is no roster as long as an older node can own its shard.
+            guard error == .unknownOperation else { throw error }
+        }
+        remember(state, for: id)
+        return state
+    }
+
+    /// Nil if the player's credentials of that generation have ended.
+    func state(of user: String, at generation: Int) async throws(ServiceError) -> AccountState? {
+        let found = try await state(of: user)
+        return found.user.elementsEqual(user.utf8) && found.generation <= generation ? found : nil
+    }
+
+    /// The player of a login, which becomes one of its own unless it is linked.
+    func register(login: String) async throws(ServiceError) -> AccountState {
+        let known = try await state(of: login)
+        if known.hasLogin { return known }
+        return try await change(.register, login)
+    }
+
+    func links(of user: [UInt8]) async throws(ServiceError) -> [String] {
+        let found = try await state(of: String(decoding: user, as: UTF8.self))
+        return found.user == user ? found.links : []
+    }
+
+    func erase(_ user: [UInt8], _ kind: ErasureKind) async throws(ServiceError) {
+        guard let id = String(validating: user, as: UTF8.self), LoginNamespace.reserves(id) else { return }
+        let links = try await state(of: id).links
+        _ = try await change(kind == .complete ? .erase : .eraseKeepingLogins, id)
+        for login in links { _ = try await state(of: login) }
+    }
+
+    func remember(_ state: AccountState, for id: String) {
+        gatekeeper.noteAccount(
+            id, is: String(decoding: state.user, as: UTF8.self), generation: state.generation,
+            isRegistered: state.hasLogin, in: project)
+    }
+
+    private func change(_ action: AccountRequest.Action, _ id: String) async throws(ServiceError) -> AccountState {
+        do throws(ServiceError) {
+            let state = try await service.apply(AccountRequest(action, Array(id.utf8), in: project.text)).value
+            remember(state, for: id)
+            return state
+        } catch {
+            // Clients must retry, and not drop their scores.
+            guard error == .refused(.objection(.olderNodes)) else { throw error }
+            throw .unavailable("accounts can change after all nodes have been upgraded", retryAfter: 5)
+        }
+    }
+}

@@ -1,0 +1,155 @@
+import Admission
+import ControlPlane
+import HTTPConventions
+import HTTPTypes
+import JSON
+import NIOCore
+import NodeCalls
+import Tenancy
+import UseCases
+
+/// Sign-in for games without a server.
+extension GatewayResponder {
+    static let sessionRoutes = [
+        Route(.post, "/v1/sessions", scope: .publishable) { try await $0.signIn($1, $3) },
+        Route(.post, "/v1/players/{user}/links", scope: .write) { try await $0.linkLogin($1, $2, $3) },
+        Route(.post, "/v1/players/{user}/transfer-codes", scope: .write) { try await $0.offerTransfer($1, $2, $3) },
+    ]
+
+    func signIn(_ inquiry: Inquiry, _: Query) async throws -> Response {
+        let proof = try await signInProof(in: inquiry)
+        let access = inquiry.access
+        let session = try await sessions(of: access).signIn(proof, publishableKey: access.request.credential ?? "")
+        var writer = JSONWriter()
+        writer.object {
+            $0.member("user", session.user)
+            if let name = session.name { $0.member("name", name) }
+            $0.member("token", session.token)
+            $0.member("expires_in", session.tokenSeconds)
+            if let secret = session.deviceSecret { $0.member("device_secret", secret) }
+        }
+        return answer(writer)
+    }
+
+    func linkLogin(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
+        try requireOwnSession(inquiry, match)
+        guard case .login(let proof) = try await signInProof(in: inquiry) else {
+            throw Problem(.missingField, at: "id_token", "Give id_token or steam_ticket.")
+        }
+        let account = try await sessions(of: inquiry.access).link(proof)
+        var writer = JSONWriter()
+        writer.object {
+            $0.member("user", inquiry.access.caller.user)
+            $0.member("account", account)
+        }
+        return answer(writer)
+    }
+
+    func offerTransfer(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
+        try requireOwnSession(inquiry, match)
+        let offer = try await sessions(of: inquiry.access).offerTransfer()
+        var writer = JSONWriter()
+        writer.object {
+            $0.member("code", offer.code)
+            $0.member("expires_in", offer.seconds)
+        }
+        return answer(writer, status: .created)
+    }
+
+    func eraseSelf(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
+        try requireOwnSession(inquiry, match)
+        guard query[.cursor] == nil else {
+            throw Problem(.invalidCursor, at: "cursor", "Players erase themselves in one request, without a cursor.")
+        }
+        let count = try await actions.eraseSelf(match.userName(), by: inquiry.principal, from: inquiry.context.client)
+        var writer = JSONWriter()
+        writer.object {
+            $0.member("leaderboards", count)
+            $0.name("next")
+            $0.null()
+        }
+        return answer(writer)
+    }
+
+    /// The caller as the player whom their token stands for.
+    func resolve(_ caller: Caller, _ request: AccessRequest) async throws(Problem) -> Caller {
+        do {
+            return try await sessions(of: Access(caller: caller, request: request))
+                .resolveCaller(isReading: request.scope == .read)
+        } catch {
+            throw Problem(answering: error) ?? Problem(Denial.unavailable)
+        }
+    }
+
+    private func sessions(of access: Access) -> PlayerSessions {
+        PlayerSessions(service: service, gatekeeper: gatekeeper, caller: access.caller, address: access.request.address)
+    }
+
+    private func requireOwnSession(_ inquiry: Inquiry, _ match: Route.Match) throws {
+        let caller = inquiry.access.caller
+        guard caller.sessionGeneration != nil else {
+            throw Problem(.missingScope, "The request needs a token from POST /v1/sessions.")
+        }
+        guard try match.userName() == caller.userName else {
+            throw Problem(.foreignUser, "Players can only manage their own account.")
+        }
+    }
+
+    private func signInProof(in inquiry: Inquiry) async throws -> SignInProof {
+        let body = try await body(of: inquiry, types: ["application/json"])
+        return try utf8(body).withUnsafeReadableBytes { bytes throws(JSONError) in try readSignInProof(bytes) }
+    }
+}
+
+private let proofByteCountMax = 16_384
+
+/// Reads an object with at most one proof. Null counts as absent.
+private func readSignInProof(_ bytes: UnsafeRawBufferPointer) throws(JSONError) -> SignInProof {
+    var scanner = JSONScanner(bytes)
+    var proof: SignInProof?
+    var isFirst = true
+    try scanner.beginObject()
+    while let name = try scanner.nextName(&isFirst)?.string {
+        let make: (String) -> SignInProof
+        switch name {
+        case "device_secret": make = { .deviceSecret($0) }
+        case "transfer_code": make = { .transferCode($0) }
+        case "id_token": make = { .login(.idToken($0)) }
+        case "steam_ticket": make = { .login(.steamTicket($0)) }
+        default: throw JSONError(.unknownField, at: name, "A sign-in has no field of this name.")
+        }
+        if scanner.isAtNull() {
+            try scanner.null()
+            continue
+        }
+        do throws(JSONError) {
+            guard proof == nil else { throw JSONError(.invalidValue, "Give only one secret, code, token or ticket.") }
+            let text = try scanner.string()
+            guard text.raw.count <= proofByteCountMax else {
+                throw JSONError(.tooLong, "At most \(proofByteCountMax) bytes are allowed.")
+            }
+            proof = make(text.string)
+        } catch {
+            throw error.inField(name)
+        }
+    }
+    try scanner.finish()
+    return proof ?? .newGuest
+}
+
+extension Problem {
+    init(_ error: SessionError) {
+        switch error {
+        case .guestsDisabled: self.init(.guestsDisabled, "The project has sessions.guests off. Sign in with a login.")
+        case .invalidDeviceSecret:
+            self.init(.invalidDeviceSecret, "The secret isn't one of this project, or its player was erased.")
+        case .invalidTransferCode:
+            self.init(.invalidTransferCode, "The code is mistyped, used, replaced or expired. Create another.")
+        case .loginRefused(let reason): self.init(.loginRefused, reason)
+        case .accountInUse:
+            self.init(.accountInUse, "Nothing has changed. Sign in with the account to continue as its player.")
+        case .notAGuest: self.init(.notAGuest, "This player began with a login, and uses it on every device.")
+        }
+        if code.status == 401 { headers[.wwwAuthenticate] = "Bearer" }
+    }
+}

@@ -1,0 +1,36 @@
+import HTTPTypes
+import Tenancy
+
+// Anybody can get a publishable key or a session, so a new route is closed to their special rights until it is listed here.
+extension Route {
+    private static let forPublishableKeys: Set<String> = [
+        "GET /v1/leaderboards/{id}",
+        "GET /v1/leaderboards/{id}/top",
+        "GET /v1/leaderboards/{id}/rank/{user}",
+        "GET /v1/leaderboards/{id}/around/{user}",
+        "POST /v1/leaderboards/{id}/ranks",
+        "GET /v1/leaderboards/{id}/place",
+        "GET /v1/leaderboards/{id}/range",
+        "GET /v1/leaderboards/{id}/histogram",
+        "GET /v1/leaderboards/{id}/tiers",
+        "GET /v1/leaderboards/{id}/distribution",
+        "GET /v1/leaderboards/{id}/seasons",
+        "GET /v1/leaderboards/{id}/resets",
+        "GET /v1/leaderboards/{id}/groups",
+        "GET /v1/leaderboards/{id}/groups/{group}",
+        "GET /v1/leaderboards/{id}/entries/{user}/attachment",
+        "GET /v1/leaderboards/{id}/live",
+        "GET /v1/live",
+        "POST /v1/live/tickets",
+        "GET /v1/players/{user}",
+    ]
+
+    /// Their handlers check that the user is the caller.
+    private static let forSessions: Set<String> = ["GET /v1/users/{user}/export", "DELETE /v1/users/{user}"]
+
+    static func exemption(of method: HTTPRequest.Method, _ template: String) -> ScopeExemption {
+        let name = "\(method.rawValue) \(template)"
+        if forPublishableKeys.contains(name) { return .publishableKeys }
+        return forSessions.contains(name) ? .sessions : .nobody
+    }
+}

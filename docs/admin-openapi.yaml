@@ -1482,8 +1482,12 @@ components:
         url: {type: string, maxLength: 2000}
         types: {$ref: "#/components/schemas/EndpointTypes"}
         leaderboards: {$ref: "#/components/schemas/Leaderboards"}
+        format: {$ref: "#/components/schemas/EndpointFormat"}
         ordered: {type: boolean, default: true}
         top: {type: integer, minimum: 1, maximum: 1000, default: 10, description: The number of top ranks that trigger `top.entered`.}
+    EndpointFormat:
+      enum: [standard, discord, slack]
+      description: Signed JSON (the default, omitted from responses) or chat messages. Responses omit the secret end of a chat URL.
     EndpointChange:
       type: object
       additionalProperties: false
@@ -1491,6 +1495,7 @@ components:
         url: {type: string, maxLength: 2000}
         types: {$ref: "#/components/schemas/EndpointTypes"}
         leaderboards: {$ref: "#/components/schemas/Leaderboards"}
+        format: {$ref: "#/components/schemas/EndpointFormat"}
         ordered: {type: boolean}
         top: {type: integer, minimum: 1, maximum: 1000}
     Endpoint:
@@ -1502,6 +1507,7 @@ components:
         url: {type: string}
         types: {$ref: "#/components/schemas/EndpointTypes"}
         leaderboards: {$ref: "#/components/schemas/Leaderboards"}
+        format: {$ref: "#/components/schemas/EndpointFormat"}
         ordered: {type: boolean}
         top: {type: integer, minimum: 1, maximum: 1000}
         status: {enum: [active, paused]}

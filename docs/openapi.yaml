@@ -1539,6 +1539,7 @@ components:
             user: {type: string}
             updated_at: {type: [string, "null"], format: date-time}
             metadata: {type: [object, "null"]}
+            display: {type: string, description: "The formatted score, such as `1:23.456`. Present if a column has a `format` or `unit`."}
             relative_rank: {type: integer, description: "The rank among the requested users, if `sorted` is set."}
             moved: {type: [integer, "null"], description: "The number of places gained, if `since` is set. Null for a new entry."}
     Mark:
@@ -1993,6 +1994,8 @@ components:
         operator: {enum: [best, latest, sum, min, max, count], default: best}
         min: {type: [number, string, "null"]}
         max: {type: [number, string, "null"]}
+        format: {enum: [number, duration_ms, duration_s, null], description: "How values are shown. With `duration_ms`, 83456 is 1:23.456."}
+        unit: {type: [string, "null"], minLength: 1, maxLength: 16, description: "Shown after each value, such as `m`."}
         decimals: {type: [integer, "null"], minimum: 0, maximum: 9, description: "For a decimal column, the number of decimal places. Scores are rounded to it, sums are exact, and values have at most 15 digits."}
     Window:
       type: object
@@ -2018,6 +2021,7 @@ components:
       type: object
       properties:
         columns: {type: array, minItems: 1, maxItems: 5, items: {$ref: "#/components/schemas/Column"}}
+        title: {type: [string, "null"], minLength: 1, maxLength: 100, description: "The name shown on pages and in chat messages, in place of the ID."}
         tie: {enum: [first, last, shared_with_gap, shared_dense, member], default: first}
         windows: {type: array, maxItems: 8, items: {$ref: "#/components/schemas/Window"}}
         dimensions: {type: array, maxItems: 4, items: {$ref: "#/components/schemas/Dimension"}}

@@ -26,6 +26,9 @@ class Guides(NodeTest):
     def test_tournaments(self) -> None:
         self.follow("tournaments", 9)
 
+    def test_formats(self) -> None:
+        self.follow("formats", 1)
+
     def test_strikes(self) -> None:
         self.follow("strikes", 4, "run")
 

@@ -57,6 +57,7 @@ class DashboardPages:
         forms += [Form("POST", f"{self.home}/connections/{self.endpoint}", {"do": action, "event": ""})
                   for action in ("retry", "retry-failed", "skip")]
         forms += [Form("POST", "/service", {"do": action, "node": "1"}) for action in CLUSTER_ACTIONS]
+        forms.append(Form("POST", f"{self.home}/player", {"do": "reset-name", "user": PLAYER}))
         # A page may be out of date, so each leaderboard also gets the forms of the others.
         forms += [Form("POST", form.path.replace(own.id, board.id), form.fields)
                   for form in forms if (own := self.board_of(form)) for board in self.sampling.share(self.boards, 0)]

@@ -1,0 +1,103 @@
+"""Discord and Slack messages, sent to local stand-ins that follow the services' documentation."""
+
+import contextlib
+import html
+import http.server
+import json
+import re
+import threading
+
+import test_display
+from stage import eventually
+from test_display import BOARD, HARBOUR, HOME, MONA
+
+ENDPOINTS = "/admin/v1/projects/default/endpoints"
+PATHS = {"discord": "/api/webhooks/123/t0ken", "slack": "/services/T1/B1/t0ken"}
+
+
+def shown_by_discord(path, body):
+    assert path.endswith("?wait=true")
+    assert (body["allowed_mentions"], body["flags"]) == ({"parse": []}, 4)
+    assert 0 < len(body["content"]) <= 2000
+    assert not re.search(r"(?m)[*_~`|<\[]|^\s*([>#-]|\d+\. )", re.sub(r"\\\W|\\_", "x", body["content"])), body
+    return re.sub(r"\\(.)", r"\1", body["content"])
+
+
+def shown_by_slack(_, body):
+    assert (body["mrkdwn"], body["parse"], body["unfurl_links"]) == (False, "none", False)
+    assert 0 < len(body["text"]) <= 4000
+    assert not re.search("[<>]", body["text"]), body
+    return html.unescape(body["text"])
+
+
+class Channel(http.server.BaseHTTPRequestHandler):
+    def do_POST(self):
+        body = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+        service = "discord" if self.path.startswith("/api/") else "slack"
+        refusals = self.server.refusals[service]
+        status = refusals.pop(0) if refusals else "200 OK"
+        if status == "200 OK":
+            self.server.posts[service].append((self.path, body))
+        with contextlib.suppress(ConnectionError):
+            self.wfile.write(f"HTTP/1.1 {status}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n".encode())
+
+
+class Chat(test_display.DisplayTest):
+    def setUp(self):
+        super().setUp()
+        self.server = self.enterContext(http.server.ThreadingHTTPServer(("127.0.0.1", 0), Channel))
+        self.server.posts, self.server.refusals = ({service: [] for service in PATHS} for _ in range(2))
+        threading.Thread(target=self.server.serve_forever, args=(0.05,), daemon=True).start()
+        self.addCleanup(self.server.shutdown)
+        urls = {service: f"http://127.0.0.1:{self.server.server_port}{path}" for service, path in PATHS.items()}
+        created = self.laurel("webhooks", "create", "--project", "default", "--format", "discord", "--url", urls["discord"])
+        self.assertEqual(created.returncode, 0, created.stderr)
+        self.assertEqual(self.post(f"{HOME}/connections", {"url": urls["slack"], "format": "slack", "types": ""}), 303)
+        self.endpoints = [f"{ENDPOINTS}/{each['id']}" for each in self.do("GET", ENDPOINTS)["items"]]
+
+    def messages(self, count):
+        """What people read, which is the same in both channels."""
+        eventually(lambda: all(len(posts) >= count for posts in self.server.posts.values()))
+        texts = [shown_by_discord(*post) for post in self.server.posts["discord"]]
+        self.assertEqual(texts, [shown_by_slack(*post) for post in self.server.posts["slack"]])
+        return texts
+
+    def test_leaders_and_winners_are_announced_and_the_url_stays_secret(self):
+        for endpoint in self.endpoints:
+            self.assertEqual(self.ask("PATCH", endpoint, {"types": ["entry.hidden"]})["status"], 422)
+            self.do("PATCH", endpoint, {"url": self.do("GET", endpoint)["url"]})
+        self.do("POST", "/v1/leaderboards", HARBOUR)
+        self.do("PUT", f"/v1/players/{MONA}", {"name": "Mona"})
+        self.submit(MONA, 83456)
+        self.submit("bob", 90000)
+        ranking = f"Harbour <GP> ({self.do('GET', f'{BOARD}/top?window=weekly')['season']})"
+        self.assertCountEqual(self.messages(2), [f"Mona took the lead with 1:23.456 on {each}." for each in ("Harbour <GP>", ranking)])
+        self.do("POST", f"{BOARD}/seasons/end?window=weekly")
+        self.assertEqual(self.messages(3)[2], f"{ranking} has ended.\n1st: Mona, 1:23.456\n2nd: bob, 1:30.000")
+        self.assertEqual(self.server.posts["slack"][0][0], PATHS["slack"])
+        for shown in (self.do("GET", ENDPOINTS), self.do("GET", "/admin/v1/audit"), self.words(f"{HOME}/connections")):
+            self.assertIn("/api/webhooks/123/…", str(shown))
+            self.assertNotIn("t0ken", str(shown))
+
+    def test_names_stay_text(self):
+        names = {name: name for name in ("@everyone <!channel> <@1>", "[a](https://x.example)", "# **b** _c_ `d` ||e|| \\ &lt;", "1. x")}
+        names |= {"*" * 255: "*" * 64 + "…", "a\u202eb": "a b", "فهد": "\u2068فهد\u2069"}
+        for index, name in enumerate(names):
+            self.do("POST", "/v1/leaderboards", {"id": f"b{index}"})
+            self.submit(name, 1, f"b{index}")
+            text = self.messages(index + 1)[index]
+            self.assertNotRegex(text, r"@\w|://|\w\.\w")
+            self.assertEqual(text.replace("\u200b", ""), f"{names[name]} took the lead with 1 on b{index}.")
+
+    def test_rate_limits_cost_no_attempts_and_a_revoked_webhook_is_paused(self):
+        # The standard schedule would wait five minutes after the second refusal.
+        self.server.refusals["discord"] = ["429 Slow\r\nRetry-After: 900\r\nX-RateLimit-Remaining: 0\r\nX-RateLimit-Reset-After: 0.9"] * 2
+        self.server.refusals["slack"] = ["429 Slow\r\nRetry-After: 1"] * 2
+        self.do("POST", "/v1/leaderboards", {"id": "harbour"})
+        self.submit("ann", 1)
+        self.assertEqual(self.messages(1), ["ann took the lead with 1 on harbour."])
+        self.server.refusals = {service: ["400 Bad Request", "404 Not Found"] for service in PATHS}
+        self.submit("bob", 2)
+        eventually(lambda: all(self.do("GET", endpoint)["last_week"]["failed"] == 1 for endpoint in self.endpoints))
+        self.submit("cid", 3)
+        eventually(lambda: all(self.do("GET", endpoint)["pause_reason"] == "gone" for endpoint in self.endpoints))

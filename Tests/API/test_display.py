@@ -1,0 +1,164 @@
+"""Titles, formats and names: in the API, in imports, and on pages."""
+
+import base64
+import csv
+import html
+import json
+import os
+import re
+import subprocess
+import uuid
+
+from configured import ConfiguredTest
+from stage import PATIENCE, PROGRAMS, REPOSITORY, eventually
+from sweep.html_forms import Form, Page, link
+
+LAP = {"type": "integer", "order": "asc", "format": "duration_ms"}
+HARBOUR = {"id": "harbour", "title": "Harbour <GP>", "columns": [LAP], "windows": [{"name": "weekly", "every": "week"}]}
+BOARD = "/v1/leaderboards/harbour"
+HOME = "/p/default"
+PAGE = f"{HOME}/leaderboards/harbour"
+MONA, MONK, ODD = (str(uuid.uuid5(uuid.NAMESPACE_OID, name)) for name in "abc")
+NAMES = {MONA: "Mona", MONK: "Monk", ODD: "=<i>x</i>"}
+
+
+class DisplayTest(ConfiguredTest):
+    def setUp(self):
+        super().setUp()
+        self.start("webhook-allow=127.0.0.1")
+        self.cookie = ""
+        self.browse(Form("POST", "/sign-in", {"token": (self.folder / "laurel-data/operator.key").read_text().strip()}))
+        self.cookie = self.response.headers["set-cookie"]
+
+    def do(self, method, path, body=None):
+        response = self.ask(method, path, body)
+        self.assertNotIn("code", response)
+        return response
+
+    def submit(self, user, score, board="harbour", **more):
+        self.do("POST", "/v1/scores/update", {"leaderboard": board, "user": user, "score": score, **more})
+
+    def laurel(self, *arguments, text=""):
+        variables = {f"LAUREL_{name.upper()}": f"http://127.0.0.1:{self.ports[name]}" for name in ("http", "admin")}
+        return subprocess.run([PROGRAMS / "laurel", *arguments], input=text, capture_output=True, text=True, cwd=self.folder,
+                              env=os.environ | variables, timeout=PATIENCE, check=False)
+
+    def browse(self, form):
+        request, client = form.request(), self.connect("http" if form.path.startswith("/b/") else "admin")
+        client.request(request.method, request.target, request.body, request.headers | {"Cookie": self.cookie})
+        self.response = client.getresponse()
+        return self.response.read().decode()
+
+    def words(self, address):
+        """The text that a visitor reads, without code samples."""
+        return html.unescape(re.sub(r"(?s)<code>.*?</code>|<[^>]*>", "", self.browse(link(address))))
+
+    def post(self, address, fields):
+        forms = Page(address, self.browse(link(address))).targets()
+        self.browse(next(form for form in forms if form.method == "POST" and fields.keys() <= form.fields.keys()
+                         and fields.get("do") in (None, form.fields.get("do"))).having(fields))
+        return self.response.status
+
+
+class Formats(DisplayTest):
+    def test_values_are_shown_as_the_guide_says(self):
+        guide = re.findall(r"\| `(.*?)` \| (.*?) \| (.*?) \|", (REPOSITORY / "docs/build/formats.md").read_text())
+        self.assertEqual(len(guide), 7)
+        cases = [(json.loads(f"{{{column}}}"), json.loads(value), text) for column, value, text in guide] + [
+            (LAP, -5, "-0:00.005"), (LAP, 0, "0:00.000"), (LAP, -2**63, "-9,223,372,036,854,775,808"),
+            ({"format": "duration_s"}, 3599.9996, "1:00:00.000"), ({"format": "duration_s"}, 1e308, "1e+308"),
+            ({"unit": "%", "decimals": 2}, 99.5, "99.50%"), ({}, 5, None)]
+        for index, (column, value, text) in enumerate(cases):
+            self.do("POST", "/v1/leaderboards", {"id": f"b{index}", "columns": [column]})
+            self.submit("ann", value, f"b{index}")
+            self.assertEqual(self.do("GET", f"/v1/leaderboards/b{index}/rank/ann").get("display"), text)
+        bad = [{"title": text} for text in ("", " ", "x" * 101, "a\nb", "a\u202eb", 5)]
+        for fields in [*bad, {"columns": [{"format": "time"}]}, {"columns": [{"unit": "m" * 17}]}]:
+            self.assertRegex(self.ask("POST", "/v1/leaderboards", {"id": "bad", **fields})["errors"][0]["field"], "title|format|unit")
+
+    def test_a_format_can_be_added_later_and_reaches_every_ranking(self):
+        definition = HARBOUR | {"dimensions": [{"name": "car", "of": "run"}]}
+        self.do("POST", "/v1/leaderboards", definition | {"title": None, "columns": [LAP | {"format": None}]})
+        self.submit("ann", 83456, dimensions={"car": "red"})
+        season = self.do("GET", f"{BOARD}/top?window=weekly")["season"]
+        self.do("POST", f"{BOARD}/seasons/end?window=weekly")
+        self.assertIn("score.format", self.laurel("boards", "apply", "-", text=json.dumps({"leaderboards": [definition]})).stdout)
+        self.start()
+        self.assertEqual(self.do("GET", BOARD)["title"], HARBOUR["title"])
+        for read in ("top", f"top?window=weekly&season={season}", "top?dimension=car&value=red", "around/ann", "range", "place?score=1"):
+            self.assertIn('"display": "1:23.456"', json.dumps(self.do("GET", f"{BOARD}/{read}")), read)
+        self.assertEqual(self.do("POST", f"{BOARD}/ranks", {"users": ["ann"]})["entries"][0]["display"], "1:23.456")
+        self.assertNotIn("title", self.do("PATCH", BOARD, {"title": None}))
+
+    def test_an_import_converts_times_to_the_columns_unit(self):
+        def load(board, more=""):
+            return self.laurel("import", "-", "--leaderboard", board, text="user;score\nann;1:23.456\nbob;0:01,001\ncid;1:00:00\n" + more)
+
+        for name, column in {"ms": LAP, "s": {"order": "asc", "format": "duration_s"}, "plain": {}}.items():
+            self.do("POST", "/v1/leaderboards", {"id": name, "columns": [column]})
+        for board, divisor in (("ms", 1), ("s", 1000), ("new", 1)):
+            self.assertEqual(load(board).stderr, "")
+            scores = [entry["score"] for entry in self.do("GET", f"/v1/leaderboards/{board}/top")["entries"]]
+            self.assertEqual(scores, [value / divisor for value in (1001, 83456, 3600000)])
+        for board, more, reason in (("plain", "", "takes plain numbers"), ("ms", "dan;59.87", "mixes"), ("ms", "dan;1:75", "row 5")):
+            refused = load(board, more)
+            self.assertIn(reason, refused.stderr)
+            self.assertNotEqual(refused.returncode, 0)
+
+    def test_the_dashboards_forms_take_times(self):
+        self.assertEqual(self.post(f"{HOME}/new", {"id": "harbour", "order": "asc", "format-0": "duration_ms"}), 303)
+        for score in (0, -5):
+            refused = self.ask("POST", "/v1/scores/update", {"leaderboard": "harbour", "user": "ann", "score": score})
+            self.assertEqual(refused.get("code"), "score_out_of_bounds")
+        self.assertRegex(self.words(f"{PAGE}/rules"), "lowest possible scoreA player who sends less has cheated")
+        self.assertEqual(self.post(f"{PAGE}/rules?see=1&lowest=1:05.250", {"version": "1"}), 303)
+        changes = ({"title": "x" * 101}, {"format-0": "time"}, {"title": "Harbour GP"})
+        self.assertEqual([self.post(f"{PAGE}/display", fields) for fields in changes], [422, 422, 303])
+        board = self.do("GET", BOARD)
+        self.assertEqual((board["title"], board["columns"][0]["min"], board["columns"][0]["format"]), ("Harbour GP", 65250, "duration_ms"))
+
+
+class Pages(DisplayTest):
+    def setUp(self):
+        super().setUp()
+        self.do("POST", "/v1/leaderboards", HARBOUR | {"rewards": [{"name": "gold", "rank": 3}]})
+        self.assertEqual(self.post(f"{HOME}/review/rules/harbour", {"beyond": "1:23.500"}), 303)
+        for (user, name), score in zip(NAMES.items(), (83456, 83670, 90000), strict=True):
+            self.do("PUT", f"/v1/players/{user}", {"name": name})
+            self.submit(user, score, attachment=base64.b64encode(b"<p>ghost").decode())
+        self.post(PAGE, {"do": "publish"})
+        eventually(lambda: NAMES[ODD] in self.words("/b/harbour") and "Mona" in self.words(f"{HOME}/review"))
+
+    def test_pages_show_names_and_times_and_never_ids_or_raw_scores(self):
+        expected = {
+            HOME: "Mona leads by 0.214 s", PAGE: "Mona leads Harbour <GP> by 0.214 s.", f"{HOME}/leaderboards": "Harbour <GP>",
+            f"{PAGE}/end": "Mona would win Harbour <GP>", f"{PAGE}/contest": NAMES[ODD], f"{PAGE}/result": "1:30.000",
+            f"{HOME}/review": "1:23.456 is beyond 1:23.500.", f"{HOME}/review/rules": "A score below 1:23.500",
+            f"{HOME}/player?user={MONA}": "Mona is 1st of 3 on Harbour <GP>", "/b/harbour": "Harbour <GP>",
+            "/b/harbour?overlay=1": f"{NAMES[ODD]}1:30.000"}
+        for address, text in expected.items():
+            words = self.words(address)
+            self.assertIn(text, words)
+            self.assertNotRegex(words, "|".join([*NAMES, "83,?456"]), address)
+        rows = list(csv.DictReader(self.browse(link(f"{PAGE}/table.csv")).splitlines()))
+        self.assertEqual([rows[2][key] for key in ("player", "name", "score", "display")], [ODD, "'" + NAMES[ODD], "90000", "1:30.000"])
+        for address in (PAGE, f"{HOME}/player?user={MONA}"):
+            download = next(each for each in Page(address, self.browse(link(address))).links if each.path.endswith("/attachment"))
+            self.assertEqual((self.browse(download), self.response.headers["content-type"]), ("<p>ghost", "application/octet-stream"))
+
+    def test_players_are_found_by_name_and_names_are_moderated(self):
+        for typed in ("monk", MONK[:8]):
+            self.browse(link(f"{HOME}/player?user={typed}"))
+            self.assertEqual(self.response.headers["location"], f"{HOME}/player?user={MONK}")
+        self.assertIn(f"Mona {MONA}Monk {MONK}", self.words(f"{HOME}/player?user=mon"))
+        for address in (PAGE, "/b/harbour"):
+            self.assertIn("Mona 1stMonk 2nd", self.words(f"{address}?user=mon"))
+            self.assertEqual(re.findall('class="own".*?<bdi>(.*?)<', self.browse(link(f"{address}?user=monk"))), ["Monk"])
+        self.post(PAGE, {"do": "hide", "user": MONK})
+        self.assertNotIn("Monk", self.words("/b/harbour?user=mo"))
+        self.assertIn("Monk", self.words(f"{HOME}/hidden"))
+        self.assertEqual(self.post(f"{HOME}/player?user={MONA}", {"do": "reset-name"}), 303)
+        eventually(lambda: f"{MONA} leads" in self.words(PAGE))
+        self.assertEqual(self.post(f"{HOME}/names", {"unique": "on", "blocked": " rude \r\n\r\n*vile*\r\nrude"}), 303)
+        self.assertIn("unique, and 2 words are blocked", self.words(f"{HOME}/names"))
+        eventually(lambda: self.ask("PUT", f"/v1/players/{ODD}", {"name": f"rude {uuid.uuid4().hex[:6]}"}).get("code") == "name_blocked")

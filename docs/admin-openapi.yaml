@@ -1145,9 +1145,10 @@ paths:
                   state: {enum: ["off", damaged, failing, missing, behind, ok]}
                   location: {type: [string, "null"]}
                   encrypted: {type: boolean}
-                  age_seconds: {type: [integer, "null"], description: The time since `restorable_until`.}
+                  age_seconds: {type: [integer, "null"], description: The time since `complete_until`.}
                   restorable_from: {type: [string, "null"], format: date-time}
-                  restorable_until: {type: [string, "null"], format: date-time}
+                  restorable_until: {type: [string, "null"], format: date-time, description: The latest time that `--at` accepts. An idle node advances it once a minute.}
+                  complete_until: {type: [string, "null"], format: date-time, description: The backup has every write that was acknowledged before this time.}
                   last_base: {type: [string, "null"], format: date-time}
                   last_verification: {type: [string, "null"], format: date-time}
                   problems: {type: array, items: {type: string}}

@@ -236,7 +236,7 @@ paths:
     post:
       operationId: undeleteLeaderboard
       summary: Bring back a deleted leaderboard.
-      description: Requires the `admin` scope. Returns `leaderboard_exists` if the ID has been taken.
+      description: Requires the `admin` scope. Returns `leaderboard_exists` if the ID has been taken, and `version_conflict` if a restored copy has had other bans, strikes or claims.
       parameters:
         - {$ref: "#/components/parameters/query_deleted_at", description: "Selects one of several deleted leaderboards with this ID. Defaults to the latest."}
       responses:

@@ -135,6 +135,7 @@ class FaultyProxy(ThreadingHTTPServer):
 
     "503", "200-error" or a status and a body: that response. "reset": no response. "lost": forwarded, but no response.
     "cut": half of the response. "hang": held for as long as `fault` says so. A number: delayed by that many seconds.
+    "disowned": forwarded, but reported as refused.
     """
 
     request_queue_size = 128
@@ -149,6 +150,8 @@ class FaultyProxy(ThreadingHTTPServer):
         self.requests: list[tuple[str, str]] = []
         # The headers and the body of each request that the proxy has answered itself.
         self.intercepted: list[tuple[dict[str, str], bytes]] = []
+        # The method, the path and the body of each PUT and DELETE that the server has carried out.
+        self.writes: list[tuple[str, str, bytes]] = []
 
     def __enter__(self) -> Self:
         threading.Thread(target=self.serve_forever, args=[0.02], daemon=True).start()
@@ -189,7 +192,12 @@ class Relay(BaseHTTPRequestHandler):
         with contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.server.s3.port, timeout=PATIENCE)) as s3:
             s3.request(self.command, self.path, body, dict(self.headers))
             response = s3.getresponse()
-            self.respond(response.status, dict(response.headers), response.read(), fault)
+            if self.command in ("PUT", "DELETE") and response.status < 300:
+                self.server.writes.append((self.command, self.path, body))
+            if fault == "disowned":
+                self.respond(403, {}, error(403, "AccessDenied")[1].encode(), None)
+            else:
+                self.respond(response.status, dict(response.headers), response.read(), fault)
 
     do_GET = do_HEAD = do_PUT = do_POST = do_DELETE = relay  # noqa: N815
 

@@ -15,6 +15,7 @@ from urllib.parse import urlencode
 from stage import PATIENCE, PROGRAMS, Child, Document, eventually
 
 JSON = "application/json"
+DAY: Document = {"window": "day", "season": "2031-03-03"}
 
 
 class Node:
@@ -109,3 +110,28 @@ class NodeTest(unittest.TestCase):
 
     def scores(self, board: str, **query: Any) -> dict[str, float]:
         return {entry["user"]: entry["score"] for entry in self.node.on(board, "GET /top", limit=1000, **query)["entries"]}
+
+
+class BoardTest(NodeTest):
+    """Each test plays on one leaderboard at a time, and claims the rewards of `DAY`."""
+
+    board: str
+
+    def do(self, request: str, body: object = None, **query: Any) -> Document:
+        answer = self.node.on(self.board, request, body, **query)
+        self.assertNotIn("code", answer)
+        return answer
+
+    def play(self, **scores: int) -> None:
+        for user, score in scores.items():
+            self.assertNotIn("code", self.submit(self.board, user, score))
+
+    def next_day(self) -> None:
+        self.do("POST /clock", seconds=86400)
+
+    def erase(self, user: str) -> None:
+        self.assertNotIn("code", self.node.ask("DELETE", f"/v1/users/{user}"))
+
+    def claim(self, user: str, verb: str = "claim", once: str | None = None) -> str:
+        answer = self.node.on(self.board, f"POST /rewards/{user}/{verb}", once=once, **DAY)
+        return str(answer.get("reward") or answer["code"])

@@ -25,7 +25,7 @@ def decode(last_turn: int, encoded: bytes, packed: bytes) -> Iterator[tuple[Any,
     while numbers.tell() < len(encoded):
         for index, code in changes(len(header)):
             header[index] ^= code
-        age, number, operation, at, record, chain, template, shard, ranking, is_kept, board, member_length, suffix_length = header
+        age, number, operation, at, record, chain, template, shard, identity, is_kept, board, member_length, suffix_length = header
         while max(board, template) >= len(dictionary):
             text = texts.read(varint()).decode()
             dictionary.append((text, ["null"] * text.count("%")))
@@ -35,7 +35,9 @@ def decode(last_turn: int, encoded: bytes, packed: bytes) -> Iterator[tuple[Any,
         member, kind = texts.read(member_length), "ck"[is_kept]
         user = str(uuid.UUID(bytes=member[1:])) if member.startswith(b"\xff") else member.decode()
         details = text.replace("%", "%s") % tuple(values) + texts.read(suffix_length).decode()
-        event = f"evt_{shard}_{record}_{operation}_{kind}{ranking}_{chain:08x}"
+        event = f"evt_{shard}_{record}_{operation}_{kind}0_{chain:08x}"
+        if identity:
+            event, details = f"evt_{kind}_{identity:016x}", f'"log":[{shard},{record},{operation}],{details}'
         yield last_turn - age, number, event, kind, at, dictionary[board][0], user, details
 
 

@@ -2,6 +2,7 @@
 
 import contextlib
 import datetime
+import random
 import signal
 import sqlite3
 import subprocess
@@ -15,8 +16,9 @@ from pathlib import Path
 from stage import PATIENCE, PROGRAMS, SUM, Document, eventually, run
 from test_history_storage import WithPostgres
 from test_outlets import Publishing, Receiver
+from test_restores import passed_moment
 from twin.client import Client
-from twin.servers import Standalone
+from twin.servers import Cluster, Standalone
 
 ENDPOINTS = "/projects/default/endpoints"
 BOARD = "/v1/leaderboards/xp"
@@ -31,6 +33,13 @@ class Node(WithPostgres):
 
     def settings(self, index: int) -> Document:
         return Standalone.settings(self, index) | {"webhook-allow": "127.0.0.1"} | self.more
+
+
+class Target(Cluster):
+    size = 1
+
+    def settings(self, index: int) -> Document:
+        return super().settings(index) | {"webhook-allow": "127.0.0.1"}
 
 
 class HistoryBackups(unittest.TestCase):
@@ -102,7 +111,7 @@ class HistoryBackups(unittest.TestCase):
 
     def wait_for_archive(self) -> None:
         moment = now()
-        eventually(lambda: (self.server.administer("GET /backup/status").get("restorable_until") or "") > moment)
+        eventually(lambda: (self.server.administer("GET /backup/status").get("complete_until") or "") > moment)
 
     def use_everything(self) -> None:
         self.sent, self.paused, self.busy = map(self.subscribe, ("/sent", "/paused", "/busy"))
@@ -189,19 +198,54 @@ class HistoryBackups(unittest.TestCase):
         self.restore()
         self.check_everything()
 
-    def test_the_event_of_an_atomic_submission_is_only_seen_once_its_commit_is_in_the_archive(self) -> None:
-        self.start(Node(self.folder, backup=self.backup))
-        self.ask("POST /v1/leaderboards", {"id": "coins", **SUM})
-        self.wait_for_archive()
-        self.ask("POST /v1/scores/atomic", {"updates": [{"leaderboard": board, "user": "ann", "score": 1} for board in ("xp", "coins")]})
-        submitted = time.monotonic()
-        eventually(lambda: len(self.scorers()) == 2)
-        if time.monotonic() - submitted > 2.5:
-            # The feed may have given up waiting.
-            self.wait_for_archive()
-        events = self.page()["events"]
-        self.restore()
-        self.assertCountEqual(self.page()["events"], events)
+    def test_migrate_takes_everything_from_sqlite_into_a_cluster(self) -> None:
+        self.start(node := Node(self.folder))
+        self.use_everything()
+        node.stop(signal.SIGTERM)
+        self.server = cluster = Target(self.folder)
+        self.addCleanup(cluster.close)
+        cluster.environment = node.environment
+        cluster.start_services()
+        cluster.generation = 1
+        run(PROGRAMS / "laurel", "migrate", "--data-dir", node.data(0), "--to-directory", cluster.data(0), *cluster.prepare_restore(),
+            env=cluster.environment)
+        cluster.start()
+        self.check_everything()
+
+    def test_an_adoption_can_be_undone_although_its_replay_was_dropped_after_the_point(self) -> None:
+        self.start(Node(self.folder))
+        self.store("ann", "bob")
+        replay = self.ask(f"POST {BOARD}/replays", {"without_users": ["ann"]})["id"]
+        self.switch(replay, "adopt")
+        moment = passed_moment()
+        self.ask(f"DELETE {BOARD}/replays/{replay}")
+        self.back_up()
+        self.restore("--at", moment)
+        self.assertEqual((self.top(), self.ask(f"GET {BOARD}/replays/{replay}")["without_users"]), ({"bob": 1}, ["ann"]))
+        self.switch(replay, "undo")
+        self.assertEqual(self.top(), {"ann": 1, "bob": 1})
+
+    def test_player_counts_and_retention_are_as_they_were_at_the_point(self) -> None:
+        def play(seed: int) -> None:
+            choice, today = random.Random(seed), datetime.datetime.now(datetime.UTC)
+            days = [(today - datetime.timedelta(days=choice.randrange(1, 30))).isoformat() for _ in range(200)]
+            updates = [{"leaderboard": "xp", "user": f"u{choice.randrange(30 * seed)}", "score": 1, "at": day} for day in days]
+            self.ask("POST /v1/scores/update", {"updates": updates})
+            eventually(lambda: self.counted("scores") == 200 * seed)
+
+        def analytics() -> list[set[tuple[object, ...]]]:
+            self.counted("players")
+            with contextlib.closing(sqlite3.connect(self.server.data(0) / "history.sqlite", timeout=PATIENCE)) as history:
+                return [{row for row in history.execute(f"SELECT * FROM history_{table}") if any(row[keys:])}
+                        for table, keys in (("days", 2), ("players", 1), ("spans WHERE step > 0", 4))]
+
+        self.start(Node(self.folder))
+        play(1)
+        before, moment = analytics(), passed_moment()
+        play(2)
+        self.back_up()
+        self.restore("--at", moment)
+        self.assertEqual(analytics(), before)
 
     def test_nothing_from_beyond_the_point_is_restored(self) -> None:
         self.start(Node(self.folder))
@@ -220,7 +264,7 @@ class HistoryBackups(unittest.TestCase):
         self.back_up()
         self.restore("--at", moment)
         self.assertEqual(self.page()["events"], [event for event in page["events"] if event["timestamp"] < moment])
-        self.assertEqual(self.counted("scores"), 2)
+        self.assertEqual((self.counted("scores"), self.counted("players")), (2, 2))
         eventually(lambda: self.ask(f"GET {BOARD}/replays/{replay}")["state"] == "ready")
         self.store("cid")
         self.assertEqual((self.scorers(page["next"]), self.top()), (["cid"], {"ann": 1, "bob": 1, "cid": 1}))

@@ -18,13 +18,13 @@ from unittest import mock
 
 import redis
 from configured import ConfiguredTest
-from restartable import NodeTest
+from restartable import DAY, BoardTest
 from stage import PATIENCE, PROGRAMS, SUM, Document, Stage, eventually
+from test_restores import passed_moment
 
 DAILY: Document = {
     "now": "2031-03-03T12:00:00Z", "windows": [{"name": "day", "every": "day"}],
     "rewards": [{"name": "gold", "rank": 1}, {"name": "silver", "rank": 2}]}
-DAY: Document = {"window": "day", "season": "2031-03-03"}
 COMMIT = 8
 
 
@@ -68,30 +68,11 @@ def relay(admin: str, before_commit: Callable[[], bool]) -> Iterator[str]:
             server.shutdown()
 
 
-class Leaderboards(NodeTest):
+class Leaderboards(BoardTest):
     def start(self, board: str, definition: Document, **scores: int) -> None:
         self.board = board
         self.create(board, **definition)
         self.play(**scores)
-
-    def do(self, request: str, body: object = None, **query: Any) -> Document:
-        answer = self.node.on(self.board, request, body, **query)
-        self.assertNotIn("code", answer)
-        return answer
-
-    def play(self, **scores: int) -> None:
-        for user, score in scores.items():
-            self.assertNotIn("code", self.submit(self.board, user, score))
-
-    def next_day(self) -> None:
-        self.do("POST /clock", seconds=86400)
-
-    def claim(self, user: str) -> str:
-        answer = self.node.on(self.board, f"POST /rewards/{user}/claim", **DAY)
-        return str(answer.get("reward") or answer["code"])
-
-    def erase(self, user: str) -> None:
-        self.assertNotIn("code", self.node.ask("DELETE", f"/v1/users/{user}"))
 
     def strike(self, user: str, score: int) -> str:
         (found,) = eventually(lambda: [each for each in self.do(f"GET /scores/{user}")["scores"] if each["score"] == score])
@@ -217,7 +198,8 @@ class Leaderboards(NodeTest):
         self.assertEqual(self.claim("ann"), "gold")
         self.assertNotIn("Warning", self.restore("--replace"))
         self.assertEqual([self.claim("ann"), self.claim("bob")], ["already_claimed", "silver"])
-        self.assertIn("A later copy", str(self.undo_replacement()))
+        refusal = self.undo_replacement()
+        self.assertEqual((refusal["status"], refusal["detail"][:12]), (409, "A later copy"))
         self.do("POST /purge")
         self.assertIn("pays no more rewards", self.restore())
         self.assertEqual([self.claim("ann"), self.claim("bob")], ["no_reward"] * 2)
@@ -318,6 +300,40 @@ class Projects(Stage):
         self.assertEqual(self.administer("POST", "/projects/lab/restore", {"step": "AAAA"})["code"], "invalid_fields")
         self.administer("DELETE", "/projects/lab")
         self.assertIn("Undelete it first", restore(code=4))
+
+
+class PurgedProjects(Stage):
+    def test_it_returns_as_a_new_project_without_its_erased_and_banned_players(self) -> None:
+        def restore(*words: str, code: int = 0) -> str:
+            return laurel(self.folder, self.admin, "restore-part", "backup", "--project", "lab", "--into", "default", *words, code=code)
+
+        def connect() -> Any:
+            return self.enterContext(redis.Redis("127.0.0.1", self.redis, password=self.key, socket_timeout=PATIENCE))
+
+        new_key = self.key
+        self.enter_test_project()
+        self.create("race", dimensions=[{"name": "car", "of": "run"}])
+        for user in ("ann", "gone", "eve"):
+            self.submit("race", user, 1, dimensions={"car": "red"})
+        connect().pipeline(transaction=False).set("name", "old").zadd("set", {"ann": 1}).execute()
+        laurel(self.folder, self.admin, "backup", "backup", "--no-verify")
+        early = passed_moment()
+        self.ask("DELETE", "/v1/users/gone")
+        self.ask("PUT", "/v1/hidden/eve")
+        self.administer("DELETE", "/projects/lab")
+        deleted = passed_moment()
+        self.assertIn("lab wasn't", restore(code=4))
+        self.administer("POST", "/projects/lab/purge")
+        laurel(self.folder, self.admin, "backup", "backup", "--no-verify")
+        self.assertIn("was purged by then", restore(code=1))
+        self.assertIn("are unknown", restore("--at", early, code=1))
+        self.assertIn("Restored 1 leaderboard and 2 Redis keys", restore("--at", deleted))
+        self.key = new_key
+        self.submit("race", "bob", 2, dimensions={"car": "red"})
+        top = self.ask("GET", "/v1/leaderboards/race/top?dimension=car:red")
+        self.assertEqual([entry["user"] for entry in top["entries"]], ["bob", "ann"])
+        self.assertEqual((connect().get("name"), connect().zcard("set")), (b"old", 1))
+        laurel(self.folder, self.admin, "backup", "backup")
 
 
 class Archives(ConfiguredTest):

@@ -5,6 +5,7 @@ import hashlib
 import json
 import os
 import random
+import re
 import shutil
 import signal
 import sqlite3
@@ -16,6 +17,7 @@ from collections.abc import Iterator
 from datetime import UTC, datetime
 from pathlib import Path
 
+import score_blocks
 from ports import free_port
 from redis import Redis
 from stage import PATIENCE, PROGRAMS, SUM, Document, eventually, run
@@ -161,6 +163,61 @@ class Restores(RestoreTest):
         self.restore(*(f"--record={shard}:{(first, last)[shard % 2][shard]}" for shard in range(4) if last[shard]))
         self.assertEqual(self.sums(), {0, 6})
 
+    def event_ids(self) -> list[str]:
+        return sorted(event["id"] for event in self.ask("GET /v1/events?limit=1000&type=score.changed,leader.changed")["events"])
+
+    def test_work_that_a_restored_node_finishes_keeps_its_event_ids(self) -> None:
+        def transact() -> None:
+            with Redis(port=self.redis, host="127.0.0.1", password=self.key) as redis:
+                transaction = redis.pipeline()
+                for board in BOARDS:
+                    transaction.execute_command("ZADD", board, 1, "ann", 1, "ann")
+                transaction.execute()
+
+        for work, total in ((self.add, 1), (transact, 3)):
+            self.backup = self.folder / f"backup-{total}"
+            self.back_up()
+            work()
+            eventually(lambda total=total: len(self.event_ids()) == 5 + 5 * total)
+            before = self.event_ids()
+            self.back_up()
+            self.cut_at_last_board()
+            self.restore()
+            self.assertGreater(len(self.sums()), 1)
+            eventually(lambda before=before: len(self.event_ids()) >= len(before))
+            self.assertEqual((self.event_ids(), self.sums()), (before, {total}))
+        for score in self.ask("GET /v1/leaderboards/a/scores/ann")["scores"][1:]:
+            self.assertEqual(self.ask(f"PUT /v1/leaderboards/a/strikes/{score['id']}")["warnings"], [])
+        self.assertEqual(self.sums(), {1, 3})
+
+    def cut_at_last_board(self, offset: int = 0) -> None:
+        """Keeps its latest score, and of the backup's last run only what that depends on."""
+        shards = {shard["shard"]: shard["logs"][-1] for shard in json.loads((self.backup / "manifest.json").read_text())["shards"]}
+        with contextlib.closing(sqlite3.connect(self.server.data(0) / "history.sqlite")) as history:
+            *_, event, _, _, _, _, details = max(row for row in score_blocks.rows(history) if row[6] == BOARDS[-1])
+        shard, record = map(int, re.findall(r"\d+", details if details.startswith('"log"') else event)[:2])
+        self.cut_at([record + offset if number == shard else shards.get(number, {"first": 1})["first"] - 1 for number in range(4)])
+
+    def test_a_partial_restore_has_all_of_an_atomic_submission_or_nothing(self) -> None:
+        self.back_up()
+        self.add()
+        eventually(lambda: len(self.event_ids()) == 10)
+        self.back_up()
+        for offset, total in ((-1, 0), (0, 1)):
+            self.cut_at_last_board(offset)
+            run(PROGRAMS / "laurel", "restore-part", self.backup, "--project", "default", "--replace",
+                "--admin", f"127.0.0.1:{self.server.admin}", "--token", f"@{self.server.data(0)}/operator.key")
+            self.assertEqual(self.sums(), {total})
+
+    def test_mistakes_are_caught_before_anything_is_done(self) -> None:
+        for words, hint in (("laurel backup stats", "backup status?"), ("laurel backup verfiy", "backup verify?"),
+                            ("laureld settings --set restore-at=2001-01-01T00:00:00Z", "needs restore-from")):
+            program, *rest = words.split()
+            rest += ["--admin", f"127.0.0.1:{self.server.admin}"] if program == "laurel" else []
+            done = subprocess.run([PROGRAMS / program, *rest], cwd=self.folder, capture_output=True, text=True, check=False)
+            self.assertIn(hint, done.stderr)
+        self.assertFalse((self.folder / "stats").exists())
+
     def test_the_control_database_is_restored_as_it_was_at_the_time(self) -> None:
         def create(project: str) -> str:
             self.server.administer("POST /tenants/default/projects", {"id": project, "name": "Old"})
@@ -294,6 +351,8 @@ class ArchiveRestores(RestoreTest):
             return self.server.administer("GET /backup/status")
 
         eventually(lambda: status().get("last_verification"))
+        idle = eventually(lambda: (found := status())["complete_until"] != found["restorable_until"] and found)
+        run(PROGRAMS / "laurel", "backup", "verify", self.backup, "--at", idle["restorable_until"], env=self.server.environment)
         shutil.rmtree(self.backup / "bases")
         self.await_backup()
         self.assertEqual(status()["state"], "damaged")

@@ -6,38 +6,18 @@ import shutil
 import subprocess
 from typing import Any
 
-from restartable import NodeTest
+from restartable import DAY, BoardTest
 from stage import PATIENCE, PROGRAMS, Document, eventually
 
 DAYS: Document = {"now": "2031-03-03T12:00:00Z", "windows": [{"name": "day", "every": "day"}]}
-DAY: dict[str, Any] = {"window": "day", "season": "2031-03-03"}
 MEDALS = [{"name": "gold", "rank": 1, "prize": {"coins": 9}}, {"name": "silver", "rank": 2}]
 LEAGUES = {"names": ["tin", "iron", "steel"], "promote": 1, "demote": 1}
 
 
-class Results(NodeTest):
+class Results(BoardTest):
     def start(self, board: str, **definition: Any) -> None:
         self.board = board
         self.create(board, **{**DAYS, "rewards": MEDALS, **definition})
-
-    def do(self, request: str, body: object = None, **query: Any) -> Document:
-        answer = self.node.on(self.board, request, body, **query)
-        self.assertNotIn("code", answer)
-        return answer
-
-    def play(self, **scores: int) -> None:
-        for user, score in scores.items():
-            self.assertNotIn("code", self.submit(self.board, user, score))
-
-    def next_day(self) -> None:
-        self.do("POST /clock", seconds=86400)
-
-    def erase(self, user: str) -> None:
-        self.assertNotIn("code", self.node.ask("DELETE", f"/v1/users/{user}"))
-
-    def claim(self, user: str, verb: str = "claim", once: str | None = None) -> str:
-        answer = self.node.on(self.board, f"POST /rewards/{user}/{verb}", once=once, **DAY)
-        return str(answer.get("reward") or answer["code"])
 
     def league(self, user: str) -> str:
         return str(self.do("GET /tournament", user=user)["me"]["league"])

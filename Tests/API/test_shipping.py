@@ -13,7 +13,8 @@ from datetime import UTC, datetime
 from functools import partial
 from pathlib import Path
 
-from stage import PATIENCE, PROGRAMS, Document, eventually
+from stage import PATIENCE, PROGRAMS, Document, eventually, run
+from test_restores import BOARDS
 from twin.client import Client
 from twin.servers import Cluster, Standalone
 
@@ -216,10 +217,31 @@ class OneNode(Shipping):
         self.restore()
 
 
+class TwoGroups(Cluster):
+    def settings(self, index: int) -> Document:
+        return super().settings(index) | {"cluster-log-groups": 2}
+
+
 class ThreeNodes(Shipping):
-    def test_the_timeline_continues_through_failovers_and_resharding(self) -> None:
-        self.start(Cluster)
+    def ship_in_a_database_outage(self) -> None:
+        def allow_connections(state: str) -> None:
+            assert isinstance(self.servers, Cluster)
+            changes = "".join(f"ALTER DATABASE {name} ALLOW_CONNECTIONS {state};" for name in ("control0", "history0"))
+            run(self.servers.tools / "psql", "-X", f"postgres://postgres@127.0.0.1:{self.servers.database}/postgres", "-c", changes,
+                "-c", "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname LIKE '%0'")
+
+        for board in BOARDS:
+            self.ask("POST /v1/leaderboards", {"id": board})
+        allow_connections("false")
+        updates = [{"leaderboard": board, "user": "everywhere", "score": 1} for board in BOARDS]
+        self.assertNotIn("code", self.ask("POST /v1/scores/atomic", {"updates": updates}))
+        self.ship("in-outage")
+        allow_connections("true")
+
+    def test_the_timeline_continues_through_a_database_outage_failovers_and_resharding(self) -> None:
+        self.start(TwoGroups)
         eventually(lambda: self.files("bases/*"))
+        self.ship_in_a_database_outage()
         for index in range(3):
             # Unlike a killed shipper, a frozen one comes back and competes with its successor.
             process = self.servers.processes[f"node-{index}"]
@@ -236,4 +258,7 @@ class ThreeNodes(Shipping):
         self.servers = self.enterContext(contextlib.closing(Standalone(self.folder)))
         self.servers.environment = environment
         self.assertIn("8 shards", self.laurel("backup", "verify", self.archive))
+        self.assertEqual([log["position"] > 0 for log in header(self.files("log/*/*")[-1])["state"]["logs"]], [True, True])
         self.restore("--shards", "4")
+        self.assertEqual([self.ask(f"GET /v1/leaderboards/{board}")["entry_count"] for board in BOARDS], [1] * len(BOARDS))
+        self.assertEqual(len(self.ask("GET /v1/events?user=everywhere&type=score.changed")["events"]), len(BOARDS))

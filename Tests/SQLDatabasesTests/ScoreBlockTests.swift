@@ -22,8 +22,9 @@ private func example(_ record: Int, _ operation: Int, seed: Int) -> FeedEvent {
     var run = FeedEvent.Run(user: Array(user.utf8), submitted: outcome.score, reachedAt: noon, outcome: outcome)
     if seed % 3 == 0 { run.metadata = Array(#"{"fuel":"\#(seed)% 🏁"}"#.utf8) }
     let type: EventType = seed % 37 == 0 ? .leaderChanged : seed % 13 == 0 ? .scoreKept : .scoreChanged
-    let id = EventID(
+    var id = EventID(
         shard: ShardID(1), record: UInt64(record), operation: operation, type: type, board: 0, chain: UInt32(seed))
+    if seed % 19 == 1 { id.identity = UInt64(seed) &* 0x9E37_79B9_7F4A_7C15 }
     let key = LeaderboardKey(project: seed % 17 == 0 ? "q" : "p", id: seed % 4 == 0 ? "cup" : "race")
     return FeedEvent(id: id, at: noon.advanced(by: .seconds(record)), key: key, content: .score(run))
 }

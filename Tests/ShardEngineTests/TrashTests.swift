@@ -87,13 +87,19 @@ struct TrashTests {
         #expect(try undelete(harness) == nil)
     }
 
-    @Test("The end of an erasure reaches a leaderboard that was undeleted during it")
+    @Test("The end of an erasure reaches a leaderboard that was undeleted during it, even after a restart")
     func erasure() throws {
         let harness = try played()
         #expect(harness.delete(Examples.key) == nil)
         #expect(try undelete(harness) == nil)
+        harness.checkpoint()
+        try harness.restart()
+        let walk = TrashWalk(includingUndeleted: true)
+        while case let missing = harness.shard.missing(for: walk, in: "p"), !missing.isEmpty {
+            try harness.load(missing)
+        }
         _ = harness.command { shard, record throws(Refusal) in
-            try shard.eraseFromTrash(Array("ann".utf8), TrashWalk(includingUndeleted: true), in: "p", into: &record)
+            try shard.eraseFromTrash(Array("ann".utf8), walk, in: "p", into: &record)
         }
         #expect(try harness.top().isEmpty)
     }

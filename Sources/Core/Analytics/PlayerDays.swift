@@ -47,6 +47,25 @@ package struct PlayerDays: Hashable, Sendable {
         bits |= 1 << (last - day)
     }
 
+    /// The reverse of `add`: adds to `sums` what the day has added. Nil if it was the player's only one.
+    package func removing(_ day: Int, counting sums: inout [Int: DaySums]) -> PlayerDays? {
+        guard last - day <= Self.reach, has(day) else { return self }
+        let kept: UInt64 = bits & ~(1 << (last - day))
+        if kept == 0, first == day {
+            _ = PlayerDays(day, counting: &sums)
+            return nil
+        }
+        // Without bits, the first day is the only one that is known.
+        var rest = PlayerDays(first: first, last: first, bits: 1)
+        if kept != 0 {
+            if first == day { rest.first = last - (UInt64.bitWidth - 1 - kept.leadingZeroBitCount) }
+            (rest.last, rest.bits) = (last - kept.trailingZeroBitCount, kept >> kept.trailingZeroBitCount)
+        }
+        var again = rest
+        again.add(day, counting: &sums)
+        return rest
+    }
+
     /// Without the days up to one, except the last.
     package func forgetting(through day: Int) -> PlayerDays {
         let kept = bits & ~(UInt64.max << max(last - day, 1))

@@ -19,6 +19,8 @@ package struct EventDocument: Hashable, Sendable {
     package var user: String?
     /// JSON members without braces. May be empty.
     package var details: String
+    /// See `mark`.
+    package var hiddenMark: LogMark?
 
     package init(
         id: String, type: EventType, at: Timestamp, leaderboard: String, user: String?, details: String
@@ -38,6 +40,7 @@ package struct EventDocument: Hashable, Sendable {
         self.init(
             id: id, type: event.type, at: event.at, leaderboard: event.key.id,
             user: event.user.map(Self.text(of:)), details: Self.details(of: event))
+        hiddenMark = event.id.hiddenMark(at: event.at)
     }
 
     package static func details(of event: FeedEvent) -> String {

@@ -70,7 +70,13 @@ extension Shard {
         }
         let expired = leaderboard.expiredMembers(at: now)
         let leaders = leaders(of: leaderboard)
-        defer { announceLeaders(since: leaders, into: &record) }
+        let (outer, leading) = (record.cause, Set(leadingMembers(of: leaderboard).values))
+        var leadersCause = outer
+        defer {
+            setCause(leadersCause, &record)
+            announceLeaders(since: leaders, into: &record)
+            setCause(outer, &record)
+        }
         for (count, member) in expired.enumerated() {
             if record.byteCount >= RecordBuilder.closingByteCountMax { return count }
             let name = leaderboard.members.name(of: member)
@@ -78,6 +84,9 @@ extension Shard {
                 carryOut(PostponeExpiryOperation(leaderboard: leaderboard.number, user: name, day: day), into: &record)
                 continue
             }
+            let lastDay = Int64(leaderboard.members.days[Int(member)])
+            setCause(EventCause(.expiry, in: leaderboard, number: lastDay, name: name), &record)
+            if leading.contains(member) { leadersCause = record.cause }
             name.withUnsafeBytes { user in
                 let operation = WithdrawalOperation(
                     leaderboard: leaderboard.number, user: user, loss: leaderboard.loss(of: member), .expired)

@@ -62,9 +62,13 @@ extension Shard {
             {
                 operation.metadataBytes = leaderboard.storedMetadataBytes(ofSeasonAt: index)
             }
+            let cause = EventCause(
+                .dropping, in: leaderboard, number: slot.closesAt.milliseconds, name: slot.name.encoded)
+            let outer = setCause(cause, &record)
             begin(operation.tag, in: &record)
             operation.write(to: &record.writer)
             _ = apply(operation)
+            setCause(outer, &record)
         }
     }
 
@@ -128,9 +132,12 @@ extension Shard {
         let operation = OpenSeasonOperation(
             leaderboard: leaderboard.number, window: window.name, season: season.id, start: season.start,
             end: season.end ?? .never, closesAt: closesAt, isBackfill: isFinal && usesCurrentLog && !leaderboard.isPart)
+        let name = SeasonName(window: window.name, id: season.id).encoded
+        let outer = setCause(EventCause(.opening, in: leaderboard, number: closesAt.milliseconds, name: name), &record)
         begin(operation.tag, in: &record)
         operation.write(to: &record.writer)
         apply(operation)
+        setCause(outer, &record)
         lockGroupsAtEnd(in: leaderboard, into: &record)
     }
 

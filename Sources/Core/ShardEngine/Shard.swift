@@ -32,8 +32,6 @@ package final class Shard {
     /// Changed since the last checkpoint.
     package internal(set) var isDirty = false
     var deletions = DeletionMemory()
-    /// The latest undeleted leaderboards, for erasures that are in progress.
-    var undeletions: [(key: LeaderboardKey, until: Timestamp)] = []
     /// Projects whose due work waits, because they are deleted. Set with the budgets.
     var pausedProjects: Set<String> = []
     var watches = ValueWatches()

@@ -40,8 +40,6 @@ package struct StartupRestore: Sendable {
             } else if !hasData || RestoreTicket.exists(in: path) {
                 clusterCount = try await restoreCluster(location)
             }
-        } else if time != nil {
-            throw StartError("restore-at needs restore-from")
         }
         try RestoreWorkspace.requireFinished(in: path)
         if settings.sources["shards"] == nil {

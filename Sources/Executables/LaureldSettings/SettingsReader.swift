@@ -19,6 +19,9 @@ package struct SettingsReader {
         if reader.settings.logSegmentBytes % 4096 != 0 {
             reader.problems.append("log-segment-bytes: is not a multiple of 4096")
         }
+        if reader.settings.restoreMilliseconds != nil, reader.settings.restoreLocation == nil {
+            reader.problems.append("restore-at: needs restore-from")
+        }
         reader.settings.applyAdminURL()
         reader.problems += reader.settings.transportProblems + reader.settings.clusterProblems
         guard reader.problems.isEmpty else { throw SettingsError(problems: reader.problems) }

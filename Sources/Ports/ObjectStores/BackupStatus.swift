@@ -4,6 +4,8 @@ package struct BackupStatus: Hashable, Sendable, Codable {
     package var isEncrypted: Bool
     /// Everything acknowledged before this time can be restored. Advances while idle. Nil if no backup is known.
     package var completeUntil: Int64?
+    /// The latest time that `--at` accepts. An idle node advances it once a minute.
+    package var restorableUntil: Int64?
     /// The earliest time that can be restored.
     package var restorableFrom: Int64?
     package var lastBase: Int64?

@@ -61,6 +61,7 @@ extension AdminProblem {
             self.init(.forbidden, "At most \(Words.number(limit)) \(what) are possible.")
         case .objection(.tournamentClosed), .objection(.notJoined), .objection(.joiningClosed):
             self.init(.notPossible, "The tournament takes no scores now.")
+        case .objection(.copyOutdated): self.init(.notPossible, DeletedLeaderboard.outdatedAdvice)
         case .objection(.historyIncomplete): self.init(.notPossible, StrikeWarning.missingScores.message)
         case .objection(.seasonNotFinal): self.init(.notPossible, "The season hasn’t closed yet.")
         case .objection(.tournamentFull): self.init(.notPossible, "The tournament is full.")

@@ -118,6 +118,11 @@ class Cluster(Standalone):
     size = 3
 
     def open(self) -> None:
+        self.start_services()
+        self.create_databases()
+        self.start()
+
+    def start_services(self) -> None:
         self.log, routes, self.gossip, self.links = (free_ports(3) for _ in range(4))
         self.database, password = free_port(), secrets.token_hex(16)
         self.environment |= {"LAUREL_CLUSTER_LOG_PASSWORD": password, "LAUREL_CLUSTER_LOG_SYSTEM_PASSWORD": password}
@@ -132,8 +137,6 @@ class Cluster(Standalone):
             self.spawn(f"nats-{index}", REPOSITORY / ".build-nats/nats-server", "-c", REPOSITORY / "cluster/jetstream/server.conf",
                        **{f"LAUREL_NATS_{name}": value for name, value in variables.items()})
         self.start_postgres()
-        self.create_databases()
-        self.start()
 
     def start_postgres(self) -> None:
         self.tools = max(Path("/usr/lib/postgresql").glob("*/bin"))

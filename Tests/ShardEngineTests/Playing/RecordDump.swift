@@ -24,6 +24,11 @@ struct RecordDump {
         var lines = ["record \(history.count), payload version \(version), \(time)"]
         while !reader.isAtEnd {
             let tag: UInt8 = try reader.read()
+            // A cause is only a hash.
+            if tag == 74 {
+                _ = try reader.read(UInt64.self)
+                continue
+            }
             lines.append("  " + (try operation(tag, &reader)))
         }
         return lines.joined(separator: "\n")

@@ -83,7 +83,11 @@ enum CredentialSource: Sendable {
             }
             let response = try await transport.send(.GET, url, headers: headers, body: [])
             guard response.status == 200 else { throw response.failure(of: "fetching the container's credentials") }
-            let json = (try? JSONDecoder().decode([String: String?].self, from: Data(response.body))) ?? [:]
+            let json: [String: String?]
+            do { json = try JSONDecoder().decode([String: String?].self, from: Data(response.body)) } catch {
+                throw ObjectStoreError.unavailable(
+                    "the container's credentials aren't a JSON object of strings: \(error)")
+            }
             let fields: [String: String] = json.compactMapValues { $0 }
             return try Self.temporary(
                 keyID: fields["AccessKeyId"], secret: fields["SecretAccessKey"], token: fields["Token"],

@@ -20,7 +20,7 @@ extension SQLControlStore: ControlDeltaSource {
             delta.cursor.billingStamp = try connection.onlyInteger(
                 """
                 SELECT (SELECT COALESCE(MAX(read_at), 0) FROM billing_sources) + (SELECT COUNT(*) FROM billing_warnings)
-                + (SELECT COUNT(*) FROM billing_months) * 1000000
+                + ((SELECT COUNT(*) FROM billing_months) + (SELECT COUNT(*) FROM billing_statements)) * 1000000
                 """)
             if scans || delta.cursor.billingStamp != before.billingStamp || abs(now - before.scannedAt) >= 60_000 {
                 try delta.addScan(at: now, connection)

@@ -32,7 +32,7 @@ struct EventBatch: Sendable {
             rows.append([
                 .text(project), .integer(place.number), .text(document.id), .text(String(document.type.rawValue)),
                 .integer(document.at.milliseconds), .text(document.leaderboard), SQLValue(document.user),
-                .text(document.details),
+                .text(document.storedDetails),
             ])
         }
         for (project, own) in scores.sorted(by: { $0.key < $1.key }) {

@@ -45,15 +45,19 @@ extension SQLConnection {
     func count(_ visits: Visits) throws(SQLError) {
         let players = visits.players
         let changes = visits.changes(to: try days(of: players))
-        let rows = players.compactMap { player -> [SQLValue]? in
-            guard let days = changes.players[player] else { return nil }
-            return [
-                .text(player.text), .number(days.first), .number(days.last), .integer(Int64(bitPattern: days.bits)),
-            ]
-        }
-        try MergedTable.players.merge(rows, self)
+        try MergedTable.players.merge(players.compactMap { changes.players[$0]?.row(of: $0) }, self)
         try MergedTable.days.merge(
-            changes.days.flatMap { project, days in days.map { [.text(project), .number($0)] + $1.values } }, self)
+            changes.days.flatMap { project, days in days.map { $1.row(of: project, on: $0) } }, self)
+    }
+
+    /// The reverse, for one day. Precondition: no visit of the project is queued.
+    func uncount(_ players: [PlayerDigest], of project: String, on day: Int) throws(SQLError) {
+        let known = try days(of: players)
+        var sums: [Int: DaySums] = [:]
+        let rows: [[SQLValue]] = players.compactMap { known[$0]?.removing(day, counting: &sums)?.row(of: $0) }
+        try remove(players)
+        try MergedTable.players.merge(rows, self)
+        try MergedTable.days.merge(sums.map { $1.row(of: project, on: $0, sign: -1) }, self)
     }
 
     func days(of players: [PlayerDigest]) throws(SQLError) -> [PlayerDigest: PlayerDays] {
@@ -86,9 +90,17 @@ extension SQLConnection {
     }
 }
 
+extension PlayerDays {
+    fileprivate func row(of player: PlayerDigest) -> [SQLValue] {
+        [.text(player.text), .number(first), .number(last), .integer(Int64(bitPattern: bits))]
+    }
+}
+
 extension DaySums {
-    fileprivate var values: [SQLValue] {
-        ([players, new, weekChange, monthChange] + Self.returnDays.map { self[backAfter: $0] }).map(SQLValue.number)
+    fileprivate func row(of project: String, on day: Int, sign: Int = 1) -> [SQLValue] {
+        let sums: [Int] = [players, new, weekChange, monthChange] + Self.returnDays.map { self[backAfter: $0] }
+        let values: [SQLValue] = sums.map { .number(sign * $0) }
+        return [.text(project), .number(day)] + values
     }
 }
 

@@ -185,6 +185,7 @@ extension EventDocument {
         self.init(
             id: id, type: type, at: Timestamp(milliseconds: try row.integer()), leaderboard: try row.text(),
             user: try row.optionalText(), details: try row.text())
+        extractMark()
     }
 }
 

@@ -53,7 +53,8 @@ extension SQLHistory: PlayerScoreStore {
                         var budget = user == nil ? left : .max
                         let range = ScoreRange(of: user.map { [$0] })
                         let (found, _) = try scores.search(range, backwards: true, limit: 1, budget: &budget) {
-                            $0.id.record == record && $0.id.description == id && $0.isOn(key.id)
+                            ($0.id.record == record || $0.id.identity != 0) && $0.id.description == id
+                                && $0.isOn(key.id)
                         }
                         if let first = found.first { return first.event }
                         left = max(0, min(left, budget))

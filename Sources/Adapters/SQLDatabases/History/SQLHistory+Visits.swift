@@ -92,7 +92,7 @@ extension SQLConnection {
         try remove(users.map { PlayerDigest(of: $0, in: project) })
     }
 
-    private func remove(_ players: [PlayerDigest]) throws(SQLError) {
+    func remove(_ players: [PlayerDigest]) throws(SQLError) {
         try run(each: players.map { [.text($0.text)] }) { "DELETE FROM history_players WHERE player IN (\($0))" }
     }
 

@@ -101,6 +101,8 @@ extension Shard {
         new.version = mark(leaderboard, into: &record).version + 1
         let replays = leaderboard.replays.exchanged(draft, from: current, to: new, at: record.time)
         let leaders = leadingMembers(of: leaderboard)
+        let outer = setCause(leaderboard.draftCause(.adoption), &record)
+        defer { setCause(outer, &record) }
         changeDraft(.exchange(new, replays, metadataBytes: leaderboard.draftMetadataSurplus), of: leaderboard, &record)
         announceLeaders(replacing: leaders, in: leaderboard, &record)
         for window in new.windows where current.windows.contains(where: { $0.name == window.name && $0 != window }) {
@@ -144,6 +146,8 @@ extension Shard {
 
     /// Marks this point for readers of the history, by a new version of the same definition.
     func mark(_ leaderboard: Leaderboard, into record: inout RecordBuilder) -> DraftFill.Mark {
+        let outer = setCause(leaderboard.draftCause(.mark), &record)
+        defer { setCause(outer, &record) }
         redefine(leaderboard, leaderboard.definition, into: &record)
         return (leaderboard.definition.version, record.time)
     }
@@ -155,6 +159,10 @@ extension Shard {
 }
 
 extension Leaderboard {
+    fileprivate func draftCause(_ kind: EventCause.Kind) -> EventCause? {
+        EventCause(kind, in: self, number: Int64(definition.version), name: Array((draft?.state.id ?? "").utf8))
+    }
+
     var isDraftReady: Bool { draft?.state.isFilled == true && users(in: Note.staleUsers, limit: 1).isEmpty }
 
     /// Why the draft can't be exchanged.

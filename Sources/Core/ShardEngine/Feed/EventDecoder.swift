@@ -21,14 +21,13 @@ package struct EventDecoder: Sendable {
     private var frequentCounts: [String: Int] = [:]
     private var offset = 0
     private var operation = 0
+    private var causes = CauseTracker()
     package private(set) var events: [FeedEvent] = []
     package private(set) var plays: [Play] = []
     /// Scores that changed nothing and aren't events, but that a strike may fall back to.
     package private(set) var reserve: [FeedEvent] = []
     /// A strike waits for the history to reach this record.
     package private(set) var isAwaited = false
-    /// Whether a node that is restored without this record would do some of it again by itself.
-    package private(set) var mayRecur = false
     /// People whose earlier events must be removed.
     package private(set) var erased: [ErasedUser] = []
     /// The place of each erasure in the record.
@@ -102,10 +101,6 @@ package struct EventDecoder: Sendable {
         _ tag: OperationTag, from reader: inout ByteReader, _ boards: inout FeedBoards
     ) throws {
         switch tag {
-        case .openSeason, .sealSeason, .sealWithIdentity, .settle, .dropSeason, .dropSnapshot: mayRecur = true
-        default: break
-        }
-        switch tag {
         case .define:
             let define = try DefineOperation(from: &reader)
             guard !define.definition.isPlainSet else { return boards.learn(define.leaderboard, nil) }
@@ -151,7 +146,6 @@ package struct EventDecoder: Sendable {
             if withdrawal.reach == .expired, board.definition.clockOffsetMilliseconds != 0 {
                 removal.testTime = at.map(board.definition.time)
             }
-            if withdrawal.reach == .expired { mayRecur = true }
             let type: EventType = withdrawal.reach == .expired ? .entryExpired : .entryRemoved
             try addFrequent(type, on: withdrawal.leaderboard, .removal(removal), boards)
         case .mark:
@@ -183,7 +177,6 @@ package struct EventDecoder: Sendable {
                 let old = try boards.board(operation.leaderboard)
             else { return }
             let board = FeedBoard(key: old.key, definition: definition)
-            mayRecur = true
             change(operation.leaderboard, to: board, in: &boards)
             add(.leaderboardReplaced, of: board, .definition(version: definition.version))
         case .exchange:
@@ -229,6 +222,7 @@ package struct EventDecoder: Sendable {
         case .postponeExpiry: _ = try PostponeExpiryOperation(from: &reader)
         case .feedBarrier: isAwaited = true
         case .attach: _ = try AttachOperation(from: &reader)
+        case .cause: causes.cause = try EventCause(from: &reader)
         case .membership:
             let change = try MembershipOperation(from: &reader)
             guard let board = try boards.board(change.leaderboard) else { return }
@@ -246,7 +240,6 @@ package struct EventDecoder: Sendable {
             _ = try reader.readVarint()
         case .changeValue:
             let change = try ValueOperation(from: &reader)
-            if LeaderboardKey(project: "", id: change.id).purpose == .footprint { mayRecur = true }
             jointSteps?.read(change)
         case .rename:
             let rename = try RenameOperation(from: &reader)
@@ -258,7 +251,6 @@ package struct EventDecoder: Sendable {
         case .trim: _ = try TrimOperation(from: &reader)
         case .note:
             let note = try NoteOperation(from: &reader)
-            if note.value == nil, note.key.starts(with: Note.promises.bytes) { mayRecur = true }
             try jointSteps?.read(note)
         case .setDeadline: _ = try DeadlineOperation(from: &reader)
         case .advanceUpload: _ = try UploadOperation(from: &reader)
@@ -301,7 +293,9 @@ package struct EventDecoder: Sendable {
     {
         let id = EventID(
             shard: record.shard, record: record.number, operation: operation, type: type, board: place, chain: chain)
-        return FeedEvent(id: id, at: at!, key: key, content: content)
+        var event = FeedEvent(id: id, at: at!, key: key, content: content)
+        causes.identify(&event)
+        return event
     }
 
     /// All shards have such an operation. One of them makes the event.
@@ -407,6 +401,7 @@ extension EventDecoder {
             return
         }
         if submission.version != scored.version { hasOtherVersion = true }
+        if causes.cause != .absent, scored.board.hasEvents { causes.countScore() }
         guard countScore(on: scored), let at else {
             try SubmissionOutcome.skip(in: &reader, columnCount: scored.types.count)
             for _ in scored.dimensions.indices where goesByTime { _ = try reader.readRun() }

@@ -59,6 +59,7 @@ enum OperationTag: UInt8 {
     case trash = 60
     case restore = 63
     case attach = 69
+    case cause = 74
 }
 
 /// The start of a data record's payload.
@@ -103,6 +104,7 @@ package struct RecordBuilder: ~Copyable {
     package let time: Timestamp
     private let room: RecordRoom
     package internal(set) var operationCount = 0
+    var cause = EventCause.absent
 
     package init(time: Timestamp, room: RecordRoom = RecordRoom()) {
         self.time = time

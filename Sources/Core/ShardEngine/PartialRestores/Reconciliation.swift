@@ -17,6 +17,10 @@ struct Reconciliation {
     /// The latest first.
     let copies: [Copy]
     let projectBans: [[UInt8]]
+    /// The players with an atomic submission that the node entered only after the backup, but that counts here.
+    var committed: Set<[UInt8]> = []
+    /// The bans of the backup's project, if the leaderboard goes to another one.
+    var inheritedBans: [[UInt8]] = []
     var warnings: [String] = []
 
     /// The copies of this very leaderboard, as opposed to others that were created with its id.
@@ -40,6 +44,7 @@ struct Reconciliation {
 
     /// Returns the warnings.
     mutating func run(erasing erased: [[UInt8]], _ record: inout RecordBuilder) -> [String] {
+        for user in inheritedBans { ban(user, &record) }
         followProjectBans(keeping: erased)
         followTestClock(&record)
         // Before the erasures, because an erased winner keeps their place only in a closed season.
@@ -95,7 +100,10 @@ struct Reconciliation {
     private mutating func repeatStrikes(of copy: Copy, _ record: inout RecordBuilder) {
         guard let notes = copy.notes else {
             let known = Set(whole.strikes(of: nil).map { IDHash(of: Array($0.score.id.utf8)) })
-            let lost = copy.commitments.strikes.filter { $0.receivedAt <= shard.time && !known.contains($0.id) }
+            let late = Set(committed.map { IDHash(of: $0) })
+            let lost = copy.commitments.strikes.filter {
+                ($0.receivedAt <= shard.time || late.contains($0.player)) && !known.contains($0.id)
+            }
             for user in players(among: lost.map(\.player)) { hideForStrike(user, &record) }
             return
         }
@@ -104,7 +112,8 @@ struct Reconciliation {
         for result in results where !whole.isStruck(result.subject.score.id) {
             var struck = result.subject
             let isRolledBack = struck.score.receivedAt > shard.time
-            guard isRolledBack || rewriteEntries(as: result, &record) else {
+            let isRepeated = isRolledBack ? !committed.contains(struck.user) : rewriteEntries(as: result, &record)
+            guard isRepeated else {
                 hideForStrike(struck.user, &record)
                 continue
             }

@@ -13,9 +13,11 @@ package struct RestoreSource {
     private let shard: Shard
     private let loader: LeaderboardLoader
     private let project: String
+    /// The project of the keys in batches and parcels.
+    private let destination: String
 
-    package init(_ shard: Shard, loader: LeaderboardLoader, project: String) throws(LoadError) {
-        (self.shard, self.loader, self.project) = (shard, loader, project)
+    package init(_ shard: Shard, loader: LeaderboardLoader, project: String, destination: String) throws(LoadError) {
+        (self.shard, self.loader, self.project, self.destination) = (shard, loader, project, destination)
         try load(shard.missingShelf(of: project))
     }
 
@@ -39,8 +41,9 @@ package struct RestoreSource {
     {
         var batches: [RestoreBatch] = []
         var open: [Int: (index: Int, byteCount: Int)] = [:]
-        for key in only.map({ [$0] }) ?? allKeys where !key.isInternal {
-            guard let (isDefined, byteCount) = try describe(key, at: now) else { continue }
+        for stored in only.map({ [$0] }) ?? allKeys where !stored.isInternal {
+            guard let (isDefined, byteCount) = try describe(stored, at: now) else { continue }
+            let key = LeaderboardKey(project: destination, id: stored.id)
             if isDefined, key.isPart { continue }
             if !isDefined, let shardCount {
                 let (place, size) = (ShardMap.place(of: key, among: shardCount), byteCount + key.id.utf8.count)
@@ -58,27 +61,58 @@ package struct RestoreSource {
         return batches
     }
 
+    /// Whether a Redis transaction with keys in several shards was in progress.
+    package var hasOpenCrossing: Bool { allKeys.contains { $0.purpose == .intent } }
+
+    /// The leaderboards that decide the atomic submissions for which a batch was waiting.
+    package func deciders(of batch: RestoreBatch) throws -> Set<LeaderboardKey> {
+        guard batch.isDefined, let whole = try leaderboards(of: batch).first else { return [] }
+        let ids: [String] = whole.promises.filter { !$0.isDecided }.flatMap(\.partners)
+        return Set(ids.map { LeaderboardKey(project: project, id: $0) })
+    }
+
+    /// The atomic submissions that a leaderboard had decided, but that others may not have entered yet.
+    package func decisions(of key: LeaderboardKey) throws(LoadError) -> [Transaction] {
+        try load(shard.missing(for: key, withParts: false))
+        guard let number = shard.numbers[key] else { return [] }
+        return shard.residentLeaderboard(number).promises.filter(\.isDecided).map(\.transaction)
+    }
+
+    /// Commits the decided submissions and releases the others, as the node did. Returns the users of the new scores.
+    package func settle(_ batch: RestoreBatch, decided: Set<Transaction>) throws -> Set<[UInt8]> {
+        guard batch.isDefined, let whole = try leaderboards(of: batch).first else { return [] }
+        var record = shard.makeRecord(at: shard.time)
+        // The replay's job doesn't come back with it.
+        shard.removeDraft(of: whole, into: &record)
+        var users: Set<[UInt8]> = []
+        for promise in whole.promises {
+            let isCommitted = decided.contains(promise.transaction)
+            if isCommitted { users.formUnion(promise.batch.users) }
+            _ = try shard.finish(promise.transaction, isCommitted: isCommitted, in: whole.key, into: &record)
+        }
+        return users
+    }
+
     /// Applies what has happened since the backup and must last. Sorted sets that become empty leave the batch.
     ///
     /// Returns what the operator should know. It can be repeated with a newer survey.
-    package func reconcile(_ batch: inout RestoreBatch, with survey: RestoreSurvey, _ erasures: ErasureList) throws
-        -> [String]
-    {
+    ///
+    /// - Parameter committed: the result of `settle`
+    package func reconcile(
+        _ batch: inout RestoreBatch, with survey: RestoreSurvey, _ erasures: ErasureList, committed: Set<[UInt8]>
+    ) throws -> [String] {
         let all = try leaderboards(of: batch)
         var record = shard.makeRecord(at: shard.time)
         guard batch.isDefined, let whole = all.first else {
             for set in all {
                 for user in erased(in: [set], erasures) { _ = try shard.erase(set.key, user: user, into: &record) }
             }
-            batch.keys.removeAll { !shard.contains($0) && shard.value($0, at: shard.time) == nil }
+            batch.keys.removeAll { !shard.contains(own($0)) && shard.value(own($0), at: shard.time) == nil }
             return []
         }
-        // Neither the replay's job nor the transactions' other leaderboards come back with it.
-        shard.removeDraft(of: whole, into: &record)
-        for promise in whole.promises {
-            _ = try shard.finish(promise.transaction, isCommitted: false, in: whole.key, into: &record)
-        }
         var reconciliation = try Reconciliation(whole, in: shard, with: survey)
+        reconciliation.committed = committed
+        if destination != project { reconciliation.inheritedBans = shard.usage[project]?.banned?.names ?? [] }
         return reconciliation.run(erasing: erased(in: all, erasures), &record)
     }
 
@@ -90,7 +124,7 @@ package struct RestoreSource {
     package func pack(_ batch: RestoreBatch) throws -> [UInt8] {
         var values: [ValueOperation] = []
         for key in batch.keys {
-            guard let value = shard.value(key, at: shard.time) else { continue }
+            guard let value = shard.value(own(key), at: shard.time) else { continue }
             values.append(ValueOperation(shelf: 0, id: key.id, change: value.making))
             if let deadline = value.deadline {
                 values.append(ValueOperation(shelf: 0, id: key.id, change: .setDeadline(deadline)))
@@ -100,9 +134,11 @@ package struct RestoreSource {
         var pieces: [StoredPiece: [UInt8]] = [:]
         for leaderboard in try leaderboards(of: batch) {
             try loader.readAttachments(of: leaderboard, keeping: true)
+            leaderboard.move(toProject: destination)
             parcel.leaderboards.append(store(leaderboard, in: &pieces))
+            leaderboard.move(toProject: project)
         }
-        if batch.isDefined, let whole = parcel.leaderboards.first {
+        if batch.isDefined, destination == project, let whole = parcel.leaderboards.first {
             shard.requests.forEachAnswer { name, answer in
                 guard answer.leaderboard == whole.number else { return }
                 parcel.requests.append(Parcel.Request(name: name, key: whole.key, answer: answer))
@@ -121,11 +157,13 @@ package struct RestoreSource {
     package func release(_ batch: RestoreBatch) {
         var record = shard.makeRecord(at: shard.time)
         for key in batch.keys {
-            guard let number = shard.numbers[key] else { continue }
+            guard let number = shard.numbers[own(key)] else { continue }
             shard.deleteParts(of: number, into: &record)
             shard.applyDeletion(of: number)
         }
     }
+
+    private func own(_ key: LeaderboardKey) -> LeaderboardKey { LeaderboardKey(project: project, id: key.id) }
 
     private var allKeys: [LeaderboardKey] {
         let boards: [LeaderboardKey] = shard.leaderboards.values.map(\.key).filter { $0.project == project }
@@ -153,7 +191,7 @@ package struct RestoreSource {
     /// Loads the leaderboards with their parts and sealed seasons.
     private func leaderboards(of batch: RestoreBatch) throws -> [Leaderboard] {
         var all: [Leaderboard] = []
-        for key in batch.keys {
+        for key in batch.keys.map(own) {
             while case let missing = shard.missing(for: key), !missing.isEmpty { try load(missing) }
             guard let whole = shard.numbers[key].map(shard.residentLeaderboard), !whole.isShelf else { continue }
             let parts = shard.partNumbers(of: whole).map(shard.residentLeaderboard)
@@ -198,6 +236,10 @@ package struct RestoreSource {
 }
 
 extension Leaderboard {
+    fileprivate func move(toProject project: String) {
+        rename(to: LeaderboardKey(project: project, id: key.id), createdAt: createdAt)
+    }
+
     /// Searches the members, and the keys of notes: a player who was removed may still have claims or reviews.
     func names(where isWanted: (UnsafeRawBufferPointer) -> Bool) -> [[UInt8]] {
         var names: [[UInt8]] = []

@@ -1,7 +1,7 @@
 import Leaderboards
 import ShardModel
 
-/// A *memo* is an empty leaderboard whose notes exist only for partial restores (`docs/decisions/0066`).
+/// A *memo* is an empty leaderboard that remembers something for partial restores or erasures (`docs/decisions/0066`).
 ///
 /// It has a key in the trash, so it counts towards no quota, moves with its id and expires. Its kind takes the place of
 /// the number of entries there. Stored, so never reuse a number.
@@ -11,6 +11,8 @@ enum MemoKind: Int {
     /// The project has too many tombstones in this shard, so those of the next day are missing.
     case overflow = -2
     case erasures = -3
+    /// The leaderboard was undeleted recently, so an erasure in progress may have missed it.
+    case undeletion = -4
 }
 
 extension Shard {
@@ -37,7 +39,8 @@ extension Shard {
         var commitments = Commitments(of: whole)
         if commitments.isEmpty { return }
         let key = whole.key.untrashed
-        let isFull = numbers.trash.memos(of: key.project).count >= Self.tombstoneCountMax
+        let count = numbers.trash.memos(of: key.project).count - undeletionMemos(of: key.project).count
+        let isFull = count >= Self.tombstoneCountMax
         if isFull, lacksTombstones(of: key.project, after: record.time) { return }
         var deletedAt = commitments.deletedAt ?? record.time
         if let last = tombstones(of: key, from: deletedAt).last {
@@ -103,10 +106,7 @@ extension Shard {
         if later.isEmpty { return }
         let own = Commitments(of: whole)
         if later.allSatisfy({ $0.map(own.covers) ?? false }) { return }
-        let message =
-            "A later copy of this leaderboard had other bans, strikes or claims. Bring back that copy, "
-            + "or ask the operator for a partial restore."
-        throw .invalidDefinition([DefinitionProblem(field: "deleted_at", code: "value", message: message)])
+        throw .objection(.copyOutdated)
     }
 
     /// The served copy and the latest one in the trash. Tombstones stand in for earlier ones, which needn't be loaded.

@@ -61,7 +61,11 @@ extension Shard {
         guard let promise = leaderboard[Note.promise(transaction)] else { return [] }
         note(Note.promise(transaction), nil, in: leaderboard, &record)
         for user in promise.batch.users { note(Note.hold(on: user), nil, in: leaderboard, &record) }
-        return isCommitted ? pass(.promised, promise.batch, in: leaderboard, &record) : []
+        guard isCommitted else { return [] }
+        let outer = setCause(
+            EventCause(.commit, in: leaderboard, number: Int64(bitPattern: transaction.number)), &record)
+        defer { setCause(outer, &record) }
+        return pass(.promised, promise.batch, in: leaderboard, &record)
     }
 
     /// Whether this leaderboard has decided a transaction. If not, it never will.
@@ -130,5 +134,5 @@ extension SubmissionOutcome {
 }
 
 extension SubmissionBatch {
-    fileprivate var users: [[UInt8]] { submissions.map { Array(text($0.user)) } }
+    var users: [[UInt8]] { submissions.map { Array(text($0.user)) } }
 }

@@ -72,6 +72,7 @@ extension Shard {
             growth.storedBytes += leaderboard.countedSize.storedBytes - DeletedLeaderboard.prefixByteCount
         }
         try account(of: key.project).require(growth)
+        try noteUndeletion(of: key, into: &record)
         for leaderboard in all { log(TrashOperation(leaderboard: leaderboard.number, prefix: ""), into: &record) }
         noteAbsence(since: deleted.deletedAt, of: whole, &record)
         return whole.description

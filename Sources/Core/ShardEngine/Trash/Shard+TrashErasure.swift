@@ -16,6 +16,7 @@ package struct TrashWalk: Hashable, Sendable {
 }
 
 extension Shard {
+    /// For one project in one shard.
     private static let undeletionCountMax = 1024
     private static let undeletionMemory = Duration.seconds(24 * 60 * 60)
 
@@ -43,15 +44,25 @@ extension Shard {
         return key
     }
 
-    func noteUndeletion(of key: LeaderboardKey) {
-        undeletions.removeAll { $0.key == key }
-        if undeletions.count == Self.undeletionCountMax { undeletions.removeFirst() }
-        undeletions.append((key: key, until: time.advanced(by: Self.undeletionMemory)))
+    /// A memo lasts for twice `undeletionMemory`, so that one can stand for all undeletions of a key in that time.
+    func noteUndeletion(of key: LeaderboardKey, into record: inout RecordBuilder) throws(Refusal) {
+        let (memos, needed) = (undeletionMemos(of: key.project), record.time.advanced(by: Self.undeletionMemory))
+        if memos.contains(where: { $0.key == key && $0.expiresAt >= needed }) { return }
+        guard memos.count < Self.undeletionCountMax else {
+            throw .limitReached(what: "leaderboards undeleted in two days", limit: Self.undeletionCountMax)
+        }
+        let memo = DeletedLeaderboard(
+            key, deletedAt: record.time, expiresAt: needed.advanced(by: Self.undeletionMemory),
+            entryCount: MemoKind.undeletion.rawValue)
+        _ = makeMemo(memo, into: &record)
+    }
+
+    func undeletionMemos(of project: String) -> Set<DeletedLeaderboard> {
+        numbers.trash.memos(of: project).filter { $0.entryCount == MemoKind.undeletion.rawValue }
     }
 
     private func undeleted(in walk: TrashWalk, of project: String) -> [LeaderboardKey] {
-        guard walk.includesUndeleted else { return [] }
-        return undeletions.filter { $0.key.project == project && $0.until > time }.map(\.key)
+        walk.includesUndeleted ? undeletionMemos(of: project).map(\.key) : []
     }
 
     private func next(in walk: TrashWalk, of project: String) -> LeaderboardKey? {

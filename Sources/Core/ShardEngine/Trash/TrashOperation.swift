@@ -54,7 +54,6 @@ extension Shard {
             account.holdings.leaderboards += 1
             account.counters.leaderboardsCreated &+= 1
             if leaderboard.reviewSummary != nil { listAsReviewed(new) }
-            noteUndeletion(of: new)
         }
         (lastTarget, lastAsked) = (nil, nil)
         changed(leaderboard)

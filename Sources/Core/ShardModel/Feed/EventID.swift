@@ -16,6 +16,8 @@ package struct EventID: Hashable, Sendable, CustomStringConvertible {
     package var chain: UInt32
     /// Replaces the record in the ids of a season's closing and settlement, which a restore can repeat: `evt_e_5c1f…`.
     package var seasonIdentity: String?
+    /// The same for all other work that a restore redoes (`EventCause`), or 0.
+    package var identity: UInt64 = 0
 
     package init(shard: ShardID, record: UInt64, operation: Int, type: EventType, board: Int, chain: UInt32) {
         self.shard = shard
@@ -28,8 +30,19 @@ package struct EventID: Hashable, Sendable, CustomStringConvertible {
 
     package var description: String {
         if let seasonIdentity { return "evt_\(type.rawValue)_\(seasonIdentity)" }
-        let digits = String(chain, radix: 16)
-        let zeros = String(repeating: "0", count: 8 - digits.count)
-        return "evt_\(shard)_\(record)_\(operation)_\(type.rawValue)\(board)_\(zeros)\(digits)"
+        if identity != 0 { return "evt_\(type.rawValue)_\(Self.hexadecimal(identity, digitCount: 16))" }
+        let digits = Self.hexadecimal(UInt64(chain), digitCount: 8)
+        return "evt_\(shard)_\(record)_\(operation)_\(type.rawValue)\(board)_\(digits)"
+    }
+
+    /// The operation, if `identity` takes its place in the description.
+    package func hiddenMark(at time: Timestamp) -> LogMark? {
+        guard identity != 0, seasonIdentity == nil else { return nil }
+        return LogMark(shard: shard, record: record, operation: operation, time: time)
+    }
+
+    private static func hexadecimal(_ number: UInt64, digitCount: Int) -> String {
+        let digits = String(number, radix: 16)
+        return String(repeating: "0", count: digitCount - digits.count) + digits
     }
 }

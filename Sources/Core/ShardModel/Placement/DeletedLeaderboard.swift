@@ -109,3 +109,10 @@ extension [Absence] {
     /// Excludes both ends, because the leaderboard's own scores can share a record with its deletion or return.
     package func include(_ time: Timestamp) -> Bool { contains { $0.start < time && time < $0.end } }
 }
+
+extension DeletedLeaderboard {
+    /// Explains `Objection.copyOutdated`.
+    package static let outdatedAdvice =
+        "A later copy of this leaderboard had other bans, strikes or claims. Bring back that copy, "
+        + "or ask the operator for a partial restore."
+}

@@ -174,6 +174,8 @@ package enum Objection: UInt8, Sendable {
     case claimsHeld = 23
     case historyIncomplete = 33
     case scoreStruck = 34
+    /// A deleted leaderboard lacks bans, strikes or claims of the copy that a partial restore put in its place.
+    case copyOutdated = 45
 }
 
 extension Submission {

@@ -24,6 +24,8 @@ struct TimelineWriter: Sendable {
     private(set) var state: TimelineState
     /// Set if another segment must follow, even an empty one: a restore of a cluster leaves out the last round's records.
     private(set) var isUnsettled = true
+    /// `until` of the last round that this writer has stored.
+    private var writtenUntil: Int64?
 
     init(_ state: TimelineState, in archive: BackupArchive, _ source: ShippingSource, _ progress: ShippingProgress) {
         self.state = state
@@ -51,16 +53,20 @@ struct TimelineWriter: Sendable {
         let hasRecords = state.logs != before.logs
         let hasChanges = hasRecords || !tables.isEmpty || !events.isEmpty || state.historyGap != before.historyGap
         let hasScanned = state.control?.scannedAt != before.control?.scannedAt
-        if hasChanges || hasScanned || isUnsettled || isLast || request != nil {
+        let isWritten = hasChanges || hasScanned || isUnsettled || isLast || request != nil
+        if isWritten {
             try await append(records, control: tables, history: events, endsRound: true)
         }
         isUnsettled = source.isCluster && hasRecords
         let (end, until) = (state, isUnsettled ? before.until : state.until)
+        let restorableUntil: Int64? = isWritten && !isUnsettled ? until : writtenUntil
+        if isWritten { writtenUntil = state.until }
         // A failing history is reported on its own, and a restore rebuilds its events from the records.
         let awaitsHistory =
             source.history != nil && history == nil && progress.current.problems[Self.readingHistory] == nil
         progress.update {
             $0.end = end
+            $0.status.restorableUntil = restorableUntil
             // Without the control database the backup isn't complete.
             if control != nil, !awaitsHistory { $0.shippedUntil = until }
             if request != nil, $0.request == request { ($0.request, $0.mark) = (nil, end) }

@@ -113,7 +113,11 @@ package final class HistoryRestoration: Sendable {
         do {
             try await history.forgetLog()
             var (parts, boardCount) = ([FeedPart](), 0)
+            let snapshotTime: Timestamp? = outcome.withLock { $0?.loaded.snapshotTime }
             for number in 0..<shardCount {
+                if let time, let snapshotTime, time < snapshotTime {
+                    try await history.recoverReplays(of: ShardID(UInt16(number)), in: store)
+                }
                 let part = try FeedPart(startOf: ShardID(UInt16(number)), in: store)
                 parts.append(part)
                 boardCount += part.boards.count
@@ -179,10 +183,7 @@ extension FeedPart {
     /// The place and the leaderboards of a shard's newest checkpoint, or its beginning if it has none.
     init(startOf id: ShardID, in store: any CheckpointStore) throws {
         self.init(shard: id, after: nil, place: FeedCoverage.beginning)
-        guard let serial = try store.serials(of: .shardManifest, shard: id).last,
-            let bytes = try store.piece(CheckpointKey(kind: .shardManifest, shard: id, serial: serial))
-        else { return }
-        let manifest = try bytes.withUnsafeBytes { try ShardManifest($0) }
+        guard let manifest = try store.restoredManifest(of: id) else { return }
         place = ShardPoint(
             position: manifest.position, number: manifest.number, hash: manifest.hash, epoch: manifest.epoch)
         let loader = LeaderboardLoader(of: id, in: store)

@@ -24,6 +24,19 @@ struct Backup: AsyncParsableCommand {
         @OptionGroup var taking: TakingOptions
         @OptionGroup var options: AdminOptions
 
+        /// This is the default subcommand, so it also gets the mistyped names of the others.
+        func validate() throws {
+            guard !directory.contains("/"), access(directory, F_OK) != 0, !CommandLine.arguments.contains("take") else {
+                return
+            }
+            for name in ["status", "verify", "list"] {
+                let changes = Array(directory.lowercased()).difference(from: Array(name))
+                guard changes.count <= 2, directory.lowercased().first == name.first else { continue }
+                throw ValidationError(
+                    "did you mean laurel backup \(name)? To back up into this directory, write ./\(directory)")
+            }
+        }
+
         func run() async throws { try await taking.take(to: directory, options) }
     }
 }

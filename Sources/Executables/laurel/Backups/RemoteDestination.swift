@@ -24,17 +24,17 @@ final class RemoteDestination: RestoreTransport {
 
     private struct Reply: Decodable, Sendable { let result: String }
 
-    private let client: AdminClient
+    let client: AdminClient
     private let project: String
     private var nextProgress = ContinuousClock.now
     var progress = Progress()
 
     init(_ client: AdminClient, project: String) { (self.client, self.project) = (client, project) }
 
-    func makeUpload(replaces: Bool, isDry: Bool) async throws -> RestoreUpload {
+    func makeUpload(from origin: String, replaces: Bool, isDry: Bool) async throws -> RestoreUpload {
         let answer: Answer<Outline> = try await client.send(.post, "projects/\(escaped(project))/restore", within: 600)
         var upload = RestoreUpload(
-            to: project, among: answer.content.shards, through: self, replaces: replaces, isDry: isDry)
+            from: origin, to: project, among: answer.content.shards, through: self, replaces: replaces, isDry: isDry)
         for erasure in answer.content.erasures {
             let digest = [UInt8](hexadecimal: erasure.digest.utf8) ?? []
             try upload.addErasure(sha256: digest, at: Timestamp(milliseconds: erasure.milliseconds))

@@ -18,12 +18,13 @@ struct RestorePart: AsyncParsableCommand {
 
     @Argument(help: "The directory of a backup, or the location in the node's backup setting.") var backup: String
     @Option(help: "The project.") var project: String
+    @Option(help: "Another project, which gets the data of a purged one.") var into: String?
     @Option(help: "Restore only this leaderboard.") var leaderboard: String?
     @Option(help: "Restore the state at this time (RFC 3339). Default: the end of the backup.") var at: String?
     @Option(help: "The timeline of an archive, as listed by laurel backup list.") var timeline: Int?
     @Flag(help: "Replace leaderboards and Redis keys that exist.") var replace = false
     @Flag(help: "Leave existing leaderboards and Redis keys alone, and succeed.") var skipExisting = false
-    @Flag(help: "Accept a backup of another installation.") var foreign = false
+    @Flag(help: "Accept a backup whose later erasures, bans and claims the node doesn't know.") var foreign = false
     @Flag(help: "Report what would happen, and change nothing.") var dryRun = false
     @OptionGroup var options: AdminOptions
 
@@ -37,10 +38,10 @@ struct RestorePart: AsyncParsableCommand {
 
     func run() async throws {
         let report = try await options.run { client -> RestoreUpload.Report in
-            let node = RemoteDestination(client, project: project)
+            let node = RemoteDestination(client, project: into ?? project)
             defer { node.progress.end() }
             do {
-                var upload = try await node.makeUpload(replaces: replace, isDry: dryRun)
+                var upload = try await node.makeUpload(from: project, replaces: replace, isDry: dryRun)
                 try await explained { try await withBackup { try await restore(from: $0, to: node, &upload) } }
                 return upload.report
             } catch let obstacle as RestoreUpload.Obstacle {
@@ -92,12 +93,31 @@ struct RestorePart: AsyncParsableCommand {
         )
     }
 
+    /// A purge removes all that the node knew about a project's erasures, bans and claims.
+    private func checkPurge(at moment: Timestamp, _ node: RemoteDestination) async throws {
+        guard let period = try await DeletedPeriod.of(purged: project, node.client) else {
+            throw Failure(.conflict, "--into is for a project that was purged, and \(project) wasn't.")
+        }
+        guard moment < period.end else {
+            throw Failure(
+                .refused,
+                "Project \(project) was purged by then. Choose an --at from \(period.start) and before \(period.end).")
+        }
+        guard moment >= period.start else {
+            throw Failure(
+                .refused,
+                "The erasures, bans and claims from \(moment) until the deletion at \(period.start) are unknown. Choose a later time, or pass --foreign to lose them."
+            )
+        }
+    }
+
     private func restore(from directory: BackupDirectory, to node: RemoteDestination, _ upload: inout RestoreUpload)
         async throws
     {
         let manifest = try directory.existingManifest()
         let moment = try moment(in: manifest)
         if !foreign { try await checkOrigin(of: try directory.control(manifest), node) }
+        if !foreign, into ?? project != project { try await checkPurge(at: moment, node) }
         let cut = try RestoreCut(manifest, in: directory, at: time)
         // The node may itself come from an earlier backup, and not know these erasures.
         let list = upload.erasureKey
@@ -106,11 +126,16 @@ struct RestorePart: AsyncParsableCommand {
         }
         let wanted = shards(with: list.liesTogether ? list : onlyKey, in: manifest)
         var hasStarted = false
-        let scope = "\(leaderboard == nil ? "all keys" : "one key") as of \(moment)\(replace ? ", replacing" : "")"
+        let origin = into == nil ? "" : " of \(project)"
+        let scope =
+            "\(leaderboard == nil ? "all keys" : "one key")\(origin) as of \(moment)\(replace ? ", replacing" : "")"
         for (index, shard) in wanted.enumerated() {
             node.show("Shard \(index + 1) of \(wanted.count): \(upload.report.summary) so far.")
             let folding = try fold(shard, to: cut.point(of: shard), in: directory, manifest)
-            try await upload.restore(onlyKey, from: folding) {
+            try await upload.restore(onlyKey, from: folding) { key in
+                guard let other = shards(with: key, in: manifest).first else { return nil }
+                return try fold(other, to: cut.point(of: other), in: directory, manifest)
+            } begin: {
                 if !hasStarted, !dryRun { try await node.audit("started: \(scope)") }
                 hasStarted = true
             }

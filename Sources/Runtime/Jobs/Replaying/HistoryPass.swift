@@ -74,7 +74,7 @@ struct HistoryPass: Sendable {
 
     mutating func advance(byteCountMax: Int) async throws {
         for found in try await scan.next(playerCount: events.count) {
-            let mark = LogMark(event: found.document.id, at: found.document.at)
+            let mark = found.document.mark
             let event = Event(key: Key(found, mark), document: found.document, order: found.place.order)
             guard ReplayedEvent.types.contains(found.document.type), end.follows(mark, at: found.place) else {
                 continue

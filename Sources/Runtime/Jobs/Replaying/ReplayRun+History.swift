@@ -63,7 +63,7 @@ extension ReplayRun {
         var markQuery = query([.leaderboardChanged])
         (markQuery.after, markQuery.limit) = (EventPlace(turn: end.turn, number: end.number - 1), 1)
         let marks = try await replayer.history.events(markQuery)
-        let mark = marks.places == [end] ? LogMark(event: marks.events[0].id, at: marks.events[0].at) : nil
+        let mark = marks.places == [end] ? marks.events[0].mark : nil
         supply = ScoreSupply(for: wanted, before: HistoryPass.End(place: end, mark: mark))
         return status
     }

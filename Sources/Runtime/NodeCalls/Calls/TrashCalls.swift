@@ -30,24 +30,16 @@ package struct TrashQuestion: LeaderboardQuestion, Hashable {
     }
 }
 
-/// Brings a deleted leaderboard back: its name, optionally the time of its deletion.
-package struct UndeletionRequest: LeaderboardChange, Hashable {
-    package typealias Answer = LeaderboardDescription
-    package static let operation: PeerOperation = "undelete"
+/// A change of a deleted leaderboard: its name, optionally the time of its deletion.
+package protocol TrashChange: LeaderboardChange, Hashable {
+    var deletedAt: Timestamp? { get }
 
-    package var key: LeaderboardKey
-    package var deletedAt: Timestamp?
+    init(_ key: LeaderboardKey, deletedAt: Timestamp?)
+}
 
-    package init(_ key: LeaderboardKey, deletedAt: Timestamp?) { (self.key, self.deletedAt) = (key, deletedAt) }
-
+extension TrashChange {
     package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] {
         shard.missing(inTrash: key, deletedAt: deletedAt, at: now)
-    }
-
-    package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
-        -> LeaderboardDescription
-    {
-        try shard.undelete(key, deletedAt: deletedAt, into: &record)
     }
 
     package func write(to writer: inout ByteWriter) {
@@ -60,8 +52,25 @@ package struct UndeletionRequest: LeaderboardChange, Hashable {
     }
 }
 
-/// Removes a deleted leaderboard permanently: its name, optionally the time of its deletion.
-package struct TrashPurgeRequest: LeaderboardChange, Hashable {
+/// Brings a deleted leaderboard back.
+package struct UndeletionRequest: TrashChange {
+    package typealias Answer = LeaderboardDescription
+    package static let operation: PeerOperation = "undelete"
+
+    package var key: LeaderboardKey
+    package var deletedAt: Timestamp?
+
+    package init(_ key: LeaderboardKey, deletedAt: Timestamp?) { (self.key, self.deletedAt) = (key, deletedAt) }
+
+    package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
+        -> LeaderboardDescription
+    {
+        try shard.undelete(key, deletedAt: deletedAt, into: &record)
+    }
+}
+
+/// Removes a deleted leaderboard permanently.
+package struct TrashPurgeRequest: TrashChange {
     package typealias Answer = PeerNothing
     package static let operation: PeerOperation = "trash-purge"
 
@@ -70,24 +79,11 @@ package struct TrashPurgeRequest: LeaderboardChange, Hashable {
 
     package init(_ key: LeaderboardKey, deletedAt: Timestamp?) { (self.key, self.deletedAt) = (key, deletedAt) }
 
-    package func missing(in shard: Shard, at now: Timestamp) -> [MissingPiece] {
-        shard.missing(inTrash: key, deletedAt: deletedAt, at: now)
-    }
-
     package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
         -> PeerNothing
     {
         try shard.purgeFromTrash(key, deletedAt: deletedAt, into: &record)
         return PeerNothing()
-    }
-
-    package func write(to writer: inout ByteWriter) {
-        key.write(to: &writer)
-        writer.writeOptional(deletedAt)
-    }
-
-    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        self.init(try reader.readValue(), deletedAt: try reader.readOptionalTime())
     }
 }
 

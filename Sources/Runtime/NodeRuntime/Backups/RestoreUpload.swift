@@ -35,6 +35,8 @@ package struct RestoreUpload {
     private static let partByteCount = 128 << 10
     private static let attemptCountMax = 8
 
+    /// In the backup.
+    private let origin: String
     private let project: String
     private let shardCount: Int?
     private let transport: any RestoreTransport
@@ -42,42 +44,55 @@ package struct RestoreUpload {
     private let isDry: Bool
     private var erasures = ErasureList()
     private var erasureCount = 0
+    /// By the deciding leaderboard in the backup.
+    private var decisions: [LeaderboardKey: [Transaction]] = [:]
     /// The leaderboards whose deletion would purge an earlier copy.
     package var irreplaceable: Set<String> = []
     package private(set) var report = Report()
 
     /// - Parameter shardCount: of the destination. Nil if every key must travel alone.
     package init(
-        to project: String, among shardCount: Int?, through transport: any RestoreTransport, replaces: Bool, isDry: Bool
+        from origin: String, to project: String, among shardCount: Int?, through transport: any RestoreTransport,
+        replaces: Bool, isDry: Bool
     ) {
         (self.project, self.transport, self.replaces, self.isDry) = (project, transport, replaces, isDry)
+        self.origin = origin
         self.shardCount = shardCount.map { max($0, 1) }
     }
 
-    /// A key in the shard that lists the project's erasures.
-    package var erasureKey: LeaderboardKey { ErasureList.key(of: project) }
+    /// A key in the backup's shard that lists the project's erasures.
+    package var erasureKey: LeaderboardKey { ErasureList.key(of: origin) }
 
     package mutating func addErasure(sha256: [UInt8], at time: Timestamp) throws {
         try erasures.add(sha256: sha256, at: time)
     }
 
     package mutating func addErasures(listedIn shard: ShardFolding) throws {
-        try shard.source(of: project).addErasures(to: &erasures)
+        try shard.source(of: origin, for: project).addErasures(to: &erasures)
     }
 
     /// Restores one key, or all for nil.
     ///
-    /// - Parameter begin: called before the first change, if the shard has any of the keys
-    package mutating func restore(_ key: LeaderboardKey?, from shard: ShardFolding, begin: () async throws -> Void)
-        async throws
-    {
-        let source = try shard.source(of: project)
+    /// - Parameters:
+    ///   - fold: returns a fresh copy of the shard that has a key, at the same moment
+    ///   - begin: called before the first change, if the shard has any of the keys
+    package mutating func restore(
+        _ key: LeaderboardKey?, from shard: ShardFolding, fold: (LeaderboardKey) throws -> ShardFolding?,
+        begin: () async throws -> Void
+    ) async throws {
+        let source = try shard.source(of: origin, for: project)
+        if key == nil, source.hasOpenCrossing {
+            warn("a Redis transaction was in progress at that time, and may be restored in part. Try another --at")
+        }
         let batches = try source.batches(only: key, among: shardCount, at: SystemClock().now())
         if batches.isEmpty { return }
         _ = try await readNewErasures()
         try await begin()
         for (index, batch) in batches.enumerated() {
             if batches.count > 100 { transport.show("This shard: \(index * 20 / batches.count * 5)%.") }
+            for decider in try source.deciders(of: batch) where decisions[decider] == nil {
+                decisions[decider] = try fold(decider)?.source(of: origin, for: project).decisions(of: decider) ?? []
+            }
             try await restore(batch: batch, from: source)
             source.release(batch)
         }
@@ -86,6 +101,7 @@ package struct RestoreUpload {
     private mutating func restore(batch: RestoreBatch, from source: RestoreSource) async throws {
         var (batch, warnings) = (batch, [String]())
         let id = batch.keys[0].id
+        let committed = try source.settle(batch, decided: Set(decisions.values.joined()))
         for _ in 0..<Self.attemptCountMax {
             var survey: RestoreSurvey = try await ask(.survey(batch), of: batch.keys[0])
             let existing = survey.existing
@@ -97,7 +113,7 @@ package struct RestoreUpload {
             if batch.isDefined, !existing.isEmpty, irreplaceable.contains(id) { throw Obstacle.trashIsFull(id: id) }
             guard survey.isComplete else { throw Obstacle.unknownCommitments(id: id) }
             try await readNotes(of: key, into: &survey)
-            warnings += try source.reconcile(&batch, with: survey, erasures)
+            warnings += try source.reconcile(&batch, with: survey, erasures, committed: committed)
             if batch.keys.isEmpty { return }
             guard let restored = try await deliver(batch, from: source, survey) else { continue }
             skip(batch.keys.filter { !restored.contains($0) })
@@ -107,10 +123,7 @@ package struct RestoreUpload {
             } else {
                 report.redisKeyCount += restored.count
             }
-            for warning in warnings where !restored.isEmpty {
-                transport.warn("\(id): \(warning)")
-                report.warnings.append("\(id): \(warning)")
-            }
+            for warning in warnings where !restored.isEmpty { warn("\(id): \(warning)") }
             return
         }
         throw Obstacle.keepsChanging(id: id)
@@ -141,6 +154,12 @@ package struct RestoreUpload {
             let part = Array(parcel[offset...].prefix(Self.partByteCount))
             _ = try await send(.receive(label, offset: offset, bytes: part), of: key)
         }
+    }
+
+    private mutating func warn(_ text: String) {
+        if report.warnings.contains(text) { return }
+        transport.warn(text)
+        report.warnings.append(text)
     }
 
     private mutating func skip(_ keys: [LeaderboardKey]) {

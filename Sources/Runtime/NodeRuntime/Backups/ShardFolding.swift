@@ -56,8 +56,9 @@ package final class ShardFolding {
     }
 
     /// Hands the shard over to a partial restore, which changes it.
-    func source(of project: String) throws -> RestoreSource {
-        try RestoreSource(recovered.shard, loader: recovery.environment.loader(of: id), project: project)
+    func source(of project: String, for destination: String) throws -> RestoreSource {
+        try RestoreSource(
+            recovered.shard, loader: recovery.environment.loader(of: id), project: project, destination: destination)
     }
 
     /// Precondition: everything is in memory.

@@ -41,7 +41,6 @@ struct OwnFeedReading: FeedReading {
     private var eventCount = 0
     private var lastStored: Duration
     private var hasUnstored = true
-    private var barrier = ShippingBarrier()
     private var load: FeedLoad
     private(set) var drain: BacklogDrain
 
@@ -144,8 +143,6 @@ struct OwnFeedReading: FeedReading {
 
     /// Stores what was read since the last time.
     private mutating func store() async throws(FeedError) {
-        let recurring = shards.values.lazy.map(\.lastRecurring).max() ?? .start
-        try await barrier.wait(for: recurring, keeper.environment)
         _ = try await keeper.store(&shards, upTo: position)
         (eventCount, hasUnstored, lastStored) = (0, false, environment.clock.uptime())
         moveHold()

@@ -31,8 +31,6 @@ struct FeedShard {
     var parent: FeedBacklog.Parent?
     /// Whether children or a strike wait for this shard's place.
     private var isAwaited = false
-    /// The position of the last record that a restore would redo.
-    private(set) var lastRecurring = LogPosition.start
     private var needsSorting = false
 
     init(place: ShardPoint) {
@@ -172,7 +170,6 @@ struct FeedShard {
         }
         events += decoder.events
         reserve += decoder.reserve
-        if decoder.mayRecur { lastRecurring = entry.position }
         if decoder.isAwaited { isAwaited = true }
         plays.add(decoder.plays, at: entry.position, zone: feed.zone)
         return max(decoder.events.count, decoder.plays.count)

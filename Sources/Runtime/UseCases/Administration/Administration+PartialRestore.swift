@@ -90,7 +90,7 @@ extension Administration {
         if project.isDeleted {
             throw AdminProblem(
                 .projectDeleted,
-                "Project \(id) is deleted. Undelete it first. After its purge, only a full restore has its data.")
+                "Project \(id) is deleted. Undelete it first. After its purge, restore it --into a new project.")
         }
         return project
     }

@@ -69,7 +69,7 @@ package struct PlayerScores: Sendable {
         // A history that was refilled has events out of order, and may have some twice.
         var seen: Set<String> = []
         let marked = events.compactMap { event in
-            LogMark(event: event.id, at: event.at).map { (mark: $0, event: event) }
+            event.mark.map { (mark: $0, event: event) }
         }
         .filter { $0.mark.precedes(mark) && seen.insert($0.event.id).inserted }
         let list = RecordedScore.list(marked.sorted { $0.mark.precedes($1.mark) }.map(\.event), board.definition)

@@ -160,7 +160,9 @@ private struct CrossingVisit {
                 replies.append(ByteBuffer(bytes: reply))
                 continue
             }
-            let reply = runner.reply(to: command.command, &record)
+            let reply = shard.withCause(crossing: step.crossing, step: number, on: command.keys, &record) { record in
+                runner.reply(to: command.command, &record)
+            }
             replies.append(reply)
             if let number { done[key, default: []].append((number, Self.kept(reply))) }
         }

@@ -95,8 +95,9 @@ extension HistorySchema {
                 END LOOP;
                 turn := last_turn - header[1]; number := header[2]; at := header[4];
                 type := CASE header[10] WHEN 1 THEN 'k' ELSE 'c' END;
-                id := format('evt_%s_%s_%s_%s%s_%s', header[8], header[5], header[3], type, header[9],
-                    lpad(to_hex(header[6]), 8, '0'));
+                id := CASE header[9] WHEN 0
+                    THEN format('evt_%s_%s_%s_%s0_%s', header[8], header[5], header[3], type, lpad(to_hex(header[6]), 8, '0'))
+                    ELSE format('evt_%s_%s', type, lpad(to_hex(header[9]), 16, '0')) END;
                 leaderboard := dictionary[header[11] + 1];
                 packed := substr(texts, next_text, header[12]::INT); next_text := next_text + header[12];
                 IF packed >= decode('ff', 'hex') THEN member := encode(substr(packed, 2), 'hex')::UUID;
@@ -123,7 +124,8 @@ extension HistorySchema {
             FOR volume IN SELECT v.number, p.number IS NOT NULL AS is_packed
                 FROM history_volumes v LEFT JOIN history_packed_volumes p ON p.number = v.number ORDER BY 1
             LOOP
-                source := $q$SELECT turn, number, id, type, at, leaderboard, member, details FROM history_events_%1$s
+                source := $q$SELECT turn, number, id, type, at, leaderboard, member,
+                    regexp_replace(details, '^"log":[^]]*],', '') AS details FROM history_events_%1$s
                     WHERE project = $1 AND type IN ('c', 'k')$q$;
                 IF volume.is_packed THEN
                     source := source || ' UNION ALL SELECT s.*

@@ -14,9 +14,11 @@ struct PackedScore: Sendable {
     var details: PackedDetails
 
     var document: EventDocument {
-        EventDocument(
+        var document = EventDocument(
             id: id.description, type: id.type, at: at, leaderboard: String(decoding: leaderboard, as: UTF8.self),
             user: member.text, details: details.text)
+        document.hiddenMark = id.hiddenMark(at: at)
+        return document
     }
 
     var placed: PlacedEvent { (place, document) }

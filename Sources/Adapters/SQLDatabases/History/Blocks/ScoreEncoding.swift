@@ -8,7 +8,7 @@ internal import ShardModel
 //
 // 1. The header, a list of 13 fields. A changed field is stored as the XOR with that of the previous score.
 //      0 turns before the block's last   1 number   2 operation   3 time   4 record   5 chain   6 template
-//      7 shard   8 ranking   9 whether it is `score.kept`   10 leaderboard   11 member's length   12 suffix's length
+//      7 shard   8 identity   9 whether it is `score.kept`   10 leaderboard   11 member's length   12 suffix's length
 // 2. Leaderboard and template are indices into one dictionary. For each that is new, its length and its text.
 // 3. The texts of member and suffix.
 // 4. The template's values, a list that is compared with the template's previous use. A changed value is stored as the
@@ -42,7 +42,7 @@ struct ScoreEncoder {
         let fields: [UInt64] = [
             UInt64(lastTurn - score.place.turn), UInt64(score.place.number),
             UInt64(truncatingIfNeeded: id.operation), UInt64(bitPattern: score.at.milliseconds), id.record,
-            UInt64(id.chain), UInt64(template), UInt64(id.shard.number), UInt64(truncatingIfNeeded: id.board),
+            UInt64(id.chain), UInt64(template), UInt64(id.shard.number), id.identity,
             id.type == .scoreKept ? 1 : 0, UInt64(leaderboard), UInt64(score.member.bytes.count),
             UInt64(details.suffix.count),
         ]
@@ -116,10 +116,11 @@ struct ScoreDecoder {
 
     var score: PackedScore {
         let template = dictionary[Int(header[6])]
-        let id = EventID(
+        var id = EventID(
             shard: ShardID(UInt16(truncatingIfNeeded: header[7])), record: header[4],
             operation: Int(truncatingIfNeeded: header[2]), type: header[9] == 1 ? .scoreKept : .scoreChanged,
-            board: Int(truncatingIfNeeded: header[8]), chain: UInt32(truncatingIfNeeded: header[5]))
+            board: 0, chain: UInt32(truncatingIfNeeded: header[5]))
+        id.identity = header[8]
         return PackedScore(
             place: place, id: id, at: Timestamp(milliseconds: Int64(bitPattern: header[3])),
             leaderboard: dictionary[Int(header[10])].text, member: member,

@@ -19,12 +19,12 @@ struct EventOrigin: Sendable {
     var shard: Int64
     var record: Int64
 
-    /// Nil for an id that identifies a season instead of a record.
+    /// Nil for an id that identifies a season or a cause instead of a record.
     ///
     /// - Parameter id: as `EventID` writes it
     init?(_ id: String) throws(SQLError) {
         let parts = id.split(separator: "_", maxSplits: 3)
-        if parts.count == 3, parts[1].allSatisfy(\.isLetter) { return nil }
+        if parts.count >= 3, parts[1].allSatisfy(\.isLetter) { return nil }
         guard parts.count == 4, let shard = Int64(parts[1]), let record = Int64(parts[2]) else {
             throw .failed("the event id \(id) in the history is damaged")
         }

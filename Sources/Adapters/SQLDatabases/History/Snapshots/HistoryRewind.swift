@@ -19,7 +19,7 @@ package struct HistoryRewind: Sendable {
     }
 
     fileprivate func drops(_ event: EventDocument, of project: String) -> Bool {
-        if let mark = LogMark(event: event.id, at: event.at) {
+        if let mark = event.mark {
             return drops(mark.shard, record: mark.record, at: event.at)
         }
         // The id of a season's event names no record.
@@ -29,7 +29,7 @@ package struct HistoryRewind: Sendable {
 }
 
 extension SQLHistory {
-    /// Removes events beyond the restored point, with their deliveries and their part of the score counts.
+    /// Removes events beyond the restored point, with their deliveries and their part of the analytics.
     package func rewind(_ rewind: HistoryRewind, _ load: HistoryLoad, zone: (_ project: String) -> TimeZoneRules)
         async throws(FeedError)
     {
@@ -40,16 +40,19 @@ extension SQLHistory {
         let start = try await read { [query] (connection) throws(SQLError) in try connection.start(of: query) }
         let volumes = try await read { (connection) throws(SQLError) in try connection.volumes(from: start) }
         for project in try await lastEventPlaces().keys.sorted() {
-            let pass = RewindPass(
+            var pass = RewindPass(
                 rewind: rewind, project: project, zone: zone(project), countedTurn: load.snapshotTurn)
             for volume in volumes {
-                try await writeAtLength { (connection) throws(SQLError) in
+                pass = try await writeAtLength { [before = pass] (connection) throws(SQLError) -> RewindPass in
+                    var pass = before
                     for owner in [project, EventQuery.reserve(of: project)] {
                         try pass.removeRows(of: owner, in: volume, after: start, connection)
                         if let scores = try connection.scores(of: owner, in: volume) { try pass.remove(from: scores) }
                     }
+                    return pass
                 }
             }
+            try await uncount(visits: pass.visits, of: project, zone: pass.zone)
         }
         try await write { (connection) throws(SQLError) in
             for (shard, end) in rewind.ends {
@@ -72,8 +75,12 @@ private struct RewindPass: Sendable {
     let zone: TimeZoneRules
     /// Later events aren't in the analytics.
     let countedTurn: Int64
+    /// Those of the removed scores.
+    var visits: Set<Visit> = []
 
-    func removeRows(of owner: String, in volume: Int64, after start: EventPlace, _ connection: any SQLConnection)
+    mutating func removeRows(
+        of owner: String, in volume: Int64, after start: EventPlace, _ connection: any SQLConnection
+    )
         throws(SQLError)
     {
         let table = HistoryTable.events.of(volume: volume)
@@ -95,7 +102,8 @@ private struct RewindPass: Sendable {
         }
     }
 
-    func remove(from scores: ProjectScores) throws(SQLError) {
+    mutating func remove(from scores: ProjectScores) throws(SQLError) {
+        let rewind = rewind
         func isDropped(_ score: PackedScore) -> Bool {
             rewind.drops(score.id.shard, record: score.id.record, at: score.at)
         }
@@ -110,9 +118,13 @@ private struct RewindPass: Sendable {
         }
     }
 
-    private func forget(_ dropped: [PlacedEvent], _ connection: any SQLConnection) throws(SQLError) {
+    private mutating func forget(_ dropped: [PlacedEvent], _ connection: any SQLConnection) throws(SQLError) {
         guard let first = dropped.first?.place, let last = dropped.last?.place else { return }
-        try connection.uncount(dropped.filter { $0.place.turn <= countedTurn }.map(\.event), of: project, zone: zone)
+        let counted: [EventDocument] = dropped.filter { $0.place.turn <= countedTurn }.map(\.event)
+        try connection.uncount(counted, of: project, zone: zone)
+        for event in counted {
+            if let visit = Visit(event, in: project, zone: zone) { visits.insert(visit) }
+        }
         let places = Set(dropped.map(\.place))
         for var row in try connection.run(
             "SELECT turn, number, endpoint, event FROM history_deliveries WHERE project = $1 AND turn BETWEEN $2 AND $3",

@@ -24,6 +24,7 @@ REPOSITORY = Path(__file__).resolve().parents[2]
 PROGRAMS = Path(os.environ.get("TEST_PROGRAMS", REPOSITORY / ".build-release/bin"))
 PATIENCE = int(os.environ.get("SDK_PATIENCE", "120"))
 SECRET = "a-secret-of-at-least-32-characters"
+SIGNING_KEYS = {"keys": [{"id": "k", "algorithm": "HS256", "material": base64.b64encode(SECRET.encode()).decode()}]}
 SUM = {"columns": [{"type": "integer", "operator": "sum"}]}
 # Mono takes the encoding of its console from it.
 os.environ["LC_ALL"] = "C.UTF-8"
@@ -45,11 +46,11 @@ def eventually(find: Callable[[], Any]) -> Any:
     return found
 
 
-def token(user: str, seconds: int = 3600, project: str | None = "default") -> str:
+def token(user: str, seconds: int = 3600, project: str | None = "default", **more: str) -> str:
     def part(data: bytes) -> bytes:
         return base64.urlsafe_b64encode(data).rstrip(b"=")
 
-    claims = {"sub": user, "exp": int(time.time()) + seconds} | ({"prj": project} if project else {})
+    claims = {"sub": user, "exp": int(time.time()) + seconds, **more} | ({"prj": project} if project else {})
     signed = part(b'{"alg":"HS256","kid":"k"}') + b"." + part(json.dumps(claims).encode())
     return (signed + b"." + part(hmac.digest(SECRET.encode(), signed, "sha256"))).decode()
 
@@ -107,7 +108,7 @@ class Stage(unittest.TestCase):
         self.key = (self.folder / "laurel-data/admin.key").read_text().strip()
         self.environment = {**os.environ, "LAUREL_KEY": self.key, "LAUREL_TOKEN": token("ann")}
         eventually(lambda: "leaderboards" in self.ask("GET", "/v1/leaderboards"))
-        self.configure(player_tokens={"keys": [{"id": "k", "algorithm": "HS256", "material": base64.b64encode(SECRET.encode()).decode()}]})
+        self.configure(player_tokens=SIGNING_KEYS)
         eventually(lambda: "leaderboards" in self.ask("GET", "/v1/leaderboards", None, {"Authorization": f"Bearer {token('ann')}"}))
         self.renew_proxy()
 

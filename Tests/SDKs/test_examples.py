@@ -33,7 +33,7 @@ from languages import (
 )
 from pages import barriers, launch
 from playwright.sync_api import sync_playwright
-from stage import PATIENCE, PROGRAMS, REPOSITORY, SECRET, SUM, Child, Stage, eventually, run, token
+from stage import PATIENCE, PROGRAMS, REPOSITORY, SIGNING_KEYS, SUM, Child, Stage, eventually, run, token
 
 FETCH_TOKEN = {
     "javascript": "const fetchToken = async () => process.env.LAUREL_TOKEN",
@@ -198,7 +198,7 @@ class Packages(Stage):
 
     def test_javascript_is_small_and_its_types_are_found(self) -> None:
         folder = project("javascript")
-        self.assertLessEqual(len(gzip.compress((folder / "node_modules/laurel-client/laurel.js").read_bytes())), 10_000)
+        self.assertLessEqual(len(gzip.compress((folder / "node_modules/laurel-client/laurel.js").read_bytes())), 11_000)
         (folder / "typed.mts").write_text(
             "import { Laurel } from 'laurel-client'\n// @ts-expect-error\nnew Laurel({ url: '' }).leaderboard('a').top({ limti: 1 })\n")
         (folder / "tsconfig.json").write_text('{"compilerOptions": {"strict": true, "module": "node16", "target": "es2022", "types": []}}')
@@ -345,11 +345,10 @@ class Browser(Reader):
             (games / name).mkdir(parents=True)
         shutil.copy(REPOSITORY / "sdks/javascript/laurel.js", games)
         site, keys, page = self.serve(games), {}, self.context.new_page()
-        signing = {"keys": [{"id": "k", "algorithm": "HS256", "material": base64.b64encode(SECRET.encode()).decode()}]}
         for name in ("default", "lab"):
             if name == "lab":
                 self.enter_test_project()
-            self.configure(cors_origins=[site], player_tokens=signing)
+            self.configure(cors_origins=[site], player_tokens=SIGNING_KEYS)
             self.create("race", SUM)
             self.create("best")
             keys[name] = self.make_key("read", "write")

@@ -15,7 +15,7 @@ from string import Template
 from languages import Driver
 from proxy import Proxy, Seen
 from results import Moderation, Results
-from stage import PATIENCE, REPOSITORY, SECRET, SUM, Document, eventually, run, token
+from stage import PATIENCE, REPOSITORY, SECRET, SIGNING_KEYS, SUM, Document, eventually, run, token
 
 CASES = json.loads((REPOSITORY / "sdks/cases.json").read_text())["cases"]
 
@@ -38,12 +38,13 @@ class Rules(Results):
         self.create("best")
         if "clock" in case:
             self.ask("POST", f"/v1/leaderboards/race/clock?to={case['clock']}")
-        self.kept = {"login": token("login")}
+        self.kept = {"login": token("mona", project=None, iss="https://login.example", aud="game")}
         options = self.options(**case.get("options", {}))
         if "tokens" in options:
             project = None if "project" in options else self.project
             options["tokens"] = [seconds and token("ann", seconds, project) for seconds in options["tokens"]]
         if "publishable_key" in options:
+            self.configure(issuers=[{"name": "login", "issuer": "https://login.example", "audiences": ["game"], **SIGNING_KEYS}])
             options |= {"publishable_key": self.make_key("publishable"), "project": self.project}
         with ExitStack() as stack:
             driver = stack.enter_context(Driver(self.client, options))

@@ -55,7 +55,8 @@ export class Laurel<Given extends Options = Options> {
   /** A single-use code that signs the guest in on another device. `expiresIn` is in seconds. */
   transferCode(): Promise<{ code: string; expiresIn: number }>
   profile(user?: string): Promise<Player>
-  setName(name: string, user?: string): Promise<Player>
+  setName(name: string | null, user?: string): Promise<Player>
+  /** Clears the player's own name. For another user it needs the admin scope, and blocks that name for them. */
   resetName(user?: string): Promise<void>
   /** Players whose names start with `prefix`. */
   findPlayers(prefix: string, query?: Abortable & { limit?: number }): Promise<Player[]>
@@ -83,9 +84,7 @@ export interface Player {
   name: string | null
 }
 
-/** Pass a function, so that the client can get a fresh proof when the session expires. */
-export type Proof = string | (() => string | Promise<string>)
-export type AccountLogin = { idToken: Proof } | { steamTicket: Proof }
+export type AccountLogin = { idToken: string } | { steamTicket: string }
 export type Login = AccountLogin | { transferCode: string }
 
 /** Signs an HS256 player token. For servers only. */

@@ -77,7 +77,7 @@ export class Laurel {
 
   /** @param {Login} login */
   async link(login) {
-    await this.request('POST', `/v1/players/${segment(this.#me())}/links`, await proofOf(login))
+    await this.request('POST', `/v1/players/${segment(this.#me())}/links`, proofOf(login))
   }
 
   async transferCode() {
@@ -94,7 +94,7 @@ export class Laurel {
   }
 
   async resetName(user = this.#me()) {
-    await this.setName(null, user)
+    await (user === this.user ? this.setName(null) : this.request('DELETE', `/v1/players/${segment(user)}/name`))
   }
 
   /** @param {string} prefix @param {Query} query */
@@ -195,7 +195,9 @@ export class Laurel {
   }
 
   #me() {
-    return this.user ?? notSignedIn()
+    const { user } = this
+    if (!user) throw new LaurelError('not_signed_in', 'Call signIn first, or pass a user.')
+    return user
   }
 
   /** @param {string} route @param {Fields[]} updates @param {RequestOptions} [options] */
@@ -290,12 +292,10 @@ export class Laurel {
   }
 }
 
-// The signed-in player. Their ID, name and device secret are stored, but tokens and logins are not.
+// The signed-in player. Their ID, name and device secret are stored, but tokens are not.
 class Account {
   #laurel
   #store
-  /** @type {Login | undefined} */
-  #login
   /** @type {Promise<any>} */
   #signingIn = Promise.resolve()
 
@@ -318,18 +318,15 @@ class Account {
   }
 
   signOut() {
-    this.#login = undefined
     this.#store?.remove('session')
   }
 
-  // Null without a credential to renew with.
+  // Null if nobody is signed in.
   /** @param {number} [tries] */
   async renew(tries) {
-    const { user, device_secret } = this.session ?? {}
-    const proof = device_secret ? { device_secret } : user && this.#login && (await proofOf(this.#login))
-    if (!proof) return null
-    const grant = await this.#post(proof, tries)
-    if (grant.user !== user) notSignedIn()
+    const { device_secret } = this.session ?? {}
+    if (!device_secret) return null
+    const grant = await this.#post({ device_secret }, tries)
     this.remember(grant)
     return grant
   }
@@ -337,14 +334,14 @@ class Account {
   /** @param {Fields} profile */
   remember({ user, name = null }) {
     const { session } = this
-    if (session?.user === user && session.name !== name) this.#save({ user, name })
+    if (session?.user === user && session.name !== name) this.#save({ ...session, name })
     return { user, name }
   }
 
   async #resume() {
     const { session } = this
     try {
-      if (session) return (await this.renew()) ?? notSignedIn()
+      if (session?.device_secret) return await this.renew()
     } catch (/** @type {any} */ error) {
       if (error.isFromSignIn && (isPassing(error) || error.code === 'bad_answer')) return session
       if (error.code !== 'invalid_device_secret') throw error
@@ -356,10 +353,9 @@ class Account {
 
   /** @param {Login} login */
   async #logIn(login) {
-    const reusable = 'transferCode' in login ? undefined : login
-    const grant = this.#save(await this.#post(await proofOf(login), reusable ? undefined : 1))
-    this.#login = reusable
-    return grant
+    const proof = proofOf(login)
+    // A code works once, so a retry would hide the real error.
+    return this.#save(await this.#post(proof, proof.transfer_code ? 1 : undefined))
   }
 
   /** @param {Fields} proof @param {number} [tries] @returns {Promise<Fields>} */
@@ -370,8 +366,7 @@ class Account {
 
   /** @param {Fields} grant */
   #save(grant) {
-    const { session } = this
-    const { user, name = null, device_secret = session?.user === user ? session.device_secret : null } = grant
+    const { user, name = null, device_secret } = grant
     this.#store?.write('session', JSON.stringify({ user, name, device_secret }))
     return grant
   }
@@ -778,12 +773,11 @@ function projectOf(token) {
 }
 
 /** @param {Fields} login */
-async function proofOf(login) {
-  const name = ['transferCode', 'idToken', 'steamTicket'].find(name => login[name] != null)
-  const value = name && (await (typeof login[name] === 'function' ? login[name]() : login[name]))
+function proofOf(login) {
+  const name = ['transferCode', 'idToken', 'steamTicket'].find(name => typeof login[name] === 'string')
   // An empty proof would create a guest.
-  if (!name || typeof value !== 'string') throw new TypeError('A login needs transferCode, idToken or steamTicket')
-  return { [snakeCase(name)]: value }
+  if (!name) throw new TypeError('A login needs transferCode, idToken or steamTicket')
+  return { [snakeCase(name)]: login[name] }
 }
 
 /** @param {string} leaderboard @param {string | null} user @param {Scores} score @param {Details} details */
@@ -800,11 +794,6 @@ async function send(laurel, body, options) {
 /** @param {Response} [response] @returns {never} */
 function badAnswer(response) {
   throw new LaurelError('bad_answer', "The answer isn't from Laurel.", response)
-}
-
-/** @returns {never} */
-function notSignedIn() {
-  throw new LaurelError('not_signed_in', "Call signIn first, with the player's login if they have one.")
 }
 
 /** @param {Response} response @param {string} text */

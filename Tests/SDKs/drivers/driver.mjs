@@ -100,7 +100,7 @@ async function call(step) {
       const outcome = await board[step.call === 'strike' ? 'strike' : 'restore'](step.id, { user, dryRun: step.dry_run })
       return { exact: outcome.exact, rankings: outcome.rankings.map(each => [each.window, `${each.before?.scores}`, `${each.after?.scores}`]) }
     }
-    case 'sign_in': return laurel.signIn(step.transfer_code ? { transferCode: step.transfer_code } : step.id_token && { idToken: () => step.id_token })
+    case 'sign_in': return laurel.signIn(step.transfer_code ? { transferCode: step.transfer_code } : step.id_token && { idToken: step.id_token })
     case 'sign_out': laurel.signOut(); break
     case 'link': await laurel.link({ idToken: step.id_token }); break
     case 'transfer_code': return laurel.transferCode()

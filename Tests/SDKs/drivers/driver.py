@@ -163,10 +163,8 @@ class Driver:
                 await use(self.laurel.queue.submit, step["board"], user, scores, **details)
             case "flush":
                 await use(self.laurel.queue.flush)
-            case "sign_in" if "id_token" in step:
-                return dict(vars(await use(self.laurel.sign_in, id_token=lambda: step["id_token"])))
             case "sign_in" | "transfer_code" | "profile" | "set_name" as name:
-                return dict(vars(await use(getattr(self.laurel, name), **pick(step, "transfer_code", "user", "name"))))
+                return dict(vars(await use(getattr(self.laurel, name), **pick(step, "transfer_code", "id_token", "user", "name"))))
             case "sign_out" | "link" | "reset_name" as name:
                 await use(getattr(self.laurel, name), **pick(step, "id_token", "user"))
             case "find_players":

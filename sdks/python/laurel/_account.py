@@ -1,4 +1,4 @@
-"""The signed-in player. Their ID, name and device secret are stored, but tokens and logins are not."""
+"""The signed-in player. Their ID, name and device secret are stored, but tokens are not."""
 
 import asyncio
 import json
@@ -8,17 +8,14 @@ from typing import Any, TypedDict
 
 from ._errors import LaurelError, is_passing
 from ._store import Store
-from ._values import Document, call, parse
+from ._values import Document, parse
 
 SESSIONS = "/v1/sessions"
-NOT_SIGNED_IN = ("not_signed_in", "Call sign_in first, with the player's login if they have one.")
-# With a function, the client can get a fresh proof when the session expires.
-Proof = str | Callable[[], str | Awaitable[str]]
 
 
 class AccountLogin(TypedDict, total=False):
-    id_token: Proof
-    steam_ticket: Proof
+    id_token: str
+    steam_ticket: str
 
 
 class Login(AccountLogin, total=False):
@@ -37,8 +34,8 @@ class TransferCode:
     expires_in: int  # In seconds.
 
 
-async def proof_of(login: Mapping[str, object]) -> Document:
-    proof = {name: await call(value) if callable(value) else value for name, value in login.items() if value is not None}
+def proof_of(login: Mapping[str, object]) -> Document:
+    proof = {name: value for name, value in login.items() if value is not None}
     # An empty proof would create a guest.
     if [isinstance(value, str) for value in proof.values()] != [True]:
         raise TypeError("A login needs one of transfer_code, id_token and steam_ticket.")
@@ -48,7 +45,6 @@ async def proof_of(login: Mapping[str, object]) -> Document:
 class Account:
     def __init__(self, request: Callable[..., Awaitable[Any]], store: Store | None) -> None:
         self._request, self._store = request, store
-        self._login: Login = {}
         self._grant: Document = {}
         self._lock = asyncio.Lock()
 
@@ -62,7 +58,7 @@ class Account:
 
     def user_or_own(self, user: str | None = None) -> str:
         if (found := self.user if user is None else user) is None:
-            raise LaurelError(*NOT_SIGNED_IN)
+            raise LaurelError("not_signed_in", "Call sign_in first, or pass a user.")
         return found
 
     async def sign_in(self, login: Login) -> Player:
@@ -70,21 +66,20 @@ class Account:
             raise TypeError("sign_in needs publishable_key and a store.")
         async with self._lock:
             if login:
-                is_single_use = "transfer_code" in login
-                await self._save(await self._post(await proof_of(login), 1 if is_single_use else None))
-                self._login = {} if is_single_use else login
+                # A code works once, so a retry would hide the real error.
+                await self._save(await self._post(proof_of(login), 1 if "transfer_code" in login else None))
             else:
                 await self._resume()
             return Player(self.user_or_own(), self._stored().get("name"))
 
     async def sign_out(self) -> None:
         async with self._lock:
-            self._login, self._grant = {}, {}
+            self._grant = {}
             if self._store is not None:
                 self._store.remove("session")
 
     async def token(self, refused: str) -> str | None:
-        """None without a credential to renew with."""
+        """None if nobody is signed in."""
         async with self._lock:
             # Another process may have signed in or out.
             is_valid = self._grant and self._grant["user"] == self.user and self._grant["token"] != refused
@@ -101,7 +96,6 @@ class Account:
             try:
                 if await self._renew():
                     return
-                raise LaurelError(*NOT_SIGNED_IN)
             except LaurelError as error:
                 if error.is_from_sign_in and (is_passing(error) or error.code == "bad_answer"):
                     return
@@ -113,13 +107,11 @@ class Account:
             await self._save(guest)
 
     async def _renew(self, tries: int | None = None) -> bool:
-        secret = self._stored().get("device_secret")
-        if not secret and not (self.user and self._login):
+        if not (secret := self._stored().get("device_secret")):
             return False
-        grant = await self._post({"device_secret": secret} if secret else await proof_of(self._login), tries)
-        if grant["user"] != self.user:
-            raise LaurelError(*NOT_SIGNED_IN)
-        await self._save(grant)
+        grant = await self._post({"device_secret": secret}, tries)
+        if grant["user"] == self.user:
+            await self._save(grant)
         return True
 
     async def _post(self, proof: Document, tries: int | None) -> Document:

@@ -57,10 +57,6 @@ def aside(function: Callable[..., Any]) -> Callable[..., Any]:
     return partial(asyncio.to_thread, function)
 
 
-def proofs_aside(login: Mapping[str, object]) -> Any:
-    return {name: aside(proof) if callable(proof) else proof for name, proof in login.items()}
-
-
 class Laurel:
     """`url` is such as https://scores.example, without /v1. Threads can share a client."""
 
@@ -87,7 +83,7 @@ class Laurel:
 
     def sign_in(self, **login: Unpack[Login]) -> Player:
         """Without a login, resumes the stored player (also offline) or creates a guest. A login replaces the stored player."""
-        return wait(self._client.sign_in(**proofs_aside(login)))
+        return wait(self._client.sign_in(**login))
 
     def sign_out(self) -> None:
         """Forgets the player. A guest without a linked account or a second device is lost."""
@@ -95,7 +91,7 @@ class Laurel:
 
     def link(self, **login: Unpack[AccountLogin]) -> None:
         """Lets the guest sign in with this account from now on."""
-        wait(self._client.link(**proofs_aside(login)))
+        wait(self._client.link(**login))
 
     def transfer_code(self) -> TransferCode:
         """A single-use code that signs the guest in on another device."""
@@ -104,10 +100,11 @@ class Laurel:
     def profile(self, user: str | None = None) -> Player:
         return wait(self._client.profile(user))
 
-    def set_name(self, name: str, user: str | None = None) -> Player:
+    def set_name(self, name: str | None, user: str | None = None) -> Player:
         return wait(self._client.set_name(name, user))
 
     def reset_name(self, user: str | None = None) -> None:
+        """Clears the player's own name. For another user it needs the admin scope, and blocks that name for them."""
         wait(self._client.reset_name(user))
 
     def find_players(self, prefix: str, *, limit: int | None = None) -> list[Player]:

@@ -45,7 +45,7 @@ class AsyncLaurel:
 
     async def link(self, **login: Unpack[AccountLogin]) -> None:
         """Lets the guest sign in with this account from now on."""
-        await self.request("POST", f"{self._player()}/links", await proof_of(login))
+        await self.request("POST", f"{self._player()}/links", proof_of(login))
 
     async def transfer_code(self) -> TransferCode:
         """A single-use code that signs the guest in on another device."""
@@ -55,11 +55,15 @@ class AsyncLaurel:
     async def profile(self, user: str | None = None) -> Player:
         return await self._account.remember(await self.request("GET", self._player(user)))
 
-    async def set_name(self, name: str, user: str | None = None) -> Player:
+    async def set_name(self, name: str | None, user: str | None = None) -> Player:
         return await self._account.remember(await self.request("PUT", self._player(user), {"name": name}))
 
     async def reset_name(self, user: str | None = None) -> None:
-        await self._account.remember(await self.request("PUT", self._player(user), {"name": None}))
+        """Clears the player's own name. For another user it needs the admin scope, and blocks that name for them."""
+        if user in (None, self.user):
+            await self.set_name(None)
+        else:
+            await self.request("DELETE", f"{self._player(user)}/name")
 
     async def find_players(self, prefix: str, *, limit: int | None = None) -> list[Player]:
         """Players whose names start with `prefix`."""

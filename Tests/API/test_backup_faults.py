@@ -9,13 +9,14 @@ import subprocess
 import threading
 from collections.abc import Iterator
 from contextlib import closing
+from datetime import datetime
 from itertools import count
 from pathlib import Path
 from unittest import mock
 
 from buckets import Fault, FaultyProxy, S3Server, error
-from stage import PATIENCE, PROGRAMS, REPOSITORY, eventually
-from test_shipping import Shipping
+from stage import PATIENCE, PROGRAMS, eventually
+from test_shipping import Shipping, header, stored_kinds
 
 DENIED = error(403, "AccessDenied")
 
@@ -78,8 +79,8 @@ class Faults(Shipping):
         self.assertEqual({entry["user"]: entry["score"] for entry in top["entries"]}, self.expected)
 
     def check_every_state(self, writes: list[tuple[str, str, bytes]]) -> None:
-        """A kill leaves the writes up to some point. From the first base on, those have every score that was shipped."""
-        has_base, shipped = False, set()
+        """A kill leaves the writes up to some point. From the first base on, those are sound up to their last segment."""
+        has_base, until = False, 0
         for method, path, body in writes:
             file = self.archive / path.split("/", 3)[3]
             if method == "PUT":
@@ -90,24 +91,20 @@ class Faults(Shipping):
             else:
                 continue
             has_base = has_base or "/bases/" in path
-            if "/log/" in path:
-                shipped |= set(re.findall(rb"player-\d{3}", body))
+            if method == "PUT" and "/log/" in path:
+                until = header(file)["state"]["until"]
             if has_base:
-                self.assertIn(f" {len(shipped)} entr", self.laurel("backup", "verify", self.archive), path)
+                (end,) = re.findall(r"sound.* until (.*Z)", self.laurel("backup", "verify", self.archive))
+                self.assertEqual(round(datetime.fromisoformat(end).timestamp() * 1000), until, path)
         self.assertTrue(has_base)
 
 
-def kinds(source: str) -> dict[int, str]:
-    text = next(REPOSITORY.glob(f"Sources/*/*/{source}")).read_text().partition("enum Kind")[2].partition("\n    }")[0]
-    return {int(number): name for name, number in re.findall(r"case (\w+) = (\d+)", text)}
-
-
-def frames(file: Path, header: int, kind_offset: int) -> Iterator[int]:
-    """The kinds in a file of records or pieces. The header's size is that of the file and of each frame, unless lengths include it."""
-    content, offset = file.read_bytes(), header
+def piece_kinds(checkpoint: Path) -> Iterator[int]:
+    content, offset = checkpoint.read_bytes(), 24
     while offset < len(content):
-        yield content[offset + kind_offset]
-        offset += header + struct.unpack_from("<I", content, offset)[0]
+        length, kind = struct.unpack_from("<I4xB", content, offset)
+        yield kind
+        offset += 24 + length
 
 
 class Contents(Shipping):
@@ -117,8 +114,8 @@ class Contents(Shipping):
         self.servers.environment["LAUREL_BACKUP"] = str(self.archive)
         self.servers.restart()
         eventually(lambda: self.files("checks/*"))
-        found = {kind for file in self.files("checkpoint-*") for kind in frames(file, 24, 8)}
-        self.assertEqual(found - {255}, set(kinds("CheckpointKey.swift")))
+        found = {kind for file in self.files("checkpoint-*") for kind in piece_kinds(file)}
+        self.assertEqual(found - {255}, set(stored_kinds("CheckpointKey.swift").values()))
         with closing(sqlite3.connect(self.servers.data(0) / "control.sqlite", timeout=PATIENCE)) as control, control:
             control.execute("INSERT INTO billing_statements VALUES ('default', 1, ?)", [json.dumps("a-statement")])
         for user in ("bob", "cid"):

@@ -140,6 +140,8 @@ class Buckets(ConfiguredTest):
         form = dict(parse_qsl(issuer.intercepted[0][1].decode()))
         self.assertEqual((form["WebIdentityToken"], form["RoleArn"]), ("proof", web["AWS_ROLE_ARN"]))
         self.assertEqual(issuer.intercepted[-1][0]["authorization"], "proof")
+        issuer.fault = lambda *_: (200, "<html>")
+        self.assertIn("aren't a JSON object", self.complaint(**NO_KEYS, **container))
 
     def assert_reported(self, state: str, line: str) -> None:
         self.await_state(state)

@@ -315,6 +315,7 @@ class PurgedProjects(Stage):
         self.create("race", dimensions=[{"name": "car", "of": "run"}])
         for user in ("ann", "gone", "eve"):
             self.submit("race", user, 1, dimensions={"car": "red"})
+            self.ask("PUT", f"/v1/players/{user}", {"name": user.title()})
         connect().pipeline(transaction=False).set("name", "old").zadd("set", {"ann": 1}).execute()
         laurel(self.folder, self.admin, "backup", "backup", "--no-verify")
         early = passed_moment()
@@ -332,6 +333,8 @@ class PurgedProjects(Stage):
         self.submit("race", "bob", 2, dimensions={"car": "red"})
         top = self.ask("GET", "/v1/leaderboards/race/top?dimension=car:red")
         self.assertEqual([entry["user"] for entry in top["entries"]], ["bob", "ann"])
+        self.assertEqual([self.ask("GET", f"/v1/players/{user}").get("name") for user in ("ann", "gone")], ["Ann", None])
+        self.assertIn("linked accounts aren't restored", restore("--at", deleted, "--replace"))
         self.assertEqual((connect().get("name"), connect().zcard("set")), (b"old", 1))
         laurel(self.folder, self.admin, "backup", "backup")
 

@@ -3,17 +3,20 @@
 import contextlib
 import json
 import os
+import re
 import shutil
 import signal
+import struct
 import subprocess
 import tempfile
 import time
 import unittest
+from collections.abc import Iterator
 from datetime import UTC, datetime
 from functools import partial
 from pathlib import Path
 
-from stage import PATIENCE, PROGRAMS, Document, eventually, run
+from stage import PATIENCE, PROGRAMS, REPOSITORY, Document, eventually, run
 from test_restores import BOARDS
 from twin.client import Client
 from twin.servers import Cluster, Standalone
@@ -21,6 +24,20 @@ from twin.servers import Cluster, Standalone
 
 def header(file: Path) -> Document:
     return dict(json.loads(file.read_bytes().split(b"\n")[0].split(b" ", 2)[2]))
+
+
+def stored_kinds(source: str) -> dict[str, int]:
+    text = next(REPOSITORY.glob(f"Sources/*/*/{source}")).read_text().partition("enum Kind")[2].partition("\n    }")[0]
+    return {name: int(number) for name, number in re.findall(r"case (\w+) = (\d+)", text)}
+
+
+def record_kinds(segment: Path) -> Iterator[int]:
+    content = segment.read_bytes()
+    offset = len(content) - header(segment)["recordByteCount"]
+    while offset < len(content):
+        length, kind = struct.unpack_from("<8xI5xB", content, offset)
+        yield kind
+        offset += 8 + length
 
 
 class Shipping(unittest.TestCase):
@@ -259,6 +276,9 @@ class ThreeNodes(Shipping):
         self.servers.environment = environment
         self.assertIn("8 shards", self.laurel("backup", "verify", self.archive))
         self.assertEqual([log["position"] > 0 for log in header(self.files("log/*/*")[-1])["state"]["logs"]], [True, True])
+        shipped = {kind for segment in self.files("log/*/*") for kind in record_kinds(segment)}
+        # No node writes a checkpoint mark.
+        self.assertEqual([name for name, kind in stored_kinds("LogRecord.swift").items() if kind not in shipped], ["checkpointMark"])
         self.restore("--shards", "4")
         self.assertEqual([self.ask(f"GET /v1/leaderboards/{board}")["entry_count"] for board in BOARDS], [1] * len(BOARDS))
         self.assertEqual(len(self.ask("GET /v1/events?user=everywhere&type=score.changed")["events"]), len(BOARDS))

@@ -41,10 +41,11 @@ package struct RestoreSource {
     {
         var batches: [RestoreBatch] = []
         var open: [Int: (index: Int, byteCount: Int)] = [:]
-        for stored in only.map({ [$0] }) ?? allKeys where !stored.isInternal {
+        for stored in only.map({ [$0] }) ?? allKeys
+        where !stored.isInternal || (stored.isRoster && destination != project) {
             guard let (isDefined, byteCount) = try describe(stored, at: now) else { continue }
             let key = LeaderboardKey(project: destination, id: stored.id)
-            if isDefined, key.isPart { continue }
+            if isDefined, key.isPart, !key.isRoster { continue }
             if !isDefined, let shardCount {
                 let (place, size) = (ShardMap.place(of: key, among: shardCount), byteCount + key.id.utf8.count)
                 if let last = open[place], last.byteCount + size <= Self.batchByteCount,
@@ -110,6 +111,7 @@ package struct RestoreSource {
             batch.keys.removeAll { !shard.contains(own($0)) && shard.value(own($0), at: shard.time) == nil }
             return []
         }
+        if whole.key.isRoster { return [] }
         var reconciliation = try Reconciliation(whole, in: shard, with: survey)
         reconciliation.committed = committed
         if destination != project { reconciliation.inheritedBans = shard.usage[project]?.banned?.names ?? [] }

@@ -67,7 +67,8 @@ extension RestoreBatch: ByteCoded {
         let keys = try reader.readKeyList()
         self.init(keys: keys, isDefined: try reader.readFlag(), moment: try reader.readTime())
         let limit = isDefined ? 1 : Self.countMax
-        guard (1...limit).contains(keys.count), Set(keys).count == keys.count, !keys.contains(where: \.isInternal)
+        guard (1...limit).contains(keys.count), Set(keys).count == keys.count,
+            keys.allSatisfy({ !$0.isInternal || $0.isRoster })
         else { throw .invalid("keys of a batch") }
     }
 }

@@ -690,6 +690,54 @@ paths:
       responses:
         "200": {description: The updated review., content: {application/json: {schema: {$ref: "#/components/schemas/Review"}}}}
         default: {$ref: "#/components/responses/Problem"}
+  /v1/players:
+    get:
+      operationId: searchProfiles
+      summary: Find players by the beginning of their name or ID.
+      description: Returns up to 100 players who have a name (default 10). Matching names come first, ignoring case and accents.
+      parameters:
+        - $ref: "#/components/parameters/query_prefix"
+        - $ref: "#/components/parameters/query_limit"
+      responses:
+        "200": {description: The players., content: {application/json: {schema: {$ref: "#/components/schemas/Profiles"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+    post:
+      operationId: setNames
+      summary: Set up to 1000 display names.
+      description: Requires the `admin` scope for all leaderboards. If the request fails, some names may be set. It is safe to repeat.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/NewNames"}}}}
+      responses:
+        "200": {description: "One result per player, in request order.", content: {application/json: {schema: {$ref: "#/components/schemas/NamingResults"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/players/{user}:
+    parameters:
+      - $ref: "#/components/parameters/user"
+    get:
+      operationId: getProfile
+      summary: Get a player's display name.
+      responses:
+        "200": {description: The profile. An unknown player has no name., content: {application/json: {schema: {$ref: "#/components/schemas/Profile"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+    put:
+      operationId: setName
+      summary: Set or remove a player's display name.
+      description: Fails with `invalid_name`, `name_taken` or `name_blocked` if the name is refused.
+      parameters:
+        - $ref: "#/components/parameters/query_force"
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/NewName"}}}}
+      responses:
+        "200": {description: The profile with the normalized name., content: {application/json: {schema: {$ref: "#/components/schemas/Profile"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/players/{user}/name:
+    parameters:
+      - $ref: "#/components/parameters/user"
+    delete:
+      operationId: resetName
+      summary: Remove a player's display name, and keep them from using it again.
+      description: Requires the `admin` scope for all leaderboards.
+      responses:
+        "204": {description: The player has no name now.}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/hidden:
     get:
       operationId: listHiddenEverywhere
@@ -1202,7 +1250,8 @@ components:
     query_cursor: {name: cursor, in: query, description: The `next` or `prev` value from a page of the same list., schema: {type: string}}
     query_board: {name: board, in: query, required: true, description: "1 to 20 leaderboards, for example `board=race&board=cup`.", schema: {type: array, minItems: 1, maxItems: 20, items: {$ref: "#/components/schemas/ID"}}}
     query_dry_run: {name: dry_run, in: query, description: "If true, validates the definition and returns it with all defaults, without creating the leaderboard.", schema: {type: boolean, default: false}}
-    query_force: {name: force, in: query, description: "If true, proceeds with the known scores instead of failing with `history_incomplete`.", schema: {type: boolean, default: false}}
+    query_prefix: {name: prefix, in: query, required: true, description: "The beginning of a name or an ID, up to 255 bytes.", schema: {type: string, minLength: 1, maxLength: 255}}
+    query_force: {name: force, in: query, description: "If true, a strike proceeds with the known scores instead of failing with `history_incomplete`, and a name overrides blocked words and resets. Requires the `admin` scope.", schema: {type: boolean, default: false}}
     query_ticket: {name: ticket, in: query, description: "A ticket, used instead of an API key.", schema: {type: string}}
     query_last_event_id: {name: last_event_id, in: query, description: An alternative to the `Last-Event-ID` header., schema: {type: string}}
     query_from_rank: {name: from_rank, in: query, description: The 1-based position in the ranking to start from., schema: {type: integer, minimum: 1, default: 1}}
@@ -1283,6 +1332,7 @@ components:
           properties:
             leaderboard: {$ref: "#/components/schemas/ID", description: Omitted for project-wide events.}
             user: {$ref: "#/components/schemas/User"}
+            name: {type: string, description: "The player's current display name, if any."}
             accepted: {type: boolean}
             previous_score: {type: [number, string, "null"]}
             previous_score_string: {type: string}
@@ -1329,6 +1379,7 @@ components:
           properties:
             rank: {type: integer, minimum: 1}
             user: {$ref: "#/components/schemas/User"}
+            name: {type: string, description: "The player's current display name, if any."}
             cohort: {type: integer, description: Only in `season.settled`.}
             reward: {type: [string, "null"], description: Only in `season.settled`.}
     Rules:
@@ -1537,11 +1588,47 @@ components:
           properties:
             rank: {type: integer, minimum: 1}
             user: {type: string}
+            name: {type: string, description: "The player's current display name, if any."}
             updated_at: {type: [string, "null"], format: date-time}
             metadata: {type: [object, "null"]}
             display: {type: string, description: "The formatted score, such as `1:23.456`. Present if a column has a `format` or `unit`."}
             relative_rank: {type: integer, description: "The rank among the requested users, if `sorted` is set."}
             moved: {type: [integer, "null"], description: "The number of places gained, if `since` is set. Null for a new entry."}
+    Profile:
+      type: object
+      required: [user, name]
+      additionalProperties: false
+      properties:
+        user: {$ref: "#/components/schemas/User"}
+        name: {type: [string, "null"], description: "The display name, or null for none."}
+    Profiles:
+      type: object
+      required: [players]
+      properties:
+        players: {type: array, items: {$ref: "#/components/schemas/Profile"}}
+    NewName:
+      type: object
+      required: [name]
+      additionalProperties: false
+      properties:
+        name: {type: [string, "null"], minLength: 1, description: "Up to 32 characters after normalization, or null to remove the name."}
+    NewNames:
+      type: object
+      required: [players]
+      additionalProperties: false
+      properties:
+        players: {type: array, maxItems: 1000, items: {$ref: "#/components/schemas/Profile"}}
+        from_metadata: {type: boolean, default: false, description: "If true, the names are treated like `metadata.name`. A player whose name was set directly or reset gets `condition_failed`."}
+    NamingResults:
+      type: object
+      required: [results]
+      properties:
+        results:
+          type: array
+          items:
+            oneOf:
+              - $ref: "#/components/schemas/Profile"
+              - $ref: "#/components/schemas/ProblemElement"
     Mark:
       allOf:
         - $ref: "#/components/schemas/ScoreMembers"
@@ -1657,6 +1744,7 @@ components:
       required: [user, reward, rank, prize, claimed_at]
       properties:
         user: {$ref: "#/components/schemas/User"}
+        name: {type: string, description: "The player's current display name, if any."}
         reward: {type: string, description: The reward's name.}
         rank: {type: integer, minimum: 1, description: "The user's rank, within their cohort if there are cohorts."}
         prize: {type: [object, "null"]}
@@ -1731,6 +1819,7 @@ components:
           required: [user]
           properties:
             user: {$ref: "#/components/schemas/User"}
+            name: {type: string, description: "The player's current display name, if any."}
     Placing:
       allOf:
         - $ref: "#/components/schemas/ScoreMembers"
@@ -1739,6 +1828,7 @@ components:
           properties:
             rank: {type: integer, minimum: 1, description: "The user's rank, within their cohort if there are cohorts."}
             user: {$ref: "#/components/schemas/User"}
+            name: {type: string, description: "The player's current display name, if any."}
             cohort: {type: [integer, "null"]}
             league: {type: [string, "null"]}
             next_league: {type: [string, "null"], description: The league after promotion or relegation.}
@@ -1822,6 +1912,8 @@ components:
       required: [user, project, exported_at, banned, leaderboards, reviews, events, unranked_scores]
       properties:
         user: {$ref: "#/components/schemas/User"}
+        name: {type: string, description: "The player's current display name, if any."}
+        name_resets: {type: integer, description: "The number of reset names that the player can't use again, if any."}
         project: {type: string}
         exported_at: {type: string, format: date-time}
         banned: {type: boolean, description: Whether the user is hidden across the project.}

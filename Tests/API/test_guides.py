@@ -29,6 +29,9 @@ class Guides(NodeTest):
     def test_formats(self) -> None:
         self.follow("formats", 1)
 
+    def test_names(self) -> None:
+        self.follow("names", 4)
+
     def test_strikes(self) -> None:
         self.follow("strikes", 4, "run")
 

@@ -14,6 +14,7 @@ from twin.tournament import Tournament
 OUTCOMES = [
     "build_refused", "condition_failed", "condition held", "idempotency_key_reused", "unknown_receipt", "atomic done", "atomic undone",
     "late", "within grace", "season.end", "sealed season read", "player.remove", "player.forget",
+    "name_taken", "name_blocked", "player.reset-name", "player.rename",
     "offline too long", "late for a player", "backfill without reward",
     "not_joined", "joining_closed", "tournament_closed", "tournament_full", "no_attempts_left", "too_many",
     "cohort filled", "promoted", "demoted", "decayed",

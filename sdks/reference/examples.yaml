@@ -178,6 +178,15 @@ Strikes:
   restoreScore:
     javascript: await race.restore('SCORE_ID')
     python: race.restore("SCORE_ID")
+Player names:
+  setName:
+    body: {name: Mona}
+  setNames:
+    body: {players: [{user: ann, name: Anna}, {user: bob, name: Bobby}]}
+  getProfile:
+  searchProfiles:
+    query: prefix=an
+  resetName:
 Hidden users:
   hideUser:
   listHidden:

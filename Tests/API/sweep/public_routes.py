@@ -19,12 +19,14 @@ from sweep.sampling import Sampling
 SCOPES = {
     "": {"health", "readiness", "watchPublicBoard"},
     "read": {"ranks", "makeTicket"},
-    "write": {"submitScores", "submitAtomically", "uploadScores", "getReceipt", "joinTournament", "claimReward", "joinGroup", "leaveGroup"},
+    "write": {"submitScores", "submitAtomically", "uploadScores", "getReceipt", "joinTournament", "claimReward", "joinGroup", "leaveGroup",
+              "setName"},
     "admin": {"listHidden", "listHiddenEverywhere", "getRules", "listReviews", "listReplays", "getReplay", "getResult", "listScores",
               "listStrikes", "exportUser", "listDeletedLeaderboards"}}
 # A key for some leaderboards gets a filtered response from the first group, and is refused by the second.
-FILTERED = {"listLeaderboards", "listEvents", "exportEvents", "listReviews", "makeTicket"}
-PROJECT_WIDE = {"listHiddenEverywhere", "hideUserEverywhere", "showUserEverywhere", "eraseUser", "exportUser", "listDeletedLeaderboards"}
+FILTERED = {"listLeaderboards", "listEvents", "exportEvents", "listReviews", "makeTicket", "getProfile"}
+PROJECT_WIDE = {"listHiddenEverywhere", "hideUserEverywhere", "showUserEverywhere", "eraseUser", "exportUser", "listDeletedLeaderboards",
+                "searchProfiles", "setName", "setNames", "resetName"}
 FOR_TEST_PROJECTS = {"setClock", "fill"}
 
 
@@ -140,6 +142,10 @@ class PublicRoutes:
                 known["score"] = board.score_id()
                 if operation.name == "restoreScore":
                     self.project.ask("PUT", f"{board.path}/strikes/{known['score']}")
+            case "setName":
+                known["name"] = unique_name
+            case "setNames":
+                known["players"] = [{"user": "bob", "name": "Bobby"}]
             case "tiers":
                 extra = {"ranks": "1,2"}
             case "setClock" | "fill":

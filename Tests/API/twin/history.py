@@ -5,6 +5,7 @@ from collections.abc import Callable
 from twin.contest_steps import ContestSteps
 from twin.entries import text
 from twin.moderation_steps import ModerationSteps
+from twin.profile_steps import ProfileSteps
 from twin.read_steps import ReadSteps
 from twin.replay_steps import ReplaySteps
 from twin.seasons import MOMENT
@@ -14,13 +15,14 @@ from twin.trash_steps import TrashSteps
 Step = Callable[[], None]
 
 
-class History(ModerationSteps, ReplaySteps, ContestSteps, ReadSteps, TrashSteps):
+class History(ModerationSteps, ReplaySteps, ContestSteps, ReadSteps, TrashSteps, ProfileSteps):
     is_thorough = False
     """Checks every ranking and waits for the events after every step."""
     step = "begin"
 
     def begin(self) -> None:
         self.sent, self.erased_runs = [], set()
+        self.begin_profiles()
         self.wait_until(lambda: self.ask("GET /v1/leaderboards").get("code"))
         for name in ("duel", "race"):
             self.create_board(name)
@@ -43,6 +45,7 @@ class History(ModerationSteps, ReplaySteps, ContestSteps, ReadSteps, TrashSteps)
         for step in self.chance.choices(list(weights), list(weights.values()), k=count):
             self.name, self.user = "race" if self.chance.random() < 0.9 else "duel", self.chance.choice(self.users)
             self.take(step)
+            self.use_profile()
 
     def take(self, step: Step) -> None:
         self.step = step.__name__
@@ -51,6 +54,8 @@ class History(ModerationSteps, ReplaySteps, ContestSteps, ReadSteps, TrashSteps)
         length = len(self.log)
         with self.accident(0.4 if step in (self.ban, self.erase) else 0) as deleted:
             step()
+        if step == self.erase:
+            self.erase_profile()
         if self.step.startswith("read"):
             return
         own = self.name
@@ -120,7 +125,7 @@ class History(ModerationSteps, ReplaySteps, ContestSteps, ReadSteps, TrashSteps)
         if interruption == "restore" and (found := self.erased_runs & self.server.backed_up_runs):
             raise MismatchError(f"the backup has the metadata of erased players: {sorted(found)}")
         self.check("GET /v1/hidden", lambda: {"users": sorted(self.banned)})
-        self.check_all(self.check_rankings, self.check_settings)
+        self.check_all(self.check_rankings, self.check_settings, self.check_names)
 
     def end(self) -> None:
         if "erasures" in self.features:

@@ -63,6 +63,7 @@ class Session:
         signer = {"id": "k", "algorithm": "HS256", "material": base64.b64encode(SECRET.encode()).decode()}
         tokens = {"player_tokens": {"keys": [signer], "offline_seconds_max": OFFLINE_AGE.seconds}} if "tokens" in self.features else {}
         administer(f"PATCH /projects/{project}/settings", {"history": self.history, **tokens})
+        administer(f"PATCH /projects/{project}/settings", {"names": {"unique": self.seed % 2 == 1, "blocked_words": ["admin"]}})
         self.key = administer(f"POST /projects/{project}/keys", {"name": "twin", "scopes": ["read", "write", "admin"]})["key"]
         self.log.append((f"history={self.history}", None))
 

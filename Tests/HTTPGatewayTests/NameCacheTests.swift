@@ -1,0 +1,60 @@
+import Leaderboards
+import ShardModel
+import Testing
+
+@testable import NodeCalls
+
+@Suite("The cache of display names", .timeLimit(.minutes(20)))
+struct NameCacheTests {
+    private let ann = Array("ann".utf8)
+
+    private func teach(_ cache: inout NameCache, _ users: [[UInt8]], from: UInt64, to: UInt64, renamed: [UInt64]?) {
+        var lookup = NameLookup()
+        (lookup.revision.low, lookup.hasNames, lookup.renamed) = (to, true, renamed)
+        lookup.profiles = users.map { Profile(user: $0, name: "name \(to)") }
+        let question = NamesQuestion(project: "p", users: users, revision: ContentHash(low: from, high: 0))
+        cache.learn(lookup, from: question, at: .seconds(1))
+    }
+
+    private func shown(_ cache: NameCache, in project: String = "p") -> String? {
+        var cache = cache
+        let state = cache.project(project)
+        return cache.name(of: ann, in: state) ?? nil
+    }
+
+    @Test("A name stays until it changes, and a late answer doesn't bring it back")
+    func revisions() {
+        var cache = NameCache()
+        teach(&cache, [ann], from: 0, to: 1, renamed: nil)
+        teach(&cache, [], from: 1, to: 2, renamed: [7])
+        #expect(shown(cache) == "name 1")
+        #expect(shown(cache, in: "other") == nil)
+        teach(&cache, [], from: 2, to: 3, renamed: [Profile.cacheKey(of: ann)])
+        teach(&cache, [ann], from: 1, to: 2, renamed: [7])
+        #expect(shown(cache) == nil)
+        teach(&cache, [ann], from: 3, to: 3, renamed: nil)
+        #expect(shown(cache) == "name 3")
+        teach(&cache, [], from: 3, to: 4, renamed: nil)
+        #expect(shown(cache) == nil)
+    }
+
+    @Test("The cache is bounded")
+    func bound() {
+        var cache = NameCache()
+        let others = (0..<2 * NameCache.generationCountMax).map { (number: Int) in Array(String(number).utf8) }
+        teach(&cache, [ann] + others, from: 0, to: 1, renamed: nil)
+        #expect(shown(cache) == nil)
+    }
+
+    @Test("Only the first reader waits for a roster that doesn't respond")
+    func outage() async {
+        // Its lookups never run.
+        let directory = NameDirectory(Gateway().service)
+        var entries = [Entry(rank: Rank(1), user: ann, score: Score(), updatedAt: nil, metadata: nil)]
+        let wasReady = directory.addCachedNames(to: &entries, in: "p")
+        let named = await directory.named(entries, in: "p")
+        let isReady = directory.addCachedNames(to: &entries, in: "p")
+        #expect(named == entries)
+        #expect(!wasReady && isReady)
+    }
+}

@@ -11,6 +11,8 @@ enum Purity {
         // The names of time zones, and the rules that a program installs at its start; see docs/decisions/0003.
         ("Synchronization", "Sources/Core/Leaderboards/Time/TimeZoneRules.swift"),
         ("Foundation", "Sources/Core/Leaderboards/Time/TimeZoneRules.swift"),
+        // Unicode tables that are part of the program.
+        ("_FoundationICU", "Sources/Core/NameRules/ICU.swift"),
         // For memory of its own.
         ("Glibc", "Sources/Core/RankTrees/"),
         // For what threads decide together: atomic words and locks.

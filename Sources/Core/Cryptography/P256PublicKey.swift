@@ -41,21 +41,7 @@ package struct P256PublicKey: Sendable {
     package func verifies(_ signature: [UInt8], of message: [UInt8]) -> Bool {
         guard signature.count == 2 * Self.numberByteCount else { return false }
         let numbers =
-            Self.integer(signature.prefix(Self.numberByteCount))
-            + Self.integer(signature.suffix(Self.numberByteCount))
-        let encoded = [0x30, UInt8(numbers.count)] + numbers
-        return unsafe handle.withContext { key, context in
-            guard unsafe EVP_DigestVerifyInit(context, nil, EVP_sha256(), nil, key) == 1,
-                unsafe EVP_DigestVerify(context, encoded, encoded.count, message, message.count) == 1
-            else { return nil }
-            return true
-        } ?? false
-    }
-
-    /// A number in DER: without leading zeros, except for one before a highest bit.
-    private static func integer(_ number: ArraySlice<UInt8>) -> [UInt8] {
-        var digits = Array(number.drop { $0 == 0 })
-        if digits.first ?? 0x80 >= 0x80 { digits.insert(0, at: 0) }
-        return [0x02, UInt8(digits.count)] + digits
+            DER.integer(signature.prefix(Self.numberByteCount)) + DER.integer(signature.suffix(Self.numberByteCount))
+        return handle.verifiesSHA256(DER.sequence(numbers), of: message)
     }
 }

@@ -99,6 +99,11 @@ extension Setting {
             values: "none, or addresses and ranges separated by commas", .cluster,
             "Private addresses that webhooks may be sent to, with or without TLS. Public addresses require https://."
         ) { try? AddressRange($0) },
+        list(
+            "login-allow", of: "an address or range", \.loginRanges,
+            values: "none, or addresses and ranges separated by commas", .cluster,
+            "Private addresses of identity providers, which may use any port, with or without TLS."
+        ) { try? AddressRange($0) },
         optional(
             "outbound-authority", .path, none: "none", \.outboundAuthority, .cluster,
             "PEM file with CAs that webhooks and JWKS downloads trust in addition to the system trust store."),

@@ -75,6 +75,7 @@ package struct Settings: Sendable {
     package var httpIdleSeconds = 75
     package var httpStreamsPerAddress = 100
     package var webhookRanges: [AddressRange] = []
+    package var loginRanges: [AddressRange] = []
     package var outboundAuthority: String?
     package var hasDemonstration = false
     package var telemetry: Address?

@@ -111,9 +111,11 @@ enum Engine {
     }
 
     /// Connections to other nodes. Nil on a standalone node.
-    func peers(_ context: StartContext, _ node: Node, redis: RedisConfiguration) throws -> PeerTransport? {
+    func peers(_ context: StartContext, _ node: Node, redis: RedisConfiguration, refusals: RefusalExchange) throws
+        -> PeerTransport?
+    {
         guard case .shared(let cluster, let mirrors, _) = self else { return nil }
-        return try PeerTransport(context, node, cluster.membership, mirrors, redis: redis)
+        return try PeerTransport(context, node, cluster.membership, mirrors, redis: redis, refusals: refusals)
     }
 }
 

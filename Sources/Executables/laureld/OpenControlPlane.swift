@@ -35,6 +35,7 @@ struct OpenControlPlane {
             requestMarks: { [store] in try await store.meteredRequests(since: $0 - 1) })
         var access = Gatekeeper.Configuration()
         access.players.publicURL = context.settings.publicURL
+        access.players.privateRanges = context.settings.loginRanges
         gatekeeper = Gatekeeper(
             directory: directory, pepper: pepper, configuration: access, keySets: keySets, logger: context.logger)
         do {
@@ -67,8 +68,12 @@ struct OpenControlPlane {
 
     /// The CORS rules of the projects' settings.
     var crossOrigin: CrossOrigin {
-        CrossOrigin(
+        var rules = CrossOrigin(
             origins: { [directory] in ProjectID($0).map(directory.corsOrigins) ?? [] },
             isKnownOrigin: { [directory] in directory.isKnownOrigin($0) })
+        rules.didRefuse = { [gatekeeper] origin, project in
+            gatekeeper.noteRefused(origin: origin, in: project.flatMap { ProjectID($0) })
+        }
+        return rules
     }
 }

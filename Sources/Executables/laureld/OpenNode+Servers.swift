@@ -12,6 +12,7 @@ import Leaderboards
 import NIOCore
 import NIOPosix
 import NodeCalls
+import NodeLink
 import NodeRuntime
 import NodeStorage
 import RedisFrontend
@@ -156,6 +157,12 @@ extension OpenNode {
         }
         // If it fails, the change is read a quarter of a second later.
         hooks.didChange = { try? await control.directory.refresh() }
+        hooks.refusals = { [links = peers?.links, otherNodes = peers?.otherNodes] project in
+            await RefusalExchange(gatekeeper: control.gatekeeper).report(
+                of: project, asking: otherNodes?() ?? [], through: links)
+        }
+        hooks.loginRanges = context.settings.loginRanges
+        hooks.areNodesCurrent = { node.areNodesCurrent }
         hooks.filtered = { control.gatekeeper.filterCounts(of: $0) }
         hooks.use = { project in try await service.usage(of: project.text).value.metrics }
         hooks.auditWriter = control.audit

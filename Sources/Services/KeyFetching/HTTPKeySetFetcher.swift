@@ -7,7 +7,7 @@ import Foundation
 package import HTTPConnections
 package import Tenancy
 
-/// Fetches key sets over HTTPS from the URLs that tenants choose, but only from public addresses: a tenant must not
+/// Fetches key sets from the URLs that tenants choose, but only from public or allowed addresses: a tenant must not
 /// reach internal servers through Laurel.
 ///
 /// The name is resolved here, and the connection goes to an address that was checked, whatever the name server
@@ -22,19 +22,20 @@ package struct HTTPKeySetFetcher: KeySetFetcher {
     package init(trust: OutboundTrust = .system) { self.trust = trust }
 
     package func fetch(_ url: KeySetURL, byteCountMax: Int) async throws -> [UInt8] {
-        try await get(url.text, at: publicAddresses(of: url), byteCountMax: byteCountMax)
+        try await get(url.text, query: url.query, at: publicAddresses(of: url), byteCountMax: byteCountMax)
     }
 
-    /// The addresses to try. Throws unless the host has a public one.
+    /// The addresses to try. Throws unless the host has a public or allowed one.
     func publicAddresses(of url: KeySetURL) async throws -> [IPAddress] {
         let found = try await resolve(url.host)
         if found.isEmpty { throw KeySetFetchError.unknownHost }
-        guard found.contains(where: \.isPublic) else { throw KeySetFetchError.addressNotPublic }
-        return HostAddresses.candidates(among: found.filter(\.isPublic))
+        guard found.contains(where: url.mayConnect) else { throw KeySetFetchError.addressNotPublic }
+        return HostAddresses.candidates(among: found.filter(url.mayConnect))
     }
 
     /// Requests the URL from the first of the given addresses that accepts a connection.
-    func get(_ text: String, at addresses: [IPAddress], byteCountMax: Int) async throws -> [UInt8] {
+    func get(_ text: String, query: String? = nil, at addresses: [IPAddress], byteCountMax: Int) async throws -> [UInt8]
+    {
         // The client looks its override up by Foundation's reading of the host. With any other spelling it would resolve
         // the name again, unchecked.
         guard let url = WebAddress(text)?.encodedText, let host = URL(string: url)?.host
@@ -44,7 +45,7 @@ package struct HTTPKeySetFetcher: KeySetFetcher {
         // The client's own deadline wouldn't cover the body.
         return try await withThrowingTaskGroup(of: [UInt8].self) { group in
             group.addTask {
-                var request = HTTPClientRequest(url: url)
+                var request = HTTPClientRequest(url: query.map { "\(url)?\($0)" } ?? url)
                 request.headers = ["Accept": "application/json", "User-Agent": "laurel", "Connection": "close"]
                 let response = try await HostAddresses.firstReachable(of: clients) {
                     try await $0.execute(request, deadline: .distantFuture)
@@ -70,12 +71,4 @@ package struct HTTPKeySetFetcher: KeySetFetcher {
         configuration.connectionPool.retryConnectionEstablishment = false
         return HTTPClient(eventLoopGroupProvider: .singleton, configuration: configuration)
     }
-}
-
-package enum KeySetFetchError: Error, Hashable, Sendable {
-    /// The host's address isn't on the public internet.
-    case addressNotPublic
-    case unknownHost
-    case status(Int)
-    case timeout
 }

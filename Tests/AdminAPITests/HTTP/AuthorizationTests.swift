@@ -78,6 +78,7 @@ import Testing
         Case(.get, "projects/{project}/settings", .right(.look)),
         Case(.patch, "projects/{project}/settings", .right(.configure), #"{"cors_origins":["*"]}"#),
         Case(.get, "projects/{project}/limits", .right(.look)),
+        Case(.get, "projects/{project}/refusals", .right(.look)),
         Case(.get, "projects/{project}/filter", .right(.look)),
         Case(.get, "projects/{project}/usage", .right(.look)),
         Case(.get, "projects/{project}/anomalies", .right(.look)),

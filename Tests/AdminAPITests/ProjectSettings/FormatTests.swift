@@ -10,6 +10,7 @@ import Testing
         arguments: [
             "*", "https://play.example", "http://localhost:3000", "https://a-b.example:8443", "http://127.0.0.1:8080",
             "http://[::1]:8080", "https://[2001:db8::1]", "http://play.example:443", "http://game_web:3000",
+            "null", "file://", "capacitor://localhost", "https://*.itch.zone", "http://localhost:*",
         ])
     func origins(text: String) { #expect(Origin.problem(with: text) == nil) }
 
@@ -20,7 +21,9 @@ import Testing
             "https://play.example:443", "http://play.example:80", "https://play.example:", "https://play.example:99999",
             "https://play.example:08443", "ftp://play.example", "https://*.example", "https://a..b",
             "https://-a.example",
-            "https://u@play.example", "https://play.example?x", "null", "https://[10.0.0.1]", "https://[::1",
+            "https://u@play.example", "https://play.example?x", "file:///game.html", "https://play.example:*",
+            "https://a*.itch.zone",
+            "http://*.0.0.1", "https://[10.0.0.1]", "https://[::1",
         ])
     func noOrigins(text: String) { #expect(Origin.problem(with: text) != nil) }
 

@@ -6,6 +6,7 @@ import NIOPosix
 import NodeCalls
 import NodeLink
 import NodeRuntime
+import Placement
 import RedisFrontend
 import RegionalServices
 import Routing
@@ -22,12 +23,14 @@ struct PeerTransport {
     let regions: RegionInspector?
     /// Stop after the node: when it ends it asks other nodes who can take its shards.
     let links: NodeLinks
+    /// The other nodes that are present.
+    let otherNodes: @Sendable () -> [UInt64]
     /// In the order in which they start.
     let services: [any Service]
 
     init(
         _ context: StartContext, _ node: Node, _ directory: GossipMembership, _ mirrors: OpenMirrors,
-        redis: RedisConfiguration
+        redis: RedisConfiguration, refusals: RefusalExchange
     ) throws {
         let cluster = context.settings.cluster
         let (security, watcher) = try Self.security(cluster, context.logger)
@@ -38,12 +41,15 @@ struct PeerTransport {
         let links = NodeLinks(
             configuration: configuration, directory: directory, eventLoops: loops, logger: context.logger)
         self.links = links
+        let me = node.configuration.node
+        otherNodes = { directory.members().filter(\.isPresent).map(\.id.number).filter { $0 != me } }
         node.use(links)
         // The handlers call the node itself, so that a forwarded request isn't forwarded again.
         let server = PeerServer(
             configuration: configuration,
             handlers: [
                 PeerService(node), RedisPeerService(node, configuration: redis), TraceHandler(PeerService(node)),
+                refusals,
             ], eventLoops: loops,
             onRunning: { channel in
                 guard let address = channel.listeningAddress else { return }

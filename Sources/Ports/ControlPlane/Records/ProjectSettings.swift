@@ -17,6 +17,11 @@ package struct ProjectSettings: Hashable, Sendable {
     package var deniedAddresses: [String] = []
     package var filter = FilterSettings()
     package var playerTokens: PlayerTokenSettings?
+    /// Nil rather than empty.
+    package var issuers: [LoginIssuer]?
+    package var steam: SteamSettings?
+    package var sessions: SessionSettings?
+    package var names: NameSettings?
     /// Leaderboards that accept scores only from the game's own servers, with a key, not with player tokens.
     package var authoritativeLeaderboards: [String] = []
     /// If set, submissions must be signed with this secret. See `SubmitSignature`.
@@ -73,11 +78,11 @@ package struct PlayerTokenSettings: Hashable, Sendable {
 
     package init() {}
 
-    package struct VerificationKey: Hashable, Sendable, Codable {
+    package struct VerificationKey: Hashable, Sendable {
         /// The tokens' `kid`. Nil: for tokens without one.
         package var id: String?
         package var algorithm: Algorithm
-        /// HS256: the secret in base64, at least 32 bytes. ES256: the public key as PEM.
+        /// HS256: the secret in base64, at least 32 bytes. Otherwise the public key as PEM.
         package var material: String
 
         package init(id: String?, algorithm: Algorithm, material: String) {
@@ -89,6 +94,7 @@ package struct PlayerTokenSettings: Hashable, Sendable {
         package enum Algorithm: String, Hashable, Sendable, Codable, CaseIterable {
             case hs256 = "HS256"
             case es256 = "ES256"
+            case rs256 = "RS256"
         }
     }
 }
@@ -100,7 +106,7 @@ package struct PlayerTokenSettings: Hashable, Sendable {
 
 extension ProjectSettings: Codable {
     private enum CodingKeys: String, CodingKey {
-        case rate, filter, history
+        case rate, filter, history, issuers, steam, sessions, names
         case historyChangedAt = "history_changed_at"
         case hasHistoryBackpressure = "history_backpressure"
         case keyRate = "key_rate"
@@ -130,6 +136,10 @@ extension ProjectSettings: Codable {
         deniedAddresses = try members.decodeIfPresent([String].self, forKey: .deniedAddresses) ?? []
         filter = try members.decodeIfPresent(FilterSettings.self, forKey: .filter) ?? FilterSettings()
         playerTokens = try members.decodeIfPresent(PlayerTokenSettings.self, forKey: .playerTokens)
+        issuers = try members.decodeIfPresent([LoginIssuer].self, forKey: .issuers)
+        steam = try members.decodeIfPresent(SteamSettings.self, forKey: .steam)
+        sessions = try members.decodeIfPresent(SessionSettings.self, forKey: .sessions)
+        names = try members.decodeIfPresent(NameSettings.self, forKey: .names)
         authoritativeLeaderboards =
             try members.decodeIfPresent([String].self, forKey: .authoritativeLeaderboards) ?? []
         submitSecret = try members.decodeIfPresent(String.self, forKey: .submitSecret)
@@ -175,5 +185,28 @@ extension PlayerTokenSettings: Codable {
         offlineSecondsMax = try members.decodeIfPresent(Int.self, forKey: .offlineSecondsMax)
         keys = try members.decodeIfPresent([VerificationKey].self, forKey: .keys) ?? []
         keySetURL = try members.decodeIfPresent(String.self, forKey: .keySetURL)
+    }
+}
+
+/// An unknown algorithm would make the whole project unreadable for older nodes. So an RS256 key is stored as ES256 with
+/// a flag, and they ignore it as invalid.
+extension PlayerTokenSettings.VerificationKey: Codable {
+    private enum CodingKeys: String, CodingKey {
+        case id, algorithm, material, rsa
+    }
+
+    package init(from decoder: any Decoder) throws {
+        let members = try decoder.container(keyedBy: CodingKeys.self)
+        id = try members.decodeIfPresent(String.self, forKey: .id)
+        algorithm = try members.contains(.rsa) ? .rs256 : members.decode(Algorithm.self, forKey: .algorithm)
+        material = try members.decode(String.self, forKey: .material)
+    }
+
+    package func encode(to encoder: any Encoder) throws {
+        var members = encoder.container(keyedBy: CodingKeys.self)
+        try members.encodeIfPresent(id, forKey: .id)
+        try members.encode(algorithm == .rs256 ? Algorithm.es256 : algorithm, forKey: .algorithm)
+        try members.encode(material, forKey: .material)
+        if algorithm == .rs256 { try members.encode(true, forKey: .rsa) }
     }
 }

@@ -1,3 +1,4 @@
+internal import Admission
 package import ControlPlane
 package import Leaderboards
 internal import Synchronization
@@ -82,12 +83,13 @@ extension AccessDirectory {
     /// each change and not for each request.
     package func isKnownOrigin(_ origin: String) -> Bool {
         let generation = generation
-        return knownOrigins.withLock { known in
+        let origins = knownOrigins.withLock { known -> Set<String> in
             if known.generation != generation {
                 known = (generation, Set(projects.flatMap(\.project.settings.corsOrigins)))
             }
-            return known.origins.contains(origin) || known.origins.contains("*")
+            return known.origins
         }
+        return OriginPatterns.allow(origin) { origins.contains($0) }
     }
 }
 

@@ -1,6 +1,7 @@
 internal import Admission
 internal import ControlPlane
 internal import Leaderboards
+internal import NameRules
 internal import Synchronization
 
 /// The counters of a project, which survive changes of its settings.
@@ -13,6 +14,9 @@ final class ProjectState: Sendable {
     /// They outlast their keys, whose last requests have yet to be reported.
     let servedOfKeys = Mutex<[KeyID: ServedCounter]>([:])
     let filtered = FilterCounter()
+    let refusals = RefusalLog()
+    let steamCalls = Mutex(SteamTickets.Calls())
+    let blockedWords = Mutex((source: [String](), compiled: BlockedWords([])))
     /// Set by `HistoryBackpressure`.
     let scoreRation = ScoreRation()
 

@@ -6,6 +6,8 @@ package enum Denial: Error, Hashable, Sendable {
     case missingCredential
     /// The key or token is unknown, revoked, expired, or from a deleted project. Clients don't learn which.
     case invalidCredential
+    /// Neither a player's token nor the request names a project.
+    case unnamedProject
     case tenantSuspended
     case addressDenied
     case missingScope(Scopes)

@@ -20,9 +20,7 @@ extension Gatekeeper {
         let (digest, now) = (pepper.digest(of: credential), clock.now())
         let found: Result<(Caller, ProjectAccess), Denial> =
             PlayerToken.looksLikeOne(credential)
-            ? player(
-                PlayerToken(text: credential, digest: digest, project: request.project, address: request.address),
-                at: now)
+            ? player(PlayerToken(credential, of: request, pepper), at: now)
             : key(digest, at: now).map { ($0.caller, $0.project) }
         return found.flatMap { caller, project in
             guard project.addresses.admit(request.address) else { return .failure(.addressDenied) }
@@ -34,12 +32,20 @@ extension Gatekeeper {
     private func player(_ token: PlayerToken, at now: Timestamp) -> Result<(Caller, ProjectAccess), Denial> {
         if SessionPass.Kind.token.marks(token.text) { return session(token.text, at: now) }
         var player = players.known(token.digest)
-        guard let id = player?.caller.project ?? players.parse(token).flatMap({ ProjectID($0.project) }),
+        guard
+            let id = player?.caller.project
+                ?? (token.project ?? SignedToken(token.text)?.claims.prj).flatMap({ ProjectID($0) }),
             let project = directory.project(id)
         else { return .failure(directory.isStale ? .unavailable : .invalidCredential) }
         if let denial = project.denial { return .failure(denial) }
         if player.map({ players.isCurrent($0, project) }) != true {
-            player = players.parse(token).flatMap { players.verifyAgain(token.digest, $0, for: project, at: now) }
+            do throws(LoginFailure) {
+                let parsed = try PlayerTokens.ParsedToken(SignedToken(token.text), for: id)
+                let identity = try players.identifyFromMemory(parsed, in: project, at: now)
+                player = players.remember(identity, token.digest, in: project)
+            } catch {
+                return .failure(.invalidCredential)
+            }
         }
         guard let player, now < player.expiresAt else { return .failure(.invalidCredential) }
         return .success((player.caller, project))

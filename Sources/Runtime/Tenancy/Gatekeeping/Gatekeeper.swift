@@ -16,6 +16,8 @@ package final class Gatekeeper: Service {
     let rates: RateTable
     let sessionSigner: SessionSigner
     let accounts = Mutex(AccountCache())
+    /// Of requests whose project is unknown.
+    let unattributedRefusals = RefusalLog()
     /// Gateways add the submitted scores here.
     package let scores = ScoreSamples()
     var clock: AccessClock { directory.clock }

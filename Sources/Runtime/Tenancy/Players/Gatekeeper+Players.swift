@@ -3,15 +3,15 @@ internal import Leaderboards
 
 extension Gatekeeper {
     func judgePlayer(_ credential: String, _ request: AccessRequest) -> Verdict {
-        guard credential.utf8.count <= PlayerToken.byteCountMax else { return .denied(.invalidCredential) }
-        let digest = pepper.digest(of: credential)
-        let token = PlayerToken(text: credential, digest: digest, project: request.project, address: request.address)
-        guard let player = players.known(digest), let project = directory.project(player.caller.project) else {
+        let token = PlayerToken(credential, of: request, pepper)
+        guard let player = players.known(token.digest), let project = directory.project(player.caller.project) else {
             return .unverified(token)
         }
-        if let named = request.project, named != player.caller.project.text { return .denied(.invalidCredential) }
         let now = clock.now()
-        guard now < player.expiresAt else { return .denied(.invalidCredential) }
+        guard now < player.expiresAt else {
+            project.state.refusals.note(.token, TokenRules.expired, at: now)
+            return .denied(.invalidCredential)
+        }
         if let denial = project.denial { return .denied(denial) }
         guard players.isCurrent(player, project) else { return .unverified(token) }
         let subjects = Subjects(project: project, key: nil, user: player.identity, address: request.address)
@@ -20,16 +20,27 @@ extension Gatekeeper {
 
     /// Verifies a token that `judge` doesn't know. Returns why it is denied, or nil: then `judge` knows it.
     package func verify(_ token: PlayerToken) async -> Denial? {
-        guard let parsed = players.parse(token), let id = ProjectID(parsed.project) else { return .invalidCredential }
+        let signed = SignedToken(token.text)
+        guard let name = token.project ?? signed?.claims.prj else {
+            guard signed != nil else { return .invalidCredential }
+            unattributedRefusals.note(
+                .token, "A token came without a prj claim or a Laurel-Project header.", at: clock.now())
+            return .unnamedProject
+        }
+        guard let id = ProjectID(name) else { return .invalidCredential }
         guard let project = directory.project(id) else {
             return directory.isStale ? .unavailable : .invalidCredential
         }
-        if let denial = project.denial { return denial }
-        guard project.addresses.admit(token.address) else { return .addressDenied }
-        // A signature costs a thousand times as much as a key, so an address with too many invalid ones has to wait.
-        if let denial = checkAddress(token.address, of: project, fails: false) { return denial }
-        guard let denial = await players.verify(token, parsed, for: project, at: clock.now()) else { return nil }
-        return checkAddress(token.address, of: project, fails: true) ?? denial
+        if let denial = loginDenial(project, token.address) { return denial }
+        do throws(LoginFailure) {
+            let parsed = try PlayerTokens.ParsedToken(signed, for: id)
+            let identity = try await players.identify(parsed, in: project, at: clock.now())
+            players.remember(identity, token.digest, in: project)
+            return nil
+        } catch {
+            if case .denied(let denial) = record(error, in: project, from: token.address) { return denial }
+            return .invalidCredential
+        }
     }
 
     /// Calls `judge`, and `verify` if necessary.

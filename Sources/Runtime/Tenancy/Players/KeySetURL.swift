@@ -1,23 +1,43 @@
-internal import Admission
+package import Admission
 
-/// The address of a tenant's published keys: `https://host[:443|:8443]/path`, where the host is a name or an address of
-/// IPv4.
+/// The URL of an identity provider's keys or ticket service: `https://host[:443|:8443]/path`, where the host is a name or
+/// an IPv4 address. In the private ranges that the operator allows, it may use HTTP and any port.
 package struct KeySetURL: Hashable, Sendable {
     private let address: WebAddress
+    private let privateRanges: [AddressRange]
+    /// An encoded query to append. It is kept out of `text`, because it can be long and secret.
+    package var query: String?
 
     package static let ports = [443, 8443]
 
-    package init?(_ text: String) {
-        guard let address = WebAddress(text), address.isSecure, !address.host.contains(":"),
-            Self.ports.contains(address.port)
-        else { return nil }
+    package init?(_ text: String, privateRanges: [AddressRange] = []) {
+        guard let address = WebAddress(text), !address.host.contains(":") else { return nil }
         self.address = address
+        self.privateRanges = privateRanges
+        if isStandard { return }
+        // A name is checked once it is resolved.
+        if let literal = IPAddress(address.host), !mayConnect(to: literal) { return nil }
+        if privateRanges.isEmpty { return nil }
     }
 
     package var text: String { address.text }
-    /// In lower case. The address that it resolves to must be checked before anything is sent there.
+    /// In lower case. The address that it resolves to must pass `mayConnect` before anything is sent there.
     package var host: String { address.host }
     package var port: Int { address.port }
-    /// With the query.
+    /// With the query of `text`.
     package var path: String { address.path }
+
+    package func mayConnect(to resolved: IPAddress) -> Bool {
+        (isStandard && resolved.isPublic) || privateRanges.contains { $0.contains(resolved) }
+    }
+
+    private var isStandard: Bool { address.isSecure && Self.ports.contains(address.port) }
+}
+
+package enum KeySetFetchError: Error, Hashable, Sendable {
+    /// The host's address isn't on the public internet.
+    case addressNotPublic
+    case unknownHost
+    case status(Int)
+    case timeout
 }

@@ -69,7 +69,7 @@ final class KeySets: Sendable {
 
     func key(_ id: String, from url: String, for project: String) async -> Answer {
         if let answer = known(id, url) { return answer }
-        guard let address = KeySetURL(url) else { return .none }
+        guard let address = KeySetURL(url, privateRanges: configuration.privateRanges) else { return .none }
         let turn = turn(of: url, for: project)
         await turn.begin()
         defer { turn.end() }
@@ -175,7 +175,8 @@ final class KeySets: Sendable {
         await withTaskGroup(of: Void.self) { group in
             for (index, (text, project)) in projects.enumerated() {
                 if index >= Self.fetchCountMax { await group.next() }
-                group.addTask { if let url = KeySetURL(text) { await self.fetch(url, for: project) } }
+                guard let url = KeySetURL(text, privateRanges: configuration.privateRanges) else { continue }
+                group.addTask { await self.fetch(url, for: project) }
             }
         }
     }

@@ -16,6 +16,7 @@ final class PlayerAccess: Sendable {
         var version: Int64
         /// The version of the tenant's key set, if the key is from there.
         var keySet: UInt64?
+        var keySetURL: String?
     }
 
     init(_ caller: Caller, expiresAt: Timestamp, basis: Basis) {
@@ -23,6 +24,24 @@ final class PlayerAccess: Sendable {
         self.expiresAt = expiresAt
         self.basis = basis
         identity = RateIdentity(user: caller.user ?? "", of: caller.project)
+    }
+}
+
+extension Caller {
+    /// - Parameter hasOwnToken: whether the project's `player_tokens` verified the player
+    static func player(
+        _ user: String, of project: ProjectAccess, until expiry: Timestamp, leaderboards: [String]? = nil,
+        hasOwnToken: Bool = false
+    ) -> Caller {
+        let settings = project.project.settings
+        let offline =
+            (hasOwnToken ? nil : settings.sessions?.offlineSecondsMax) ?? settings.playerTokens?.offlineSecondsMax
+        return Caller(
+            tenant: project.project.tenant, project: project.project.id, key: nil, scopes: [.read, .write],
+            leaderboards: leaderboards.map(LeaderboardFilter.init), mustSign: settings.submitSecret != nil, user: user,
+            authoritative: project.authoritative, filter: project.filter, traffic: [project.state.traffic],
+            expiresAt: expiry, offlineSecondsMax: offline ?? PlayerTokenSettings.offlineSecondsDefault,
+            state: project.state)
     }
 }
 

@@ -15,6 +15,14 @@ package struct PlayerToken: Sendable {
     static func looksLikeOne(_ credential: String) -> Bool { credential.utf8.contains(UInt8(ascii: ".")) }
 }
 
+extension PlayerToken {
+    /// The digest includes the named project, because a provider's token can be valid for several.
+    init(_ text: String, of request: AccessRequest, _ pepper: KeyPepper) {
+        let digest = pepper.digest(of: request.project.map { "\(text)\n\($0)" } ?? text)
+        self.init(text: text, digest: digest, project: request.project, address: request.address)
+    }
+}
+
 extension PlayerToken: CustomStringConvertible {
     /// Leaves out the token, since descriptions end up in logs.
     package var description: String { "player token" }
@@ -52,31 +60,5 @@ struct Audience: Hashable, Codable, Sendable {
     func encode(to encoder: any Encoder) throws {
         var container = encoder.singleValueContainer()
         if names.count == 1 { try container.encode(names[0]) } else { try container.encode(names) }
-    }
-}
-
-extension PlayerClaims {
-    /// The tolerance for different clocks in `nbf` and `iat`. `exp` has none.
-    static let leewaySeconds = 60.0
-    static let leaderboardCountMax = 100
-
-    /// Whether the claims match the project's settings.
-    ///
-    /// - Parameter ownNames: the accepted audiences if the settings have none
-    func areGood(at now: Double, _ settings: PlayerTokenSettings, ownNames: Set<String>) -> Bool {
-        guard let sub, 1...255 ~= sub.utf8.count, let exp, exp.isFinite, exp > now,
-            exp <= now + Double(settings.lifetimeSecondsMax) + Self.leewaySeconds
-        else { return false }
-        if let nbf, !(nbf <= now + Self.leewaySeconds) { return false }
-        if let iat, !(iat <= now + Self.leewaySeconds) { return false }
-        if let issuer = settings.issuer, iss != issuer { return false }
-        if let audience = settings.audience {
-            guard let aud, aud.names.contains(audience) else { return false }
-        } else if let aud, ownNames.isDisjoint(with: aud.names) {
-            // An issuer may use the same keys for other applications, and this token is for one of them (RFC 7519,
-            // 4.1.3).
-            return false
-        }
-        return (lb?.count ?? 0) <= Self.leaderboardCountMax
     }
 }

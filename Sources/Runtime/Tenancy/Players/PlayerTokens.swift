@@ -1,3 +1,4 @@
+package import Admission
 internal import ControlPlane
 internal import Foundation
 internal import Leaderboards
@@ -6,7 +7,7 @@ internal import Synchronization
 
 /// Verifies players' tokens with the keys from the project's settings or the tenant's key set.
 ///
-/// The key decides the algorithm, never the token: only keys with the token's `kid` and for its `alg` (HS256 or ES256)
+/// The key decides the algorithm, never the token: only keys with the token's `kid` and for its `alg`
 /// are tried. So a public key is never used as a secret.
 package final class PlayerTokens: Sendable {
     package struct Configuration: Sendable {
@@ -18,18 +19,22 @@ package final class PlayerTokens: Sendable {
         package var refetchInterval = Duration.seconds(30)
         /// The public address of this server, such as `https://scores.example`. Tokens may use it as their audience.
         package var publicURL: String?
+        /// The private addresses at which identity providers may be.
+        package var privateRanges: [AddressRange] = []
 
         package init() {}
     }
 
     private let cache: Mutex<PlayerCache>
     let keySets: KeySets
+    let steam: SteamTickets
     /// The accepted audiences for projects without their own.
     private let serverNames: Set<String>
 
     init(_ configuration: Configuration, fetcher: any KeySetFetcher, clock: AccessClock, logger: Logger) {
         cache = Mutex(PlayerCache(capacity: configuration.cacheCapacity))
         keySets = KeySets(configuration, fetcher: fetcher, clock: clock, logger: logger)
+        steam = SteamTickets(fetcher: fetcher, privateRanges: configuration.privateRanges, clock: clock)
         serverNames = Set(["laurel"] + (configuration.publicURL.map { [$0, $0 + "/"] } ?? []))
     }
 
@@ -38,98 +43,95 @@ package final class PlayerTokens: Sendable {
     /// Whether the keys and settings that verified a player are still current.
     func isCurrent(_ player: PlayerAccess, _ project: ProjectAccess) -> Bool {
         player.basis.version == project.project.version
-            && (player.basis.keySet == nil
-                || player.basis.keySet == project.project.settings.playerTokens?.keySetURL.flatMap(keySets.version(of:)))
-    }
-
-    /// Parses a token and finds its project and the keys to verify it with.
-    func parse(_ token: PlayerToken) -> ParsedToken? {
-        guard token.text.utf8.count <= PlayerToken.byteCountMax, let signed = SignedToken(token.text),
-            let algorithm = signed.header.algorithm.flatMap(Algorithm.init(rawValue:)), !signed.header.isExtended,
-            let project = token.project ?? signed.claims.prj,
-            signed.claims.prj == nil || signed.claims.prj == project
-        else { return nil }
-        return ParsedToken(project: project, algorithm: algorithm, signed: signed)
+            && player.basis.keySet == player.basis.keySetURL.flatMap(keySets.version(of:))
     }
 
     typealias Algorithm = PlayerTokenSettings.VerificationKey.Algorithm
 
+    /// A token of a supported form.
     struct ParsedToken {
-        var project: String
-        var algorithm: Algorithm
-        var signed: SignedToken
+        let algorithm: Algorithm
+        let signed: SignedToken
 
         var keyID: String? { signed.header.keyID }
 
-        /// Nil unless one of the keys has signed the token.
-        func claims(by keys: [VerifyingKey]) -> PlayerClaims? {
-            keys.contains { $0.verifies(signed) } ? signed.claims : nil
-        }
-    }
-
-    /// Verifies a token and remembers it.
-    func verify(
-        _ token: PlayerToken, _ parsed: ParsedToken, for project: ProjectAccess, at now: Timestamp
-    ) async -> Denial? {
-        guard let settings = project.project.settings.playerTokens else { return .invalidCredential }
-        var basis = PlayerAccess.Basis(version: project.project.version, keySet: nil)
-        var claims = parsed.claims(by: Self.keys(settings, parsed))
-        if claims == nil, parsed.algorithm == .es256, let url = settings.keySetURL, let id = parsed.keyID {
-            switch await keySets.key(id, from: url, for: project.project.id.text) {
-            case .unavailable: return .unavailable
-            case .none: break
-            case .found(let key, let version):
-                basis.keySet = version
-                claims = parsed.claims(by: [key])
+        init(_ signed: SignedToken?, for project: ProjectID) throws(LoginFailure) {
+            guard let signed else {
+                throw .refused("The token isn't a well-formed JWT of at most \(PlayerToken.byteCountMax) bytes.")
             }
+            guard let algorithm = signed.header.algorithm.flatMap(Algorithm.init(rawValue:)) else {
+                let found = AccessRefusal.excerpt(signed.header.algorithm)
+                throw .refused("The token's algorithm (alg) isn't HS256, ES256 or RS256: \(found).")
+            }
+            guard !signed.header.isExtended else { throw .refused("The token has critical extensions (crit).") }
+            guard signed.claims.prj ?? project.text == project.text else {
+                throw .refused("The token is for another project (prj).")
+            }
+            self.algorithm = algorithm
+            self.signed = signed
         }
-        return remember(claims, token.digest, basis, for: project, at: now) == nil ? .invalidCredential : nil
     }
 
-    /// Verifies a token again with the keys that are in memory, and remembers it.
-    func verifyAgain(_ digest: KeyDigest, _ parsed: ParsedToken, for project: ProjectAccess, at now: Timestamp)
-        -> PlayerAccess?
-    {
-        guard let settings = project.project.settings.playerTokens else { return nil }
-        var basis = PlayerAccess.Basis(version: project.project.version, keySet: nil)
-        var claims = parsed.claims(by: Self.keys(settings, parsed))
-        if claims == nil, parsed.algorithm == .es256, let url = settings.keySetURL, let id = parsed.keyID,
-            case .found(let key, let version)? = keySets.known(id, url)
+    /// What a valid token says.
+    struct Identity {
+        let user: String
+        let expiry: Timestamp
+        let leaderboards: [String]?
+        let hasOwnToken: Bool
+        let basis: PlayerAccess.Basis
+    }
+
+    /// Verifies a token, after fetching its issuer's key set if that is necessary.
+    func identify(
+        _ token: ParsedToken, in project: ProjectAccess, at now: Timestamp
+    ) async throws(LoginFailure) -> Identity {
+        let rules = try TokenRules(for: token.signed.claims, in: project.project, serverNames: serverNames)
+        // Invalid claims cause no download.
+        _ = try rules.expiry(of: token.signed.claims, at: now)
+        if token.algorithm != .hs256, let url = rules.keySetURL, let id = token.keyID, keySets.known(id, url) == nil,
+            !rules.keys(for: token).contains(where: { $0.verifies(token) }),
+            case .unavailable = await keySets.key(id, from: url, for: project.project.id.text)
         {
-            basis.keySet = version
-            claims = parsed.claims(by: [key])
+            project.state.refusals.note(.token, "The key set can't be fetched: \(AccessRefusal.excerpt(url)).", at: now)
+            throw .denied(.unavailable)
         }
-        return remember(claims, digest, basis, for: project, at: now)
+        return try identifyFromMemory(token, in: project, at: now)
     }
 
-    /// Nil unless the claims are valid.
-    private func remember(
-        _ claims: PlayerClaims?, _ digest: KeyDigest, _ basis: PlayerAccess.Basis, for project: ProjectAccess,
-        at now: Timestamp
-    ) -> PlayerAccess? {
-        let names = serverNames.union([project.project.id.text])
-        guard let settings = project.project.settings.playerTokens, let claims,
-            claims.areGood(at: Double(now.milliseconds) / 1000, settings, ownNames: names)
-        else { return nil }
-        let expiry = Timestamp(milliseconds: Int64(claims.exp! * 1000))
-        let caller = Caller(
-            tenant: project.project.tenant, project: project.project.id, key: nil, scopes: [.read, .write],
-            leaderboards: claims.lb.map(LeaderboardFilter.init),
-            mustSign: project.project.settings.submitSecret != nil, user: claims.sub,
-            authoritative: project.authoritative, filter: project.filter, traffic: [project.state.traffic],
-            expiresAt: expiry,
-            offlineSecondsMax: settings.offlineSecondsMax ?? PlayerTokenSettings.offlineSecondsDefault,
-            state: project.state)
-        let player = PlayerAccess(caller, expiresAt: expiry, basis: basis)
+    /// Verifies a token with the keys that are in memory.
+    func identifyFromMemory(
+        _ token: ParsedToken, in project: ProjectAccess, at now: Timestamp
+    ) throws(LoginFailure) -> Identity {
+        let claims = token.signed.claims
+        let rules = try TokenRules(for: claims, in: project.project, serverNames: serverNames)
+        let user = try rules.user(of: claims, project.project.settings)
+        let expiry = try rules.expiry(of: claims, at: now)
+        let basis = try checkSignature(of: token, rules, version: project.project.version)
+        return Identity(
+            user: user, expiry: expiry, leaderboards: claims.lb, hasOwnToken: rules.namespace == nil, basis: basis)
+    }
+
+    private func checkSignature(
+        of token: ParsedToken, _ rules: TokenRules, version: Int64
+    ) throws(LoginFailure) -> PlayerAccess.Basis {
+        let keys = rules.keys(for: token)
+        if keys.contains(where: { $0.verifies(token) }) { return PlayerAccess.Basis(version: version) }
+        if let url = rules.keySetURL, let id = token.keyID, case .found(let key, let keySet)? = keySets.known(id, url) {
+            if key.verifies(token) { return PlayerAccess.Basis(version: version, keySet: keySet, keySetURL: url) }
+        } else if keys.isEmpty {
+            let id = AccessRefusal.excerpt(token.keyID)
+            throw .refused("No usable \(token.algorithm.rawValue) key has the token's key ID (kid): \(id).")
+        }
+        throw .refused("The token's signature is invalid.")
+    }
+
+    @discardableResult
+    func remember(_ identity: Identity, _ digest: KeyDigest, in project: ProjectAccess) -> PlayerAccess {
+        let caller = Caller.player(
+            identity.user, of: project, until: identity.expiry, leaderboards: identity.leaderboards,
+            hasOwnToken: identity.hasOwnToken)
+        let player = PlayerAccess(caller, expiresAt: identity.expiry, basis: identity.basis)
         cache.withLock { $0.insert(player, digest) }
         return player
     }
-
-    private static func keys(_ settings: PlayerTokenSettings, _ parsed: ParsedToken) -> [VerifyingKey] {
-        settings.keys.filter { $0.id == parsed.keyID && $0.algorithm == parsed.algorithm }
-            .prefix(keyCountMax).compactMap(VerifyingKey.init)
-    }
-
-    /// The maximum of keys that are tried for a token.
-    private static let keyCountMax = 4
 }

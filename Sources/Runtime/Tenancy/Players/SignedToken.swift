@@ -10,6 +10,7 @@ struct SignedToken: Sendable {
 
     /// Nil unless the text has three parts, the first two with JSON.
     init?(_ text: String) {
+        guard text.utf8.count <= PlayerToken.byteCountMax else { return nil }
         let parts = text.utf8.split(separator: UInt8(ascii: "."), omittingEmptySubsequences: false)
         let decoder = JSONDecoder()
         guard parts.count == 3, let header = Data(base64URL: parts[0]), let claims = Data(base64URL: parts[1]),

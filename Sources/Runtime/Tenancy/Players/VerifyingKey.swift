@@ -6,6 +6,7 @@ internal import Foundation
 enum VerifyingKey: Sendable {
     case secret([UInt8])
     case publicKey(P256PublicKey)
+    case rsa(RSAPublicKey)
 
     static let secretByteCountMin = 32
 
@@ -20,23 +21,37 @@ enum VerifyingKey: Sendable {
         case .es256:
             guard let key = P256PublicKey(pem: key.material) else { return nil }
             self = .publicKey(key)
+        case .rs256:
+            guard let key = RSAPublicKey(pem: key.material) else { return nil }
+            self = .rsa(key)
         }
     }
 
     /// Nil for a kind of key that isn't supported, and for one that isn't for signatures.
     init?(_ key: PublishedKey) {
-        guard key.isForSignatures, key.kty == "EC", key.crv == "P-256", key.alg ?? "ES256" == "ES256",
-            let x = key.x.flatMap({ Data(base64URL: $0.utf8) }), let y = key.y.flatMap({ Data(base64URL: $0.utf8) }),
-            let publicKey = P256PublicKey(x: Array(x), y: Array(y))
-        else { return nil }
-        self = .publicKey(publicKey)
+        func number(_ text: String?) -> [UInt8] { Array(text.flatMap { Data(base64URL: $0.utf8) } ?? Data()) }
+        guard key.isForSignatures else { return nil }
+        if key.kty == "RSA", key.alg ?? "RS256" == "RS256",
+            let publicKey = RSAPublicKey(modulus: number(key.n), exponent: number(key.e))
+        {
+            self = .rsa(publicKey)
+        } else if key.kty == "EC", key.crv == "P-256", key.alg ?? "ES256" == "ES256",
+            let publicKey = P256PublicKey(x: number(key.x), y: number(key.y))
+        {
+            self = .publicKey(publicKey)
+        } else {
+            return nil
+        }
     }
 
-    /// Whether this key signed the token. The caller has chosen the key by the token's algorithm.
-    func verifies(_ token: SignedToken) -> Bool {
-        switch self {
-        case .secret(let secret): HMAC.code(of: token.signed, key: secret) == token.signature
-        case .publicKey(let key): key.verifies(token.signature, of: token.signed)
+    /// Whether this key signed the token, with the algorithm that the token names.
+    func verifies(_ parsed: PlayerTokens.ParsedToken) -> Bool {
+        let token = parsed.signed
+        switch (self, parsed.algorithm) {
+        case (.secret(let secret), .hs256): return HMAC.code(of: token.signed, key: secret) == token.signature
+        case (.publicKey(let key), .es256): return key.verifies(token.signature, of: token.signed)
+        case (.rsa(let key), .rs256): return key.verifies(token.signature, of: token.signed)
+        default: return false
         }
     }
 }
@@ -51,6 +66,8 @@ struct PublishedKey: Decodable, Sendable {
     var crv: String?
     var x: String?
     var y: String?
+    var n: String?
+    var e: String?
 
     /// If the entry says what it is for (sections 4.2 and 4.3).
     var isForSignatures: Bool {
@@ -58,7 +75,7 @@ struct PublishedKey: Decodable, Sendable {
     }
 
     private enum CodingKeys: String, CodingKey {
-        case kty, kid, alg, use, crv, x, y
+        case kty, kid, alg, use, crv, x, y, n, e
         case operations = "key_ops"
     }
 }

@@ -60,7 +60,8 @@ extension Administration {
         try await changeProject(id, .configure, call) { project in
             let tenant = try await existingTenant(project.tenant, call)
             let quota = try await existingPlan(tenant.plan).quota
-            let change = try project.configured(by: patch, quota: quota, at: clock())
+            let change = try project.configured(by: patch, quota: quota, loginRanges: hooks.loginRanges, at: clock())
+            try checkLogins(from: project.settings, to: change.record.settings, by: patch)
             try checkBackpressure(from: project.settings, to: change.record.settings)
             if patch["public_boards"] != nil { try await checkSlugs(of: change.record) }
             return change

@@ -34,6 +34,13 @@ package struct Administration: Sendable {
         /// The findings of a project's request filter since the node started.
         package var filtered: @Sendable (ProjectID) async -> [FilterRule: FilterCounts] = { _ in [:] }
 
+        /// The refused origins and tokens of all nodes, not yet merged.
+        package var refusals: @Sendable (ProjectID) async -> RefusalReport = { _ in RefusalReport() }
+        /// The private addresses at which identity providers may be.
+        package var loginRanges: [AddressRange] = []
+        /// False while a node of an earlier release is in the cluster.
+        package var areNodesCurrent: @Sendable () -> Bool = { true }
+
         /// The events of all projects, and how far they are; nil if none are kept.
         package var history: HistoryHooks?
         /// What webhooks have sent; nil if there is no history, and so nothing to send.

@@ -1,3 +1,4 @@
+import Admission
 package import ControlPlane
 import HTTPConventions
 import JSON
@@ -55,11 +56,13 @@ extension Project {
     }
 
     /// Applies a merge patch to the settings. Throws all errors of the result together.
-    func configured(by patch: JSONValue, quota: Quota, at now: Timestamp) throws -> Change<Project> {
+    func configured(by patch: JSONValue, quota: Quota, loginRanges: [AddressRange], at now: Timestamp) throws -> Change<
+        Project
+    > {
         try checkNotDeleted()
         let findings = Findings()
         let merged = settings.json.merged(with: settings.completing(patch))
-        let reader = ProjectSettingsReader(quota: quota, findings: findings)
+        let reader = ProjectSettingsReader(quota: quota, findings: findings, loginRanges: loginRanges)
         var settings = reader.settings(merged, patch: patch)
         // They have requests of their own.
         settings.endpoints = self.settings.endpoints

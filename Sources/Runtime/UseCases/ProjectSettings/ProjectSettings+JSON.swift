@@ -11,9 +11,12 @@ extension ProjectSettings {
 
     /// The paths of the secrets that are set.
     package var hidden: [String] {
-        let keys = playerTokens?.keys ?? []
-        let materials = keys.indices.filter { keys[$0].isSecret }.map { "player_tokens.keys[\($0)].material" }
-        return materials + (submitSecret == nil ? [] : ["submit_secret"])
+        var paths = playerTokens?.keys.secretPaths(below: "player_tokens") ?? []
+        for (index, issuer) in (issuers ?? []).enumerated() {
+            paths += issuer.keys.secretPaths(below: "issuers[\(index)]")
+        }
+        if steam != nil { paths.append("steam.web_api_key") }
+        return paths + (submitSecret == nil ? [] : ["submit_secret"])
     }
 
     private func document(withSecrets: Bool) -> JSONValue {
@@ -35,6 +38,10 @@ extension ProjectSettings {
                 "disabled_rules": .strings(filter.disabledRules),
             ])
         add("player_tokens", playerTokens?.document(withSecrets: withSecrets))
+        if let issuers { add("issuers", .array(issuers.map { $0.document(withSecrets: withSecrets) })) }
+        add("steam", steam?.document(withSecrets: withSecrets))
+        add("sessions", sessions?.json)
+        add("names", names?.json)
         add("authoritative_leaderboards", .strings(authoritativeLeaderboards))
         add("history", .string(history.rawValue))
         add("history_backpressure", hasHistoryBackpressure.map(JSONValue.boolean))
@@ -48,28 +55,22 @@ extension ProjectSettings {
     /// Adds known secrets to the keys that a patch names without them, so that a client can send back what it was
     /// shown.
     func completing(_ patch: JSONValue) -> JSONValue {
-        guard case .array(let elements)? = patch["player_tokens"]?["keys"], let known = playerTokens?.keys else {
-            return patch
+        let ownKeys = playerTokens?.keys ?? []
+        let completed = patch.replacing("player_tokens") { $0.replacingElements(of: "keys", ownKeys.completing) }
+        return completed.replacingElements(of: "issuers") { element in
+            let name = element["name"] ?? element["preset"]
+            guard let known = issuers?.first(where: { JSONValue.string($0.name) == name }) else { return element }
+            return element.replacingElements(of: "keys", known.keys.completing)
         }
-        let completed = elements.map { element -> JSONValue in
-            guard case .object(let members) = element, element["material"] == nil,
-                let key = known.first(where: {
-                    JSONValue.optional($0.id) == (element["id"] ?? .null)
-                        && JSONValue.string($0.algorithm.rawValue) == element["algorithm"]
-                })
-            else { return element }
-            return .object(members + [JSONValue.Member("material", .string(key.material))])
-        }
-        return patch.replacing("player_tokens") { $0.replacing("keys") { _ in .array(completed) } }
     }
 
-    /// The fields that differ, for the audit log, with their values unless they are secrets.
+    /// The fields that differ, for the audit log, with their values unless they are secret or long.
     func differences(from old: ProjectSettings) -> String {
         let (new, before) = (json, old.json)
         guard case .object(let members) = new, case .object(let olds) = before else { return "" }
         let names = members.map(\.name) + olds.map(\.name).filter { new[$0] == nil }
         return names.filter { new[$0] != before[$0] }.map { name in
-            if name == "submit_secret" || name == "player_tokens" {
+            if ["submit_secret", "player_tokens", "issuers", "steam", "names"].contains(name) {
                 return "\(name) \(new[name] == nil ? "removed" : before[name] == nil ? "set" : "changed")"
             }
             return "\(name): \(before[name] ?? .null) → \(new[name] ?? .null)"
@@ -77,39 +78,13 @@ extension ProjectSettings {
     }
 }
 
-extension PlayerTokenSettings {
-    fileprivate func document(withSecrets: Bool) -> JSONValue {
-        var members: [JSONValue.Member] = []
-        if let issuer { members.append(JSONValue.Member("issuer", .string(issuer))) }
-        if let audience { members.append(JSONValue.Member("audience", .string(audience))) }
-        members.append(JSONValue.Member("lifetime_seconds_max", .integer(lifetimeSecondsMax)))
-        members.append(
-            JSONValue.Member(
-                "keys",
-                .array(
-                    keys.map { key in
-                        var members: [JSONValue.Member] = []
-                        if let id = key.id { members.append(JSONValue.Member("id", .string(id))) }
-                        members.append(JSONValue.Member("algorithm", .string(key.algorithm.rawValue)))
-                        if withSecrets || !key.isSecret {
-                            members.append(JSONValue.Member("material", .string(key.material)))
-                        }
-                        return .object(members)
-                    })))
-        if let offlineSecondsMax {
-            members.append(JSONValue.Member("offline_seconds_max", .integer(offlineSecondsMax)))
-        }
-        if let keySetURL { members.append(JSONValue.Member("key_set_url", .string(keySetURL))) }
-        return .object(members)
-    }
-}
-
-extension PlayerTokenSettings.VerificationKey {
-    /// ES256 has a public key.
-    fileprivate var isSecret: Bool { algorithm == .hs256 }
-}
-
 extension JSONValue {
+    fileprivate func replacingElements(of name: String, _ change: (JSONValue) -> JSONValue) -> JSONValue {
+        guard case .array(let elements)? = self[name] else { return self }
+        let changed = JSONValue.array(elements.map(change))
+        return replacing(name) { _ in changed }
+    }
+
     fileprivate func replacing(_ name: String, _ change: (JSONValue) -> JSONValue) -> JSONValue {
         guard case .object(var members) = self, let index = members.firstIndex(where: { $0.name == name }) else {
             return self

@@ -8,6 +8,8 @@ struct ProjectSettingsReader {
     /// The quota of the tenant's plan.
     var quota: Quota
     var findings: Findings
+    /// The private addresses at which identity providers may be.
+    var loginRanges: [AddressRange] = []
 
     static let originCountMax = 100
     static let addressCountMax = 1000
@@ -41,9 +43,9 @@ struct ProjectSettingsReader {
         settings.deniedAddresses =
             reader.texts("denied_addresses", countMax: Self.addressCountMax, Self.addressProblem) ?? []
         if let filter = reader.object("filter") { settings.filter = self.filter(filter) }
-        settings.playerTokens = reader.object("player_tokens").map {
-            PlayerTokenReader(findings: findings).settings($0)
-        }
+        let tokens = PlayerTokenReader(findings: findings, privateRanges: loginRanges)
+        settings.playerTokens = reader.object("player_tokens").map(tokens.settings)
+        LoginSettingsReader(tokens: tokens).read(reader, into: &settings)
         settings.authoritativeLeaderboards =
             reader.texts("authoritative_leaderboards", countMax: Self.leaderboardCountMax, LeaderboardPattern.problem)
             ?? []

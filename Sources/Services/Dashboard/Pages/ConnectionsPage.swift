@@ -5,12 +5,13 @@ import HummingbirdCore
 import PageParts
 import UseCases
 
-/// Manages a project's API keys and webhook endpoints.
+/// Manages a project's API keys, origins, logins and webhook endpoints.
 struct ConnectionsPage: DashboardPage {
     let state: PageState
     let keys: [UsedKey]
     /// Nil if the node keeps no history.
     let endpoints: [EndpointSummary]?
+    let refusals: RefusalReport
     /// A key or secret that was just created, and is shown only once.
     var fresh: (name: String, key: String)?
 
@@ -24,7 +25,8 @@ struct ConnectionsPage: DashboardPage {
     private static func read(_ context: RequestContext) async throws -> Self {
         let keys = try await validKeys(context).filter { $0.record.replacedBy == nil }
         let endpoints = try await EndpointSummary.all(context)
-        return Self(state: context.state, keys: keys, endpoints: endpoints)
+        let refusals = try await context.admin.refusals(of: context.project.id, context.call)
+        return Self(state: context.state, keys: keys, endpoints: endpoints, refusals: refusals)
     }
 
     func render() -> HTML {
@@ -61,12 +63,16 @@ struct ConnectionsPage: DashboardPage {
             <header class="field"><div class="wide"><h1 class="say">\(title)</h1>\(waiting(endpoints ?? []))</div></header>
             <div class="wide page">
               \(fresh.map(shown))
+              \(refusalSection())
               \(endpoints.map { section($0) })
               <p><a href="\(home)/history">Event history: lag and gaps</a></p>
               <section aria-labelledby="keys"><h2 id="keys">Keys</h2>\(table)</section>
               \(mayManage ? newKey() : nil)
+              \(originSection())
+              \(loginSection())
             </div>
             \(mayManage ? keys.map { dialogs($0.record) } : [])
+            \(query["done"] == "origins" || query["done"] == "logins" ? toast("Saved. It applies within a second.") : nil)
             \(query["done"] == "revoke" ? toast("The key is revoked. Nobody can use it any more.") : nil)
             """)
     }
@@ -115,6 +121,13 @@ struct ConnectionsPage: DashboardPage {
     }
 
     static func submit(_ context: RequestContext) async throws -> Response {
+        switch context.form["do"] {
+        case "allow-origin": return try await setOrigin(context, isAllowed: true)
+        case "remove-origin": return try await setOrigin(context, isAllowed: false)
+        case "add-login": return try await addLogin(context)
+        case "remove-login": return try await removeLogin(context)
+        default: break
+        }
         if context.form.has("url") { return try await makeEndpoint(context) }
         if context.form["do"] == "make" {
             guard context.form.trimmed("name") != nil, let use = uses.first(where: { $0.name == context.form["can"] })

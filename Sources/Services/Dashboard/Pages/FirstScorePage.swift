@@ -93,7 +93,7 @@ struct FirstScorePage: View {
               <section aria-labelledby="send">
                 <h2 id="send" class="unseen">Send your first score</h2>
                 <fieldset class="code"><legend class="unseen">Language</legend>\(tabs)\(texts)</fieldset>
-                <p class="small">\(advice) Keep it on your servers: players’ devices use <a href="/docs/reference/sdks#on-a-players-device">tokens</a>.</p>
+                <p class="small">\(advice) Keep it on your servers: players’ devices use <a href="/docs/reference/sdks#on-a-players-device">tokens</a>. A web page also needs an <a href="\(home)/connections#origins">allowed origin</a>.</p>
                 <p class="small">The <a href="/docs/reference/sdks">SDKs</a> also retry, and keep scores while a player is offline. Scores that you have already can be <a href="/docs/migrate/import-export">imported</a>.</p>
                 <p class="waits" role="status" data-pulse="\(home)/pulse">Waiting for your first score. This page will notice.</p>
               </section>

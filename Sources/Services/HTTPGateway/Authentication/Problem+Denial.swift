@@ -9,6 +9,8 @@ extension Problem {
         switch denial {
         case .missingCredential: self.init(.missingAPIKey, "Send the key as X-Api-Key, or as Authorization: Bearer.")
         case .invalidCredential: self.init(.invalidAPIKey, "The key is unknown, revoked or expired.")
+        case .unnamedProject:
+            self.init(.invalidAPIKey, "The token has no prj claim. Send the project's ID in the Laurel-Project header.")
         case .tenantSuspended: self.init(.tenantSuspended, "Its data is kept. The service's operator can tell you why.")
         case .addressDenied: self.init(.addressDenied, "The project's settings list the addresses that may use it.")
         case .missingScope(let scope):

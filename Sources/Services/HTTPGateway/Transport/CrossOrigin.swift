@@ -1,3 +1,4 @@
+import Admission
 import HTTPTypes
 import Hummingbird
 
@@ -11,6 +12,8 @@ package struct CrossOrigin: Sendable {
     package var origins: @Sendable (_ project: String) -> [String]
     /// Whether any project allows an origin. A browser asks before it sends the key, so the project isn't known yet.
     package var isKnownOrigin: @Sendable (_ origin: String) -> Bool
+    /// Reports an origin that isn't allowed, with the project if it is known.
+    package var didRefuse: @Sendable (_ origin: String, _ project: String?) -> Void = { _, _ in }
 
     package init(
         origins: @escaping @Sendable (_ project: String) -> [String],
@@ -25,11 +28,20 @@ package struct CrossOrigin: Sendable {
         guard request.method == .options, let origin = request.headers.value(of: .origin),
             request.headers.contains(.accessControlRequestMethod)
         else { return nil }
-        let methods = Route.methods(at: request.target)
+        var methods = Route.methods(at: request.target)
         guard !methods.isEmpty else { return nil }
         var response = Response(status: .noContent)
         response.headers[.vary] = "Origin, Access-Control-Request-Method, Access-Control-Request-Headers"
-        guard isKnownOrigin(origin) else { return response }
+        if !isKnownOrigin(origin) {
+            // Reads and sign-ins go ahead, so that their key tells whose page this is. The page can't read the response.
+            // Browsers don't check the allowed methods for POST, so a path that has both GET and POST stays closed.
+            let isRead = request.headers.value(of: .accessControlRequestMethod) == "GET" && !methods.contains(.post)
+            guard isRead || request.target == "/v1/sessions" else {
+                didRefuse(origin, nil)
+                return response
+            }
+            methods = [isRead ? .get : .post]
+        }
         response.headers[.accessControlAllowOrigin] = origin
         response.headers[.accessControlAllowMethods] = methods.map(\.rawValue).joined(separator: ", ")
         response.headers[.accessControlAllowHeaders] = Self.allowedHeaders
@@ -43,19 +55,26 @@ package struct CrossOrigin: Sendable {
         guard request.method != .options else { return }
         // Also if the request isn't from a page.
         response.dependsOnOrigin = true
-        guard let origin = request.headers.value(of: .origin), isAllowed(origin, project) else { return }
+        guard let origin = request.headers.value(of: .origin) else { return }
+        guard isAllowed(origin, project) else {
+            // Pages of this server also send their origin, but need no permission.
+            if let project, request.headers.value(of: Self.fetchSite) != "same-origin" { didRefuse(origin, project) }
+            return
+        }
         response.headers[.accessControlAllowOrigin] = origin
         response.headers[.accessControlExposeHeaders] = Self.exposedHeaders
     }
 
     private func isAllowed(_ origin: String, _ project: String?) -> Bool {
         guard let project else { return isKnownOrigin(origin) }
-        return origins(project).contains { $0 == origin || $0 == "*" }
+        let listed = origins(project)
+        return OriginPatterns.allow(origin) { listed.contains($0) }
     }
 
+    private static let fetchSite = HTTPField.Name("Sec-Fetch-Site")!
     private static let allowedHeaders =
         "Accept, Authorization, Content-Encoding, Content-Type, Idempotency-Age, Idempotency-Key, If-Match, "
-        + "Laurel-Project, Laurel-Signature, X-Api-Key, X-Request-Id"
+        + "Laurel-Project, Laurel-Signature, X-Api-Key, X-Request-Id, baggage, traceparent, tracestate"
     private static let exposedHeaders =
         "ETag, RateLimit, RateLimit-Policy, RateLimit-Limit, RateLimit-Remaining, RateLimit-Reset, Retry-After, "
         + "X-Request-Id, Idempotency-Replayed, Laurel-Age"

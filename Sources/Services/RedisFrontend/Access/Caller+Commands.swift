@@ -59,7 +59,7 @@ extension CommandError {
     /// Error for a key that doesn't open a connection, or no longer does.
     init(_ denial: Denial) {
         switch denial {
-        case .missingCredential, .invalidCredential:
+        case .missingCredential, .invalidCredential, .unnamedProject:
             self.init("WRONGPASS invalid username-password pair or user is disabled.")
         case .tenantSuspended: self.init("NOPERM the tenant is suspended")
         case .addressDenied: self.init("NOPERM the project doesn't accept requests from this address")

@@ -1,0 +1,82 @@
+/// Words and phrases that a project doesn't allow in names.
+///
+/// An entry matches whole words, so "ass" doesn't block "Cassandra". A `*` at either end lets the word continue there.
+package struct BlockedWords: Sendable {
+    /// Spelled like a reading, with a space wherever a word must start or end.
+    private let patterns: [[UInt8]]
+
+    package init(_ words: [String]) {
+        patterns = words.filter { Self.problem(with: $0) == nil }.map { entry in
+            let phrase = Self.phrase(Self.words(in: ICU.normalize(entry, to: .nfkc)))
+            return Array(phrase.dropFirst(entry.first == "*" ? 1 : 0).dropLast(entry.last == "*" ? 1 : 0))
+        }
+    }
+
+    /// The error in an entry, or nil.
+    package static func problem(with entry: String) -> String? {
+        if entry.dropFirst().dropLast().contains("*") { return "A * can only be at the start or the end." }
+        let isBlank = words(in: ICU.normalize(entry, to: .nfkcCasefold)).isEmpty
+        return isBlank ? "A blocked word needs a letter, digit or emoji." : nil
+    }
+
+    package func blocks(_ name: Nickname) -> Bool {
+        guard !patterns.isEmpty else { return false }
+        let readings = Set([name.text, name.text.withoutAccents].flatMap(Self.readings)).map(Self.phrase)
+        return readings.contains { reading in
+            patterns.contains { pattern in reading.indices.contains { reading[$0...].starts(with: pattern) } }
+        }
+    }
+
+    /// The ways in which a person might split a name into words.
+    private static func readings(of text: String) -> [[String]] {
+        let plain = words(in: text)
+        let decoded = plain.map { word -> String in
+            word.contains(where: \.isLetter) ? String(word.map { leetspeak[$0] ?? $0 }) : word
+        }
+        return [plain, plain.flatMap(parts), decoded, decoded.flatMap(parts), joiningLetters(plain)]
+    }
+
+    private static let leetspeak: [Character: Character] = [
+        "0": "o", "1": "i", "3": "e", "4": "a", "5": "s", "7": "t", "@": "a", "$": "s",
+    ]
+
+    private static func words(in text: String) -> [String] {
+        text.split { leetspeak[$0] == nil && ($0.isWhitespace || $0.isPunctuation || $0.isMathSymbol) }
+            .map { String($0) }
+    }
+
+    /// Splits "BigBad99" into "Big", "Bad" and "99". Each symbol is a part of its own.
+    private static func parts(of word: String) -> [String] {
+        var parts: [String] = []
+        for next in word {
+            if let last = parts.last?.last, continues(last, with: next) {
+                parts[parts.count - 1].append(next)
+            } else {
+                parts.append(String(next))
+            }
+        }
+        return parts
+    }
+
+    private static func continues(_ last: Character, with next: Character) -> Bool {
+        if last.isLetter, next.isLetter { return !(last.isLowercase && next.isUppercase) }
+        return last.isNumber && next.isNumber
+    }
+
+    /// Joins "b.a.d" to "bad".
+    private static func joiningLetters(_ words: [String]) -> [String] {
+        var joined: [String] = []
+        for (index, word) in words.enumerated() {
+            if index > 0, word.count == 1, words[index - 1].count == 1 {
+                joined[joined.count - 1] += word
+            } else {
+                joined.append(word)
+            }
+        }
+        return joined
+    }
+
+    private static func phrase(_ words: [String]) -> [UInt8] {
+        Lookalikes.spelling(of: " \(words.joined(separator: " ")) ")
+    }
+}

@@ -387,6 +387,28 @@ paths:
       responses:
         "204": {description: The deletion succeeded.}
         default: {$ref: "#/components/responses/Problem"}
+  /v1/leaderboards/{id}/entries/{user}/attachment:
+    parameters:
+      - $ref: "#/components/parameters/id"
+      - $ref: "#/components/parameters/user"
+    get:
+      operationId: getAttachment
+      summary: Download the attachment of a user's entry.
+      description: Fails with `unknown_user` if the ranking has no such entry, and with `attachment_not_found` if the entry has no attachment.
+      parameters:
+        - $ref: "#/components/parameters/query_at"
+        - $ref: "#/components/parameters/query_window"
+        - $ref: "#/components/parameters/query_season"
+        - $ref: "#/components/parameters/query_dimension"
+        - $ref: "#/components/parameters/query_relaxed"
+        - $ref: "#/components/parameters/query_max_age_ms"
+        - $ref: "#/components/parameters/query_stale_if_error_ms"
+        - $ref: "#/components/parameters/query_at_least"
+        - {name: If-None-Match, in: header, description: The ETags of responses that you have cached., schema: {type: string}}
+      responses:
+        "200": {description: "The bytes as they were submitted, with an `ETag`.", content: {application/octet-stream: {schema: {type: string}}}}
+        "304": {description: The attachment hasn't changed.}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/leaderboards/{id}/seasons:
     parameters:
       - $ref: "#/components/parameters/id"
@@ -1511,6 +1533,7 @@ components:
         scores: {type: array, minItems: 1, maxItems: 5, items: {$ref: "#/components/schemas/Score"}}
         at: {type: [string, "null"], format: date-time, description: When the score was achieved. Defaults to now.}
         metadata: {type: [object, "null"], description: "At most 1 KiB, excluding whitespace."}
+        attachment: {type: [string, "null"], description: "Up to 1 MiB, such as a ghost, in standard Base64. Not allowed in batches, atomic submissions or uploads."}
         dimensions: {type: [object, "null"], maxProperties: 4, additionalProperties: {type: [string, "null"], minLength: 1, maxLength: 64}}
         build: {type: [string, "null"], minLength: 1, maxLength: 64, description: The game version. A leaderboard can reject specific builds.}
         operator: {enum: [set, best, sum, min, max, null], description: Overrides the columns' operators for this score. Also requires the `admin` scope.}
@@ -1592,6 +1615,7 @@ components:
             updated_at: {type: [string, "null"], format: date-time}
             metadata: {type: [object, "null"]}
             display: {type: string, description: "The formatted score, such as `1:23.456`. Present if a column has a `format` or `unit`."}
+            attachment_bytes: {type: integer, minimum: 1, description: "The size of the entry's attachment, if it has one."}
             relative_rank: {type: integer, description: "The rank among the requested users, if `sorted` is set."}
             moved: {type: [integer, "null"], description: "The number of places gained, if `since` is set. Null for a new entry."}
     Profile:
@@ -1875,6 +1899,18 @@ components:
             exact: {type: boolean, description: False if there are warnings.}
             warnings: {type: array, items: {$ref: "#/components/schemas/Warning"}, description: "What the history lacked: `unrecorded_scores`, `estimated_time` or `missing_scores`."}
             rankings: {type: array, items: {$ref: "#/components/schemas/EntryChange"}, description: The rankings in which the user's entry changed.}
+    ExportedAttachment:
+      type: object
+      required: [leaderboard, window, season, data]
+      properties:
+        leaderboard: {type: string}
+        window: {type: [string, "null"], description: Null for all-time.}
+        season: {type: [string, "null"]}
+        dimension: {type: string}
+        value: {type: string}
+        replay: {type: boolean, description: Whether the ranking belongs to a replay.}
+        deleted: {type: boolean, description: Whether the leaderboard is deleted.}
+        data: {type: [string, "null"], description: In Base64. Null if the attachment was removed during the export.}
     EntryChange:
       type: object
       required: [window, season, dimension, before, after]
@@ -1918,6 +1954,7 @@ components:
         exported_at: {type: string, format: date-time}
         banned: {type: boolean, description: Whether the user is hidden across the project.}
         leaderboards: {type: array, items: {$ref: "#/components/schemas/ExportedLeaderboard"}}
+        attachments: {type: array, items: {$ref: "#/components/schemas/ExportedAttachment"}, description: Present if any of the entries has one.}
         deleted_leaderboards: {type: array, items: {$ref: "#/components/schemas/ExportedLeaderboard"}, description: Present if leaderboards that can still be undeleted have the user.}
         reviews: {type: array, items: {$ref: "#/components/schemas/Review"}}
         events: {type: array, items: {$ref: "#/components/schemas/Event"}}
@@ -1947,6 +1984,7 @@ components:
         - type: object
           required: [window, season, closed, rank, dimensions]
           properties:
+            attachment_bytes: {type: integer}
             window: {type: [string, "null"], description: Null for all-time.}
             season: {type: [string, "null"]}
             closed: {type: boolean}

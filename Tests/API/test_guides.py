@@ -32,6 +32,9 @@ class Guides(NodeTest):
     def test_names(self) -> None:
         self.follow("names", 4)
 
+    def test_attachments(self) -> None:
+        self.follow("attachments", 2)
+
     def test_strikes(self) -> None:
         self.follow("strikes", 4, "run")
 

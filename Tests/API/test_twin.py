@@ -15,7 +15,7 @@ OUTCOMES = [
     "build_refused", "condition_failed", "condition held", "idempotency_key_reused", "unknown_receipt", "atomic done", "atomic undone",
     "late", "within grace", "season.end", "sealed season read", "player.remove", "player.forget",
     "name_taken", "name_blocked", "player.reset-name", "player.rename",
-    "offline too long", "late for a player", "backfill without reward",
+    "attachment read", "offline too long", "late for a player", "backfill without reward",
     "not_joined", "joining_closed", "tournament_closed", "tournament_full", "no_attempts_left", "too_many",
     "cohort filled", "promoted", "demoted", "decayed",
     "reward by rank", "reward by percent", "reward by league", "season_not_final", "no_reward", "already_claimed", "claim repeated",

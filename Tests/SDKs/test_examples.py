@@ -179,6 +179,8 @@ class Documents(Reader):
             self.submit("cup", "cheat", 999)
         if route.endswith("/upgrade"):
             self.ask("PUT", "/v1/leaderboards/cup/hidden/cheat")
+        if route.endswith("/attachment"):
+            self.ask("POST", "/v1/scores/update", {"leaderboard": "race", "user": "ann", "score": 126, "attachment": "Z2hvc3QK"})
         if route.endswith("/purge"):
             self.ask("DELETE", "/v1/leaderboards/race")
         if "{score}" in route:

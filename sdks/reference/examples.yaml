@@ -51,6 +51,11 @@ Rankings:
     python: print(race.rank("ann"))
     csharp: Console.WriteLine((await race.RankAsync("ann"))?.Rank);
     swift: 'if let entry = try await race.rank(user: "ann") { print(entry.rank) }'
+  getAttachment:
+    javascript: console.log((await race.attachment('ann'))?.length)
+    python: print(race.attachment("ann"))
+    csharp: Console.WriteLine((await race.AttachmentAsync("ann"))?.Length);
+    swift: 'print(try await race.attachment(user: "ann")?.count ?? 0)'
   around:
     query: radius=2
     javascript: "console.log((await race.around('ann', { radius: 2 })).entries)"

@@ -72,7 +72,7 @@ class PublicRoutes:
         return [*OPERATIONS, "public page"]
 
     def sweep(self, operation: Operation, board: Board) -> None:
-        may_change = operation.method != "GET"
+        may_change = operation.method != "GET" or operation.name == "getAttachment"
         with self.checks.case(operation.name, self.project, board, may_change):
             arguments = self.prepare(operation, board)
             self.try_credentials(operation, arguments.plain(), board)
@@ -124,6 +124,8 @@ class PublicRoutes:
                 headers = {"Content-Type": "application/json", "Idempotency-Key": known["key"]}
                 request = Request("POST", "/v1/scores/update", headers, json.dumps(score).encode())
                 self.project.node.public.send(request, bearer(self.project.key))
+            case "getAttachment":
+                self.project.ask("POST", "/v1/scores/update", score | {"score": 31, "attachment": "Z2hvc3Q="})
             case "undoReplay":
                 self.project.ask("POST", f"{board.path}/replays/{known['replay']()}/adopt")
             case "endSeason":

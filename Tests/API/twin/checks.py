@@ -6,16 +6,17 @@ from functools import partial
 
 from stage import Document
 
+from twin.attachments import Attachments
 from twin.comparison import difference
 from twin.definitions import VALUES
 from twin.entries import text
 from twin.reads import View
 from twin.rewards import Payout
-from twin.session import MismatchError, Session
+from twin.session import MismatchError
 from twin.tables import Table
 
 
-class Checks(Session):
+class Checks(Attachments):
     def probes(self) -> dict[str, Callable[[], Document]]:
         """The reads that cover the present leaderboard, each with its model."""
         board, target = self.board, self.target
@@ -38,6 +39,8 @@ class Checks(Session):
         requests = [self.sampling.choice(list(probes))] if is_sample else list(probes)
         for request, response in zip(requests, self.client.read_all(requests)):
             self.compare(request, response, probes[request]())
+            if "/top?" in request:
+                self.check_attachments(request, response["entries"])
 
     def check_slices(self) -> None:
         board, clan = self.board, f"clan:{self.sampling.choice(VALUES['clan'])}"

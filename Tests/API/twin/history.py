@@ -23,6 +23,7 @@ class History(ModerationSteps, ReplaySteps, ContestSteps, ReadSteps, TrashSteps,
     def begin(self) -> None:
         self.sent, self.erased_runs = [], set()
         self.begin_profiles()
+        self.attachment_sizes = {}
         self.wait_until(lambda: self.ask("GET /v1/leaderboards").get("code"))
         for name in ("duel", "race"):
             self.create_board(name)
@@ -52,6 +53,8 @@ class History(ModerationSteps, ReplaySteps, ContestSteps, ReadSteps, TrashSteps,
         self.now += MOMENT
         before = {name: (board.moderation.hidden_here(), self.leaders(name)) for name, board in self.boards.items()}
         length = len(self.log)
+        if step in (self.strike, self.replay, self.retry_exchange):
+            self.rewritten_until = self.count
         with self.accident(0.4 if step in (self.ban, self.erase) else 0) as deleted:
             step()
         if step == self.erase:

@@ -51,7 +51,7 @@ class ScoreSteps(Checks):
             self.check(f"GET /receipts/{key}", lambda: {"code": "unknown_receipt"})
 
     def submit(self) -> None:
-        score = self.score(self.name, self.user)
+        score = self.attach(self.score(self.name, self.user))
         by_player = "tokens" in self.features and "operator" not in score and self.count % 2 == 0
         try:
             expected = self.board.submit(score, self.now, by_player=by_player) | {"replayed": None}
@@ -96,7 +96,7 @@ class ScoreSteps(Checks):
 
     def submit_without_waiting(self) -> None:
         """Just before a kill, so that the score may or may not count."""
-        self.unanswered = self.score(self.name, self.user)
+        self.unanswered = self.attach(self.score(self.name, self.user))
         self.client.send(UPDATE, self.unanswered, once=f"key-{self.count}")
         self.log.append((f"{UPDATE} without waiting", self.unanswered))
 

@@ -1,0 +1,34 @@
+"""Attachments follow metadata, so each holds its score's metadata and has a size that identifies the score."""
+
+import base64
+import json
+
+from stage import Document
+
+from twin.session import Session
+
+
+class Attachments(Session):
+    attachment_sizes: dict[str, int]
+    """By the run in a score's metadata."""
+    rewritten_until = 0
+    """A strike or a replay may have removed the attachments of scores up to this number."""
+
+    def attach(self, score: Document) -> Document:
+        if self.count % 3 == 0:
+            return score
+        content = json.dumps(score["metadata"], separators=(",", ":")).ljust(32 + self.count).encode()
+        self.attachment_sizes[score["metadata"]["run"]] = len(content)
+        return score | {"attachment": base64.b64encode(content).decode()}
+
+    def check_attachments(self, request: str, entries: list[Document]) -> None:
+        """`request` is the read of the top list that returned the entries."""
+        for entry in entries:
+            run = entry["metadata"]["run"]
+            if "attachment_bytes" in entry or int(run.partition(".")[2]) > self.rewritten_until:
+                self.compare(request, entry, {"user": entry["user"], "attachment_bytes": self.attachment_sizes.get(run)})
+            if "attachment_bytes" in entry and entry["user"] == self.user and self.count % 8 == 0:
+                path, _, query = request.partition("/top?metadata=true")
+                download = f"{path}/entries/{self.user}/attachment{query.replace('&', '?', 1)}"
+                self.compare(download, self.client.ask(download), entry["metadata"])
+                self.seen["attachment read"] += 1

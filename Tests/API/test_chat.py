@@ -74,6 +74,11 @@ class Chat(test_display.DisplayTest):
         self.assertCountEqual(self.messages(2), [f"Mona took the lead with 1:23.456 on {each}." for each in ("Harbour <GP>", ranking)])
         self.do("POST", f"{BOARD}/seasons/end?window=weekly")
         self.assertEqual(self.messages(3)[2], f"{ranking} has ended.\n1st: Mona, 1:23.456\n2nd: bob, 1:30.000")
+        self.submit(MONA, 85000)
+        self.messages(4)
+        for endpoint in self.endpoints:
+            self.do("POST", f"{endpoint}/test")
+        self.assertRegex(self.messages(5)[4], "^Test: .*\n1st: Mona, 1:25.000$")
         self.assertEqual(self.server.posts["slack"][0][0], PATHS["slack"])
         for shown in (self.do("GET", ENDPOINTS), self.do("GET", "/admin/v1/audit"), self.words(f"{HOME}/connections")):
             self.assertIn("/api/webhooks/123/…", str(shown))

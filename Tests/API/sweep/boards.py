@@ -73,7 +73,7 @@ class Board:
             case "sorted-set":
                 assert self.project.redis.ask("ZADD", self.id, "inf", PLAYER, "2", RESIDENT, "2", "", "-inf", "long" * 80) == 4
             case "extreme":
-                self.create(CONTEST)
+                self.create(CONTEST | {"title": "<é>" * 33, "columns": [CONTEST["columns"][0] | {"format": "duration_s"}]})
                 self.play({PLAYER: 2**63 - 1, RESIDENT: 2**63 - 1, "é" * 127: -(2**63)})
             case "recreated":
                 self.create(CONTEST)

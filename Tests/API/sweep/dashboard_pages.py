@@ -52,6 +52,10 @@ class DashboardPages:
 
     def run(self) -> list[str]:
         pages = [link(self.home + route.replace("*", board.id)) for route in PAGES for board in self.boards]
+        self.project.require("POST", "/v1/leaderboards", {"id": "ghosts"})
+        self.project.require("POST", "/v1/scores/update", {"leaderboard": "ghosts", "user": "ghost", "score": 1, "attachment": "Z2hvc3Q="})
+        self.crawl([link(f"{self.home}/leaderboards/ghosts/attachment?user=ghost")])
+        self.project.require("DELETE", "/v1/leaderboards/ghosts")
         forms = self.crawl([*pages, link("/service"), link("/p"), link(f"{self.home}/plan/current")])
         # Pages offer these only after deliveries have failed, or on a node of a cluster.
         forms += [Form("POST", f"{self.home}/connections/{self.endpoint}", {"do": action, "event": ""})

@@ -20,9 +20,8 @@ enum RankingTable: Resource {
             throw AdminProblem.notFound
         }
         let project = description.key.project
-        // If the profiles are unavailable, the column stays and its cells are empty.
-        let sample = try? await context.service.profiles(matching: "", in: project, limit: 1, includesBanned: true)
-        let (hasNames, hasDisplay) = (sample?.isEmpty != true, !definition.notations.isEmpty)
+        let hasNames = await context.actions.names.hasNames(in: project)
+        let hasDisplay = !definition.notations.isEmpty
         var headings: [String] = ["place", "player"] + first.columns.map(TableCell.text) + ["last score"]
         if hasNames { headings.append("name") }
         if hasDisplay { headings.append("display") }

@@ -1240,7 +1240,7 @@ components:
         seconds: {type: integer, minimum: 1, maximum: 86400}
         burst: {type: integer, minimum: 1, maximum: 10000000}
     Role: {enum: [owner, admin, developer, viewer]}
-    Scopes: {type: array, minItems: 1, uniqueItems: true, items: {enum: [read, write, admin]}}
+    Scopes: {type: array, minItems: 1, uniqueItems: true, description: "`publishable` must be the only scope, and can't be added or removed later.", items: {enum: [read, write, admin, publishable]}}
     Leaderboards: {type: [array, "null"], maxItems: 100, items: {type: string}, description: Null means all leaderboards.}
     NewName: {type: object, additionalProperties: false, required: [name], properties: {name: {$ref: "#/components/schemas/Name"}}}
     NewTenant:

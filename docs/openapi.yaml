@@ -795,13 +795,43 @@ paths:
       responses:
         "204": {description: The user is no longer hidden across the project.}
         default: {$ref: "#/components/responses/Problem"}
+  /v1/sessions:
+    post:
+      operationId: createSession
+      summary: Sign a player in.
+      description: Requires a publishable key. An empty object creates a guest.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/SignIn"}}}}
+      responses:
+        "200": {description: The player and their token., content: {application/json: {schema: {$ref: "#/components/schemas/Session"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/players/{user}/links:
+    parameters:
+      - $ref: "#/components/parameters/user"
+    post:
+      operationId: linkAccount
+      summary: Link an account to a guest. Safe to retry.
+      description: Requires the guest's session token in place of a key. An account that already has a player gets `account_in_use`.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/Login"}}}}
+      responses:
+        "200": {description: The account now signs in as this guest., content: {application/json: {schema: {$ref: "#/components/schemas/AccountLink"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/players/{user}/transfer-codes:
+    parameters:
+      - $ref: "#/components/parameters/user"
+    post:
+      operationId: createTransferCode
+      summary: Create a code that signs a guest in on another device.
+      description: Requires the guest's session token in place of a key.
+      responses:
+        "201": {description: The code replaces the previous one and works once., content: {application/json: {schema: {$ref: "#/components/schemas/TransferCode"}}}}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/users/{user}:
     parameters:
       - $ref: "#/components/parameters/user"
     delete:
       operationId: eraseUser
       summary: Erase a user from all leaderboards, past seasons, sorted sets and events.
-      description: Each request processes up to 5000 leaderboards. Repeat it with `next` as the cursor until `next` is null. After an error, start over.
+      description: Each request processes up to 5000 leaderboards. Repeat it with `next` as the cursor until `next` is null. After an error, start over. With a session token, players erase themselves in one request, but keep their bans.
       parameters:
         - $ref: "#/components/parameters/query_cursor"
       responses:
@@ -822,7 +852,7 @@ paths:
     get:
       operationId: exportUser
       summary: Export everything that the project stores about a user.
-      description: Requires the `admin` scope for all leaderboards. The export reveals shadow bans and moderators' notes. For an unknown user, the lists are empty.
+      description: Requires the `admin` scope for all leaderboards. The export reveals shadow bans and moderators' notes. For an unknown user, the lists are empty. With a session token, players get their own data without any sign of moderation.
       responses:
         "200": {description: "A streamed response. If the connection closes early, the export is incomplete.", content: {application/json: {schema: {$ref: "#/components/schemas/UserExport"}}}}
         default: {$ref: "#/components/responses/Problem"}
@@ -1002,6 +1032,8 @@ paths:
       operationId: getReceipt
       summary: Look up the result of a submission by its `Idempotency-Key`.
       description: Requires the `write` scope. For item n of a batch, append `/n` to the request's key.
+      parameters:
+        - {$ref: "#/components/parameters/query_user", description: "For a score that was sent with a player token, that player. Omit it for one sent with an API key."}
       responses:
         "200": {description: The original response to the submission., content: {application/json: {schema: {$ref: "#/components/schemas/Receipt"}}}}
         default: {$ref: "#/components/responses/Problem"}
@@ -1532,6 +1564,7 @@ components:
         score: {$ref: "#/components/schemas/Score"}
         scores: {type: array, minItems: 1, maxItems: 5, items: {$ref: "#/components/schemas/Score"}}
         at: {type: [string, "null"], format: date-time, description: When the score was achieved. Defaults to now.}
+        age_ms: {type: [number, "null"], minimum: 0, description: "Instead of `at`: how many milliseconds ago. It may differ between retries."}
         metadata: {type: [object, "null"], description: "At most 1 KiB, excluding whitespace."}
         attachment: {type: [string, "null"], description: "Up to 1 MiB, such as a ghost, in standard Base64. Not allowed in batches, atomic submissions or uploads."}
         dimensions: {type: [object, "null"], maxProperties: 4, additionalProperties: {type: [string, "null"], minLength: 1, maxLength: 64}}
@@ -1943,6 +1976,43 @@ components:
         entry_count: {type: integer, description: The all-time entries at the time of the deletion.}
         deleted_at: {type: string, format: date-time}
         expires_at: {type: string, format: date-time}
+    SignIn:
+      type: object
+      description: At most one field.
+      additionalProperties: false
+      properties:
+        device_secret: {type: [string, "null"], maxLength: 16384, description: From an earlier sign-in.}
+        transfer_code: {type: [string, "null"], maxLength: 16384, description: From the guest's other device.}
+        id_token: {type: [string, "null"], maxLength: 16384, description: A JWT of one of the project's issuers.}
+        steam_ticket: {type: [string, "null"], maxLength: 16384, description: A Steam session ticket in hexadecimal.}
+    Login:
+      type: object
+      description: Exactly one field.
+      additionalProperties: false
+      properties:
+        id_token: {type: [string, "null"], maxLength: 16384, description: A JWT of one of the project's issuers.}
+        steam_ticket: {type: [string, "null"], maxLength: 16384, description: A Steam session ticket in hexadecimal.}
+    Session:
+      type: object
+      required: [user, token, expires_in]
+      properties:
+        user: {$ref: "#/components/schemas/User"}
+        name: {type: string, description: Absent if the player has none.}
+        token: {type: string, description: An opaque player token.}
+        expires_in: {type: integer, description: The token's lifetime in seconds.}
+        device_secret: {type: string, description: Store it to renew the token. Absent in a renewal.}
+    AccountLink:
+      type: object
+      required: [user, account]
+      properties:
+        user: {$ref: "#/components/schemas/User"}
+        account: {type: string, description: "The account's ID, such as `_google:1234`."}
+    TransferCode:
+      type: object
+      required: [code, expires_in]
+      properties:
+        code: {type: string}
+        expires_in: {type: integer, description: In seconds.}
     UserExport:
       type: object
       required: [user, project, exported_at, banned, leaderboards, reviews, events, unranked_scores]
@@ -1952,6 +2022,7 @@ components:
         name_resets: {type: integer, description: "The number of reset names that the player can't use again, if any."}
         project: {type: string}
         exported_at: {type: string, format: date-time}
+        accounts: {type: array, items: {type: string}, description: "A guest's linked accounts, if any."}
         banned: {type: boolean, description: Whether the user is hidden across the project.}
         leaderboards: {type: array, items: {$ref: "#/components/schemas/ExportedLeaderboard"}}
         attachments: {type: array, items: {$ref: "#/components/schemas/ExportedAttachment"}, description: Present if any of the entries has one.}

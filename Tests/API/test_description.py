@@ -55,6 +55,7 @@ class Description(Stage):
 
     def attempt(self, operation: Operation, manner: Manner) -> None:
         request = self.requests.make(operation, manner)
+        self.world.authorize(operation.name, request)
         story = f"seed {self.seed}: {request!s:.2000}"
         try:
             answer = request.send(self.port)

@@ -35,6 +35,9 @@ class Guides(NodeTest):
     def test_attachments(self) -> None:
         self.follow("attachments", 2)
 
+    def test_guests(self) -> None:
+        self.follow("guests", 5)
+
     def test_strikes(self) -> None:
         self.follow("strikes", 4, "run")
 

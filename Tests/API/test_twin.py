@@ -13,6 +13,7 @@ from twin.tournament import Tournament
 
 OUTCOMES = [
     "build_refused", "condition_failed", "condition held", "idempotency_key_reused", "unknown_receipt", "atomic done", "atomic undone",
+    "guest moved", "invalid_transfer_code", "invalid_device_secret", "account_in_use", "not_a_guest",
     "late", "within grace", "season.end", "sealed season read", "player.remove", "player.forget",
     "name_taken", "name_blocked", "player.reset-name", "player.rename",
     "attachment read", "offline too long", "late for a player", "backfill without reward",

@@ -49,7 +49,7 @@ class Proxy(ThreadingHTTPServer):
         self.faults: list[str] = []
         self.otherwise: Callable[[Seen], str] = lambda _: "pass"
         self.answered: Callable[[], None] = lambda: None
-        # Placeholders in paths.
+        # Placeholders in paths and bodies.
         self.names: dict[str, str] = {}
         # On a kept connection, HTTP libraries repeat lost requests by themselves, so that tries can't be counted.
         self.keeps_connections = False
@@ -97,7 +97,11 @@ class Handler(BaseHTTPRequestHandler):
 
     def forward(self, node: http.client.HTTPConnection, seen: Seen, fault: str) -> None:
         path = re.sub(r"[^/?]+", lambda step: self.server.names.get(step[0], step[0]), self.path)
-        node.request(self.command, path, seen.body or None, dict(self.headers.items()))
+        body = seen.body
+        for name, value in self.server.names.items():
+            body = body.replace(name.encode(), value.encode())
+        fields = {name: str(len(body)) if name.lower() == "content-length" else value for name, value in self.headers.items()}
+        node.request(self.command, path, body or None, fields)
         answer = node.getresponse()
         seen.status = answer.status
         self.server.answered()

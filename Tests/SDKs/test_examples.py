@@ -15,6 +15,7 @@ from pathlib import Path
 from typing import Any
 
 import yaml
+from guests import SIGN_IN, id_token
 from languages import (
     DRIVERS,
     MCS,
@@ -172,6 +173,13 @@ class Documents(Reader):
             self.submit("race", "cheat", self.scores("race").get("cheat", 900) + 1)
             return self.ask("GET", "/v1/reviews")["reviews"]
 
+        self.environment["LAUREL_KEY"] = self.key
+        if route.endswith(("/sessions", "/links", "/transfer-codes")):
+            self.configure(**SIGN_IN)
+            key = self.make_key("publishable")
+            guest = self.ask("POST", "/v1/sessions", {"id_token": None}, {"Authorization": f"Bearer {key}"})
+            self.environment["LAUREL_KEY"] = key if route == "/v1/sessions" else guest["token"]
+            self.proxy.names.update(GUEST_ID=guest["user"], DEVICE_SECRET=guest["device_secret"], ID_TOKEN=id_token("ann", self.project))
         if "/receipts/" in route:
             self.ask("POST", "/v1/scores/update", {"leaderboard": "race", "user": "ann", "score": 1}, {"Idempotency-Key": "run-17"})
         # Ann claims silver behind a cheater, whose ban then earns her gold.

@@ -215,6 +215,14 @@ Events:
     query: type=leader.changed
   exportEvents:
     query: format=csv
+Sessions:
+  createSession:
+    body: {device_secret: DEVICE_SECRET}
+  linkAccount:
+    path: /v1/players/GUEST_ID/links
+    body: {id_token: ID_TOKEN}
+  createTransferCode:
+    path: /v1/players/GUEST_ID/transfer-codes
 Player data:
   exportUser:
     javascript: const data = await laurel.exportUser('ann')

@@ -6,9 +6,11 @@ import socket
 from typing import Any
 from urllib.parse import quote
 
+from guests import SIGN_IN, id_token
 from stage import PATIENCE, SECRET, Document, Stage, eventually, token
 
 from described.checker import Answer
+from described.requests import Request
 
 USERS = ["ann", "bob", "é名/😀", "nobody"]
 WEEKLY = {"name": "weekly", "every": "week"}
@@ -59,6 +61,23 @@ class World:
             stage.key, live_key, stage.make_key("read"), stage.make_key("write"), stage.make_key("read", "write", leaderboards=["cup"]),
             stage.make_key("read", rate={"requests": 1, "seconds": 3600, "burst": 1}), token("ann", project=stage.project)]
         self.words["review"] = [self.review()]
+        stage.configure(**SIGN_IN)
+        self.publishable = stage.make_key("publishable")
+        self.guest = self.change("POST", "/v1/sessions", {"id_token": None}, {"Authorization": f"Bearer {self.publishable}"})
+        self.credentials += [self.publishable, self.guest["token"]]
+        self.words |= {"id_token": [id_token("ann", stage.project)], "device_secret": [self.guest["device_secret"]]}
+        self.change("POST", f"/v1/players/{self.guest['user']}/links", {"id_token": self.words["id_token"][0]},
+                    {"Authorization": f"Bearer {self.guest['token']}"})
+
+    def authorize(self, name: str, request: Request) -> None:
+        """Replaces the API key where an operation needs another credential."""
+        if request.headers.get("Authorization") != f"Bearer {self.stage.key}":
+            return
+        if name == "createSession":
+            request.headers["Authorization"] = f"Bearer {self.publishable}"
+        elif name in ("linkAccount", "createTransferCode"):
+            request.headers["Authorization"] = f"Bearer {self.guest['token']}"
+            request.target = request.target.replace("/ann/", f"/{self.guest['user']}/")
 
     def review(self) -> str:
         def find() -> Any:

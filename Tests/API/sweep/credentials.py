@@ -16,12 +16,15 @@ class Credential:
     player: str | None = None
     boards: tuple[str, ...] | None = None  # The only leaderboards that it is for.
     is_foreign: bool = False
+    is_session: bool = False
 
 
 def make_credentials(project: Project, outsider: Project) -> list[Credential]:
     """The first one allows everything."""
     revoked = project.make_key(*SCOPES)
     project.node.administer("POST", f"/keys/{revoked['id']}/revoke")
+    publishable = project.make_key("publishable")["key"]
+    guest = project.node.public.require(publishable, "POST", "/v1/sessions", {"device_secret": None})
     limits = {"these leaderboards": (*KINDS, "new-*", "value-*", "watched"), "another leaderboard": ("elsewhere",)}
     return [
         Credential("a key with all scopes", project.key, SCOPES),
@@ -29,6 +32,9 @@ def make_credentials(project: Project, outsider: Project) -> list[Credential]:
         *(Credential(f"a key for {name}", project.make_key(*SCOPES, leaderboards=boards)["key"], SCOPES, boards=boards)
           for name, boards in limits.items()),
         *(Credential(f"the token of {user}", token(user, project=project.id), ("read", "write"), user) for user in (PLAYER, "eve")),
+        Credential("a publishable key", publishable, ("publishable",)),
+        Credential("a guest's token", guest["token"], ("read", "write"), guest["user"], is_session=True),
+        Credential("a device secret", guest["device_secret"]),
         Credential("another tenant's key", outsider.key, SCOPES, is_foreign=True),
         Credential("no credential", ""),
         Credential("a revoked key", revoked["key"]),

@@ -5,6 +5,7 @@ import itertools
 from typing import Any
 from urllib.parse import quote
 
+from guests import SIGN_IN
 from stage import SECRET, eventually
 
 from sweep.clients import Response
@@ -31,7 +32,7 @@ class Project:
             node.administer("POST", f"/tenants/{self.tenant}/projects", {"id": name, "name": name, "environment": self.environment})
         node.administer("PUT", f"/tenants/{self.tenant}/plan", {"plan": PLAN})
         signer = {"id": "k", "algorithm": "HS256", "material": base64.b64encode(SECRET.encode()).decode()}
-        self.administer("PATCH", "/settings", {"player_tokens": {"keys": [signer]}, "history": "all"})
+        self.administer("PATCH", "/settings", {"player_tokens": {"keys": [signer]}, "history": "all", **SIGN_IN})
         self.key: str = self.make_key(*SCOPES)["key"]
         self.tokens: dict[str, str] = {role: self.make_token(role)["token"] for role in reversed(ROLES)}
         self.redis = node.stage.enterContext(node.redis(self.key))

@@ -4,6 +4,7 @@ import json
 
 from described.description import OPERATIONS, Operation
 from described.requests import Request
+from guests import id_token
 from stage import Document, eventually
 
 from sweep.arguments import BODY, Arguments
@@ -18,6 +19,7 @@ from sweep.sampling import Sampling
 # Any other GET needs `read`, and any other method `admin`.
 SCOPES = {
     "": {"health", "readiness", "watchPublicBoard"},
+    "publishable": {"createSession"},
     "read": {"ranks", "makeTicket"},
     "write": {"submitScores", "submitAtomically", "uploadScores", "getReceipt", "joinTournament", "claimReward", "joinGroup", "leaveGroup",
               "setName"},
@@ -27,6 +29,11 @@ SCOPES = {
 FILTERED = {"listLeaderboards", "listEvents", "exportEvents", "listReviews", "makeTicket", "getProfile"}
 PROJECT_WIDE = {"listHiddenEverywhere", "hideUserEverywhere", "showUserEverywhere", "eraseUser", "exportUser", "listDeletedLeaderboards",
                 "searchProfiles", "setName", "setNames", "resetName"}
+FOR_PUBLISHABLE_KEYS = {
+    "describeLeaderboard", "top", "rank", "around", "ranks", "placeOfScore", "range", "histogram", "tiers", "distribution",
+    "listSeasons", "listResets", "listGroups", "getGroup", "getAttachment", "watchLeaderboard", "watchLeaderboards", "makeTicket",
+    "getProfile"}
+FOR_GUESTS = {"linkAccount", "createTransferCode"}
 FOR_TEST_PROJECTS = {"setClock", "fill"}
 
 
@@ -37,7 +44,11 @@ def expected_access(operation: Operation, credential: Credential, board: Board) 
         return GRANTED
     if not credential.scopes:
         return "unauthenticated"
-    if scope not in credential.scopes:
+    if credential.is_session and name in {*FOR_GUESTS, "exportUser", "eraseUser"}:
+        return "foreign_user"
+    if "publishable" in credential.scopes and name in FOR_PUBLISHABLE_KEYS:
+        return GRANTED
+    if scope not in credential.scopes or name in FOR_GUESTS:
         return "missing_scope"
     if credential.boards and name not in FILTERED and (board.id not in credential.boards or name in PROJECT_WIDE):
         return "foreign_leaderboard"
@@ -76,8 +87,14 @@ class PublicRoutes:
         with self.checks.case(operation.name, self.project, board, may_change):
             arguments = self.prepare(operation, board)
             self.try_credentials(operation, arguments.plain(), board)
+            secret = self.project.key
+            if operation.name in FOR_GUESTS | SCOPES["publishable"]:
+                own = next(each for each in self.credentials
+                           if (each.is_session if operation.name in FOR_GUESTS else "publishable" in each.scopes))
+                secret, arguments.known["user"] = own.secret, own.player
+                self.send(arguments.plain(), secret)
             for change in self.sampling.share(arguments.changes(), board.index):
-                self.send(arguments.request(*change), self.project.key)
+                self.send(arguments.request(*change), secret)
         if operation.name in PROJECT_WIDE:
             self.project.lift_bans()
         if may_change:
@@ -118,6 +135,8 @@ class PublicRoutes:
                 known["id"] = unique_name
             case "undeleteLeaderboard" | "purgeLeaderboard":
                 board.delete()
+            case "linkAccount":
+                extra = {BODY: {"id_token": id_token("sweep", self.project.id)}}
             case "decideReview":
                 known["id"] = self.review
             case "getReceipt":

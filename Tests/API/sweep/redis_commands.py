@@ -33,7 +33,7 @@ def needed_scopes(command: Command) -> set[str]:
 
 
 def expected_access(command: Command, credential: Credential) -> str:
-    if credential.player or not credential.scopes:
+    if credential.player or credential.scopes in ((), ("publishable",)):
         return GRANTED if command.name in ("auth", "quit", "reset") else "NOAUTH"
     if credential.boards and (command.name in OF_ALL_KEYS or (command.has_keys and KINDS[0] not in credential.boards)):
         return "NOPERM"

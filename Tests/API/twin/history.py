@@ -4,6 +4,7 @@ from collections.abc import Callable
 
 from twin.contest_steps import ContestSteps
 from twin.entries import text
+from twin.guest_steps import GuestSteps
 from twin.moderation_steps import ModerationSteps
 from twin.profile_steps import ProfileSteps
 from twin.read_steps import ReadSteps
@@ -27,6 +28,7 @@ class History(ModerationSteps, ReplaySteps, ContestSteps, ReadSteps, TrashSteps,
         self.wait_until(lambda: self.ask("GET /v1/leaderboards").get("code"))
         for name in ("duel", "race"):
             self.create_board(name)
+        self.guests = GuestSteps(self)
         self.move_clocks(0)
         if "rules" in self.features:
             self.set_rules()
@@ -46,6 +48,8 @@ class History(ModerationSteps, ReplaySteps, ContestSteps, ReadSteps, TrashSteps,
         for step in self.chance.choices(list(weights), list(weights.values()), k=count):
             self.name, self.user = "race" if self.chance.random() < 0.9 else "duel", self.chance.choice(self.users)
             self.take(step)
+        self.step = "guests"
+        self.guests.play(count // 10)
             self.use_profile()
 
     def take(self, step: Step) -> None:

@@ -14,7 +14,7 @@ UPDATE = "POST /v1/scores/update"
 
 
 class ScoreSteps(Checks):
-    sent: list[tuple[str, str, Document, Document]]
+    sent: list[tuple[str, str, Document, Document, str | None]]
     """Submissions that counted: request, idempotency key, body and response."""
 
     def score(self, name: str, user: str, *, is_dated: bool = False) -> Document:
@@ -46,9 +46,9 @@ class ScoreSteps(Checks):
         answer = self.ask(request, body, key=player, once=key)
         self.compare(request, answer, {"code": answer["code"]} if answer.get("code") in other_codes else expected, body)
         if key and "code" not in expected:
-            self.sent.append((request, key, body, expected))
+            self.sent.append((request, key, body, expected, player))
         elif key and "leaderboard" in body:
-            self.check(f"GET /receipts/{key}", lambda: {"code": "unknown_receipt"})
+            self.check(f"GET /receipts/{key}", lambda: {"code": "unknown_receipt"}, key=player)
 
     def submit(self) -> None:
         score = self.attach(self.score(self.name, self.user))
@@ -82,17 +82,18 @@ class ScoreSteps(Checks):
     def repeat(self) -> None:
         if not self.sent:
             return
-        request, key, body, first = self.chance.choice(self.sent)
+        request, key, body, first, player = self.chance.choice(self.sent)
         results = [result | {"replayed": True} for result in first.get("results", [first])]
         self.name = results[-1]["leaderboard"]
-        self.check(request, lambda: {"results": results} if "results" in first else results[0], body, once=key)
+        self.check(request, lambda: {"results": results} if "results" in first else results[0], body, once=key, key=player)
         receipt = {name: value for name, value in results[-1].items() if name not in ("user", "replayed")}
-        self.check(f"GET /receipts/{key}" + (f"%2F{len(results) - 1}" if "results" in first else ""), lambda: receipt)
+        self.check(f"GET /receipts/{key}" + (f"%2F{len(results) - 1}" if "results" in first else ""), lambda: receipt, key=player)
         if "user" in body:
             # Unlike a retry, another submission is checked against the present bounds first.
             is_too_high = body["scores"][0] > self.board.definition["columns"][0].get("max", 1000)
             code = "score_out_of_bounds" if is_too_high else "idempotency_key_reused"
-            self.check(request, lambda: {"code": code}, body | {"user": "other"}, once=key)
+            other = {"metadata": {"run": "other"}} if player else {"user": "other"}
+            self.check(request, lambda: {"code": code}, body | other, once=key, key=player)
 
     def submit_without_waiting(self) -> None:
         """Just before a kill, so that the score may or may not count."""

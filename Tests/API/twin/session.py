@@ -9,6 +9,7 @@ from collections.abc import Callable
 from random import Random
 from typing import Any
 
+from guests import SIGN_IN
 from stage import PATIENCE, SECRET, Document
 
 from twin.board import Board
@@ -62,8 +63,9 @@ class Session:
         administer(f"POST /tenants/{project}/projects", {"id": project, "name": project, "environment": "test"})
         signer = {"id": "k", "algorithm": "HS256", "material": base64.b64encode(SECRET.encode()).decode()}
         tokens = {"player_tokens": {"keys": [signer], "offline_seconds_max": OFFLINE_AGE.seconds}} if "tokens" in self.features else {}
-        administer(f"PATCH /projects/{project}/settings", {"history": self.history, **tokens})
+        administer(f"PATCH /projects/{project}/settings", {"history": self.history, **tokens, **SIGN_IN})
         administer(f"PATCH /projects/{project}/settings", {"names": {"unique": self.seed % 2 == 1, "blocked_words": ["admin"]}})
+        self.publishable_key = administer(f"POST /projects/{project}/keys", {"name": "game", "scopes": ["publishable"]})["key"]
         self.key = administer(f"POST /projects/{project}/keys", {"name": "twin", "scopes": ["read", "write", "admin"]})["key"]
         self.log.append((f"history={self.history}", None))
 

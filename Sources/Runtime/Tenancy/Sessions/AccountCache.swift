@@ -45,8 +45,9 @@ extension Gatekeeper {
     ///
     /// Reads accept a settled answer of any age, so that rankings don't depend on the roster's shard.
     package func resolved(_ caller: Caller, isReading: Bool) -> Caller? {
-        guard let id = caller.user, LoginNamespace.reserves(id) else { return caller }
+        guard let id = caller.user, id.utf8.first == UInt8(ascii: "_") else { return caller }
         let isSession = caller.sessionGeneration != nil
+        guard isSession || isAccount(id, in: caller.project) else { return caller }
         if isReading, isSession { return caller }
         guard let known = knownAccount(id, in: caller.project) else { return nil }
         let isFresh = clock.uptime().nanoseconds < known.checkedAt.nanoseconds + Self.accountNanosecondsMax

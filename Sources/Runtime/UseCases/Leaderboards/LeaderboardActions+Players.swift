@@ -60,7 +60,7 @@ extension LeaderboardActions {
             let erasure = try await service.erase(project: principal.project.text, user: user, after: last, kind: kind)
             try await service.listErasure(of: user, in: principal.project.text)
             guard erasure.last == nil else { return erasure }
-            try await service.eraseProfile(of: user, in: principal.project.text)
+            try await service.eraseProfile(of: user, in: principal.project.text, isByPlayer: kind != .complete)
             names.invalidate([user], in: principal.project.text)
             try await service.forget(project: principal.project.text, user: user, kind: kind)
             // Last, so that a player can repeat an erasure that failed.

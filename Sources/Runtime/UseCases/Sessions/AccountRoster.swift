@@ -11,7 +11,7 @@ struct AccountRoster: Sendable {
 
     func state(of id: String) async throws(ServiceError) -> AccountState {
         var state = AccountState(user: Array(id.utf8))
-        guard LoginNamespace.reserves(id) else { return state }
+        guard Self.mayBeKnown(id) else { return state }
         do throws(ServiceError) {
             state = try await service.answer(AccountQuestion(state.user, in: project.text)).value
         } catch {
@@ -41,7 +41,7 @@ struct AccountRoster: Sendable {
     }
 
     func erase(_ user: [UInt8], _ kind: ErasureKind) async throws(ServiceError) {
-        guard let id = String(validating: user, as: UTF8.self), LoginNamespace.reserves(id) else { return }
+        guard let id = String(validating: user, as: UTF8.self), Self.mayBeKnown(id) else { return }
         let links = try await state(of: id).links
         _ = try await change(kind == .complete ? .erase : .eraseKeepingLogins, id)
         for login in links { _ = try await state(of: login) }
@@ -51,6 +51,11 @@ struct AccountRoster: Sendable {
         gatekeeper.noteAccount(
             id, is: String(decoding: state.user, as: UTF8.self), generation: state.generation,
             isRegistered: state.hasLogin, in: project)
+    }
+
+    /// Whether an id has the form of a `LoginNamespace`. Its issuer may have been removed from the settings.
+    private static func mayBeKnown(_ id: String) -> Bool {
+        id.utf8.first == UInt8(ascii: "_") && id.utf8.contains(UInt8(ascii: ":"))
     }
 
     private func change(_ action: AccountRequest.Action, _ id: String) async throws(ServiceError) -> AccountState {

@@ -110,6 +110,10 @@ package struct PlayerSessions: Sendable {
             guard let holder = gatekeeper.holder(ofDeviceSecret: secret, in: caller.project),
                 let state = try await roster.state(of: holder.user, at: holder.generation)
             else { throw SessionError.invalidDeviceSecret }
+            guard LoginNamespace.guest.contains(holder.user) || gatekeeper.isAccount(holder.user, in: caller.project)
+            else {
+                throw SessionError.loginRefused("The project no longer accepts this login.")
+            }
             if holder.isExpired {
                 throw SessionError.loginRefused(
                     "The login is over \(Gatekeeper.loginSecretDays) days old. Log in again.")
@@ -130,13 +134,7 @@ package struct PlayerSessions: Sendable {
         switch await gatekeeper.verify(proof, for: caller.project, from: address) {
         case .failure(.refused(let reason)): throw SessionError.loginRefused(reason)
         case .failure(.denied(let denial)): throw denial
-        case .success(let login):
-            // A session would give these tokens rights that their server never granted, such as erasure.
-            guard LoginNamespace.reserves(login) else {
-                throw SessionError.loginRefused(
-                    "Send tokens of player_tokens as bearers, or add their signer to issuers.")
-            }
-            return login
+        case .success(let login): return login
         }
     }
 

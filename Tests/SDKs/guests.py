@@ -1,0 +1,25 @@
+"""Settings and ID tokens for tests that sign players in."""
+
+import base64
+import hmac
+import json
+import time
+
+from stage import Document
+
+ISSUER_SECRET = b"the secret of a stand-in identity provider"
+GENEROUS = {"requests": 10000, "seconds": 1, "burst": 10000}
+SIGN_IN: Document = {
+    "issuers": [{"name": "club", "issuer": "club", "audiences": ["game"],
+                 "keys": [{"algorithm": "HS256", "material": base64.b64encode(ISSUER_SECRET).decode()}]}],
+    "sessions": {"guests": True, "token_seconds": 3600, "guest_rate": GENEROUS, "account_rate": GENEROUS}}
+
+
+def id_token(subject: str, project: str) -> str:
+    """Of the account `_club:SUBJECT`. It names its project, so it also works as a bearer."""
+    def part(data: bytes) -> bytes:
+        return base64.urlsafe_b64encode(data).rstrip(b"=")
+
+    claims = {"sub": subject, "iss": "club", "aud": "game", "prj": project, "exp": int(time.time()) + 3600}
+    signed = part(b'{"alg":"HS256"}') + b"." + part(json.dumps(claims).encode())
+    return (signed + b"." + part(hmac.digest(ISSUER_SECRET, signed, "sha256"))).decode()

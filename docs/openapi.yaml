@@ -716,7 +716,7 @@ paths:
     get:
       operationId: searchProfiles
       summary: Find players by the beginning of their name or ID.
-      description: Returns up to 100 players who have a name (default 10). Matching names come first, ignoring case and accents.
+      description: Returns up to 100 players who have a name (default 10). Matching names come first, ignoring case and accents. A player token searches names only.
       parameters:
         - $ref: "#/components/parameters/query_prefix"
         - $ref: "#/components/parameters/query_limit"

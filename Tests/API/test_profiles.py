@@ -148,6 +148,7 @@ class Profiles(PlayerTest):
         self.rename("sly", "Sneak")
         self.node.ask("PUT", "/v1/hidden/sly")
         self.assertEqual([self.search("sneak", key) for key in (None, player("sly"), player("ann"))], [["sly"], ["sly"], []])
+        self.assertEqual([self.search("sly", key) for key in (None, player("sly"))], [["sly"], []])
 
     def test_bad_input(self) -> None:
         for name in ("", " ", "x" * 33, "a\nb", "a\u202eb"):

@@ -51,6 +51,8 @@ extension Shard {
             guard let profile = notes.profile(at: Array(key[(end + 1)...])) else { return true }
             return add(profile.key.user, profile.name)
         }
+        // Players could otherwise guess ids letter by letter.
+        if viewer?.isEmpty == false { return found }
         let id = Array(prefix.utf8)
         for bound in ProfileKey.lowerBounds(ofPrefix: id) where found.count < limit {
             notes.forEach(from: bound) { key, value in

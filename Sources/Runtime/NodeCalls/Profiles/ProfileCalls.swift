@@ -189,7 +189,7 @@ extension LeaderboardService {
 
     /// The profiles whose names begin with `prefix`, exact matches first, then those whose ids do.
     ///
-    /// - Parameter viewer: a player, who is found even if they are banned
+    /// - Parameter viewer: a player, who is found even if they are banned, and can't search by id
     package func profiles(
         matching prefix: String, in project: String, limit: Int, includesBanned: Bool = false, viewer: [UInt8] = []
     ) async throws(ServiceError) -> [Profile] {
@@ -199,6 +199,18 @@ extension LeaderboardService {
             guard error == .unknownOperation else { throw error }
             return []
         }
+    }
+
+    /// Bypasses the node's cache.
+    package func currentNames(of users: [[UInt8]], in project: String) async throws(ServiceError) -> NameDirectory.Names
+    {
+        var names = NameDirectory.Names()
+        for start in stride(from: 0, to: users.count, by: NamesQuestion.userCountMax) {
+            let batch = Array(users[start...].prefix(NamesQuestion.userCountMax))
+            let lookup = try await answer(NamesQuestion(project: project, users: batch, revision: .zero)).value
+            for profile in lookup.profiles { names[profile.user] = profile.name }
+        }
+        return names
     }
 
     package func eraseProfile(of user: [UInt8], in project: String, isByPlayer: Bool = false) async throws(ServiceError)

@@ -18,6 +18,12 @@ extension GatewayResponder {
         return names.isEmpty ? events : events.map { $0.named(from: names) }
     }
 
+    /// For exports, which wait or fail rather than omit names.
+    func withAllNames(_ events: [EventDocument], in project: String) async throws -> [EventDocument] {
+        let names = try await service.currentNames(of: Array(Set(events.flatMap(\.mentionedUsers))), in: project)
+        return events.map { $0.named(from: names) }
+    }
+
     /// Whether `adoptNames` may have work to do.
     func mayAdoptNames(from batch: SubmissionBatch, project: String) -> Bool {
         batch.submissions.contains { !$0.metadata.isEmpty }
@@ -27,7 +33,9 @@ extension GatewayResponder {
     /// Makes `metadata.name` the name of each player whose score wasn't refused, if the project asks for that.
     ///
     /// The scores are durable by now, so a name that can't be set doesn't fail them. The player's next score retries.
-    func adoptNames(from batch: SubmissionBatch, _ answers: [SubmissionAnswer], project: String) async {
+    func adoptNames(from batch: SubmissionBatch, _ answers: [SubmissionAnswer], project: String, isImport: Bool = false)
+        async
+    {
         guard mayAdoptNames(from: batch, project: project) else { return }
         var wanted: [Profile] = []
         for (submission, answer) in zip(batch.submissions, answers) where !submission.metadata.isEmpty {
@@ -51,7 +59,7 @@ extension GatewayResponder {
             try? await self.actions.setNames(changes, in: project, from: .metadata)
         }
         // An import has no next score to retry with, so it waits as long as it takes.
-        if changes.count > NamingRequest.countMax {
+        if isImport || changes.count > NamingRequest.countMax {
             _ = await adopt()
         } else {
             _ = await nameDirectory.attempt(in: project, adopt)

@@ -68,12 +68,14 @@ extension GatewayResponder {
         let (start, isTable) = (wanted, format == "csv")
         // Read before the status is sent, so that an outage is a 503.
         let first = try await history.events(start)
-        let hasNames = await nameDirectory.hasNames(in: inquiry.project)
+        let hasNames = try await !service.profiles(matching: "", in: inquiry.project, limit: 1, includesBanned: true)
+            .isEmpty
         let lines = ResponseBody.stream { output in
             var (wanted, page) = (start, first)
             if isTable { try await output.write(ByteBuffer(string: EventTable.header(withNames: hasNames))) }
             while true {
-                let events = await self.named(access.caller.visible(page.events, choice), in: inquiry.project)
+                var events = access.caller.visible(page.events, choice)
+                if hasNames { events = try await self.withAllNames(events, in: inquiry.project) }
                 guard self.gatekeeper.stillAdmits(access.request, to: events.map(\.leaderboard)) else {
                     throw Problem(Denial.invalidCredential)
                 }

@@ -127,7 +127,7 @@ extension GatewayResponder {
         let answers = try await service.submit(batch, project: project, upload: upload)
         precondition(answers.count == batch.count, "The service answers every submission.")
         sample(batch, answers, project)
-        await adoptNames(from: batch, answers, project: project)
+        await adoptNames(from: batch, answers, project: project, isImport: upload != nil)
         return answers
     }
 

@@ -29,11 +29,15 @@ extension DataDirectory {
 
     /// - Parameter toleratesOutage: whether a Postgres that this node has reached before may be down. A new URL must work,
     ///   so that a mistake in it is reported.
-    package func openHistory(_ settings: Settings, toleratesOutage: Bool = false) async throws -> SQLHistory {
+    package func openHistory(_ settings: Settings, toleratesOutage: Bool = false, isLoading: Bool = false) async throws
+        -> SQLHistory
+    {
         guard let place = settings.history else { throw StartError("history is off") }
         let (days, clock) = (settings.historyDays, TurnClock { SystemClock().now() })
         do {
-            if let file = historyFile(place) { return try await .sqlite(path: file, keepingDays: days, clock: clock) }
+            if let file = historyFile(place) {
+                return try await .sqlite(path: file, keepingDays: days, clock: clock, isLoading: isLoading)
+            }
             let (marker, digest) = (path + "/history.reached", SHA256.digest(of: Array(place.utf8)).bytes.hexadecimal)
             let isKnown = try toleratesOutage && Self.read(marker) == digest
             let history = try await SQLHistory.postgres(

@@ -82,12 +82,14 @@ extension ObjectStore {
     /// Passes an object to `body` in parts of 8 MiB. Throws `ObjectStoreError.missing` if it doesn't exist.
     package func download(_ key: String, _ body: ([UInt8]) async throws -> Void) async throws {
         let partByteCount = 8 << 20
-        for offset in stride(from: 0, to: Int.max, by: partByteCount) {
-            guard let part = try await get(key, range: offset..<offset + partByteCount) else {
-                throw ObjectStoreError.missing(key: key)
-            }
-            if !part.isEmpty { try await body(part) }
-            if part.count < partByteCount { return }
+        var fetched = try await get(key, range: 0..<partByteCount)
+        for offset in stride(from: partByteCount, to: Int.max, by: partByteCount) {
+            guard let part = fetched else { throw ObjectStoreError.missing(key: key) }
+            if part.isEmpty { return }
+            if part.count < partByteCount { return try await body(part) }
+            async let next = get(key, range: offset..<offset + partByteCount)
+            try await body(part)
+            fetched = try await next
         }
     }
 

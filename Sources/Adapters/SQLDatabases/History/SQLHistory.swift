@@ -48,10 +48,14 @@ package final class SQLHistory: FeedReader {
     }
 
     /// A file, created if missing.
-    package static func sqlite(path: String, keepingDays days: Int = 90, clock: TurnClock = .stopped)
+    ///
+    /// - Parameter isLoading: whether a restore fills the file, and nobody else has it open
+    package static func sqlite(
+        path: String, keepingDays days: Int = 90, clock: TurnClock = .stopped, isLoading: Bool = false
+    )
         async throws(FeedError) -> SQLHistory
     {
-        try await SQLHistory(.sqlite(path: path), clock, keepingDays: days)
+        try await SQLHistory(.sqlite(path: path, isLoading: isLoading), clock, keepingDays: days)
     }
 
     package static func postgres(
@@ -121,14 +125,15 @@ extension SQLConnection {
 
 /// Where a history's database is.
 enum HistoryLocation: Sendable {
-    case sqlite(path: String)
+    case sqlite(path: String, isLoading: Bool)
     case postgres(PostgresConfiguration)
 
     var volumes: VolumePeriod { if case .sqlite = self { .month } else { .day } }
 
     func open() async throws(SQLError) -> any SQLDatabase {
         switch self {
-        case .sqlite(let path): return try await SQLiteDatabase.open(path: path)
+        case .sqlite(let path, isLoading: true): return try await SQLiteDatabase.openForLoading(path: path)
+        case .sqlite(let path, _): return try await SQLiteDatabase.open(path: path)
         case .postgres(let configuration): return PostgresDatabase(configuration)
         }
     }

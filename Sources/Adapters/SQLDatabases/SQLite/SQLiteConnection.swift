@@ -46,6 +46,53 @@ internal import CSQLite
         }
     }
 
+    /// Inserts the rows of a snapshot. Binding them in place saves several allocations for each.
+    func insert(from reader: FrameReader, into table: String, _ columns: [String]) throws(SQLError) {
+        var (reader, values) = (reader, [FrameReader.Value]())
+        while !reader.isAtEnd {
+            guard try reader.beginRow() == columns.count else { throw HistoryFrame.damaged }
+            for _ in columns.indices { values.append(try reader.value()) }
+        }
+        var rest = values[...]
+        let row = "(" + columns.map { _ in "?" }.joined(separator: ",") + ")"
+        for rowCount in [100, 1] where rest.count >= rowCount * columns.count {
+            let places = Array(repeating: row, count: rowCount).joined(separator: ",")
+            // With OR FAIL, a statement needs no journal of its own. An error rolls back the transaction anyway.
+            let statement = try unsafe preparedStatement(
+                "INSERT OR FAIL INTO \(table) (\(columns.joined(separator: ","))) VALUES \(places)")
+            while rest.count >= rowCount * columns.count {
+                try unsafe run(statement, rest.prefix(rowCount * columns.count), in: reader.bytes)
+                rest = rest.dropFirst(rowCount * columns.count)
+            }
+        }
+    }
+
+    private func run(_ statement: OpaquePointer, _ values: ArraySlice<FrameReader.Value>, in bytes: [UInt8])
+        throws(SQLError)
+    {
+        let failure = unsafe bytes.withUnsafeBytes { (bytes) -> SQLError? in
+            defer {
+                unsafe sqlite3_reset(statement)
+                unsafe sqlite3_clear_bindings(statement)
+            }
+            let start = unsafe bytes.baseAddress!.assumingMemoryBound(to: CChar.self)
+            for (place, value) in zip(Int32(1)..., values) {
+                let code =
+                    switch value {
+                    case .null: SQLITE_OK
+                    case .integer(let number): unsafe sqlite3_bind_int64(statement, place, number)
+                    case .text(let range):
+                        unsafe sqlite3_bind_text(statement, place, start + range.lowerBound, Int32(range.count), nil)
+                    case .bytes(let range):
+                        unsafe sqlite3_bind_blob(statement, place, start + range.lowerBound, Int32(range.count), nil)
+                    }
+                guard code == SQLITE_OK else { return error() }
+            }
+            return unsafe sqlite3_step(statement) == SQLITE_DONE ? nil : error()
+        }
+        if let failure { throw failure }
+    }
+
     func define(_ statement: String) throws(SQLError) {
         guard unsafe sqlite3_exec(handle, statement, nil, nil, nil) == SQLITE_OK else { throw error() }
     }

@@ -51,6 +51,16 @@ final class SQLiteDatabase: SQLDatabase {
         return SQLiteDatabase(writer: writer, readers: readers)
     }
 
+    /// For filling a file that nobody else has open. A rollback journal writes new pages once, a write-ahead log twice.
+    static func openForLoading(path: String) async throws(SQLError) -> SQLiteDatabase {
+        try makeFile(path)
+        let session = try await SQLiteSession(
+            "sqlite loader", path: path, patienceSeconds: 5,
+            settings: "PRAGMA journal_mode = DELETE; PRAGMA synchronous = EXTRA; PRAGMA foreign_keys = ON;"
+                + " PRAGMA secure_delete = ON; PRAGMA cache_size = -65536")
+        return SQLiteDatabase(writer: session, readers: [session])
+    }
+
     /// SQLite would create a file that all users can read. The files it adds beside this one get the same permissions.
     private static func makeFile(_ path: String) throws(SQLError) {
         let problem = making.withLock { (_) -> Int32 in

@@ -26,6 +26,7 @@ struct BaseKeeper: Sendable {
     private var retries: [Chore: (at: Int64, delay: Int64)] = [:]
     /// Bases ahead of the schedule wait until then, so that they take at most a twentieth of the time.
     private var restsUntil: Int64 = 0
+    private var bursts = BurstWatch()
 
     init(_ archive: BackupArchive, _ source: ShippingSource, _ settings: BackupSettings, _ progress: ShippingProgress) {
         self.archive = archive
@@ -41,6 +42,7 @@ struct BaseKeeper: Sendable {
             await refresh()
             guard !Task.isCancelled, session != nil, let end = progress.current.end else { return }
             let begun = source.now
+            bursts.observe(end.byteCount, at: begun)
             guard begun >= retries[chore]?.at ?? 0, isDue(chore, end) else { continue }
             let keeper = self
             let isDone = await progress.attempt(chore.rawValue) { try await keeper.perform(chore, end) } ?? false
@@ -107,6 +109,7 @@ struct BaseKeeper: Sendable {
             return settings.verifySeconds > 0 && (now - (base.check?.time ?? 0)) / 1000 >= settings.verifySeconds
         }
         if (now - base.time) / 1000 >= min(settings.intervalSeconds, settings.retentionSeconds) { return true }
+        if bursts.outdates(baseBegunAt: base.begun, byteCount: base.byteCount) { return true }
         let isLogLong = end.byteCount - base.logByteCount > max(base.byteCount, 128 << 20)
         return now >= restsUntil && (isLogLong || end.historyGap ?? 0 >= base.segments.lowerBound)
     }

@@ -19,7 +19,7 @@ import Tenancy
 ///
 /// Call `load`, `advance` and `finish` in this order. Until the last has returned, nodes refuse the database.
 package final class HistoryRestoration: Sendable {
-    private static let transactionByteCount = 8 << 20
+    private static let transactionByteCount = 32 << 20
     private static let progressInterval = Duration.seconds(2)
     private static let boardCountMax = 10_000
     /// A running endpoint has stored its place by then.
@@ -57,7 +57,8 @@ package final class HistoryRestoration: Sendable {
         }
         try backup.check(snapshot)
         if let changes = manifest.historyChanges { try backup.check(changes) }
-        let history = try await directory.openHistory(settings)
+        // A file outside of the new directory may be in use.
+        let history = try await directory.openHistory(settings, isLoading: settings.history == "sqlite")
         do throws(FeedError) {
             guard try await history.beginRestore(isResuming: isResuming) else {
                 await history.close()

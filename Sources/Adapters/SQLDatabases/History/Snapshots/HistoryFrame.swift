@@ -6,7 +6,7 @@ internal import NIOCore
 //
 // The payload of a record is in the layout of LogRecord+Codec. Any other is a list of rows, each a u8 count and values:
 //
-//   0 null;  1, i64;  2, u32 length, UTF-8;  3, u32 length, bytes
+//   0 null;  1, i64;  2, u32 length, UTF-8;  3, u32 length, bytes;  4, u16;  5, u8 length, UTF-8
 //
 // Numbers are big-endian. The backup's manifest has the file's hash.
 package struct HistoryFrame: Sendable {
@@ -55,6 +55,11 @@ extension HistoryFrame {
             for value in row {
                 switch value {
                 case .null: buffer.writeInteger(UInt8(0))
+                case .integer(let number) where UInt16(exactly: number) != nil:
+                    buffer.writeMultipleIntegers(UInt8(4), UInt16(number))
+                case .text(let text) where text.utf8.count <= UInt8.max:
+                    buffer.writeMultipleIntegers(UInt8(5), UInt8(text.utf8.count))
+                    buffer.writeString(text)
                 case .integer(let number): buffer.writeMultipleIntegers(UInt8(1), number)
                 case .text(let text):
                     buffer.writeMultipleIntegers(UInt8(2), UInt32(text.utf8.count))
@@ -75,38 +80,27 @@ extension HistoryFrame {
     }
 
     func rows() throws(SQLError) -> [[SQLValue]] {
-        var (buffer, rows) = (ByteBuffer(bytes: payload), [[SQLValue]]())
-        while let count = buffer.readInteger(as: UInt8.self) {
-            var row: [SQLValue] = []
-            row.reserveCapacity(Int(count))
-            for _ in 0..<count {
-                guard let value = Self.readValue(from: &buffer) else { throw Self.damaged }
-                row.append(value)
-            }
-            rows.append(row)
-        }
+        var (reader, rows) = (FrameReader(self), [[SQLValue]]())
+        while !reader.isAtEnd { rows.append(try reader.row()) }
         return rows
     }
 
-    /// The content of a frame of rows or a removal. Its names are checked, so they are safe in statements.
-    func tableRows() throws(SQLError) -> (table: HistoryTable, columns: [String], rows: [[SQLValue]]) {
-        let all = try rows()
-        var (names, columns) = (SQLRow(all.first ?? []), [String]())
+    /// The first row of a frame of rows or a removal. Its names are checked, so they are safe in statements.
+    func heading() throws(SQLError) -> (table: HistoryTable, columns: [String], rest: FrameReader) {
+        var reader = FrameReader(self)
+        var (names, columns) = (SQLRow(try reader.row()), [String]())
         guard let table = HistoryTable(named: try names.text()) else { throw Self.damaged }
         for _ in 1..<names.count { columns.append(try names.text()) }
         // Later versions only append columns.
-        guard table.columns.starts(with: columns), kind == .removal || columns.count >= table.keyCount,
-            all.dropFirst().allSatisfy({ $0.count == columns.count })
+        guard table.columns.starts(with: columns), kind == .removal || columns.count >= table.keyCount
         else { throw Self.damaged }
-        return (table, columns, Array(all.dropFirst()))
+        return (table, columns, reader)
     }
 
-    private static func readValue(from buffer: inout ByteBuffer) -> SQLValue? {
-        guard let tag = buffer.readInteger(as: UInt8.self), tag <= 3 else { return nil }
-        if tag == 0 { return .null }
-        if tag == 1 { return buffer.readInteger(as: Int64.self).map(SQLValue.integer) }
-        guard let length = buffer.readInteger(as: UInt32.self) else { return nil }
-        if tag == 2 { return buffer.readString(length: Int(length)).map(SQLValue.text) }
-        return buffer.readBytes(length: Int(length)).map(SQLValue.bytes)
+    func tableRows() throws(SQLError) -> (table: HistoryTable, columns: [String], rows: [[SQLValue]]) {
+        let (table, columns, _) = try heading()
+        let body = Array(try rows().dropFirst())
+        guard body.allSatisfy({ $0.count == columns.count }) else { throw Self.damaged }
+        return (table, columns, body)
     }
 }

@@ -40,6 +40,11 @@ package struct HistoryLoad: Sendable {
     }
 
     private func insert(_ frame: HistoryFrame, _ connection: any SQLConnection) throws(SQLError) {
+        if let sqlite = connection as? SQLiteConnection, case let (table, columns, rest) = try frame.heading(),
+            table.upkeep == .derived || table.volume != nil
+        {
+            return try sqlite.insert(from: rest, into: table.name, columns)
+        }
         let (table, columns, all) = try frame.tableRows()
         var rows = all
         if table.name == HistoryTable.turn.name { rows.removeAll { $0[0] == .integer(HistorySchema.restoreRow) } }

@@ -45,7 +45,7 @@ LINT :=
 dashboard = $(if $(LAUREL_ADMIN)$(LAUREL_CONFIG)$(findstring --admin,$(ARGS))$(findstring --config,$(ARGS)),,LAUREL_ADMIN=http://127.0.0.1:8081)
 
 .PHONY: help run demo cli settings cluster test lint check format bench bench-http bench-tenants bench-leaderboards bench-redis
-.PHONY: bench-all bench-tenfold bench-cluster gossip-curves load torture tree package install image chart test-deploy sdks reference
+.PHONY: bench-all bench-tenfold bench-cluster gossip-curves load torture tree package install image chart test-deploy test-godot sdks reference
 .PHONY: torture-analytics torture-webhooks torture-cluster drill fuzz walkthrough sheets clean quick test-tools test-build
 .PHONY: twin twin-cluster bench-launch backup-tools bench-backup dead-disks
 
@@ -90,9 +90,16 @@ chart: ## Pack the Helm chart in dist/
 	.ci/install-deploy-tools
 	.build-deploy/newest/bin/helm package deploy/helm/laurel --destination dist
 
-sdks: ## Pack the SDKs for JavaScript, Python, Unity and Swift in dist/
+sdks: ## Pack the SDKs for JavaScript, Python, Unity, Godot and Swift in dist/
 	.ci/install python3-pip python3-setuptools python3-wheel
 	sdks/pack
+
+test-godot: cli ## Test the Godot add-on in headless Godot, from Debian sid unless GODOT names your own
+	.ci/install python3-pip python3-setuptools python3-wheel curl openssl
+	$(if $(GODOT),,.ci/install-godot)
+	$(build) $(release) --product laureld
+	.ci/strip .build-release/release/laureld $(bin)
+	PYTHONPATH=Tests/SDKs .ci/contain 3600 /usr/bin/python3 -B -m unittest discover --verbose --start-directory Tests/Godot $(ARGS)
 
 test-deploy: package image chart sdks ## Install, run, upgrade and remove all of that (root; PREVIOUS=laureld_0.2.0_amd64.deb)
 	.ci/install $(deploy_packages)

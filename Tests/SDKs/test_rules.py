@@ -12,6 +12,7 @@ from contextlib import ExitStack, suppress
 from pathlib import Path
 from string import Template
 
+from credentials import ConcurrentSignIn, InsecureHTTP, TokenMaking
 from languages import Driver
 from proxy import Proxy, Seen
 from results import Moderation, Results
@@ -216,16 +217,16 @@ class AsyncPython(Rules, Moderation):
     client = "python_async"
 
 
-class CSharp(Endurance):
+class CSharp(Endurance, ConcurrentSignIn, TokenMaking):
     client = "csharp"
 
 
-class Unity(Rules):
+class Unity(Rules, InsecureHTTP):
     client = "unity"
 
 
-class Swift(Endurance):
+class Swift(Endurance, ConcurrentSignIn, TokenMaking):
     client = "swift"
 
 
-del Rules, Endurance, Results, Moderation
+del ConcurrentSignIn, InsecureHTTP, TokenMaking, Rules, Endurance, Results, Moderation

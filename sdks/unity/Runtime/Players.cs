@@ -90,12 +90,11 @@ namespace Laurel
             return profile;
         }
 
-        /// <summary>Removes a name and stops the player from taking it again. Needs the admin scope.</summary>
+        /// <summary>Removes your own name. For another user, it also blocks that name and needs the admin scope.</summary>
         public async Task ResetNameAsync(string user = null, CancellationToken cancel = default(CancellationToken))
         {
-            user = Resolve(user);
-            await RequestAsync("DELETE", PlayerPath(user) + "/name", cancel: cancel);
-            session.Account?.Remember(user, null);
+            if (Resolve(user) == User) await SetNameAsync(null, user, cancel);
+            else await RequestAsync("DELETE", PlayerPath(user) + "/name", cancel: cancel);
         }
 
         public async Task<IReadOnlyList<PlayerProfile>> FindPlayersAsync(string prefix, int limit = 10, CancellationToken cancel = default(CancellationToken))

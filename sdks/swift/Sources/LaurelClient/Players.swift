@@ -79,11 +79,14 @@ extension Laurel {
         return profile
     }
 
-    /// Removes a name and stops the player from taking it again. Needs the `admin` scope.
+    /// Removes your own name. For another user, it also blocks that name and needs the `admin` scope.
     public func resetName(user: String? = nil) async throws {
         let user = try resolve(user)
-        try await request("DELETE", playerPath(user) + "/name")
-        try await session.account?.remember(PlayerProfile(["user": .string(user)]))
+        if try user == self.user {
+            try await setName(nil)
+        } else {
+            try await request("DELETE", playerPath(user) + "/name")
+        }
     }
 
     public func findPlayers(prefix: String, limit: Int = 10) async throws -> [PlayerProfile] {

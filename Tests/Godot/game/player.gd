@@ -1,0 +1,38 @@
+extends "console.gd"
+## Operates the sample's controls, and prints the screen whenever it changes. * marks a highlighted row.
+
+var game: Control = load("res://addons/laurel/sample/sprint.tscn").instantiate()
+var board: Control = game.get_node("Board")
+var table: Tree = board.get_node("%Table")
+var shown := ""
+
+
+func _ready() -> void:
+	add_child(game)
+	serve(act)
+
+
+func _process(_delta: float) -> void:
+	var parts := [game.get_node("%News").text, board.get_node("%Status").text, board.get_node("%Title").text]
+	if table.get_root():
+		for row in table.get_root().get_children():
+			var mark := "*" if row.get_custom_bg_color(0) == board.highlight else ""
+			parts.append(mark + " ".join(range(3).map(row.get_text)))
+	if shown != " | ".join(parts):
+		shown = " | ".join(parts)
+		print(shown)
+
+
+func act(action: Array) -> void:
+	match action[0]:
+		"run":
+			for step in 10:
+				game.get_node("%Run").pressed.emit()
+				OS.delay_msec(2)
+		"name":
+			game.get_node("%Name").text_submitted.emit(action[1])
+		"activate":
+			table.get_root().get_child(0).select(0)
+			table.item_activated.emit()
+		"hide":
+			board.hide()

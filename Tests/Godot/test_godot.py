@@ -1,0 +1,123 @@
+"""The add-on as users have it: unpacked from its zip file into a project, and run by headless Godot."""
+
+import json
+import os
+import re
+import shutil
+import ssl
+import unittest
+from pathlib import Path
+from unittest import mock
+
+import credentials
+import languages
+import test_rules
+from languages import WORK, Driver, package
+from proxy import Proxy
+from stage import PROGRAMS, REPOSITORY, Child, Stage, eventually, run
+
+GAME = WORK / "laurel-godot"
+GUIDE = (REPOSITORY / "docs/build/godot.md").read_text()
+GODOT = [os.environ.get("GODOT", str(REPOSITORY / ".build-godot/godot")), "--headless", "--no-header", "--path", str(GAME)]
+
+
+def setUpModule() -> None:
+    os.environ.update({f"XDG_{kind}_HOME": str(WORK / "home") for kind in ("CACHE", "CONFIG", "DATA")}, GODOT_SILENCE_ROOT_WARNING="1")
+    shutil.unpack_archive(package("laurel-godot-*.zip"), WORK)
+    shutil.copytree(Path(__file__).with_name("game"), GAME, dirs_exist_ok=True)
+    # The editor registers the class names, and the project's own plugin enables Laurel's.
+    run(*GODOT, "--import")
+    unittest.enterModuleContext(mock.patch.object(languages, "driver_command", lambda _: [*GODOT, "--", "driver.gd"]))
+
+
+class Rules(test_rules.JavaScript.__base__, credentials.ConcurrentSignIn):
+    client = "godot"
+    # No earlier release had the add-on.
+    test_the_queue_of_an_earlier_release_is_drained = None
+
+    def test_metadata_survives_godots_json(self) -> None:
+        self.create("race")
+        metadata = {"text": '\x01\v\\v\\\v"12" 3\\', "12": [2**63 - 1, -5, 1e-7, 0.1, {"error": 1}]}
+        with Driver(self.client, self.options()) as driver:
+            driver.call("enqueue", user="{user}", metadata=metadata)
+            driver.call("flush")
+            self.assertEqual(driver.call("rank", user="{user}")["metadata"], metadata)
+
+    def test_mistakes_are_reported_without_a_request(self) -> None:
+        (self.folder / "file").touch()
+        for options, call, code in [({"url": "nowhere"}, "top", "misuse"), ({"key": "a\nb"}, "top", "misuse"), ({}, "sign_in", "misuse"),
+                                    ({"store": str(self.folder / "file")}, "enqueue", "device_storage")]:
+            with Driver(self.client, self.options(**options)) as driver:
+                self.assertEqual(driver.call(call, user="ann")["error"], code)
+        self.assertEqual(self.proxy.seen, [])
+
+    def test_a_full_size_attachment_and_a_stream_pass_through_tls(self) -> None:
+        certificate, key = self.folder / "server.crt", self.folder / "key"
+        run("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=127.0.0.1", "-out", certificate, "-keyout", key)
+        context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        context.load_cert_chain(certificate, key)
+        self.proxy = Proxy(self.port, context)
+        self.addCleanup(self.proxy.close)
+        self.create("race")
+        attachment = "AP/+" * (2**20 // 3) + "AA=="
+        with Driver(self.client, self.options(certificate=str(certificate), tries=1)) as driver:
+            driver.call("live")
+            driver.call("enqueue", user="ann", attachment=attachment)
+            self.assertEqual(driver.call("flush"), {"count": 0})
+            self.assertTrue(driver.call("attachment", user="ann") == {"attachment": attachment})
+            driver.hear({"entries": ["1 ann 1"]})
+
+
+class Guide(Stage):
+    def setUp(self) -> None:
+        super().setUp()
+        self.url = f"http://127.0.0.1:{self.port}"
+        (commands,) = re.findall(r"```sh\n(.*?)```", GUIDE.replace("http://127.0.0.1:8080", self.url), re.DOTALL)
+        environment = {**os.environ, "PATH": f"{PROGRAMS}:{os.environ['PATH']}", "LAUREL_ADMIN": self.admin, "LAUREL_KEY": self.key}
+        (self.publishable,) = re.findall(r"lrl_\S+", run("bash", "-ec", commands, env=environment, cwd=self.folder))
+        eventually(lambda: "id" in self.ask("GET", "/v1/leaderboards/harbour", None, {"Authorization": f"Bearer {self.publishable}"}))
+        self.addCleanup((GAME / "override.cfg").unlink, missing_ok=True)
+
+    def play(self, script: str, url: str) -> Child:
+        (GAME / "override.cfg").write_text(f'[laurel]\nserver/url="{url}"\nserver/publishable_key="{self.publishable}"\n')
+        return Child(*GODOT, "--", script, env=os.environ | {"XDG_DATA_HOME": str(self.folder)})
+
+    def test_the_plugin_has_the_version_of_the_server(self) -> None:
+        version = re.findall(r"\d+\.\d+\.\d+", run(PROGRAMS / "laureld", "--version"))[0]
+        self.assertIn(f'version="{version}"', (GAME / "addons/laurel/plugin.cfg").read_text())
+
+    def test_the_examples_print_what_their_comments_say(self) -> None:
+        source = "".join(re.findall(r"```gdscript\n(.*?)```", GUIDE, re.DOTALL))
+        body = re.sub(r"(?m)^", "    ", source + "get_tree().quit()")
+        (GAME / "guide.gd").write_text(f"extends Node\nfunc _ready() -> void:\n{body}\n")
+        expected = re.findall(r"  # (.*)", source)
+        with self.play("guide.gd", self.url) as game:
+            self.assertEqual([game.line().strip() for _ in expected], expected)
+            game.end()
+
+    def test_the_sample_keeps_an_offline_lap_and_shows_it_live(self) -> None:
+        def do(*action: object) -> None:
+            assert game.process.stdin
+            game.process.stdin.write(json.dumps(action).encode() + b"\n")
+
+        self.proxy.otherwise = lambda _: "drop"
+        with self.play("player.gd", self.proxy.url) as game:
+            game.line("Offline")
+            do("run")
+            game.line("kept for later")
+            game.end()
+        self.proxy.otherwise = lambda _: "pass"
+        with self.play("player.gd", self.proxy.url) as game:
+            game.line("Harbour GP | *1 Guest ")
+            do("name", "[b]Møna")
+            game.line("*1 [b]Møna 0:")
+            do("activate")
+            game.line("The time to beat is 0:")
+            for number in range(12):
+                self.submit("harbour", f"rival{number}", number)
+            game.line("10 rival9 0:00.009 | *13 [b]Møna")
+            do("hide")
+            # The proxy notices that a client has left when it has something for it.
+            newcomers = iter(range(10**6))
+            eventually(lambda: self.submit("harbour", f"new{next(newcomers)}", 99) or not any(seen.is_open for seen in self.proxy.seen))
+            game.end()

@@ -1,0 +1,73 @@
+class_name LaurelError
+extends RefCounted
+## The reason why a call failed.
+
+# Refusals that aren't about the score.
+const _WAITING: Array[String] = [
+	"address_denied", "bad_answer", "missing_scope", "not_found", "plan_limit", "slow_body",
+	"tenant_suspended",
+]
+
+## One of docs/reference/errors.md, or network, timeout, no_token, not_signed_in, bad_answer,
+## queue_full, device_storage or misuse.
+var code: String
+var detail: String
+## Invalid fields, each with "field", "code" and "message". Often empty.
+var errors: Array[Dictionary] = []
+## 0 without a response.
+var status := 0
+var request_id := ""
+## In seconds, or 0.
+var retry_after := 0
+## Resend a submission or claim with this key, and it counts once.
+var idempotency_key := ""
+
+var _is_from_renewal := false
+
+
+func _init(error_code := "", error_detail := "") -> void:
+	code = error_code
+	detail = error_detail
+
+
+func _to_string() -> String:
+	return "%s: %s" % [code, detail]
+
+
+func is_retryable() -> bool:
+	return code in ["network", "timeout", "no_token"] or status in [429, 502, 503, 504]
+
+
+static func _from_problem(json: Dictionary) -> LaurelError:
+	var error := LaurelError.new(json.code, str(json.get("detail", "")))
+	error.status = str(json.get("status")).to_int()
+	if json.get("errors") is Array:
+		error.errors.assign(json.errors)
+	return error
+
+
+static func _bad_answer() -> LaurelError:
+	return LaurelError.new("bad_answer", "The response isn't from Laurel.")
+
+
+static func _not_signed_in() -> LaurelError:
+	return LaurelError.new("not_signed_in", "Call sign_in first, or name the user.")
+
+
+# A copy for each request that waited for the token, since each adds its own idempotency key.
+func _for_renewal() -> LaurelError:
+	var error := _from_problem({"code": code, "detail": detail, "status": status, "errors": errors})
+	error.request_id = request_id
+	error.retry_after = retry_after
+	error._is_from_renewal = true
+	return error
+
+
+func _is_offline() -> bool:
+	return is_retryable() or code == "bad_answer"
+
+
+# Whether it settles a queued score.
+func _is_final() -> bool:
+	var is_refusal := status >= 400 and status < 500 and status not in [401, 429]
+	return is_refusal and code not in _WAITING and not _is_from_renewal

@@ -1,0 +1,168 @@
+class_name LaurelLeaderboard
+extends RefCounted
+## The calls for one leaderboard.
+##
+## A [code]query[/code] has the route's HTTP parameters, such as "window", "season", "dimension",
+## "limit" and "metadata". Every [code]user[/code] defaults to the signed-in player.
+
+const _Wire := preload("internal/wire.gd")
+
+var id: String
+
+var _client: LaurelClient
+
+
+func _init(client: LaurelClient, leaderboard_id: String) -> void:
+	_client = client
+	id = leaderboard_id
+
+
+## Submits an int, a float, or an array with one for each column, and returns when it is durable.
+## The details are "user", "at" (Unix seconds), "metadata", "dimensions", "build", "attachment"
+## (a PackedByteArray of up to 1 MiB) and the idempotency "key".
+func submit(score: Variant, details := {}) -> LaurelPlace:
+	var body := _client._submission(id, score, details)
+	var response := LaurelResponse._failed(LaurelError._not_signed_in())
+	if body.user:
+		var headers := {"idempotency-key": details.get("key", "")}
+		response = await _client.request("POST", "/v1/scores/update", body, headers)
+	return response._as(LaurelPlace, "windows")
+
+
+## With a "user" in the query, the page has their entry as [member LaurelPage.me].
+func top(query := {}) -> LaurelPage:
+	var page: LaurelPage = (await _call("GET", "/top", query))._as(LaurelPage, "entries")
+	return page._bind(self, query)
+
+
+func around(user := "", query := {}) -> LaurelPage:
+	var response := await _call("GET", "/around/{user}", query, user)
+	var page: LaurelPage = response._as(LaurelPage, "entries")
+	return page._bind(self, query.merged({"user": user if user else _client.user}))
+
+
+## The rank is 0 if the user has no entry.
+func rank(user := "", query := {}) -> LaurelEntry:
+	var response := await _call("GET", "/rank/{user}", query, user)
+	if response.error and response.error.code == "unknown_user":
+		return LaurelEntry.new()
+	return response._as(LaurelEntry, "rank")
+
+
+## Up to 500 users, in the given order unless the query has "sorted".
+func ranks(users: PackedStringArray, query := {}) -> LaurelEntry.List:
+	var response := await _client.request("POST", _path("/ranks", query), {"users": users})
+	return response._as(LaurelEntry.List, "entries")
+
+
+## Follows the page of [method top]. Connect [signal LaurelLive.page_changed].
+func live(query := {}) -> LaurelLive:
+	var stream := _client.events(_path("/live", query))
+	stream._board = self
+	stream._query = query.duplicate()
+	return stream
+
+
+## The response's bytes are empty if there is no entry or no attachment.
+func attachment(user := "", query := {}) -> LaurelResponse:
+	var response := await _call("GET", "/entries/{user}/attachment", query, user)
+	if response.error == null and response.bytes.is_empty():
+		response.error = LaurelError._bad_answer()
+	elif response.error and response.error.code in ["unknown_user", "attachment_not_found"]:
+		response.error = null
+	return response
+
+
+func describe() -> LaurelDefinition:
+	return (await _call("GET", "", {}))._as(LaurelDefinition, "columns")
+
+
+## Past and current seasons, newest first.
+func seasons(query := {}) -> LaurelSeason.List:
+	return (await _call("GET", "/seasons", query))._as(LaurelSeason.List, "seasons")
+
+
+## Upcoming seasons, soonest first.
+func resets(query := {}) -> LaurelSeason.List:
+	return (await _call("GET", "/resets", query))._as(LaurelSeason.List, "seasons")
+
+
+func tournament(user := "") -> LaurelTournament:
+	return (await _call("GET", "/tournament", {"user": user}))._as(LaurelTournament, "players")
+
+
+## Joins the tournament's current season. The query can have "match".
+func join(user := "", query := {}) -> LaurelTournament:
+	var response := await _call("PUT", "/tournament/players/{user}", query, user)
+	return response._as(LaurelTournament, "players")
+
+
+## A page of winners, by default of the previous season.
+func rewards(window: String, query := {}) -> LaurelWinner.List:
+	var response := await _call("GET", "/rewards", query.merged({"window": window}))
+	return response._as(LaurelWinner.List, "winners")
+
+
+## Succeeds for one idempotency key, by default a random one. Any other fails with already_claimed,
+## so store your own first to retry after a crash. The season is an ID such as 2026-W47.
+func claim(window: String, season: String, key := "", user := "") -> LaurelWinner:
+	var path := _path("/rewards/{user}/claim", {"window": window, "season": season})
+	var headers := {"idempotency-key": key if key else _Wire.random_key()}
+	var response := await _client._request_for(user, "POST", path, null, headers)
+	return response._as(LaurelWinner, "reward")
+
+
+## A season's state and a page of its places. Needs the admin scope.
+func result(window: String, query := {}) -> LaurelResult:
+	var response := await _call("GET", "/result", query.merged({"window": window}))
+	return response._as(LaurelResult, "places")
+
+
+func groups(query := {}) -> LaurelGroup.List:
+	return (await _call("GET", "/groups", query))._as(LaurelGroup.List, "groups")
+
+
+func group(name: String, query := {}) -> LaurelGroup:
+	return (await _call("GET", "/groups/" + _Wire.segment(name), query))._as(LaurelGroup, "group")
+
+
+## The user leaves their previous group. The query can name the dimension with "by".
+func join_group(name: String, user := "", query := {}) -> LaurelResponse:
+	return await _call("PUT", "/memberships/{user}", query.merged({"group": name}), user)
+
+
+func leave_group(user := "", query := {}) -> LaurelResponse:
+	return await _call("DELETE", "/memberships/{user}", query, user)
+
+
+## Ranks a score without submitting it.
+func place(score: Variant, query := {}) -> LaurelStatistics.Place:
+	var response := await _call("GET", "/place", query.merged({"score": score}))
+	return response._as(LaurelStatistics.Place, "rank")
+
+
+## The entries between the query's "min_score" and "max_score".
+func score_range(query: Dictionary) -> LaurelStatistics.ScoreRange:
+	return (await _call("GET", "/range", query))._as(LaurelStatistics.ScoreRange, "entries")
+
+
+func histogram(query := {}) -> LaurelStatistics.Histogram:
+	return (await _call("GET", "/histogram", query))._as(LaurelStatistics.Histogram, "buckets")
+
+
+## The query bounds the tiers with an array of "ranks", "percents" or "scores".
+func tiers(query: Dictionary) -> LaurelStatistics.Tiers:
+	return (await _call("GET", "/tiers", query))._as(LaurelStatistics.Tiers, "tiers")
+
+
+## The scores needed for the top 1%, 5%, 10% and so on.
+func distribution(query := {}) -> LaurelStatistics.Distribution:
+	return (await _call("GET", "/distribution", query))._as(LaurelStatistics.Distribution, "marks")
+
+
+func _call(method: String, route: String, query: Dictionary, user := "") -> LaurelResponse:
+	return await _client._request_for(user, method, _path(route, query))
+
+
+func _path(route: String, query: Dictionary) -> String:
+	return "/v1/leaderboards/" + _Wire.segment(id) + route + _Wire.query(query)

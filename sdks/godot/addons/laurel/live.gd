@@ -1,0 +1,64 @@
+class_name LaurelLive
+extends RefCounted
+## A stream of updates. It reconnects by itself until you call [method stop].
+
+## Emitted at once and after each change.
+signal page_changed(page: LaurelPage)
+## Every raw event: "page", "me" or "overtaken".
+signal event_received(name: String, data: Dictionary)
+## The connection failed, and will be retried.
+signal waiting(error: LaurelError)
+## The server refused the stream.
+signal ended(error: LaurelError)
+
+const _Wire := preload("internal/wire.gd")
+const _NEWLINE := 10
+
+var is_stopped := false
+
+var _board: LaurelLeaderboard
+var _query: Dictionary
+var _page := {}
+var _unread := PackedByteArray()
+var _event := "page"
+var _failures := 0
+
+
+func stop() -> void:
+	is_stopped = true
+
+
+func _receive(bytes: PackedByteArray) -> void:
+	_unread.append_array(bytes)
+	var end := _unread.find(_NEWLINE)
+	while end >= 0 and not is_stopped:
+		var line := _unread.slice(0, end).get_string_from_utf8()
+		_unread = _unread.slice(end + 1)
+		end = _unread.find(_NEWLINE)
+		if line.is_empty():
+			_event = "page"
+		elif line.begins_with("event: "):
+			_event = line.substr(7)
+		elif line.begins_with("data: "):
+			_dispatch(_Wire.parse_object(line.substr(6)))
+
+
+func _dispatch(data: Dictionary) -> void:
+	_failures = 0
+	event_received.emit(_event, data)
+	if _board and _event in ["page", "me"]:
+		_page.merge(data, true)
+		if "entries" in _page:
+			var page: LaurelPage = LaurelPage.new()._read(_page.duplicate())
+			page_changed.emit(page._bind(_board, _query))
+
+
+func _report(error: LaurelError) -> void:
+	_unread.clear()
+	_event = "page"
+	_failures += 1
+	is_stopped = not error._is_offline()
+	var report := ended if is_stopped else waiting
+	if report.get_connections().is_empty():
+		push_warning("Laurel's live board failed: %s" % error)
+	report.emit(error)

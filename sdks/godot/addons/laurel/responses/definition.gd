@@ -1,0 +1,18 @@
+class_name LaurelDefinition
+extends LaurelResponse
+## A leaderboard's definition. Its other fields are in json.
+
+var id: String
+var title: String
+var entry_count: int
+var columns: Array[Column]
+
+
+class Column:
+	extends LaurelResponse
+	var name: String
+	var type: String
+	var order: String
+	var operator: String
+	var format: String
+	var unit: String

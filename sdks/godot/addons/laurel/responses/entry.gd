@@ -1,0 +1,34 @@
+class_name LaurelEntry
+extends LaurelScored
+## A player's entry in a ranking.
+
+var rank: int
+var user: String
+## Empty if the player has none.
+var name: String
+## The score as text, such as 1:23.456 if the column has that format.
+var display: String
+var updated_at: float
+## Only if the query has "metadata".
+var metadata: Dictionary
+var attachment_bytes: int
+## Only from [method LaurelLeaderboard.rank].
+var total: int
+## Only from [method LaurelLeaderboard.rank].
+var percentile: float
+## The rank among the users given to [method LaurelLeaderboard.ranks], with "sorted".
+var relative_rank: int
+
+
+class List:
+	extends LaurelResponse
+	var entries: Array[LaurelEntry]
+	var not_found: Array[String]
+	var total: int
+
+
+func _read(fields: Dictionary) -> LaurelResponse:
+	super(fields)
+	if display.is_empty():
+		display = " · ".join(scores.map(_Wire.text_of))
+	return self

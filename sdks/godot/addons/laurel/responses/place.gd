@@ -1,0 +1,37 @@
+class_name LaurelPlace
+extends LaurelScored
+## The player's entry after a submission. A rank of 0 means no entry.
+
+## False if the entry was as good or better.
+var accepted: bool
+## Whether an earlier attempt had recorded the score.
+var replayed: bool
+var rank: int
+var previous_rank: int
+var previous_scores: Array
+var windows: Array[WindowPlace]
+
+
+class WindowPlace:
+	extends LaurelScored
+	var window: String
+	var season: String
+	var accepted: bool
+	## The season had ended.
+	var late: bool
+	var rank: int
+	var previous_rank: int
+
+
+class List:
+	extends LaurelResponse
+	## In a batch, each has its own error.
+	var results: Array[LaurelPlace]
+
+
+func _read(fields: Dictionary) -> LaurelResponse:
+	super(fields)
+	previous_scores = _scores("previous_score")
+	if "code" in fields:
+		error = LaurelError._from_problem(fields)
+	return self

@@ -179,6 +179,13 @@ class Guests(PlayerTest):
         self.assertEqual([self.own(each, claim)["code"] for each in (winner, second)], ["no_reward"] * 2)
         self.assertEqual(self.play(winner, "cup")["code"], "no_attempts_left")
 
+    def test_a_guest_cannot_use_up_a_servers_idempotency_key(self) -> None:
+        self.create("matches")
+        guest = self.sign_in()
+        for user, key in [(guest["user"], guest["token"]), ("ann", None)]:
+            self.node.ask("POST", UPDATE, {"leaderboard": "matches", "user": user, "score": 1}, key=key, once="match-1")
+        self.assertEqual(len(self.scores("matches")), 2)
+
     def test_one_player_cannot_keep_exporting(self) -> None:
         guest = self.sign_in()
         self.assertEqual([self.own(guest, "GET /users/{}/export").get("code") for _ in range(6)], [None] * 5 + ["rate_limited"])
@@ -199,15 +206,16 @@ class Devices(PlayerTest):
                 self.node.ask("POST", UPDATE, {"updates": [score] * 1000}, key=player(user), once="many")
                 post(self.node.port, "/v1/scores/bulk", player(user), score,
                      {"Content-Type": "application/x-ndjson", "Idempotency-Key": "k"})
-            self.node.ask("POST", UPDATE, {"leaderboard": "keys", "user": "cid", "score": 7}, once="k")
-            self.assertEqual(self.scores("keys"), {"ann": 1003, "bob": 1003, "cid": 7})
+            # The server resends a score of its player.
+            self.assertTrue(self.node.ask("POST", UPDATE, score | {"user": "ann"}, once="k")["replayed"])
+            self.assertEqual(self.scores("keys"), {"ann": 1003, "bob": 1003})
             self.node.restart(orderly=True)
         retried = self.node.ask("POST", UPDATE, {"updates": [score] * 1000}, key=player("bob"), once="many")
         self.assertEqual({result.get("replayed") for result in retried["results"]}, {True})
         self.assertEqual(self.send("keys", "ann", "k", score=2)["code"], "idempotency_key_reused")
         readers = [(player("ann"), None), (None, "ann"), (None, None), (player("eve"), None), (player("eve"), "ann")]
         receipts = [self.node.on("keys", "GET /receipts/k", key=key, user=user) for key, user in readers]
-        self.assertEqual([each.get("code") or each["score"] for each in receipts], [1, 1, 7, "unknown_receipt", "foreign_user"])
+        self.assertEqual([each.get("code") or each["score"] for each in receipts], [1, 1, 1, "unknown_receipt", "foreign_user"])
 
     def test_the_list_counts_a_hidden_player_for_themselves(self) -> None:
         self.create("a")

@@ -27,7 +27,10 @@ struct AccountTests {
         _ = try harness.submit(batch(of: "ann"))
         harness.shard.areNodesCurrent.toggle()
         let retry = try harness.submit(batch(of: "ann"))[0]
+        harness.shard.areNodesCurrent = true
         let other = try harness.submit(batch(of: "bob"))[0]
+        harness.commit()
+        #expect(try harness.replayed().stateHash() == harness.stateHash())
         #expect(retry.isReplay)
         #expect(other.isFresh)
     }

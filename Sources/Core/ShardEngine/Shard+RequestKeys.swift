@@ -52,6 +52,11 @@ extension Shard {
         )
     }
 
+    /// False also if that isn't known without reading from disk.
+    func isUnused(_ key: UnsafeRawBufferPointer, in leaderboard: Leaderboard, at now: Timestamp) -> Bool {
+        do { return try knownRequest(key, in: leaderboard, at: now) == nil } catch { return false }
+    }
+
     /// Nil if the leaderboard was deleted. Leaves out the windows that it no longer has.
     func outcome(of known: KnownRequest) throws(Refusal) -> SubmissionOutcome? {
         guard let number = known.leaderboard, case .resident(let leaderboard)? = leaderboards[number],

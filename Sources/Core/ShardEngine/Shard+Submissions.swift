@@ -132,6 +132,11 @@ extension Shard {
         if !operation.attributes.isEmpty { try check(operation.attributes, leaderboard) }
         if isKeyReused { throw .requestKeyReused }
         if !submission.requestKey.isEmpty {
+            if let ownKey, usesCurrentLog, PlayerScope.sharesWithServer(operation.user),
+                isUnused(bytes[submission.requestKey], in: leaderboard, at: record.time)
+            {
+                ownKey[PlayerScope.separatorIndex] = PlayerScope.sharingSeparator
+            }
             operation.requestKey = requestKey
             operation.fingerprint = fingerprint
         }

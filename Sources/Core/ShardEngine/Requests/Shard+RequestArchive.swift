@@ -32,6 +32,19 @@ extension Shard {
     func remember(
         _ outcome: SubmissionOutcome, of operation: SubmissionOperation, in leaderboard: Leaderboard, project: String
     ) {
+        let separator = PlayerScope.separatorIndex
+        if operation.requestKey.count > separator, operation.requestKey[separator] == PlayerScope.sharingSeparator {
+            var own = Array(operation.requestKey)
+            own[separator] = UInt8(ascii: " ")
+            for key in [own, Array(own[(separator + 1)...])] {
+                key.withUnsafeBytes { key in
+                    var copy = operation
+                    copy.requestKey = key
+                    remember(outcome, of: copy, in: leaderboard, project: project)
+                }
+            }
+            return
+        }
         var writer = ByteWriter(capacity: 128)
         outcome.write(to: &writer, windows: leaderboard.form.definition.windows)
         guard archive.byteCountMax > 0 else {

@@ -9,6 +9,17 @@ package enum PlayerScope {
         scoped.append(contentsOf: key)
         return scoped
     }
+
+    /// Where a stored key has its space.
+    package static let separatorIndex = 16
+    /// Replaces the space in the log, if the score is also remembered under the key as it was sent.
+    package static let sharingSeparator = UInt8(ascii: "\t")
+
+    /// Whether the game's own server signs this user's tokens, and so may look their scores up or resend them with its
+    /// API key. Guests and logins have ids of the form `_NAME:SUBJECT`.
+    package static func sharesWithServer(_ user: some Collection<UInt8>) -> Bool {
+        user.first != UInt8(ascii: "_") || !user.contains(UInt8(ascii: ":"))
+    }
 }
 
 extension SubmissionBatch {

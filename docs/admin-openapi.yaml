@@ -323,6 +323,15 @@ paths:
       responses:
         "200": {description: The current state of the resource., content: {application/json: {schema: {$ref: "#/components/schemas/Limits"}}}}
         default: {$ref: "#/components/responses/Problem"}
+  /admin/v1/projects/{project}/refusals:
+    parameters:
+      - {name: project, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
+    get:
+      operationId: showRefusals
+      summary: Get the origins and tokens that any node has recently refused.
+      responses:
+        "200": {description: "The refusals, newest first.", content: {application/json: {schema: {$ref: "#/components/schemas/Refusals"}}}}
+        default: {$ref: "#/components/responses/Problem"}
   /admin/v1/projects/{project}/filter:
     parameters:
       - {name: project, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
@@ -1314,6 +1323,31 @@ components:
             offline_seconds_max: {type: integer, minimum: 0, maximum: 31536000, default: 604800, description: "The maximum offline age: how far a player token can backdate a score."}
             keys: {type: array, maxItems: 20, items: {$ref: "#/components/schemas/TokenKey"}}
             key_set_url: {type: string, format: uri, maxLength: 2000}
+        issuers: {type: [array, "null"], maxItems: 10, items: {$ref: "#/components/schemas/LoginIssuer"}}
+        steam:
+          type: [object, "null"]
+          additionalProperties: false
+          properties:
+            app_id: {type: integer, minimum: 1, maximum: 4294967295}
+            web_api_key: {type: string, maxLength: 64, writeOnly: true}
+            identity: {type: string, maxLength: 64, default: laurel}
+            url: {type: string, format: uri, maxLength: 2000}
+        sessions:
+          type: [object, "null"]
+          additionalProperties: false
+          properties:
+            guests: {type: boolean, default: true}
+            token_seconds: {type: integer, minimum: 1, maximum: 86400, default: 3600}
+            guest_rate: {$ref: "#/components/schemas/Rate"}
+            account_rate: {$ref: "#/components/schemas/Rate"}
+            offline_seconds_max: {type: integer, minimum: 0, maximum: 31536000, description: Defaults to that of player_tokens.}
+        names:
+          type: [object, "null"]
+          additionalProperties: false
+          properties:
+            unique: {type: boolean, default: false}
+            blocked_words: {type: array, maxItems: 2000, items: {type: string, maxLength: 64}}
+            from_metadata: {type: boolean, default: false}
         authoritative_leaderboards: {type: array, maxItems: 1000, items: {type: string}}
         submit_secret: {type: [string, "null"], minLength: 32, maxLength: 256, writeOnly: true}
         history: {enum: [changes, all, none], default: changes}
@@ -1333,13 +1367,41 @@ components:
         rows: {type: integer, minimum: 1, maximum: 100, default: 10}
         colour: {type: string, pattern: "^#[0-9A-Fa-f]{6}$"}
         accent: {type: string, pattern: "^#[0-9A-Fa-f]{6}$"}
+    LoginIssuer:
+      type: object
+      additionalProperties: false
+      required: [audiences]
+      description: Without a preset, it needs a name, an issuer, and keys or a key set.
+      properties:
+        name: {type: string, maxLength: 32, description: "Its players' IDs are `_NAME:SUBJECT`. Defaults to the preset."}
+        preset: {enum: [firebase, supabase, auth0, google, apple, unity]}
+        domain: {type: string, maxLength: 253, description: Required for Supabase and Auth0.}
+        issuer: {type: string, maxLength: 512}
+        audiences: {type: array, minItems: 1, maxItems: 10, items: {type: string, maxLength: 255}}
+        keys: {type: array, maxItems: 20, items: {$ref: "#/components/schemas/TokenKey"}}
+        key_set_url: {type: string, format: uri, maxLength: 2000}
+    Refusals:
+      type: object
+      required: [refusals, unattributed, complete]
+      properties:
+        refusals: {type: array, maxItems: 40, items: {$ref: "#/components/schemas/AccessRefusal"}}
+        unattributed: {type: array, maxItems: 40, items: {$ref: "#/components/schemas/AccessRefusal"}, description: Requests that named no project. Empty for members.}
+        complete: {type: boolean, description: False if a node didn't respond.}
+    AccessRefusal:
+      type: object
+      required: [kind, detail, count, last_at]
+      properties:
+        kind: {enum: [origin, token]}
+        detail: {type: string, description: "The origin, or why the token or ticket was refused."}
+        count: {type: integer}
+        last_at: {$ref: "#/components/schemas/Time"}
     TokenKey:
       type: object
       additionalProperties: false
       required: [algorithm]
       properties:
         id: {type: string, maxLength: 255}
-        algorithm: {enum: [HS256, ES256]}
+        algorithm: {enum: [HS256, ES256, RS256]}
         material: {type: string, maxLength: 4096, description: "At least 32 base64-encoded bytes, or a PEM public key. Secrets are never returned."}
     ShownSettings:
       type: object

@@ -26,6 +26,9 @@ class Guides(NodeTest):
     def test_tournaments(self) -> None:
         self.follow("tournaments", 9)
 
+    def test_logins(self) -> None:
+        self.follow("logins", 2)
+
     def test_formats(self) -> None:
         self.follow("formats", 1)
 

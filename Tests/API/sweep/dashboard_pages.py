@@ -144,6 +144,11 @@ class DashboardPages:
             self.project.require("POST", "/v1/leaderboards", {"id": name})
             self.project.require("DELETE", f"/v1/leaderboards/{name}")
             fields |= {"board": name, "at": self.project.require("GET", "/v1/deleted-leaderboards")["leaderboards"][0]["deleted_at"]}
+        if fields.get("do") == "allow-origin":
+            fields["origin"] = f"https://{name}.example"
+        if fields.get("do") == "add-login":
+            fields |= {"provider": "other", "login_name": name, "login_issuer": name, "login_audiences": name,
+                       "login_key_set_url": "https://keys.invalid/"}
         if "role" in fields:
             fields["role"] = "developer"
         return form.having(fields)

@@ -228,7 +228,7 @@ extension RealProcess {
                     "/leaderboards/race/rules?see=1&highest=9000",
                     "/leaderboards/race/replay", "/leaderboards/race/contest", "/leaderboards/race/display", "/names",
                     "/player?user=cheat", "/player", "/review", "/review/rules", "/review/rules/race", "/hidden",
-                    "/connections", "/connections/\(endpoint.id)?event=\(endpoint.event)",
+                    "/connections", "/connections?login=steam", "/connections/\(endpoint.id)?event=\(endpoint.event)",
                     "/players", "/plan", "/plan/\(month)", "/new", "/name", "/members", "/history", "/deleted",
                 ].map { "/p/default" + $0 }
                 let names = Self.names.map {

@@ -150,6 +150,8 @@ class Logins(LoginTest):
         self.assertEqual(self.admin("PATCH", "settings", {"steam": down})["errors"][0]["field"], "steam.web_api_key")
         self.configure(steam=providers.steam | down)
         self.assertIn("unavailable", self.sign_in(steam_ticket=ticket))
+        self.configure(steam=providers.steam)
+        self.assertIn("rate_limited", {self.sign_in(steam_ticket="ABCD").partition(":")[0] for _ in range(25)})
         self.assertNotIn(STEAM_KEY, (self.folder / "node-0.log").read_text())
 
     def test_secrets_are_hidden_and_survive_a_round_trip(self):

@@ -89,7 +89,10 @@ extension Gatekeeper {
     /// Returns whether an address has to wait after too many invalid tokens. With `fails`, counts another one.
     func checkAddress(_ address: IPAddress?, of project: ProjectAccess, fails: Bool) -> Denial? {
         guard let address, let limit = project.addressLimit else { return nil }
-        let identity = identity(of: address, project)
+        return checkFailures(of: identity(of: address, project), limit, fails: fails)
+    }
+
+    func checkFailures(of identity: RateIdentity, _ limit: RateLimit, fails: Bool) -> Denial? {
         let now = clock.uptime()
         let decision =
             fails ? rates.decide(identity, limit, now: now) : rates.preview(identity, limit, now: now)

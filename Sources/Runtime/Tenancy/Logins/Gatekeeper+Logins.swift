@@ -22,10 +22,14 @@ extension Gatekeeper {
     ) async -> Result<String, LoginFailure> {
         guard let project = directory.project(id) else { return .failure(.denied(.invalidCredential)) }
         if let denial = loginDenial(project, address) { return .failure(.denied(denial)) }
+        if let denial = checkTickets(proof, id, address, fails: false) { return .failure(.denied(denial)) }
         do throws(LoginFailure) {
             let user = try await self.user(provenBy: proof, in: project)
             return .success(user)
         } catch {
+            if case .refused = error, project.project.settings.steam != nil {
+                _ = checkTickets(proof, id, address, fails: true)
+            }
             return .failure(record(error, in: project, from: address))
         }
     }
@@ -50,6 +54,17 @@ extension Gatekeeper {
             }
             return identity.user
         }
+    }
+
+    private static let refusedTicketRate = Rate(requests: 60, seconds: 3600, burst: 20)
+
+    /// Each ticket uses the publisher's quota at Steam, so invalid ones are limited even without an `address_rate`.
+    private func checkTickets(_ proof: LoginProof, _ id: ProjectID, _ address: IPAddress?, fails: Bool) -> Denial? {
+        guard case .steamTicket = proof, let network = address?.limited, let limit = Self.refusedTicketRate.limit else {
+            return nil
+        }
+        let identity = RateIdentity(.address, "\(id.text) steam", high: network.high, low: network.low)
+        return checkFailures(of: identity, limit, fails: fails)
     }
 
     /// Why a project doesn't accept an attempt from this address.

@@ -109,12 +109,17 @@ let package = Package(
             path: "Sources/Core/LogRecords",
             swiftSettings: busy),
         .target(
-            name: "ShardModel", dependencies: ["Leaderboards", "LogRecords"], path: "Sources/Core/ShardModel",
+            name: "NameRules", dependencies: [], path: "Sources/Core/NameRules", swiftSettings: shared,
+            linkerSettings: [.linkedLibrary("_FoundationICU")]),
+        .target(
+            name: "ShardModel", dependencies: ["Cryptography", "Leaderboards", "LogRecords"],
+            path: "Sources/Core/ShardModel",
             swiftSettings: busy),
         .target(
             name: "ShardEngine",
             dependencies: [
-                "CIntrinsics", "Cryptography", "Leaderboards", "LogRecords", "RankTrees", "ShardModel", deque,
+                "CIntrinsics", "Cryptography", "Leaderboards", "LogRecords", "NameRules", "RankTrees", "ShardModel",
+                deque,
             ],
             path: "Sources/Core/ShardEngine", swiftSettings: busy),
 
@@ -332,16 +337,16 @@ let package = Package(
         .target(
             name: "Tenancy",
             dependencies: [
-                "Admission", "ControlPlane", "Leaderboards", logging, lifecycle, "Cryptography",
-                nioCore,
+                "Admission", "ControlPlane", "Cryptography", "Leaderboards", "NameRules", "ShardModel", lifecycle,
+                logging, nioCore,
             ],
             path: "Sources/Runtime/Tenancy", swiftSettings: shared),
         .target(
             name: "UseCases",
             dependencies: [
                 "Admission", "Analytics", "Charges", "CommitLogs", "ControlPlane", "Cryptography", "EventDocuments",
-                "Feeds", "HTTPConventions", "JSON", "Leaderboards", "LogRecords", "NodeCalls", "ObjectStores",
-                "Placement", "Regions", "ShardModel", "Tenancy", lifecycle, logging,
+                "Feeds", "HTTPConventions", "JSON", "Leaderboards", "LogRecords", "NameRules", "NodeCalls",
+                "ObjectStores", "Placement", "Regions", "ShardEngine", "ShardModel", "Tenancy", lifecycle, logging,
             ], path: "Sources/Runtime/UseCases", swiftSettings: shared),
 
         // What background jobs share.
@@ -377,9 +382,9 @@ let package = Package(
             name: "HTTPGateway",
             dependencies: [
                 "Admission", "ControlPlane", "Cryptography", "Documentation", "EventDocuments", "Feeds", "Gzip",
-                "HTTPConnections", "HTTPConventions", "JSON", "Leaderboards", "NodeCalls", "ShardEngine", "ShardModel",
-                "Sheets", "Signals", "Telemetry", "Tenancy", "UseCases", "Watching", hummingbird, lifecycle, logging,
-                nioCore, nioPosix, tls, .product(name: "HTTPTypes", package: "swift-http-types"),
+                "HTTPConnections", "HTTPConventions", "JSON", "Leaderboards", "NameRules", "NodeCalls", "ShardEngine",
+                "ShardModel", "Sheets", "Signals", "Telemetry", "Tenancy", "UseCases", "Watching", hummingbird,
+                lifecycle, logging, nioCore, nioPosix, tls, .product(name: "HTTPTypes", package: "swift-http-types"),
                 .product(name: "HummingbirdCore", package: "hummingbird"),
                 .product(name: "HummingbirdHTTP2", package: "hummingbird"),
                 .product(name: "NIOHTTP1", package: "swift-nio"),
@@ -507,8 +512,8 @@ let package = Package(
                 "LaureldSettings", "Leaderboards", "LogRecords", "NodeCalls", "NodeLink", "NodeRuntime", "NodeStorage",
                 "OTLPExport", "Placement", "PublicPages", "RedisFrontend", "RegionalServices", "Regions",
                 "RocksDBCheckpoints", "Routing", "SQLDatabases", "ShardEngine", "ShardModel", "Signals", "StuckThreads",
-                "TLSCertificates", "Telemetry", "Tenancy", "UDPGossip", "UringLog", "UringSockets", "UseCases",
-                "Watching", "Webhooks", hummingbird, lifecycle, logging, nioCore, nioPosix,
+                "TLSCertificates", "TaskGroups", "Telemetry", "Tenancy", "UDPGossip", "UringLog", "UringSockets",
+                "UseCases", "Watching", "Webhooks", hummingbird, lifecycle, logging, nioCore, nioPosix,
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
                 .product(name: "UnixSignals", package: "swift-service-lifecycle"),
             ],
@@ -630,7 +635,8 @@ let package = Package(
         .testTarget(
             name: "ShardEngineTests",
             dependencies: [
-                "Leaderboards", "LogRecords", "Randomness", "RankTrees", "ShardEngine", "ShardModel", "TestSupport",
+                "Leaderboards", "LogRecords", "NameRules", "Randomness", "RankTrees", "ShardEngine", "ShardModel",
+                "TestSupport",
             ],
             exclude: ["Transcripts"], swiftSettings: shared),
         .testTarget(
@@ -827,6 +833,7 @@ let package = Package(
                 "Leaderboards", "ObjectStorage", "ObjectStores", "TestSupport",
                 .product(name: "NIOHTTP1", package: "swift-nio"),
             ], swiftSettings: shared),
+        .testTarget(name: "BackupArchivesTests", dependencies: ["BackupArchives"], swiftSettings: shared),
         .testTarget(
             name: "ArchitectureTests", dependencies: ["LaureldSettings", "TestSupport"], swiftSettings: shared),
     ]

@@ -83,7 +83,7 @@ struct CauseTracker: Sendable {
         if cause == .absent { return }
         var names = [event.key.project, event.key.id]
         if case .leader(let lead) = event.content { names += [lead.window ?? "", lead.season ?? ""] }
-        if case .membership(let membership) = event.content { names.append(membership.dimension) }
+        if case .membership(let membership) = event.content { names.append(membership.dimension ?? "") }
         var writer = ByteWriter()
         cause.write(to: &writer)
         writer.writeCount(scoreCounts[cause] ?? 0)

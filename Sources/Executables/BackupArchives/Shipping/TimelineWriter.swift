@@ -3,6 +3,7 @@ import ControlPlane
 import Feeds
 import Leaderboards
 import NodeRuntime
+import ObjectStores
 
 /// Appends segments to a timeline. After an error it is discarded, and a new one continues from what the archive has.
 ///

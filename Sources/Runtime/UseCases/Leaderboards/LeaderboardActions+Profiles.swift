@@ -1,6 +1,6 @@
 import ControlPlane
 import NameRules
-import NodeCalls
+package import NodeCalls
 package import ShardEngine
 package import ShardModel
 import Tenancy

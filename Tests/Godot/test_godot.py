@@ -9,7 +9,6 @@ import unittest
 from pathlib import Path
 from unittest import mock
 
-import credentials
 import languages
 import test_rules
 from languages import WORK, Driver, package
@@ -30,10 +29,15 @@ def setUpModule() -> None:
     unittest.enterModuleContext(mock.patch.object(languages, "driver_command", lambda _: [*GODOT, "--", "driver.gd"]))
 
 
-class Rules(test_rules.JavaScript.__base__, credentials.ConcurrentSignIn):
+class Rules(test_rules.CSharp):
+    """Every test of the C# client, with Godot as the driver."""
+
     client = "godot"
-    # No earlier release had the add-on.
-    test_the_queue_of_an_earlier_release_is_drained = None
+
+    def test_the_queue_of_an_earlier_release_is_drained(self) -> None:
+        # No earlier release had the add-on, but all clients share one format.
+        self.client = "javascript"
+        super().test_the_queue_of_an_earlier_release_is_drained()
 
     def test_metadata_survives_godots_json(self) -> None:
         self.create("race")
@@ -100,6 +104,11 @@ class Guide(Stage):
             assert game.process.stdin
             game.process.stdin.write(json.dumps(action).encode() + b"\n")
 
+        def is_unwatched() -> bool:
+            # The proxy notices that a client has left when it has something for it.
+            self.submit("harbour", os.urandom(8).hex(), 0)
+            return not any(seen.is_open for seen in self.proxy.seen)
+
         self.proxy.otherwise = lambda _: "drop"
         with self.play("player.gd", self.proxy.url) as game:
             game.line("Offline")
@@ -117,7 +126,5 @@ class Guide(Stage):
                 self.submit("harbour", f"rival{number}", number)
             game.line("10 rival9 0:00.009 | *13 [b]Møna")
             do("hide")
-            # The proxy notices that a client has left when it has something for it.
-            newcomers = iter(range(10**6))
-            eventually(lambda: self.submit("harbour", f"new{next(newcomers)}", 99) or not any(seen.is_open for seen in self.proxy.seen))
+            eventually(is_unwatched)
             game.end()

@@ -22,8 +22,9 @@ class TokenMaking(Results):
         self.create("best")
         self.start()
         made = self.check("player_token", {"user": "änn?>", "secret": base64.b64encode(SECRET.encode()).decode()})["token"]
+        headers = {"Authorization": f"Bearer {made}"}
         statuses = [
-            self.ask("POST", "/v1/scores/update", {"leaderboard": board, "user": user, "score": 1}, {"Authorization": f"Bearer {made}"}).get("status")
+            self.ask("POST", "/v1/scores/update", {"leaderboard": board, "user": user, "score": 1}, headers).get("status")
             for board, user in [("race", "änn?>"), ("race", "bob"), ("best", "änn?>")]]
         self.assertEqual(statuses, [None, 403, 403])
 

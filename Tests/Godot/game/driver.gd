@@ -80,6 +80,7 @@ func perform(step: Dictionary) -> Variant:
 		"export": return await laurel.export_user(user)
 		"erase": return await laurel.erase_user(user)
 		"request": return await laurel.request(step.method, step.path, step.get("body"), step.get("headers", {}))
+		"player_token": return LaurelToken.create(user, "default", "k", step.secret, 60, {"lb": ["race"]})
 		"live": watch(board.live(query))
 		"stop": live.stop()
 		_: return await board.call(step["call"], query)
@@ -128,6 +129,7 @@ func describe(kind: String, it: Variant) -> Dictionary:
 		"sign_in", "profile", "set_name": return fields(it, ["user", "name"])
 		"find_players": return {"players": it.players.map(line.bind(["user", "name"]))}
 		"transfer_code": return {"code": it.code}
+		"player_token": return {"token": it}
 		"export": return it.json
 		"request": return {"answer": it.json}
 	return {"count": laurel.queue.count}

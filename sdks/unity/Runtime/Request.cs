@@ -14,6 +14,8 @@ namespace Laurel
         public readonly Dictionary<string, string> Headers = new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase);
         /// <summary>Overrides the option.</summary>
         public int? Tries;
+        /// <summary>Added to the timeout and the deadline.</summary>
+        public TimeSpan Allowance;
 
         public Request(string method, string path, string body = null, IDictionary<string, string> headers = null)
         {

@@ -39,24 +39,27 @@ namespace Laurel
         public async Task<Place> SubmitAsync(string body, string key, long sentAt, CancellationToken cancel)
         {
             var headers = new Dictionary<string, string> { { "Idempotency-Key", key ?? Request.RandomKey() } };
-            return new Place(await RequestAsync(new Request("POST", Request.Update, body, headers), sentAt, cancel));
+            // An attachment gets a second per 16 KiB, or a slow uplink would block the queue for ever.
+            var request = new Request("POST", Request.Update, body, headers) { Allowance = TimeSpan.FromSeconds(body.Length / 16384) };
+            return new Place(await RequestAsync(request, sentAt, cancel));
         }
 
         public async Task<object> RequestAsync(Request request, long sentAt, CancellationToken cancel)
         {
+            TimeSpan timeout = options.Timeout + request.Allowance, deadline = options.Deadline + request.Allowance;
             var clock = Stopwatch.StartNew();
             for (var count = 0; ; count++)
             {
                 if (sentAt == 0) sentAt = Request.Now;
                 else if (request.Key != null) request.SetAge(sentAt);
-                TimeSpan pause, left = options.Deadline - clock.Elapsed;
-                try { return await AttemptAsync(request, new Body(null), left < options.Timeout ? left : options.Timeout, cancel); }
+                TimeSpan pause, left = deadline - clock.Elapsed;
+                try { return await AttemptAsync(request, new Body(null), left < timeout ? left : timeout, cancel); }
                 catch (LaurelException error)
                 {
                     error.IdempotencyKey = request.Key;
                     pause = Backoff(1, count, 5, error);
                     var again = request.IsRepeatable ? error.IsPassing : error.Status == 429;
-                    if (!again || count + 1 >= (request.Tries ?? options.Tries) || clock.Elapsed + pause >= options.Deadline) throw;
+                    if (!again || count + 1 >= (request.Tries ?? options.Tries) || clock.Elapsed + pause >= deadline) throw;
                 }
                 await DelayAsync(pause, cancel);
             }

@@ -95,10 +95,10 @@ func profile(player := "") -> LaurelPlayer:
 func set_player_name(player_name: String, player := "") -> LaurelPlayer:
 	var body := {"name": player_name} if player_name else {"name": null}
 	var response := await _request_for(player, "PUT", "/v1/players/{user}", body)
-	var renamed: LaurelPlayer = response._as(LaurelPlayer, "user")
-	if renamed.error == null:
-		renamed.error = _account.remember(renamed.user, renamed.name)
-	return renamed
+	var updated: LaurelPlayer = response._as(LaurelPlayer, "user")
+	if updated.error == null:
+		updated.error = _account.remember(updated.user, updated.name)
+	return updated
 
 
 ## Removes your own name. For another user, it also blocks that name and needs the admin scope.

@@ -15,7 +15,12 @@ struct Session: Sendable {
     func submit(_ body: String, key: String?, sentAt: Date? = nil) async throws -> Place {
         var update = Request("POST", "/v1/scores/update", body: body)
         update.headers["idempotency-key"] = key
-        return try await Place(request(update, sentAt: sentAt))
+        // An attachment gets a second per 16 KiB, or a slow uplink would block the queue for ever.
+        let allowance = Duration.seconds(body.utf8.count / 16_384)
+        var patient = self
+        patient.options.timeout += allowance
+        patient.options.deadline += allowance
+        return try await Place(patient.request(update, sentAt: sentAt))
     }
 
     func request(_ request: Request, sentAt: Date? = nil) async throws -> JSON {

@@ -62,7 +62,9 @@ func _init(client: LaurelClient) -> void:
 
 
 func send(request: Request) -> LaurelResponse:
-	var end := clock() + _client.deadline
+	# An attachment gets a second per 16 KiB, or a slow uplink would block the queue for ever.
+	var allowance := floorf(request.body.length() / 16384.0)
+	var end := clock() + _client.deadline + allowance
 	var tries := maxi(1, request.tries if request.tries else _client.tries)
 	var response: LaurelResponse
 	for count in tries:
@@ -72,7 +74,7 @@ func send(request: Request) -> LaurelResponse:
 			# A day if the clock was set back.
 			var age_ms := Wire.now_ms() - request.sent_at
 			request.headers["idempotency-age"] = str(86400 if age_ms < 0 else ceili(age_ms / 1e3))
-		response = await _attempt(request, minf(end, clock() + _client.timeout))
+		response = await _attempt(request, minf(end, clock() + _client.timeout + allowance))
 		var error := response.error
 		if error == null:
 			break

@@ -39,7 +39,8 @@ static func text_of(value: Variant) -> String:
 	if typeof(value) >= TYPE_ARRAY:
 		return ",".join(Array(value).map(text_of))
 	if value is float and is_finite(value):
-		return JSON.stringify(value, "", false, true).trim_suffix(".0")
+		var is_whole: bool = value == floorf(value) and absf(value) < 2.0 ** 63
+		return str(int(value)) if is_whole else JSON.stringify(value, "", false, true)
 	return str(value)
 
 

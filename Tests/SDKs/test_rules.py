@@ -1,5 +1,6 @@
 """The rules of docs/reference/sdks.md, for each client."""
 
+import base64
 import itertools
 import json
 import random
@@ -120,6 +121,15 @@ class Rules(Results):
             self.assertEqual([self.scores("best"), self.scores("race")], [{"bob": 1.5}, {"änn": 12}])
             entry = self.ask("GET", "/v1/leaderboards/race/top?metadata=true")["entries"][0]
             self.assertEqual((entry["metadata"], entry["updated_at"]), ({"car": "rød"}, "2023-11-14T22:13:20.123Z"))
+
+    def test_the_largest_attachment_gets_extra_time_and_comes_back(self) -> None:
+        self.create("race")
+        ghost = base64.b64encode(random.Random(3).randbytes(2**20)).decode()
+        self.proxy.faults = ["slow"]
+        with Driver(self.client, self.options(timeout=1, deadline=1, tries=1)) as driver:
+            self.assertEqual(driver.call("submit", user="ann", attachment=ghost).get("error"), None)
+        with Driver(self.client, self.options()) as driver:
+            self.assertTrue(driver.call("attachment", user="ann")["attachment"] == ghost)
 
     def test_each_try_is_signed_anew(self) -> None:
         self.create("race", SUM)

@@ -132,11 +132,13 @@ export class Laurel {
   /** @param {string} method @param {string} path @param {unknown} [body] @param {RequestOptions} options @returns {Promise<any>} */
   async request(method, path, body, options = {}) {
     const { tries = 3, delayMs = 200, timeoutMs = 10_000, deadlineMs = 30_000 } = this.#options
-    const end = performance.now() + deadlineMs
     const headers = new Headers(options.headers)
     const key = options.key ?? (path.startsWith('/v1/scores/') ? headers.get('Idempotency-Key') ?? randomKey() : undefined)
     const repeatable = key || method === 'GET' || method === 'PUT' || (method === 'POST' && /\/(ranks|sessions)(\?|$)/.test(path))
     const text = typeof body === 'string' ? body : JSON.stringify(body)
+    // An attachment needs time on a slow connection.
+    const uploadMs = path === '/v1/scores/update' ? 1000 * Math.floor((text?.length ?? 0) / 16_384) : 0
+    const end = performance.now() + deadlineMs + uploadMs
     if (text && !headers.has('Content-Type')) headers.set('Content-Type', 'application/json')
     if (key) headers.set('Idempotency-Key', key)
     const signals = [this.#closing.signal, options.signal]
@@ -145,7 +147,7 @@ export class Laurel {
       if (key && sentAt) headers.set('Idempotency-Age', ageOf(sentAt))
       sentAt ||= Date.now()
       try {
-        return await this.#attempt(path, { method, headers, body: text }, Math.min(timeoutMs, end - performance.now()), signals)
+        return await this.#attempt(path, { method, headers, body: text }, Math.min(timeoutMs + uploadMs, end - performance.now()), signals)
       } catch (error) {
         if (!(error instanceof LaurelError)) throw error
         error.idempotencyKey = key

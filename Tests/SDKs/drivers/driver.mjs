@@ -111,7 +111,7 @@ async function call(step) {
     case 'erase': await laurel.eraseUser(user); break
     case 'attachment': {
       const bytes = await board.attachment(user, { window })
-      return { attachment: bytes && btoa(String.fromCharCode(...bytes)) }
+      return { attachment: bytes && btoa(Array.from(bytes, byte => String.fromCharCode(byte)).join('')) }
     }
     case 'describe': return { title: (await board.describe()).title }
     case 'seasons': return { seasons: (await board.seasons()).seasons.map(each => `${each.window} ${each.season} ${each.entries}`) }

@@ -64,11 +64,13 @@ class Session:
         self, method: str, path: str, body: object = None, headers: Mapping[str, str] | None = None, *,
         key: str | None = None, sent_at: float = 0, tries: int | None = None,
     ) -> Any:
-        end = time.monotonic() + self._options.get("deadline", 30)
         fields = {name.lower(): value for name, value in (headers or {}).items()}
         if body is not None:
             fields.setdefault("content-type", "application/json")
         content = b"" if body is None else (body if isinstance(body, str) else json.dumps(body)).encode()
+        # An attachment needs time on a slow connection.
+        upload_seconds = len(content) // 16_384 if path == "/v1/scores/update" else 0
+        end = time.monotonic() + self._options.get("deadline", 30) + upload_seconds
         if key or path.startswith("/v1/scores/"):
             key = fields.setdefault("idempotency-key", key or secrets.token_hex(16))
         is_repeatable = key or method in ("GET", "PUT") or (method == "POST" and path.partition("?")[0].endswith(("/ranks", SESSIONS)))
@@ -81,7 +83,7 @@ class Session:
             sent_at = sent_at or time.time()
             try:
                 with self._timed(), ExitStack() as stack:
-                    async with asyncio.timeout(min(self._options.get("timeout", 10), end - time.monotonic())):
+                    async with asyncio.timeout(min(self._options.get("timeout", 10) + upload_seconds, end - time.monotonic())):
                         return await self._answer(await self._open(stack, method, path, fields, content))
             except LaurelError as error:
                 error.idempotency_key = key

@@ -47,7 +47,7 @@ dashboard = $(if $(LAUREL_ADMIN)$(LAUREL_CONFIG)$(findstring --admin,$(ARGS))$(f
 .PHONY: help run demo cli settings cluster test lint check format bench bench-http bench-tenants bench-leaderboards bench-redis
 .PHONY: bench-all bench-tenfold bench-cluster gossip-curves load torture tree package install image chart test-deploy test-godot sdks reference
 .PHONY: torture-analytics torture-webhooks torture-cluster drill fuzz walkthrough sheets clean quick test-tools test-build
-.PHONY: twin twin-cluster bench-launch backup-tools bench-backup dead-disks
+.PHONY: twin twin-cluster bench-launch backup-tools bench-backup bench-names dead-disks
 
 help: ## List these targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-18s  %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -208,6 +208,12 @@ backup-tools: cli
 
 bench-backup: backup-tools ## Measure the cost of shipping to S3, and the restore of 10 million members
 	PYTHONPATH=Tests/API:Tests/SDKs:cluster /usr/bin/python3 -B loadtest/backups/costs.py $(ARGS)
+
+bench-names: ## Measure memory, reads and renames with a million profiles (ARGS=--cluster)
+	.ci/install $(packages) python3 $(if $(findstring --cluster,$(ARGS)),postgresql python3-pip && .ci/install-nats)
+	$(build) $(release) --product laureld
+	TEST_PROGRAMS=$(CURDIR)/.build-release/release PYTHONPATH=Tests/API:Tests/SDKs:cluster \
+		/usr/bin/python3 -B loadtest/players/names.py $(ARGS)
 
 dead-disks: backup-tools ## Destroy a loaded node 20 times, restore it from S3, and check it against a ledger
 	PYTHONPATH=Tests/API:Tests/SDKs:cluster /usr/bin/python3 -B loadtest/backups/dead_disks.py $(ARGS)

@@ -41,10 +41,10 @@ class BackedUp(Standalone):
         self.stop(signal.SIGKILL)
         shutil.rmtree(self.data(0))
 
-    def bring_back(self) -> float:
+    def bring_back(self, *options: str) -> float:
         """Returns the seconds until the node serves."""
         start = time.monotonic()
-        done = subprocess.run([PROGRAMS / "laurel", "restore", str(self.location), "--to-directory", self.data(0)],
+        done = subprocess.run([PROGRAMS / "laurel", "restore", str(self.location), "--to-directory", self.data(0), *options],
                               env=self.environment, capture_output=True, text=True, check=False)
         if done.returncode:
             sys.exit(f"the restore failed:\n{done.stdout}{done.stderr}")

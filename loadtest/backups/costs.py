@@ -6,11 +6,13 @@ import statistics
 import sys
 import time
 from concurrent.futures import ThreadPoolExecutor
+from datetime import UTC, datetime
 
 from backed_up import SUM, BackedUp, running
 from buckets import S3Server
 
 WRITERS = 8
+PAUSE_SECONDS = 240
 
 
 def fill(node: BackedUp, members: int, batch: int) -> float:
@@ -58,19 +60,26 @@ def count(node: BackedUp, expected: int) -> float:
     return time.monotonic() - start
 
 
+def restart(node: BackedUp, members: int) -> float:
+    start = time.monotonic()
+    node.stop(signal.SIGTERM)
+    node.start()
+    count(node, members)
+    return time.monotonic() - start
+
+
 def compare_restore(s3: S3Server, members: int) -> None:
+    """Restores the latest state after a pause, and then the worst case: the end of the load, when most of the data is log."""
     with running(s3) as node:
         print(f"filled at {fill(node, members, 1000):,.0f} scores/s", flush=True)
-        start = time.monotonic()
-        node.stop(signal.SIGTERM)
-        stopped = time.monotonic()
-        node.start()
-        count(node, members + 1)
-        restart = time.monotonic() - start
-        node.lose_disk()
-        restore = node.bring_back() + count(node, members + 1)
-        print(f"{members:,} members: restart {restart:.1f} s ({stopped - start:.1f} s to stop), restore {restore:.1f} s, "
-              f"{restore / restart:.1f} times as long")
+        filled = datetime.now(UTC).isoformat(timespec="milliseconds")
+        time.sleep(PAUSE_SECONDS)
+        usual = statistics.median(restart(node, members + 1) for _ in range(3))
+        print(f"{members:,} members: a restart takes {usual:.1f} s", flush=True)
+        for moment, options in ((f"{PAUSE_SECONDS} s after the load", ()), ("the end of the load", ("--at", filled))):
+            node.lose_disk()
+            seconds = node.bring_back(*options) + count(node, members + 1)
+            print(f"a restore to {moment} takes {seconds:.1f} s, {seconds / usual:.1f} times as long", flush=True)
 
 
 def main() -> None:

@@ -13,7 +13,10 @@ extension ReplayStore {
             guard let draft = try LeaderboardLoader(of: id, in: store).draft(of: stored) else { continue }
             let known: Replay?
             // A damaged row mustn't prevent a restore.
-            do throws(FeedError) { known = try await replay(of: stored.key) } catch .failed { continue }
+            do throws(FeedError) { known = try await replay(of: stored.key) } catch {
+                if case .failed = error { continue }
+                throw error
+            }
             // One that is still there is the same, or was about to take the draft's place.
             if known == nil { try await start(Replay(stored.key, draft)) }
         }

@@ -375,6 +375,13 @@ class Browser(Reader):
         records = json.loads((REPOSITORY / "Tests/Golden/a418e0b5/queues.json").read_text())["javascript"]
         page.goto(site)
         page.evaluate("records => { for (const name in records) localStorage[`laurel/player/${name}`] = records[name] }", records)
+        play("default", "key", "await queue.flush()")
+        # A game changes its key, its page, and both.
+        play("default", "key: 'former'", "queue.submit('race', 'cy', 1)")
+        play("lab", f"key: '{keys['default']}'", "queue.submit('race', 'cy', 2)")
+        play("default", "key", "await queue.flush()")
+        play("lab", "key: 'former'", "queue.submit('race', 'cy', 4, { at: new Date(Date.now() - 8 * 86_400_000) })")
+        play("default", "key", "await queue.flush()")
         # The second time with tokens, each page remembers its project.
         for credential in ["key", "token: () => jwt", "token: () => jwt", "project, key"]:
             play("default", credential, "queue.submit('race', 'ann', 1)")
@@ -382,7 +389,7 @@ class Browser(Reader):
             play("default", credential, "await queue.flush()")
         self.assertEqual(self.scores("race"), {"ann": 400})
         self.key = keys["default"]
-        self.assertEqual([self.scores("race"), self.scores("best")], [{"ann": 4, "änn": 12}, {"bob": 1.5}])
+        self.assertEqual([self.scores("race"), self.scores("best")], [{"ann": 4, "cy": 7, "änn": 12}, {"bob": 1.5}])
 
     def test_the_game_counts_each_leaf_once_offline_and_in_two_tabs(self) -> None:
         site = self.serve(project("javascript") / "node_modules/laurel-client")

@@ -278,7 +278,7 @@ export interface Store {
   write(name: string, text: string): void
   remove(name: string): void
   /** Lets a store that several games share keep them apart. Called again when a token names the project. */
-  setProject?(server: string, project?: string): void
+  setProject?(server: string, project?: string, keyTag?: string): void
 }
 
 /** One player's records in `localStorage`, separate for each server and project. */

@@ -10,6 +10,7 @@
 
 const SILENCE_MS = 45_000
 const AGE_MS_MAX = 315e9
+const WEEK_MS = 604_800_000
 const SESSIONS = '/v1/sessions'
 // These hold the game's own data, whose names stay as they are.
 const VERBATIM = ['metadata', 'prize', 'rules', 'run_dimensions']
@@ -54,7 +55,7 @@ export class Laurel {
     // Guests must survive a change of key.
     if (store?.setProject && !project) throw new TypeError('In a browser, publishableKey needs project')
     this.#stores = [store, queue?.store]
-    this.#setProject(project ?? (key && (projectOf(key) ?? key.trim().slice(-6))))
+    this.#setProject(project ?? (key && projectOf(key)))
     this.#account = new Account(this, store)
     this.queue = queue && new Queue(this, queue, this.#closing.signal, options)
   }
@@ -213,7 +214,8 @@ export class Laurel {
 
   /** @param {string} [project] */
   #setProject(project) {
-    for (const store of this.#stores) store?.setProject?.(this.#options.url.split('/')[2], project)
+    const { url, key } = this.#options
+    for (const store of this.#stores) store?.setProject?.(url.split('/')[2], project, key?.trim().slice(-6))
   }
 
   /** @returns {Promise<string>} */
@@ -724,31 +726,39 @@ class Queue {
 
 /** @type {(player: string) => import('./laurel.js').Store} */
 export const browserStore = player => {
+  const owner = encodeURIComponent(player)
   // Earlier releases kept every project's records here.
-  let prefix = `laurel/${encodeURIComponent(player)}/`
-  let isProvisional = true
-  const names = () => Object.keys(localStorage).filter(name => name.startsWith(prefix)).map(name => name.slice(prefix.length))
+  const legacy = `laurel/${owner}/`
+  // Records whose project is unknown, by page and key.
+  const unassigned = `laurel-unassigned:${owner}/`
+  let prefix = legacy
+  /** @param {string} start */
+  const below = start => Object.keys(localStorage).filter(name => name.startsWith(start)).map(name => name.slice(start.length))
+  /** @param {string} from @param {string} name */
+  function adopt(from, name) {
+    const text = localStorage.getItem(from)
+    if (text === null || from === prefix + name) return
+    localStorage.setItem(prefix + name, text)
+    localStorage.removeItem(from)
+  }
   return {
-    names,
+    names: () => below(prefix),
     read: name => localStorage.getItem(prefix + name),
     write: (name, text) => localStorage.setItem(prefix + name, text),
     remove: name => localStorage.removeItem(prefix + name),
-    setProject(server, project) {
-      // Until a token names the project, assume the one that this page had last time, or keep the page's records apart.
-      const path = globalThis.location?.pathname ?? '/'
-      const page = `laurel-page:${server}${path}`
-      if (!project || localStorage.getItem(page) !== null) {
-        project ||= localStorage.getItem(page) ?? ''
-        localStorage.setItem(page, project)
+    setProject(server, project, keyTag = '') {
+      const page = encodeURIComponent(globalThis.location?.pathname ?? '/')
+      // Until a token names the project, assume the one that this page had last time.
+      const last = `laurel-page:${server}/${page}`
+      if (!keyTag && (!project || localStorage.getItem(last) !== null)) localStorage.setItem(last, (project ||= localStorage.getItem(last) ?? ''))
+      prefix = project ? `laurel:${server}/${encodeURIComponent(project)}/${owner}/` : `${unassigned}${page}/${keyTag}/`
+      for (const name of below(legacy)) adopt(legacy + name, name)
+      for (const path of below(unassigned)) {
+        const [itsPage, itsTag, name] = path.split('/')
+        // A game that has changed both its page and its key looks like another game, so its scores wait for a week.
+        const isAbandoned = () => Date.parse(parse(localStorage.getItem(unassigned + path)?.split('\n')[1] ?? '')?.at) < Date.now() - WEEK_MS
+        if (itsPage === page || (keyTag && itsTag && (itsTag === keyTag || (!project && isAbandoned())))) adopt(unassigned + path, name)
       }
-      const target = `laurel:${[server, project || path, player].map(encodeURIComponent).join('/')}/`
-      for (const name of isProvisional && target !== prefix ? names() : []) {
-        const text = localStorage.getItem(prefix + name)
-        if (text !== null) localStorage.setItem(target + name, text)
-        localStorage.removeItem(prefix + name)
-      }
-      prefix = target
-      isProvisional = !project
     },
   }
 }

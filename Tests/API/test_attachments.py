@@ -187,11 +187,14 @@ class OneNode(NodeTest):
         self.play("ann", 1, large)
         self.do("POST /clock", seconds=86400)
         self.play("ann", 2)
-        eventually(lambda: self.submit("plan", "ann", 0, attachment=encoded(large)).get("code") == "plan_limit")
+        self.assertEqual(self.submit("plan", "ann", 3, attachment=encoded(large))["code"], "plan_limit")
         self.do("POST /clock", seconds=86400)
         self.play("bob", 1, large)
         self.assertEqual(self.submit("plan", "cid", 1, attachment=encoded(large))["code"], "plan_limit")
         self.assertNotIn("cid", self.scores("plan"))
+        # Neither a replacement nor a worse score needs room.
+        self.play("bob", 2, large)
+        self.play("bob", 0, large * 2)
         self.do("DELETE /entries/bob")
         self.play("cid", 1, large)
 

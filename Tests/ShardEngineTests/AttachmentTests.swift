@@ -13,6 +13,7 @@ struct AttachmentTests {
     private func makeHarness() -> ShardHarness {
         var settings = ShardSettings()
         settings.records = RecordRoom(byteCountMax: 160_000)
+        settings.attachmentByteCountMax = 550_000
         let definition = LeaderboardDefinition(
             columns: [Examples.column()], windows: [WindowDefinition(name: "daily", schedule: .every(.daily))],
             dimensions: ["car"], runDimensions: ["car"])
@@ -75,6 +76,18 @@ struct AttachmentTests {
         #expect(harness.shard.usageProblems().isEmpty)
         #expect(try harness.replayed().stateHash() == harness.stateHash())
         #expect(harness.payloads.allSatisfy { $0.count < 40_000 })
+    }
+
+    @Test("A full leaderboard, counted with its parts, takes only replacements")
+    func limit() throws {
+        let harness = makeHarness()
+        try submit(harness, "ann", 1)
+        try submit(harness, "bob", 2)
+        let refused = try step(harness, "cid", 3)
+        let refusal = Refusal.limitReached(what: "bytes of attachments in a leaderboard", limit: 550_000)
+        #expect(refused == SubmissionOutcome(status: .refused(refusal)))
+        try submit(harness, "ann", 4)
+        #expect(try shows(harness, "ann", 4))
     }
 
     @Test("They follow their leaderboard to another shard")

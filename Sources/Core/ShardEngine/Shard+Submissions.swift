@@ -129,6 +129,7 @@ extension Shard {
         operation.metadata = bytes[submission.metadata]
         operation.attributes = bytes[submission.attributes]
         operation.terms = bytes[submission.terms]
+        operation.attachmentByteCount = Int(submission.attachment.count)
         if !operation.attributes.isEmpty { try check(operation.attributes, leaderboard) }
         if isKeyReused { throw .requestKeyReused }
         if !submission.requestKey.isEmpty {
@@ -196,6 +197,7 @@ extension Shard {
             _ = try seasonToOpen(of: window, at: operation.at, in: leaderboard, now: now)
         }
         do { try leaderboard.check(operation) } catch { throw .score(error) }
+        if operation.attachmentByteCount > 0 { try requireRoom(forAttachmentOf: operation, in: leaderboard) }
         return SubmissionOutcome(status: .unchanged)
     }
 

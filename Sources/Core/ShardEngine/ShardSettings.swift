@@ -9,6 +9,8 @@ package struct ShardSettings: Hashable, Sendable {
     package var requestCountMax = 65_536
     /// Maximum size of one project's archived request keys in a shard. The owner logs it, so nodes may differ.
     package var requestByteCountMax = 8 << 30
+    /// Maximum size of a leaderboard's attachments, with its parts. Affects only what is refused, so nodes may differ.
+    package var attachmentByteCountMax = 256 << 20
     /// How far in the future a score's time may be, relative to the node's clock.
     package var futureTolerance: Duration = .seconds(5 * 60)
     /// How long a season stays open if its first score arrives after its end.

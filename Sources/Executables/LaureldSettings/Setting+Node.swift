@@ -130,6 +130,9 @@ extension Setting {
             "idempotency-bytes", \.idempotencyBytes, (1 << 20)...(1 << 37), unit: .bytes, .node,
             "Disk limit for one project's idempotency keys in one shard. Above it, the oldest expire early."),
         number(
+            "attachment-bytes", \.attachmentBytes, (1 << 20)...(1 << 37), unit: .bytes, .node,
+            "Limit for one leaderboard's attachments. Moving it to another shard takes three times as much memory."),
+        number(
             "log-segment-bytes", \.logSegmentBytes, (16 << 20)...(1 << 32), unit: .bytes, .node,
             "Size of a log segment file, a multiple of 4096. Disk space is freed a segment at a time."),
         word(

@@ -65,6 +65,7 @@ package struct Settings: Sendable {
     package var memoryBytesMax = 4 << 30
     package var checkpointBytes = 64 << 20
     package var idempotencyBytes = 8 << 30
+    package var attachmentBytes = 256 << 20
     package var checkpointSeconds = 60
     package var logSegmentBytes = 64 << 20
     package var logWriteMethod = RingUse.automatic

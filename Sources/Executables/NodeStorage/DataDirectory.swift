@@ -169,6 +169,7 @@ package struct DataDirectory {
         configuration.memoryBytesMax = settings.memoryBytesMax
         configuration.checkpointBytes = settings.checkpointBytes
         configuration.idempotencyBytes = settings.idempotencyBytes
+        configuration.attachmentBytes = settings.attachmentBytes
         configuration.trashRetention = .seconds(settings.purgeAfterSeconds)
         configuration.checkpointAge = .seconds(settings.checkpointSeconds)
         configuration.scrubInterval = configuration.checkpointAge

@@ -43,6 +43,12 @@ package struct NodeConfiguration: Sendable {
     /// A random number for each start of the process.
     package var incarnation: UInt64 = 1
 
+    /// The limit for one leaderboard's attachments.
+    package var attachmentBytes: Int {
+        get { shard.attachmentByteCountMax }
+        set { shard.attachmentByteCountMax = newValue }
+    }
+
     /// The limit for one project's request keys in a shard.
     package var idempotencyBytes: Int {
         get { shard.requestByteCountMax }

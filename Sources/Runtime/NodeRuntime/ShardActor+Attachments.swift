@@ -17,7 +17,7 @@ extension ShardActor {
                 _ = try await durable(commits.open)
                 continue
             }
-            let missing = shard.missing(for: batch, at: indices, project: project)
+            let missing = shard.missing(toAttach: batch, project: project)
             guard missing.isEmpty else {
                 try await load(missing)
                 continue

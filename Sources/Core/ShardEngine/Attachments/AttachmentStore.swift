@@ -74,6 +74,14 @@ final class AttachmentStore {
         return link.byteCount
     }
 
+    func bytesFreed(byReleasing links: [AttachmentLink]) -> Int {
+        var freed = 0
+        for (slot, shared) in Dictionary(grouping: links, by: \.slot) where Int(linkCounts[slot]) == shared.count {
+            freed += shared[0].byteCount
+        }
+        return freed
+    }
+
     func setUnstored(_ bytes: [UInt8]?, at slot: Int) {
         unstoredByteCount += (bytes?.count ?? 0) - (unstored[slot]?.count ?? 0)
         unstored[slot] = bytes

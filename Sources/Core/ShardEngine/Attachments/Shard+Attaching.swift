@@ -20,7 +20,7 @@ extension Shard {
     ///
     /// - Parameter upload: a random number that is the same in all steps
     ///
-    /// Precondition: `batch.hasAttachment`, and the pieces returned by `missing(for:at:project:)` are loaded.
+    /// Precondition: `batch.hasAttachment`, and the pieces returned by `missing(toAttach:project:)` are loaded.
     package func submitWithAttachment(
         _ batch: SubmissionBatch, project: String, upload: UInt64, into record: inout RecordBuilder
     ) -> SubmissionOutcome? {
@@ -82,8 +82,6 @@ extension Shard {
         let parts = batch.text(submission.attributes).withUnsafeBytes { whole.parts(of: $0) }
         let prefix = AttachmentNote.upload(upload, of: user)
         let stagedCount = whole.stagedBytes(prefix).count
-        try account(of: whole.key.project)
-            .require(Holdings(storedBytes: attachment.count * (1 + parts.count) - stagedCount))
 
         let next = Array(attachment.dropFirst(stagedCount).prefix(settings.records.attachmentPartByteCount))
         if stagedCount + next.count < attachment.count {

@@ -57,6 +57,15 @@ extension Leaderboard {
         }
     }
 
+    /// The boards whose entry would take the score's metadata, without seasons that have yet to be opened.
+    func boardsTakingMetadata(from operation: SubmissionOperation, of member: UInt32) throws(ScoreError) -> [Board] {
+        let first = SeasonPlan.open(allTime, try plan(operation, for: member, in: allTime))
+        var boards: [Board] = []
+        for case .open(let board, let plan) in try [first] + seasonPlans(operation, for: member)
+        where plan.change.isAccepted && plan.change.takesMetadata { boards.append(board) }
+        return boards
+    }
+
     /// The effect of a submission on one board.
     private struct Plan {
         let old: Score?

@@ -1,0 +1,70 @@
+import Leaderboards
+import RankTrees
+package import ShardModel
+
+// A leaderboard moves between shards in memory, with its parts, so their attachments have a common limit.
+extension Shard {
+    /// The pieces to load for `submitWithAttachment`. Near the limit, they include all parts, for their exact sizes.
+    package func missing(toAttach batch: SubmissionBatch, project: String) -> [MissingPiece] {
+        let pieces = missing(for: batch, at: [0], project: project)
+        let submission = batch.submissions[0]
+        guard pieces.isEmpty, hasStored,
+            let number = numbers[LeaderboardKey(project: project, id: batch.string(submission.leaderboard))]
+        else { return pieces }
+        let whole = residentLeaderboard(number)
+        let growthMax = Int(submission.attachment.count) * (1 + whole.form.definition.runDimensions.count)
+        return attachmentBytes(of: whole) + growthMax > settings.attachmentByteCountMax ? missingParts(of: whole) : []
+    }
+
+    /// Throws unless the leaderboard and the plan have room for what a score's attachment adds.
+    func requireRoom(forAttachmentOf operation: SubmissionOperation, in whole: Leaderboard) throws(Refusal) {
+        let windows = whole.form.definition.windows
+        var growth = try whole.attachmentGrowth(by: operation, windows: windows)
+        for part in whole.parts(of: operation.attributes) {
+            let existing = number(of: part, in: whole).map(residentLeaderboard)
+            growth += try existing?.attachmentGrowth(by: operation, windows: windows) ?? operation.attachmentByteCount
+        }
+        guard growth > 0 else { return }
+        guard attachmentBytes(of: whole) + growth <= settings.attachmentByteCountMax else {
+            throw .limitReached(what: "bytes of attachments in a leaderboard", limit: settings.attachmentByteCountMax)
+        }
+        // Staged parts already count as stored bytes.
+        whole.members.notes.forEachNote(withPrefix: AttachmentNote.uploads(of: Array(operation.user))) { _, value in
+            growth -= value.count
+        }
+        try account(of: whole.key.project).require(Holdings(storedBytes: max(growth, 1)))
+    }
+
+    /// An upper bound while a part is only on disk.
+    private func attachmentBytes(of whole: Leaderboard) -> Int {
+        var total = 0
+        for number in [whole.number] + partNumbers(of: whole) {
+            switch leaderboards[number] {
+            case .resident(let leaderboard): total += leaderboard.awake?.members.attachments?.byteCount ?? 0
+            case .stored(let stored): total += stored.size.storedBytes
+            case nil: break
+            }
+        }
+        return total
+    }
+}
+
+extension Leaderboard {
+    /// The attachment's size if the score may set an entry, less the attachments that it frees.
+    fileprivate func attachmentGrowth(by operation: SubmissionOperation, windows: [WindowDefinition]) throws(Refusal)
+        -> Int
+    {
+        guard let member = members.table.find(operation.user) else { return operation.attachmentByteCount }
+        var timed = operation
+        timed.goesByTime = true
+        let boards: [Board]
+        do { boards = try boardsTakingMetadata(from: timed, of: member) } catch { throw .score(error) }
+        let opensSeason = windows.contains {
+            $0.snapshotsKept == nil && index(ofSeasonAt: operation.at, window: $0.name) == nil
+                && $0.season(at: operation.at) != nil
+        }
+        guard !boards.isEmpty || opensSeason || draft != nil else { return 0 }
+        let replaced = boards.compactMap { board in board.slot(of: member).flatMap(board.attachmentLink(at:)) }
+        return operation.attachmentByteCount - (members.attachments?.bytesFreed(byReleasing: replaced) ?? 0)
+    }
+}

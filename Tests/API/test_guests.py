@@ -10,7 +10,7 @@ from unittest import mock
 
 from guests import SIGN_IN, id_token
 from players import PlayerTest, player
-from stage import PATIENCE, Document, eventually
+from stage import PATIENCE, PROGRAMS, Document, eventually, run
 
 UPDATE = "/v1/scores/update"
 SUM = [{"type": "integer", "operator": "sum"}]
@@ -58,7 +58,7 @@ class Guests(PlayerTest):
             return [text[:index] + "AB"[text[index] == "A"] + text[index + 1:] for index in range(0, len(text), 3)] + [text[:-1], text[:12]]
 
         for wrong in [*changed(secret), token, token.replace("session.", "device_"), ""]:
-            self.assertEqual(self.sign_in(device_secret=wrong)["code"], "invalid_device_secret")
+            self.assertEqual(self.sign_in(device_secret=wrong).get("code"), "invalid_device_secret")
         for wrong in [*changed(token), secret, secret.replace("device_", "session.")]:
             self.assertEqual(self.node.ask("GET", "/v1/leaderboards", key=wrong)["status"], 401)
         self.assertEqual(self.sign_in(user="ann")["code"], "unknown_field")
@@ -191,6 +191,24 @@ class Guests(PlayerTest):
         self.assertEqual([self.own(guest, "GET /users/{}/export").get("code") for _ in range(6)], [None] * 5 + ["rate_limited"])
 
 
+class Restores(PlayerTest):
+    def test_guests_survive_a_restore_without_the_pepper(self) -> None:
+        node = self.node
+        key = node.make_key("play", "publishable")
+        kept, erased = (node.ask("POST", "/v1/sessions", {}, key=key) for _ in range(2))
+        node.ask("DELETE", f"/v1/users/{erased['user']}")
+        run(PROGRAMS / "laurel", "backup", "saved", "--admin", node.admin, cwd=node.folder)
+        later = node.ask("POST", "/v1/sessions", {}, key=key)
+        node.running.close()
+        (node.folder / "laurel-data").rename(node.folder / "lost")
+        run(PROGRAMS / "laurel", "restore", "saved", "--to-directory=laurel-data", cwd=node.folder)
+        node.start()
+        self.assertEqual(node.ask("POST", "/v1/sessions", {}, key=key)["code"], "invalid_api_key")
+        key = node.make_key("play", "publishable")
+        renewed = [node.ask("POST", "/v1/sessions", {"device_secret": each["device_secret"]}, key=key) for each in (kept, erased, later)]
+        self.assertEqual([each.get("user") for each in renewed], [kept["user"], None, later["user"]])
+
+
 class Devices(PlayerTest):
     def send(self, board: str, user: str, once: str | None = None, **more: object) -> Document:
         return self.node.ask("POST", UPDATE, {"leaderboard": board, "user": user, "score": 1, **more}, key=player(user), once=once)
@@ -216,6 +234,11 @@ class Devices(PlayerTest):
         readers = [(player("ann"), None), (None, "ann"), (None, None), (player("eve"), None), (player("eve"), "ann")]
         receipts = [self.node.on("keys", "GET /receipts/k", key=key, user=user) for key, user in readers]
         self.assertEqual([each.get("code") or each["score"] for each in receipts], [1, 1, 1, "unknown_receipt", "foreign_user"])
+
+    def test_every_byte_of_a_tokens_signature_counts(self) -> None:
+        token = player("ann")
+        changed = [token[:index] + "AB"[token[index] == "A"] + token[index + 1:] for index in range(len(token) - 43, len(token) - 1)]
+        self.assertEqual({self.node.ask("GET", "/v1/leaderboards", key=each).get("status") for each in changed}, {401})
 
     def test_the_list_counts_a_hidden_player_for_themselves(self) -> None:
         self.create("a")

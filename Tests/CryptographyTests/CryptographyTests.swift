@@ -11,6 +11,21 @@ struct CryptographyTests {
         return stride(from: 0, to: digits.count, by: 2).map { UInt8(digits[$0] << 4 | digits[$0 + 1]) }
     }
 
+    @Test("A digest equals no bytes that differ from it in one place")
+    func comparisonWithBytes() {
+        let digest = SHA256.digest(of: "abc".utf8)
+        var equalCount = 0
+        for index in 0..<SHA256.byteCount {
+            var bytes = digest.bytes
+            for value in UInt8.min...UInt8.max where value != digest.bytes[index] {
+                bytes[index] = value
+                if digest == bytes { equalCount += 1 }
+            }
+        }
+        #expect(equalCount == 0)
+        #expect(digest == digest.bytes)
+    }
+
     @Test(
         "SHA-256 (FIPS 180-4)",
         arguments: [

@@ -56,7 +56,7 @@ package struct SHA256: Sendable {
 
         /// Whether the digest has these bytes.
         package static func == (digest: Digest, bytes: [UInt8]) -> Bool {
-            bytes.count == byteCount && zip(digest.bytes, bytes).reduce(0) { $0 | $1.0 ^ $1.1 } == 0
+            bytes.count == byteCount && zip(digest.bytes, bytes).reduce(0) { $0 | ($1.0 ^ $1.1) } == 0
         }
 
         package func hash(into hasher: inout Hasher) { hasher.combine(words.0) }

@@ -10,6 +10,8 @@ enum AccountNote: UInt8 {
     case login = 0x91
     /// A `PendingTransfer`, by the digest of its code.
     case transfer = 0x92
+    /// By no bytes: the key that signs the project's device secrets.
+    case signingKey = 0x93
 
     func key(_ id: [UInt8]) -> [UInt8] { [rawValue] + Array(SHA256.digest(of: id).bytes.prefix(16)) }
 }

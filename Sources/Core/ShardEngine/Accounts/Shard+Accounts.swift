@@ -18,6 +18,18 @@ extension Shard {
         return state
     }
 
+    package func signingKey(of project: String) -> [UInt8]? { rosterNote(AccountNote.signingKey.key([]), of: project) }
+
+    /// Stores a key for device secrets unless the project has one, and returns the stored key.
+    package func adopt(signingKey new: [UInt8], in project: String, into record: inout RecordBuilder) throws(Refusal)
+        -> [UInt8]
+    {
+        if let stored = signingKey(of: project) { return stored }
+        try writeRoster(
+            [RosterNote(AccountNote.signingKey.key([]), new)], of: project, ignoresPlan: true, into: &record)
+        return new
+    }
+
     /// Makes a login a player of its own, unless it has a player.
     package func register(login: [UInt8], in project: String, into record: inout RecordBuilder) throws(Refusal) {
         let key = AccountNote.login.key(login)

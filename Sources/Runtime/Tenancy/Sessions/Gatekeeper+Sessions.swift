@@ -19,18 +19,18 @@ extension Gatekeeper {
         return sessionSigner.sign(pass, as: .token)
     }
 
-    package func deviceSecret(for user: String, generation: Int, in project: ProjectID, isFromLogin: Bool) -> String {
+    package func deviceSecret(for user: String, generation: Int, signingKey: [UInt8], isFromLogin: Bool) -> String {
         let pass = SessionPass(
-            realm: Array(project.text.utf8), user: user, generation: generation,
+            realm: [], user: user, generation: generation,
             expiresAt: isFromLogin ? clock.now().advanced(by: .seconds(Self.loginSecretDays * 86_400)) : nil)
-        return sessionSigner.sign(pass, as: .deviceSecret)
+        return SessionSigner(key: signingKey).sign(pass, as: .deviceSecret)
     }
 
-    /// Nil unless it is a secret of this project. Only the roster knows whether its generation is current.
-    package func holder(ofDeviceSecret text: String, in project: ProjectID)
+    /// Nil unless the key has signed it. Only the roster knows whether its generation is current.
+    package func holder(ofDeviceSecret text: String, signingKey: [UInt8])
         -> (user: String, generation: Int, isExpired: Bool)?
     {
-        guard let pass = sessionSigner.open(text, as: .deviceSecret), pass.realm.elementsEqual(project.text.utf8) else {
+        guard let pass = SessionSigner(key: signingKey).open(text, as: .deviceSecret) else {
             return nil
         }
         return (pass.user, pass.generation, pass.expiresAt.map { $0 <= clock.now() } ?? false)

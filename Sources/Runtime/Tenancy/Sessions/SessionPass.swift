@@ -16,7 +16,7 @@ struct SessionPass {
         func marks(_ text: String) -> Bool { text.utf8.starts(with: rawValue.utf8) }
     }
 
-    /// For a secret, the project's id. For a token, the digest of the publishable key that it depends on.
+    /// Empty for a secret. For a token, the digest of the publishable key that it depends on.
     var realm: [UInt8]
     var user: String
     var generation: Int
@@ -38,12 +38,16 @@ extension SessionPass: ByteCoded {
     }
 }
 
-/// Signs and verifies `SessionPass`es with a key that is derived from the pepper.
+/// Signs and verifies `SessionPass`es.
 struct SessionSigner: Sendable {
     private static let textByteCountMax = 1024
     private let keyed: HMAC
 
+    /// For tokens.
     init(_ pepper: KeyPepper) { keyed = HMAC(key: pepper.digest(of: "player sessions").bytes) }
+
+    /// For the device secrets of one project.
+    init(key: [UInt8]) { keyed = HMAC(key: key) }
 
     func sign(_ pass: SessionPass, as kind: SessionPass.Kind) -> String {
         let content = pass.encoded

@@ -46,12 +46,15 @@ package struct PlayerSessions: Sendable {
 
     /// - Parameter publishableKey: the caller's credential
     package func signIn(_ proof: SignInProof, publishableKey: String) async throws -> PlayerSession {
-        let state = try await identify(proof)
+        // Derived and then stored, so that guests survive the loss of either the pepper or the roster.
+        let signingKey = try await roster.service.signingKey(
+            of: caller.project.text, proposing: gatekeeper.secret(for: "device secrets of \(caller.project.text)"))
+        let state = try await identify(proof, signingKey)
         let user = String(decoding: state.user, as: UTF8.self)
         let seconds = gatekeeper.sessionSettings(of: caller.project).tokenSeconds
         func secret(isFromLogin: Bool) -> String {
             gatekeeper.deviceSecret(
-                for: user, generation: state.generation, in: caller.project, isFromLogin: isFromLogin)
+                for: user, generation: state.generation, signingKey: signingKey, isFromLogin: isFromLogin)
         }
         let deviceSecret: String? =
             switch proof {
@@ -83,31 +86,32 @@ package struct PlayerSessions: Sendable {
     }
 
     /// The caller as the player whom their token stands for. Throws if they were erased after they signed in.
-    package func resolveCaller(isReading: Bool) async throws -> Caller {
+    package func resolveCaller(isReading: Bool, names: NameDirectory) async throws -> Caller {
         if let known = gatekeeper.resolved(caller, isReading: isReading) { return known }
         guard let id = caller.user else { return caller }
         if let generation = caller.sessionGeneration {
             guard try await roster.state(of: id, at: generation) != nil else { throw Denial.invalidCredential }
             return caller
         }
-        do throws(ServiceError) {
-            let state = isReading ? try await roster.state(of: id) : try await roster.register(login: id)
+        guard isReading else {
+            let state = try await roster.register(login: id)
             return caller.acting(as: String(decoding: state.user, as: UTF8.self))
-        } catch {
-            // Rankings stay readable without the roster, from the login's own point of view.
-            if isReading { return caller }
-            throw error
         }
+        // Rankings don't wait for an unreachable roster: they are then read from the login's own point of view.
+        let state: AccountState? = await names.attempt(in: caller.project.text) { [roster] in
+            try? await roster.state(of: id)
+        }
+        return state.map { caller.acting(as: String(decoding: $0.user, as: UTF8.self)) } ?? caller
     }
 
-    private func identify(_ proof: SignInProof) async throws -> AccountState {
+    private func identify(_ proof: SignInProof, _ signingKey: [UInt8]) async throws -> AccountState {
         switch proof {
         case .newGuest:
             guard gatekeeper.sessionSettings(of: caller.project).allowsGuests else { throw SessionError.guestsDisabled }
             try gatekeeper.charge(.newGuest, by: caller, from: address)
             return AccountState(user: Array(LoginNamespace.guest.user(UUID().uuidString.lowercased()).utf8))
         case .deviceSecret(let secret):
-            guard let holder = gatekeeper.holder(ofDeviceSecret: secret, in: caller.project),
+            guard let holder = gatekeeper.holder(ofDeviceSecret: secret, signingKey: signingKey),
                 let state = try await roster.state(of: holder.user, at: holder.generation)
             else { throw SessionError.invalidDeviceSecret }
             guard LoginNamespace.guest.contains(holder.user) || gatekeeper.isAccount(holder.user, in: caller.project)

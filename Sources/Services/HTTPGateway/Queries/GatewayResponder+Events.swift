@@ -17,7 +17,10 @@ extension GatewayResponder {
         Route(.get, "/v1/events", scope: .read, query: [.limit, .cursor, .since, .type, .leaderboard, .user]) {
             try await $0.events($1, $3)
         },
-        Route(.get, "/v1/events/export", scope: .read, query: [.format, .since, .type, .leaderboard, .user]) {
+        Route(
+            .get, "/v1/events/export", scope: .read, query: [.format, .since, .type, .leaderboard, .user],
+            playerView: .chosenByHandler
+        ) {
             try await $0.exportEvents($1, $3)
         },
     ]

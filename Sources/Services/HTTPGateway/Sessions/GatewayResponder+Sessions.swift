@@ -75,7 +75,7 @@ extension GatewayResponder {
     func resolve(_ caller: Caller, _ request: AccessRequest) async throws(Problem) -> Caller {
         do {
             return try await sessions(of: Access(caller: caller, request: request))
-                .resolveCaller(isReading: request.scope == .read)
+                .resolveCaller(isReading: request.scope == .read, names: configuration.names)
         } catch {
             throw Problem(answering: error) ?? Problem(Denial.unavailable)
         }

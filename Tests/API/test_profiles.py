@@ -53,7 +53,7 @@ class Profiles(PlayerTest):
 
     def test_a_rename_shows_in_every_ranking_and_export(self) -> None:
         self.create("cup", now="2031-03-03T12:00:00Z", windows=[{"name": "day", "every": "day", "grace": 0}], **SUM, dimensions=["clan"],
-                    groups=[{"dimension": "clan"}], rewards=[{"name": "gold", "window": "day", "top": 1}])
+                    groups=[{"dimension": "clan"}], rewards=[{"name": "gold", "window": "day", "rank": 1}])
         for user, score in (("ann", 9), ("bob", 5)):
             self.submit("cup", user, score, dimensions={"clan": "owls"})
         self.node.on("cup", "POST /clock", to="2031-03-04T01:00:00Z")
@@ -169,7 +169,7 @@ class Profiles(PlayerTest):
         self.assertEqual(self.name("kept"), "Kept")
 
     def test_the_plan_limits_new_profiles_but_not_renames(self) -> None:
-        self.node.administer("POST", "/plans", {"id": "tiny", "name": "Tiny", "quota": {"stored_bytes_max": 4000}})
+        self.node.administer("POST", "/plans", {"id": "tiny", "name": "Tiny", "quota": {"stored_bytes": 4000}})
         self.node.administer("POST", "/tenants", {"id": "tiny", "name": "Tiny", "plan": "tiny"})
         self.node.administer("POST", "/tenants/tiny/projects", {"id": "tiny", "name": "Tiny", "environment": "test"})
         key, numbers = self.node.make_key("tiny", "read", "write"), iter(range(10_000))
@@ -186,11 +186,13 @@ class NamedWebhooks(ConfiguredTest):
         self.addCleanup(receiver.shutdown)
         types = {"leader.changed", "top.entered", "season.closed"}
         endpoint = {"url": f"http://127.0.0.1:{receiver.server_port}/", "types": sorted(types)}
-        self.assertNotIn("code", self.ask("POST", test_outlets.ENDPOINTS, endpoint))
+        created = self.ask("POST", test_outlets.ENDPOINTS, endpoint)
         self.ask("POST", "/v1/leaderboards", {"id": "race", "windows": [{"name": "weekly", "every": "week", "grace": 0}]})
         self.ask("PUT", "/v1/players/ann", {"name": "Mona"})
         self.ask("POST", "/v1/scores/update", {"leaderboard": "race", "user": "ann", "score": 1})
+        self.ask("POST", f"{test_outlets.ENDPOINTS}/{created['id']}/test", {"leaderboard": "race"})
         self.assertNotIn("code", self.ask("POST", "/v1/leaderboards/race/seasons/end?window=weekly"))
-        eventually(lambda: {message["type"] for message in receiver.messages.get("/", [])} == types)
+        expected = {(kind, False) for kind in types} | {("season.closed", True)}
+        eventually(lambda: {(message["type"], "test" in message["data"]) for message in receiver.messages.get("/", [])} == expected)
         for message in receiver.messages["/"]:
             self.assertEqual(list(mentions(message)), [("ann", "Mona")], message)

@@ -38,6 +38,16 @@ struct NameCacheTests {
         #expect(shown(cache) == nil)
     }
 
+    @Test("An outage is forgotten while nobody reads")
+    func lapse() {
+        var cache = NameCache()
+        _ = cache.project("p")
+        cache.noteFailure(of: "p", at: .seconds(100))
+        let soon = cache.project("p", readAt: .seconds(101))
+        let later = cache.project("p", readAt: .seconds(200))
+        #expect(soon.isUnreachable && !later.isUnreachable)
+    }
+
     @Test("The cache is bounded")
     func bound() {
         var cache = NameCache()

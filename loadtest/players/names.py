@@ -65,7 +65,9 @@ class Project:
     def read_cost(self, seconds: float, name_count: int) -> float:
         """The processor time of all nodes for one top 100, in microseconds. Each node gets the same number of requests."""
         with contextlib.ExitStack() as stack:
-            clients = [stack.enter_context(contextlib.closing(Client(port, self.key))) for port in self.server.ports]
+            # One connection for each event loop, because a read costs less on the loop of its shard.
+            ports = self.server.ports * len(os.sched_getaffinity(0))
+            clients = [stack.enter_context(contextlib.closing(Client(port, self.key))) for port in ports]
             before, end, count = processor_seconds(self.server), time.monotonic() + seconds, 0
             while time.monotonic() < end:
                 for client in clients:
@@ -108,7 +110,9 @@ def resident_bytes(server: Standalone) -> list[int]:
 
 def measure(server: Standalone, count: int, seconds: float) -> bool:
     plain, named = Project(server, "plain"), Project(server, "named")
-    empty, start = resident_bytes(server), time.monotonic()
+    server.restart()
+    plain.read_cost(seconds, 0)
+    empty, start, used = resident_bytes(server), time.monotonic(), processor_seconds(server)
 
     def memory(moment: str) -> float:
         size = max(now - before for now, before in zip(resident_bytes(server), empty)) / count
@@ -116,7 +120,8 @@ def measure(server: Standalone, count: int, seconds: float) -> bool:
         return size
 
     named.fill(count)
-    print(f"{count:,} profiles on {server.size} node(s), {count / (time.monotonic() - start):,.0f} a second")
+    print(f"{count:,} profiles on {server.size} node(s), {count / (time.monotonic() - start):,.0f} a second, "
+          f"{(processor_seconds(server) - used) / count * 1e6:.0f} µs of processor time each")
     memory("right after the import")
     pairs = [(plain.read_cost(seconds, 0), named.read_cost(seconds, 100)) for _ in range(5)]
     ratios = sorted(with_names / without for without, with_names in pairs)

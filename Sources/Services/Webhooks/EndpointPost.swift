@@ -260,7 +260,19 @@ extension EventHistory {
     fileprivate func body(of delivery: Delivery, isLate: Bool, _ names: NameDirectory) async throws(FeedError)
         -> [UInt8]?
     {
-        if let data = delivery.details {
+        func named(_ event: EventDocument) async -> EventDocument {
+            // A message is sent only once, so it waits longer than a page does.
+            event.named(
+                from: await names.names(of: event.mentionedUsers, in: delivery.endpoint.project, within: .seconds(5)))
+        }
+        if var data = delivery.details {
+            // A test message, with real players.
+            if delivery.type == EventType.seasonClosed.name {
+                let event = EventDocument(
+                    id: delivery.event, type: .seasonClosed, at: delivery.queuedAt, leaderboard: "", user: nil,
+                    details: data)
+                data = EventMessage.data(of: await named(event))
+            }
             return EventMessage.body(id: delivery.event, type: delivery.type, at: delivery.queuedAt, data: data)
         }
         let isEntry = delivery.type == TopEntry.type
@@ -271,7 +283,7 @@ extension EventHistory {
         query.types = isEntry ? [.scoreChanged] : EventType.behind(messageTypes: [])
         (query.after, query.limit) = (EventPlace(turn: place.turn, number: place.number - 1), 1)
         guard let stored = try await events(query).events.first, stored.id == id else { return nil }
-        let event = stored.named(from: await names.names(of: stored.mentionedUsers, in: delivery.endpoint.project))
+        let event = await named(stored)
         guard let data = isEntry ? TopEntry.with(id: delivery.event, in: event)?.data : EventMessage.data(of: event)
         else { return nil }
         return EventMessage.body(id: delivery.event, type: delivery.type, at: event.at, data: data, isLate: isLate)

@@ -48,9 +48,9 @@ class History(ModerationSteps, ReplaySteps, ContestSteps, ReadSteps, TrashSteps,
         for step in self.chance.choices(list(weights), list(weights.values()), k=count):
             self.name, self.user = "race" if self.chance.random() < 0.9 else "duel", self.chance.choice(self.users)
             self.take(step)
+            self.use_profile()
         self.step = "guests"
         self.guests.play(count // 10)
-            self.use_profile()
 
     def take(self, step: Step) -> None:
         self.step = step.__name__

@@ -12,6 +12,8 @@ struct NameCache {
     static let refreshAge = Duration.milliseconds(300)
     /// The cache has two generations of this size.
     static let generationCountMax = 24_000
+    /// After this time without reads, the next reader waits for an unreachable roster again.
+    private static let outageMemory = Duration.seconds(3)
     private static let projectCountMax = 100_000
 
     struct Project {
@@ -50,6 +52,16 @@ struct NameCache {
         var project = Project()
         project.epoch = nextEpoch()
         projects[id] = project
+        return project
+    }
+
+    /// The same for a reader.
+    mutating func project(_ id: String, readAt now: Duration) -> Project {
+        var project = project(id)
+        if project.isUnreachable, now - project.nextRefresh > Self.outageMemory {
+            project.isUnreachable = false
+            projects[id] = project
+        }
         return project
     }
 
@@ -95,7 +107,10 @@ struct NameCache {
         }
     }
 
-    mutating func noteFailure(of id: String) { projects[id]?.isUnreachable = true }
+    mutating func noteFailure(of id: String, at now: Duration) {
+        projects[id]?.isUnreachable = true
+        projects[id]?.nextRefresh = now + Self.refreshAge
+    }
 
     mutating func invalidate(_ users: [[UInt8]], in id: String, at now: Duration) {
         var project = project(id)

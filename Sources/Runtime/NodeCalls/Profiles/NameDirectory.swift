@@ -8,7 +8,7 @@ package final class NameDirectory: Sendable {
     package typealias Names = [[UInt8]: String]
 
     /// How long a reader waits for the roster.
-    private static let patience = Duration.milliseconds(500)
+    package static let patience = Duration.milliseconds(500)
     /// A local replica of this age may confirm that a project still has no names, which saves a round trip.
     private static let replicaAgeMax = Duration.milliseconds(700)
 
@@ -58,13 +58,15 @@ package final class NameDirectory: Sendable {
     }
 
     /// The names of those who have one.
-    package func names(of users: [[UInt8]], in project: String) async -> Names {
+    package func names(of users: [[UInt8]], in project: String, within patience: Duration = NameDirectory.patience)
+        async -> Names
+    {
         var names = Names()
         for start in stride(from: 0, to: users.count, by: NamesQuestion.userCountMax) {
             let batch = Array(users[start...].prefix(NamesQuestion.userCountMax))
             let missing = addCachedNames(of: batch, in: project, to: &names)
             if missing.isEmpty { continue }
-            if let lookup = await attempt(in: project, { await self.lookUp(missing, in: project) }) {
+            if let lookup = await attempt(in: project, within: patience, { await self.lookUp(missing, in: project) }) {
                 for profile in lookup.profiles { names[profile.user] = profile.name }
             } else {
                 _ = addCachedNames(of: missing, in: project, to: &names)
@@ -88,7 +90,10 @@ package final class NameDirectory: Sendable {
 
     /// Runs a call to the project's roster. Returns nil if the roster is known to be unreachable, or doesn't respond in
     /// time. In the latter case the call goes on.
-    package func attempt<Value: Sendable>(in project: String, _ call: @escaping @Sendable () async -> Value?) async
+    package func attempt<Value: Sendable>(
+        in project: String, within patience: Duration = NameDirectory.patience,
+        _ call: @escaping @Sendable () async -> Value?
+    ) async
         -> Value?
     {
         guard withCache(of: project, { _, state, _ in state.isUnreachable }) == false else { return nil }
@@ -96,8 +101,8 @@ package final class NameDirectory: Sendable {
         guard tasks.run({ sink.yield(await call()) }) else { return nil }
         return await withTaskGroup(of: Void.self, returning: Value?.self) { group in
             group.addTask {
-                do { try await self.clock.sleep(for: Self.patience) } catch { return }
-                self.cache.withLock { $0.noteFailure(of: project) }
+                do { try await self.clock.sleep(for: patience) } catch { return }
+                self.cache.withLock { $0.noteFailure(of: project, at: self.clock.uptime()) }
                 sink.finish()
             }
             defer { group.cancelAll() }
@@ -126,7 +131,7 @@ package final class NameDirectory: Sendable {
         let now = clock.uptime()
         var isDue = false
         let value = cache.withLock { cache -> Value in
-            let state = cache.project(project)
+            let state = cache.project(project, readAt: now)
             isDue = cache.claimRefresh(of: project, state, at: now)
             return body(&cache, state, state.isUsable(at: now))
         }
@@ -146,7 +151,7 @@ package final class NameDirectory: Sendable {
             cache.withLock { $0.learn(answer.value, from: question, at: start - (answer.age ?? .zero)) }
             return answer.value
         } catch {
-            cache.withLock { $0.noteFailure(of: project) }
+            cache.withLock { $0.noteFailure(of: project, at: self.clock.uptime()) }
             return nil
         }
     }

@@ -46,13 +46,13 @@ def eventually(find: Callable[[], Any]) -> Any:
     return found
 
 
-def token(user: str, seconds: int = 3600, project: str | None = "default", **more: str) -> str:
+def token(user: str, seconds: int = 3600, project: str | None = "default", secret: str = SECRET, **more: str) -> str:
     def part(data: bytes) -> bytes:
         return base64.urlsafe_b64encode(data).rstrip(b"=")
 
     claims = {"sub": user, "exp": int(time.time()) + seconds, **more} | ({"prj": project} if project else {})
     signed = part(b'{"alg":"HS256","kid":"k"}') + b"." + part(json.dumps(claims).encode())
-    return (signed + b"." + part(hmac.digest(SECRET.encode(), signed, "sha256"))).decode()
+    return (signed + b"." + part(hmac.digest(secret.encode(), signed, "sha256"))).decode()
 
 
 class Child:

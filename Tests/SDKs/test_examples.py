@@ -129,7 +129,8 @@ class Documents(Reader):
     def test_a_server_makes_a_token_with_its_sdk(self) -> None:
         self.create("race", SUM)
         self.set_secret()
-        signers = [("javascript", "playerToken", "console.log(await tokenFor('ann'))"), ("python", "player_token", "print(token_for('ann'))")]
+        signers = [
+            ("javascript", "playerToken", "console.log(await tokenFor('ann'))"), ("python", "player_token", "print(token_for('ann'))")]
         for language, name, call in signers:
             signed = run(*program(language, self.example(language, name) + call), env=self.environment).strip()
             self.assertIn("entries", self.ask("GET", "/v1/leaderboards/race/top", None, {"Authorization": f"Bearer {signed}"}))
@@ -208,7 +209,10 @@ class Packages(Stage):
 
     def test_javascript_is_small_and_its_types_are_found(self) -> None:
         folder = project("javascript")
-        self.assertLessEqual(len(gzip.compress((folder / "node_modules/laurel-client/laurel.js").read_bytes())), 11_000)
+        for name, size in [("laurel.js", 6000), ("game.js", 5000)]:
+            packed = (folder / "node_modules/laurel-client" / name).read_bytes()
+            self.assertLessEqual(len(gzip.compress(packed)), size)
+            self.assertEqual(run("curl", "-fsS", f"http://127.0.0.1:{self.port}/sdk/{name}"), packed.decode())
         (folder / "typed.mts").write_text(
             "import { Laurel } from 'laurel-client'\n// @ts-expect-error\nnew Laurel({ url: '' }).leaderboard('a').top({ limti: 1 })\n")
         (folder / "tsconfig.json").write_text('{"compilerOptions": {"strict": true, "module": "node16", "target": "es2022", "types": []}}')
@@ -338,7 +342,7 @@ class Browser(Reader):
 
         (download,) = re.findall(r"`(new Float32Array.*)`", (REPOSITORY / guide).read_text())
         ghost = rival.evaluate(f"""async entry => {{
-            const {{ Laurel }} = await import('{self.proxy.url}/sdk/laurel.js')
+            const {{ Laurel }} = await import('{self.proxy.url}/sdk/game.js')
             const harbour = new Laurel({{ url: '{self.proxy.url}', project: 'default', publishableKey: '{key}' }}).leaderboard('harbour')
             return [...new Uint8Array({download}.buffer)]
         }}""", lap)

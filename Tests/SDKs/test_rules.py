@@ -17,15 +17,18 @@ from credentials import ConcurrentSignIn, InsecureHTTP, TokenMaking
 from languages import Driver
 from proxy import Proxy, Seen
 from results import Moderation, Results
-from stage import PATIENCE, REPOSITORY, SECRET, SIGNING_KEYS, SUM, Document, eventually, run, token
+from stage import PATIENCE, REPOSITORY, SECRET, SUM, Document, eventually, run, token
 
 CASES = json.loads((REPOSITORY / "sdks/cases.json").read_text())["cases"]
+LOGIN_SECRET = f"login-{SECRET}"
+LOGIN_KEY = {"id": "k", "algorithm": "HS256", "material": base64.b64encode(LOGIN_SECRET.encode()).decode()}
 
 
 class Rules(Results):
     def options(self, **more: object) -> Document:
         self.store = Path(tempfile.mkdtemp(dir=self.folder))
-        return {"url": self.proxy.url, "store": str(self.store), **({} if more.keys() & {"tokens", "publishable_key"} else {"key": self.key}), **more}
+        key = {} if more.keys() & {"tokens", "publishable_key"} else {"key": self.key}
+        return {"url": self.proxy.url, "store": str(self.store), **key, **more}
 
     def test_cases(self) -> None:
         for case in sorted(CASES, key=lambda case: "clock" in case):
@@ -40,13 +43,13 @@ class Rules(Results):
         self.create("best")
         if "clock" in case:
             self.ask("POST", f"/v1/leaderboards/race/clock?to={case['clock']}")
-        self.kept = {"login": token("mona", project=None, iss="https://login.example", aud="game")}
+        self.kept = {"login": token("mona", project=None, secret=LOGIN_SECRET, iss="https://login.example", aud="game")}
         options = self.options(**case.get("options", {}))
         if "tokens" in options:
             project = None if "project" in options else self.project
             options["tokens"] = [seconds and token("ann", seconds, project) for seconds in options["tokens"]]
         if "publishable_key" in options:
-            self.configure(issuers=[{"name": "login", "issuer": "https://login.example", "audiences": ["game"], **SIGNING_KEYS}])
+            self.configure(issuers=[{"name": "login", "issuer": "https://login.example", "audiences": ["game"], "keys": [LOGIN_KEY]}])
             options |= {"publishable_key": self.make_key("publishable"), "project": self.project}
         with ExitStack() as stack:
             driver = stack.enter_context(Driver(self.client, options))

@@ -1,19 +1,14 @@
-// The Laurel client. It is one file, so that a page can copy or import it without a build step. Apache-2.0
+/*! Apache-2.0 */
+// The core client: scores, rankings, live boards and the queue. game.js extends it, with the exports that laurel.d.ts omits.
+// Packages and nodes ship both without their comment lines.
 
 /** @typedef {import('./laurel.js').Query} Query */
 /** @typedef {import('./laurel.js').Scores} Scores */
 /** @typedef {import('./laurel.js').Details} Details */
 /** @typedef {import('./laurel.js').RequestOptions} RequestOptions */
-/** @typedef {import('./laurel.js').Login} Login */
-/** @typedef {Record<string, any>} Fields */
 /** @typedef {(error: any) => void} OnError */
 
 const SILENCE_MS = 45_000
-const AGE_MS_MAX = 315e9
-const WEEK_MS = 604_800_000
-const SESSIONS = '/v1/sessions'
-// These hold the game's own data, whose names stay as they are.
-const VERBATIM = ['metadata', 'prize', 'rules', 'run_dimensions']
 // Refusals that aren't about the score.
 const WAITING = ['address_denied', 'bad_answer', 'missing_scope', 'not_found', 'plan_limit', 'slow_body', 'tenant_suspended']
 
@@ -21,7 +16,6 @@ export class LaurelError extends Error {
   name = 'LaurelError'
   /** @type {string | undefined} */
   idempotencyKey
-  isFromSignIn = false
 
   /** @param {string} code @param {string} detail @param {Response} [response] @param {any} errors */
   constructor(code, detail, response, errors = []) {
@@ -40,89 +34,13 @@ export class Laurel {
   #closing = new AbortController()
   /** @type {Promise<string> | undefined} */
   #token
-  /** @type {string | null} */
-  #tokenUser = null
-  #account
-  #stores
 
   /** @param {import('./laurel.js').Options} options */
   constructor(options) {
     if (!/^https?:\/\/./.test(options.url)) throw new TypeError('url must begin with http:// or https://')
     this.#options = options
-    const { publishableKey, project, key, token, queue } = options
-    if (publishableKey && (key || token)) throw new TypeError('publishableKey excludes key and token')
-    const store = publishableKey ? options.store ?? (globalThis.document ? browserStore('') : queue?.store) : undefined
-    // Guests must survive a change of key.
-    if (store?.setProject && !project) throw new TypeError('In a browser, publishableKey needs project')
-    this.#stores = [store, queue?.store]
-    this.#setProject(project ?? (key && projectOf(key)))
-    this.#account = new Account(this, store)
-    this.queue = queue && new Queue(this, queue, this.#closing.signal, options)
-  }
-
-  /** @returns {string | null} */
-  get user() {
-    return this.#account.session?.user ?? null
-  }
-
-  /** @param {Login} [login] */
-  async signIn(login) {
-    const { user, name = null, token } = await this.#account.signIn(login)
-    if (token) [this.#token, this.#tokenUser] = [Promise.resolve(token), user]
-    return { user, name }
-  }
-
-  signOut() {
-    this.#account.signOut()
-  }
-
-  /** @param {Login} login */
-  async link(login) {
-    await this.request('POST', `/v1/players/${segment(this.#me())}/links`, proofOf(login))
-  }
-
-  async transferCode() {
-    return convert(await this.request('POST', `/v1/players/${segment(this.#me())}/transfer-codes`))
-  }
-
-  async profile(user = this.#me()) {
-    return this.#account.remember(await this.request('GET', `/v1/players/${segment(user)}`))
-  }
-
-  /** @param {string | null} name */
-  async setName(name, user = this.#me()) {
-    return this.#account.remember(await this.request('PUT', `/v1/players/${segment(user)}`, { name }))
-  }
-
-  async resetName(user = this.#me()) {
-    await (user === this.user ? this.setName(null) : this.request('DELETE', `/v1/players/${segment(user)}/name`))
-  }
-
-  /** @param {string} prefix @param {Query} query */
-  async findPlayers(prefix, { limit, signal } = {}) {
-    return (await this.request('GET', `/v1/players?${search({ prefix, limit })}`, undefined, { signal })).players
-  }
-
-  async exportUser(user = this.#me(), options = {}) {
-    return this.request('GET', `/v1/users/${segment(user)}/export`, undefined, options)
-  }
-
-  async eraseUser(user = this.#me()) {
-    let cursor = ''
-    do cursor = (await this.request('DELETE', `/v1/users/${segment(user)}?${search({ cursor: cursor || null })}`)).next
-    while (cursor)
-    this.queue?.discard(user)
-    if (user === this.user) this.signOut()
-  }
-
-  /** @param {Fields[]} updates @param {RequestOptions} [options] */
-  submitBatch(updates, options) {
-    return this.#submitAll('update', updates, options)
-  }
-
-  /** @param {Fields[]} updates @param {RequestOptions} [options] */
-  submitAtomic(updates, options) {
-    return this.#submitAll('atomic', updates, options)
+    this.#setProject(options.key)
+    this.queue = options.queue && new Queue(this, options.queue, this.#closing.signal, options.delayMs ?? 200)
   }
 
   /** @param {string} id */
@@ -130,16 +48,14 @@ export class Laurel {
     return new Leaderboard(this, id)
   }
 
-  /** @param {string} method @param {string} path @param {unknown} [body] @param {RequestOptions} options @returns {Promise<any>} */
+  /** @param {string} method @param {string} path @param {unknown} [body] @param {RequestOptions} options */
   async request(method, path, body, options = {}) {
-    const { tries = 3, delayMs = 200, timeoutMs = 10_000, deadlineMs = 30_000 } = this.#options
+    const { tries = 3, delayMs = 200, timeoutMs = 10_000, deadlineMs = 30_000 } = { ...this.#options, ...options }
+    const end = performance.now() + deadlineMs
     const headers = new Headers(options.headers)
     const key = options.key ?? (path.startsWith('/v1/scores/') ? headers.get('Idempotency-Key') ?? randomKey() : undefined)
-    const repeatable = key || method === 'GET' || method === 'PUT' || (method === 'POST' && /\/(ranks|sessions)(\?|$)/.test(path))
+    const repeatable = key || method === 'GET' || method === 'PUT' || (method === 'POST' && /\/ranks(\?|$)/.test(path))
     const text = typeof body === 'string' ? body : JSON.stringify(body)
-    // An attachment needs time on a slow connection.
-    const uploadMs = path === '/v1/scores/update' ? 1000 * Math.floor((text?.length ?? 0) / 16_384) : 0
-    const end = performance.now() + deadlineMs + uploadMs
     if (text && !headers.has('Content-Type')) headers.set('Content-Type', 'application/json')
     if (key) headers.set('Idempotency-Key', key)
     const signals = [this.#closing.signal, options.signal]
@@ -148,13 +64,13 @@ export class Laurel {
       if (key && sentAt) headers.set('Idempotency-Age', ageOf(sentAt))
       sentAt ||= Date.now()
       try {
-        return await this.#attempt(path, { method, headers, body: text }, Math.min(timeoutMs + uploadMs, end - performance.now()), signals)
+        return await this.#attempt(path, { method, headers, body: text }, Math.min(timeoutMs, end - performance.now()), signals)
       } catch (error) {
         if (!(error instanceof LaurelError)) throw error
         error.idempotencyKey = key
         const pause = backoff(delayMs, count, 5000, error)
         const again = repeatable ? isPassing(error) : error.status === 429
-        if (!again || count + 1 >= (options.tries ?? tries) || performance.now() + pause >= end) throw error
+        if (!again || count + 1 >= tries || performance.now() + pause >= end) throw error
         await sleep(pause, signals)
       }
     }
@@ -197,48 +113,11 @@ export class Laurel {
     this.#closing.abort()
   }
 
-  #me() {
-    const { user } = this
-    if (!user) throw new LaurelError('not_signed_in', 'Call signIn first, or pass a user.')
-    return user
-  }
-
-  /** @param {string} route @param {Fields[]} updates @param {RequestOptions} [options] */
-  async #submitAll(route, updates, options) {
-    const body = { updates: updates.map(each => submission(each.leaderboard, each.user, each.score, each)) }
-    /** @type {{results: Fields[]}} */
-    const { results } = await this.request('POST', `/v1/scores/${route}`, body, options)
-    return results.map(each =>
-      (each.code ? Object.assign(new LaurelError(each.code, each.detail, undefined, each.errors), { status: each.status }) : placeOf(each)))
-  }
-
-  /** @param {string} [project] */
-  #setProject(project) {
-    const { url, key } = this.#options
-    for (const store of this.#stores) store?.setProject?.(url.split('/')[2], project, key?.trim().slice(-6))
-  }
-
-  /** @returns {Promise<string>} */
-  async #fetchToken() {
-    const { key = '', token, publishableKey, project } = this.#options
-    if (publishableKey) return (await this.#account.renew(1))?.token ?? publishableKey
-    if (!token) return key
-    const text = await token()
-    if (!project) {
-      this.#setProject(projectOf(text))
-      this.queue?.wake()
-    }
-    return text
-  }
-
-  /** @param {string} path */
-  #bearer(path) {
-    const { publishableKey } = this.#options
-    if (publishableKey && path === SESSIONS) return Promise.resolve(publishableKey)
-    // Another tab may have signed in or out.
-    const { user } = this
-    if (user !== this.#tokenUser) [this.#token, this.#tokenUser] = [undefined, user]
-    return (this.#token ??= Promise.resolve().then(() => this.#fetchToken()))
+  #setProject(token = '') {
+    const { url, key, queue, project = projectOf(token) } = this.#options
+    queue?.store?.setProject?.(url.split('/')[2], project, key?.trim().slice(-6))
+    this.queue?.run()
+    return token
   }
 
   /**
@@ -246,34 +125,27 @@ export class Laurel {
    * @param {(AbortSignal | undefined)[]} signals @param {(line: string) => void} [onLine]
    */
   async #attempt(path, init, ms, signals, onLine) {
-    const { url, token, publishableKey, project, secret, fetch = globalThis.fetch } = this.#options
+    const { url, key, token, project, secret, fetch = globalThis.fetch } = this.#options
     if (project) init.headers.set('Laurel-Project', project)
     const { signal, aborted, abort } = scope(signals)
     const expire = () => setTimeout(() => abort(new LaurelError('timeout', `No answer from ${url}.`)), ms)
     /** @type {(code: string) => (error: any) => never} */
     const fail = code => error => {
-      if (signal.aborted) throw signal.reason
-      // Browsers don't tell a page that CORS was the reason.
-      const hint = code === 'network' && globalThis.document ? `. Is ${url} reachable, and is ${origin} in its cors_origins?` : ''
-      throw error?.isFromSignIn ? error : new LaurelError(code, `${error?.cause ?? error}${hint}`)
+      throw signal.aborted ? signal.reason : new LaurelError(code, String(error?.cause ?? error))
     }
     let timer = expire()
     try {
       for (let isRenewed = false; ; isRenewed = true) {
-        const asked = this.#bearer(path)
+        const asked = (this.#token ??= Promise.resolve().then(() => (token ? token() : key ?? '')).then(text => this.#setProject(text)))
         const forget = () => this.#token === asked && (this.#token = undefined)
         await Promise.race([asked, aborted])
           .then(text => text && init.headers.set('Authorization', `Bearer ${text.trim()}`))
           .catch(error => (forget(), fail('no_token')(error)))
         if (secret && path.startsWith('/v1/scores/')) init.headers.set('Laurel-Signature', await sign(secret, `${init.body}`))
         const response = await fetch(url.replace(/\/+$/, '') + path, { ...init, signal, redirect: 'manual' }).catch(fail('network'))
-        if (response.ok && response.headers.get('Content-Type') === 'application/octet-stream') {
-          return new Uint8Array(await response.arrayBuffer().catch(fail('network')))
-        }
         if (!onLine || !response.ok || !response.body) {
           const text = await response.text().catch(fail('network'))
-          const isExpired = response.status === 401 && path !== SESSIONS && parse(text)?.code !== 'login_refused'
-          if (!isExpired || !(token || publishableKey) || isRenewed) return answerOf(response, text)
+          if (response.status !== 401 || !token || isRenewed) return answerOf(response, text)
           forget()
           continue
         }
@@ -296,87 +168,7 @@ export class Laurel {
   }
 }
 
-// The signed-in player. Their ID, name and device secret are stored, but tokens are not.
-class Account {
-  #laurel
-  #store
-  /** @type {Promise<any>} */
-  #signingIn = Promise.resolve()
-
-  /** @param {Laurel} laurel @param {import('./laurel.js').Store} [store] */
-  constructor(laurel, store) {
-    this.#laurel = laurel
-    this.#store = store
-  }
-
-  get session() {
-    return parse(this.#store?.read('session') ?? 'null')
-  }
-
-  // One at a time, so that concurrent calls create one guest.
-  /** @param {Login} [login] */
-  signIn(login) {
-    if (!this.#store) throw new TypeError('signIn needs publishableKey and a store')
-    const next = () => (login ? this.#logIn(login) : this.#resume())
-    return (this.#signingIn = this.#signingIn.then(next, next))
-  }
-
-  signOut() {
-    this.#store?.remove('session')
-  }
-
-  // Null if nobody is signed in.
-  /** @param {number} [tries] */
-  async renew(tries) {
-    const { device_secret } = this.session ?? {}
-    if (!device_secret) return null
-    const grant = await this.#post({ device_secret }, tries)
-    this.remember(grant)
-    return grant
-  }
-
-  /** @param {Fields} profile */
-  remember({ user, name = null }) {
-    const { session } = this
-    if (session?.user === user && session.name !== name) this.#save({ ...session, name })
-    return { user, name }
-  }
-
-  async #resume() {
-    const { session } = this
-    try {
-      if (session?.device_secret) return await this.renew()
-    } catch (/** @type {any} */ error) {
-      if (error.isFromSignIn && (isPassing(error) || error.code === 'bad_answer')) return session
-      if (error.code !== 'invalid_device_secret') throw error
-    }
-    const guest = await this.#post({})
-    // Another tab may have been faster.
-    return this.session && this.session.user !== session?.user ? this.session : this.#save(guest)
-  }
-
-  /** @param {Login} login */
-  async #logIn(login) {
-    const proof = proofOf(login)
-    // A code works once, so a retry would hide the real error.
-    return this.#save(await this.#post(proof, proof.transfer_code ? 1 : undefined))
-  }
-
-  /** @param {Fields} proof @param {number} [tries] @returns {Promise<Fields>} */
-  #post(proof, tries) {
-    return this.#laurel.request('POST', SESSIONS, proof, { tries }).then(grant => (grant?.token ? grant : badAnswer()))
-      .catch(error => Promise.reject(Object.assign(error, { isFromSignIn: true })))
-  }
-
-  /** @param {Fields} grant */
-  #save(grant) {
-    const { user, name = null, device_secret } = grant
-    this.#store?.write('session', JSON.stringify({ user, name, device_secret }))
-    return grant
-  }
-}
-
-class Leaderboard {
+export class Leaderboard {
   #laurel
 
   /** @param {Laurel} laurel @param {string} id */
@@ -402,12 +194,12 @@ class Leaderboard {
 
   /** @param {string} user @param {Query} query */
   async rank(user, query = {}) {
-    return this.#read(`rank/${segment(user)}`, query).catch(nullIfAbsent)
+    return this.#read(`rank/${segment(user)}`, query).catch(error => (error.code === 'unknown_user' ? null : Promise.reject(error)))
   }
 
   /** @param {string[]} users @param {Query} query */
   ranks(users, query = {}) {
-    return this.#call('POST', 'ranks', query, { users }).then(convert)
+    return this.#read('ranks', query, { users })
   }
 
   /** @param {Query} query @param {(page: any) => void} onPage @param {OnError} [onError] @param {OnError} [onWaiting] */
@@ -420,114 +212,6 @@ class Leaderboard {
     }, onError, onWaiting)
   }
 
-  /** @param {string} user */
-  async attachment(user, query = {}) {
-    const bytes = await this.#call('GET', `entries/${segment(user)}/attachment`, query).catch(nullIfAbsent)
-    return !bytes || bytes instanceof Uint8Array ? bytes : badAnswer()
-  }
-
-  async describe(query = {}) {
-    return camelCase(await this.#laurel.request('GET', `/v1/leaderboards/${segment(this.id)}`, undefined, query))
-  }
-
-  /** @param {Scores} score */
-  async place(score, query = {}) {
-    return this.#read('place', { ...query, score })
-  }
-
-  async range(query = {}) {
-    return this.#list('range', 'entries', query)
-  }
-
-  async histogram(query = {}) {
-    return this.#read('histogram', query)
-  }
-
-  async tiers(query = {}) {
-    return this.#read('tiers', query)
-  }
-
-  async distribution(query = {}) {
-    return this.#read('distribution', query)
-  }
-
-  async seasons(query = {}) {
-    return this.#list('seasons', 'seasons', query)
-  }
-
-  async resets(query = {}) {
-    return this.#read('resets', query)
-  }
-
-  async tournament(query = {}) {
-    return this.#read('tournament', query)
-  }
-
-  /** @param {string} user */
-  async join(user, query = {}) {
-    return convert(await this.#call('PUT', `tournament/players/${segment(user)}`, query))
-  }
-
-  async groups(query = {}) {
-    return this.#read('groups', query)
-  }
-
-  /** @param {string} group */
-  async group(group, query = {}) {
-    return this.#read(`groups/${segment(group)}`, query)
-  }
-
-  /** @param {string} user @param {string} group */
-  async joinGroup(user, group, query = {}) {
-    await this.#call('PUT', `memberships/${segment(user)}`, { ...query, group })
-  }
-
-  /** @param {string} user */
-  async leaveGroup(user, query = {}) {
-    await this.#call('DELETE', `memberships/${segment(user)}`, query)
-  }
-
-  async rewards(query = {}) {
-    return this.#list('rewards', 'winners', query)
-  }
-
-  /** @param {string} user */
-  async claim(user, query = {}) {
-    return this.#pay('claim', user, query)
-  }
-
-  /** @param {string} user */
-  async upgrade(user, query = {}) {
-    return this.#pay('upgrade', user, query)
-  }
-
-  async result(query = {}) {
-    return this.#list('result', 'places', query)
-  }
-
-  async confirm(query = {}) {
-    return convert(await this.#call('POST', 'result/confirm', query))
-  }
-
-  /** @param {string} user */
-  async scores(user, query = {}) {
-    return this.#list(`scores/${segment(user)}`, 'scores', query)
-  }
-
-  async strikes(query = {}) {
-    return this.#list('strikes', 'strikes', query)
-  }
-
-  /** @param {string} scoreId */
-  async strike(scoreId, query = {}) {
-    return convert(await this.#call('PUT', `strikes/${segment(scoreId)}`, query))
-  }
-
-  /** @param {string} scoreId */
-  async restore(scoreId, query = {}) {
-    return convert(await this.#call('DELETE', `strikes/${segment(scoreId)}`, query))
-  }
-
   /** @param {any} page @param {Query} query */
   #page(page, query) {
     /** @type {(cursor: string) => () => Promise<any>} */
@@ -535,28 +219,12 @@ class Leaderboard {
     return { me: null, ...page, next: turn(page.next), prev: turn(page.prev) }
   }
 
-  /** @param {string} action @param {string} user @param {Fields} query */
-  async #pay(action, user, query) {
-    return convert(await this.#call('POST', `rewards/${segment(user)}/${action}`, { ...query, key: query.key ?? randomKey() }))
+  /** @param {string} route @param {Query} query @param {object} [body] */
+  async #read(route, { signal, ...query }, body) {
+    return convert(await this.#laurel.request(body ? 'POST' : 'GET', this.#path(route, query), body, { signal }))
   }
 
-  /** @param {string} route @param {string} list @param {Fields} query */
-  async #list(route, list, query) {
-    const { [list]: items, next, ...rest } = await this.#call('GET', route, query)
-    return { ...convert(rest), [list]: convert(items), nextCursor: next }
-  }
-
-  /** @param {string} route @param {Fields} query */
-  async #read(route, query) {
-    return convert(await this.#call('GET', route, query))
-  }
-
-  /** @param {string} method @param {string} route @param {Fields} query @param {object} [body] */
-  async #call(method, route, { signal, key, ...query }, body) {
-    return this.#laurel.request(method, this.#path(route, query), body, { signal, key })
-  }
-
-  /** @param {string} route @param {Fields} query */
+  /** @param {string} route @param {Query} query */
   #path(route, query) {
     return `/v1/leaderboards/${segment(this.id)}/${route}?${search(query)}`
   }
@@ -568,39 +236,37 @@ class Queue {
   #store
   #closing
   #delayMs
-  #canSignIn
   #isRunning = false
   #flushing = Promise.resolve()
   // Latency makes the server date a score late. These bound that date, in device time, for the scores sent and settled so far.
   #sentUntil = 0
   #settledUntil = 0
 
-  /** @param {Laurel} laurel @param {import('./laurel.js').QueueOptions} options @param {AbortSignal} closing @param {Fields} client */
-  constructor(laurel, options, closing, { delayMs = 200, publishableKey }) {
+  /** @param {Laurel} laurel @param {import('./laurel.js').QueueOptions & {prepare?: (name: string) => unknown}} options
+   * @param {AbortSignal} closing @param {number} delayMs */
+  constructor(laurel, options, closing, delayMs) {
     if (!options.store || !options.onRefused || !options.onUncertain) throw new TypeError('A queue needs store, onRefused and onUncertain')
     this.#laurel = laurel
     this.#options = options
     this.#store = options.store
     this.#closing = closing
     this.#delayMs = delayMs
-    this.#canSignIn = Boolean(publishableKey)
-    this.wake()
+    this.run()
   }
 
   get count() {
     return this.#names().length
   }
 
-  /** @param {string} leaderboard @param {string | null} user @param {Scores} score @param {Details} details */
+  /** @param {string} leaderboard @param {string} user @param {Scores} score @param {Details} details */
   submit(leaderboard, user, score, details = {}) {
-    const fields = submission(leaderboard, user ?? this.#laurel.user, score, { ...details, at: details.at ?? new Date() })
     // `age_ms` marks `at` as the device's time.
-    const body = JSON.stringify({ ...fields, age_ms: details.at ? undefined : 0 })
+    const body = JSON.stringify({ ...submission(leaderboard, user, score, details), ...(!details.at && { at: new Date(), age_ms: 0 }) })
     const names = this.#names()
     if (names.length >= 1000) this.#makeRoom(names)
     const key = randomKey()
     this.#store.write(`${String(parseInt(names.at(-1) ?? '0') + 1).padStart(10, '0')}-${key}`, `0\n${body}`)
-    this.wake()
+    this.run()
     return key
   }
 
@@ -612,14 +278,7 @@ class Queue {
     return (this.#flushing = this.#flushing.then(drain, drain))
   }
 
-  /** @param {string} user */
-  discard(user) {
-    for (const name of this.#names()) {
-      if ((this.#read(name)?.item.submission?.user ?? this.#laurel.user) === user) this.#store.remove(name)
-    }
-  }
-
-  async wake() {
+  async run() {
     if (this.#isRunning || this.#options.automatic === false) return
     this.#isRunning = true
     try {
@@ -636,28 +295,28 @@ class Queue {
 
   /** @param {string} name @param {Set<string>} reached @returns {Promise<void>} */
   async #settle(name, reached) {
+    await this.#options.prepare?.(name)
     const record = this.#read(name)
     if (!record) return
     const { item, sentAt, body } = record
     const id = item.submission?.leaderboard
-    if (item.submission?.user === null && this.#canSignIn) {
-      const user = this.#laurel.user ?? (await this.#laurel.signIn()).user
-      this.#amend(name, { user })
-      return this.#settle(name, reached)
-    }
     if (id && !sentAt && !reached.has(id)) {
       await this.#describe(id)
       return this.#settle(name, reached.add(id))
     }
     if (!sentAt) this.#store.write(name, `${Date.now()}\n${body}`)
-    const outcome = await this.#send(record).catch(error => (isFinal(error) ? error : Promise.reject(error)))
-    if (outcome.code === 'time_in_future') {
-      this.#store.write(name, `0\n${JSON.stringify({ ...item.submission, at: null })}`)
+    const age = Math.max(0, Date.now() - Math.max(Date.parse(item.submission?.at), this.#settledUntil))
+    const aged = item.submission?.age_ms === 0 && { ...item.submission, at: undefined, age_ms: age }
+    const outcome = await send(this.#laurel, aged || body || '?', { key: item.key, sentAt })
+      .catch(error => (isFinal(error) ? error : Promise.reject(error)))
+      .finally(() => aged && (this.#sentUntil = Math.max(this.#sentUntil, Date.now() - age + 1) || 0))
+    // Older nodes know only `at`.
+    if (aged && outcome.errors?.[0]?.field === 'age_ms') {
+      this.#store.write(name, `${sentAt}\n${JSON.stringify({ ...item.submission, age_ms: undefined })}`)
       return this.#settle(name, reached)
     }
-    // Older nodes know only `at`.
-    if (item.submission?.age_ms === 0 && outcome.errors?.[0]?.field?.endsWith('age_ms')) {
-      this.#amend(name, { age_ms: undefined })
+    if (outcome.code === 'time_in_future') {
+      this.#store.write(name, `0\n${JSON.stringify({ ...item.submission, at: null })}`)
       return this.#settle(name, reached)
     }
     this.#settledUntil = this.#sentUntil
@@ -665,23 +324,6 @@ class Queue {
     else if (outcome.code) await this.#options.onRefused(item, outcome)
     else await this.#options.onSent?.(item, outcome)
     this.#store.remove(name)
-  }
-
-  /** @param {Fields} record */
-  async #send({ item: { key, submission }, sentAt, body }) {
-    if (submission?.age_ms !== 0) return send(this.#laurel, body || '?', { key, sentAt })
-    const age = Math.min(AGE_MS_MAX, Math.max(0, Date.now() - Math.max(Date.parse(submission.at), this.#settledUntil))) || 0
-    try {
-      return await send(this.#laurel, { ...submission, at: undefined, age_ms: age }, { key, sentAt })
-    } finally {
-      this.#sentUntil = Math.max(this.#sentUntil, Date.now() - age + 1)
-    }
-  }
-
-  /** @param {string} name @param {Fields} fields */
-  #amend(name, fields) {
-    const record = this.#read(name)
-    if (record) this.#store.write(name, `${record.sentAt}\n${JSON.stringify({ ...record.item.submission, ...fields })}`)
   }
 
   // Without a network this fails first, and the score stays unsent.
@@ -726,86 +368,56 @@ class Queue {
 
 /** @type {(player: string) => import('./laurel.js').Store} */
 export const browserStore = player => {
-  const owner = encodeURIComponent(player)
   // Earlier releases kept every project's records here.
-  const legacy = `laurel/${owner}/`
-  // Records whose project is unknown, by page and key.
-  const unassigned = `laurel-unassigned:${owner}/`
-  let prefix = legacy
-  /** @param {string} start */
-  const below = start => Object.keys(localStorage).filter(name => name.startsWith(start)).map(name => name.slice(start.length))
-  /** @param {string} from @param {string} name */
-  function adopt(from, name) {
-    const text = localStorage.getItem(from)
-    if (text === null || from === prefix + name) return
-    localStorage.setItem(prefix + name, text)
-    localStorage.removeItem(from)
-  }
+  const shared = `laurel/${encodeURIComponent(player)}/`
+  let prefix = shared
+  /** @param {string} prefix */
+  const names = prefix => Object.keys(localStorage).filter(name => name.startsWith(prefix)).map(name => name.slice(prefix.length))
   return {
-    names: () => below(prefix),
+    names: () => names(prefix),
     read: name => localStorage.getItem(prefix + name),
     write: (name, text) => localStorage.setItem(prefix + name, text),
     remove: name => localStorage.removeItem(prefix + name),
-    setProject(server, project, keyTag = '') {
-      const page = encodeURIComponent(globalThis.location?.pathname ?? '/')
+    setProject(server, project, key = '') {
+      const page = encodeURIComponent(globalThis.location?.pathname)
       // Until a token names the project, assume the one that this page had last time.
-      const last = `laurel-page:${server}/${page}`
-      if (!keyTag && (!project || localStorage.getItem(last) !== null)) localStorage.setItem(last, (project ||= localStorage.getItem(last) ?? ''))
-      prefix = project ? `laurel:${server}/${encodeURIComponent(project)}/${owner}/` : `${unassigned}${page}/${keyTag}/`
-      for (const name of below(legacy)) adopt(legacy + name, name)
-      for (const path of below(unassigned)) {
-        const [itsPage, itsTag, name] = path.split('/')
+      const last = `laurel:${server}/${page}`
+      if (!key && (!project || last in localStorage)) localStorage.setItem(last, (project ||= localStorage.getItem(last) ?? ''))
+      // Records of an unknown project are kept by page and key.
+      prefix = project ? `${server}/${project}/${shared}` : `${shared}${page}/${key}/`
+      for (const path of names(shared)) {
+        const [name, otherKey, otherPage = page] = path.split('/').reverse()
+        const text = localStorage.getItem(shared + path)
         // A game that has changed both its page and its key looks like another game, so its scores wait for a week.
-        const isAbandoned = () => Date.parse(parse(localStorage.getItem(unassigned + path)?.split('\n')[1] ?? '')?.at) < Date.now() - WEEK_MS
-        if (itsPage === page || (keyTag && itsTag && (itsTag === keyTag || (!project && isAbandoned())))) adopt(unassigned + path, name)
+        const isOld = !project && Date.parse(parse(text?.split('\n')[1] ?? '')?.at) < Date.now() - 7 * 86_400_000
+        const isOwn = otherPage === page || (key && otherKey === key) || isOld
+        if (!text || !isOwn || shared + path === prefix + name) continue
+        localStorage.setItem(prefix + name, text)
+        localStorage.removeItem(shared + path)
       }
     },
   }
 }
 
-/** @param {string} user @param {import('./laurel.js').TokenOptions} options */
-export async function playerToken(user, { project, secret, keyId, seconds = 3600, leaderboards, issuer, audience }) {
-  const key = fromBase64(secret ?? '')
-  if (key.length < 32) throw new TypeError('secret must be at least 32 bytes, in base64')
-  /** @param {Uint8Array} bytes */
-  const part = bytes => base64(bytes).replace(/=/g, '').replace(/\+/g, '-').replace(/\//g, '_')
-  const claims = { sub: user, prj: project, exp: Math.floor(Date.now() / 1000 + seconds), lb: leaderboards, iss: issuer, aud: audience }
-  const signed = [{ alg: 'HS256', kid: keyId }, claims].map(json => part(utf8(JSON.stringify(json)))).join('.')
-  return `${signed}.${part(new Uint8Array(await hmac(key, signed)))}`
-}
-
 /** @param {string} token @returns {string | undefined} */
 function projectOf(token) {
   try {
-    const { prj, iss } = JSON.parse(new TextDecoder().decode(fromBase64(token.split('.')[1])))
-    return prj ?? iss
+    return JSON.parse(atob(token.split('.')[1].replace(/-/g, '+').replace(/_/g, '/'))).prj
   } catch {
     return undefined
   }
 }
 
-/** @param {Fields} login */
-function proofOf(login) {
-  const name = ['transferCode', 'idToken', 'steamTicket'].find(name => typeof login[name] === 'string')
-  // An empty proof would create a guest.
-  if (!name) throw new TypeError('A login needs transferCode, idToken or steamTicket')
-  return { [snakeCase(name)]: login[name] }
-}
-
-/** @param {string} leaderboard @param {string | null} user @param {Scores} score @param {Details} details */
-function submission(leaderboard, user, score, { at, metadata, dimensions, build, attachment }) {
-  const scores = [score].flat().map(String)
-  return { leaderboard, user, scores, at: at?.toISOString(), metadata, dimensions, build, attachment: attachment && base64(attachment) }
+/** @param {string} leaderboard @param {string} user @param {Scores} score @param {Details & {attachment?: string}} details */
+export function submission(leaderboard, user, score, { at, metadata, dimensions, build, attachment }) {
+  return { leaderboard, user, scores: [score].flat().map(String), at: at?.toISOString(), metadata, dimensions, build, attachment }
 }
 
 /** @param {Laurel} laurel @param {unknown} body @param {RequestOptions} options */
 async function send(laurel, body, options) {
-  return placeOf(await laurel.request('POST', '/v1/scores/update', body, options))
-}
-
-/** @param {Response} [response] @returns {never} */
-function badAnswer(response) {
-  throw new LaurelError('bad_answer', "The answer isn't from Laurel.", response)
+  const answer = await laurel.request('POST', '/v1/scores/update', body, options)
+  if (!answer?.windows) throw new LaurelError('bad_answer', "The answer isn't from Laurel.")
+  return { replayed: false, ...convert(answer) }
 }
 
 /** @param {Response} response @param {string} text */
@@ -816,11 +428,12 @@ function answerOf(response, text) {
   const json = parse(text)
   if (response.ok && json) return json
   if (type.includes('problem+json') && json?.code) throw new LaurelError(json.code, json.detail, response, json.errors)
-  return badAnswer(response)
+  throw new LaurelError('bad_answer', "The answer isn't from Laurel.", response)
 }
 
 /** @param {any} json @returns {any} */
-function convert(json) {
+export function convert(json) {
+  if (Array.isArray(json)) return json.map(convert)
   if (!json || typeof json !== 'object') return json
   for (const name of ['score', 'previous_score']) {
     if (!(name in json || `${name}s` in json)) continue
@@ -829,19 +442,12 @@ function convert(json) {
       .map((value, index) => (!Number.isSafeInteger(value) && /^-?\d+$/.test(texts[index]) ? BigInt(texts[index]) : Number(value)))
     json[name] = json[`${name}s`][0] ?? null
   }
-  return camelCase(json, convert)
-}
-
-/** @param {any} json @param {(value: any) => any} inner @returns {any} */
-function camelCase(json, inner = camelCase) {
-  if (Array.isArray(json)) return json.map(value => inner(value))
-  if (!json || typeof json !== 'object') return json
   return Object.fromEntries(Object.entries(json).map(([name, value]) =>
-    [name.replace(/_(.)/g, (_, letter) => letter.toUpperCase()), VERBATIM.includes(name) ? value : inner(value)]))
+    [name.replace(/_(.)/g, (_, letter) => letter.toUpperCase()), name === 'metadata' ? value : convert(value)]))
 }
 
 /** @param {string} text */
-function parse(text) {
+export function parse(text) {
   try {
     return JSON.parse(text)
   } catch {
@@ -851,24 +457,9 @@ function parse(text) {
 
 /** @param {string} secret @param {string} body */
 async function sign(secret, body) {
-  const [time, nonce] = [Math.floor(Date.now() / 1000), randomKey()]
-  return `t=${time},n=${nonce},v1=${hex(await hmac(utf8(secret), `${time}.${nonce}.${body}`))}`
-}
-
-/** @param {BufferSource} secret @param {string} text */
-async function hmac(secret, text) {
-  const key = await crypto.subtle.importKey('raw', secret, { name: 'HMAC', hash: 'SHA-256' }, false, ['sign'])
-  return crypto.subtle.sign('HMAC', key, utf8(text))
-}
-
-/** @param {ArrayBuffer | ArrayBufferView} data */
-function base64(data) {
-  const view = data instanceof ArrayBuffer ? new DataView(data) : data
-  if (!ArrayBuffer.isView(view)) throw new TypeError('attachment must be an ArrayBuffer or a typed array')
-  const bytes = new Uint8Array(view.buffer, view.byteOffset, view.byteLength)
-  let text = ''
-  for (let start = 0; start < bytes.length; start += 8192) text += String.fromCharCode(...bytes.subarray(start, start + 8192))
-  return btoa(text)
+  const [time, nonce, encoder] = [Math.floor(Date.now() / 1000), randomKey(), new TextEncoder()]
+  const key = await crypto.subtle.importKey('raw', encoder.encode(secret), { name: 'HMAC', hash: 'SHA-256' }, false, ['sign'])
+  return `t=${time},n=${nonce},v1=${hex(await crypto.subtle.sign('HMAC', key, encoder.encode(`${time}.${nonce}.${body}`)))}`
 }
 
 /** @type {WeakMap<AbortSignal, Set<OnError>>} */
@@ -904,28 +495,18 @@ async function sleep(ms, signals) {
 /** @type {(ms: number, count: number, max: number, error?: LaurelError) => number} */
 const backoff = (ms, count, max, error) => 1000 * (error?.retryAfter ?? 0) + Math.random() * Math.min(max, ms * 2 ** count)
 /** @param {LaurelError} error */
-const isPassing = error => [0, 429, 502, 503, 504].includes(error.status)
+export const isPassing = error => [0, 429, 502, 503, 504].includes(error.status)
 /** @param {LaurelError} error */
-const isFinal = ({ status, code, isFromSignIn }) =>
-  !isFromSignIn && status >= 400 && status < 500 && status !== 401 && status !== 429 && !WAITING.includes(code)
-/** @param {LaurelError} error */
-const nullIfAbsent = error => (['unknown_user', 'attachment_not_found'].includes(error.code) ? null : Promise.reject(error))
-/** @param {Fields} json */
-const placeOf = json => (json?.windows ? { replayed: false, ...convert(json) } : badAnswer())
-/** @param {string} name */
-const snakeCase = name => name.replace(/[A-Z]/g, '_$&').toLowerCase()
-/** @param {Fields} query */
-const search = query => new URLSearchParams(Object.entries(query).flatMap(([name, value]) => (value == null ? [] : [[snakeCase(name), value]])))
-/** @param {string} text */
-const utf8 = text => new TextEncoder().encode(text)
-/** @param {string} text */
-const fromBase64 = text => Uint8Array.from(atob(text.replace(/-/g, '+').replace(/_/g, '/')), letter => letter.charCodeAt(0))
+const isFinal = ({ status, code }) => status >= 400 && status < 500 && status !== 401 && status !== 429 && !WAITING.includes(code)
+/** @param {object} query */
+export const search = query => new URLSearchParams(Object.entries(query).filter(([, value]) => value != null)
+  .map(([name, value]) => [name.replace(/[A-Z]/g, '_$&').toLowerCase(), value]))
 // A day if the clock was set back.
 /** @param {number} time */
 const ageOf = time => String(time > Date.now() ? 86_400 : Math.ceil((Date.now() - time) / 1000))
 // URLs would drop "." and "..".
 /** @param {string} name */
-const segment = name => encodeURIComponent(name).replace(/^\.(?=\.?$)/, '%1A2e')
+export const segment = name => encodeURIComponent(name).replace(/^\.(?=\.?$)/, '%1A2e')
 /** @param {ArrayBuffer} bytes */
 const hex = bytes => Array.from(new Uint8Array(bytes), byte => byte.toString(16).padStart(2, '0')).join('')
-const randomKey = () => hex(crypto.getRandomValues(new Uint8Array(16)).buffer)
+export const randomKey = () => hex(crypto.getRandomValues(new Uint8Array(16)).buffer)

@@ -12,7 +12,25 @@ from ._results import SeasonQuery, SeasonResult, Winner, Winners
 from ._session import OnWaiting, Session
 from ._statistics import Bounds, Bucket, Mark, RangeQuery, ScorePlace, ScoreRange, TierQuery, Tiers
 from ._strikes import ScorePage, StrikeOptions, StrikeOutcome
-from ._values import Details, Document, Entry, Paging, Place, Query, Ranking, RankingName, Ranks, Rows, Scores, Selection, moment, scores, search, segment, submission
+from ._values import (
+    Details,
+    Document,
+    Entry,
+    Paging,
+    Place,
+    Query,
+    Ranking,
+    RankingName,
+    Ranks,
+    Rows,
+    Scores,
+    Selection,
+    moment,
+    scores,
+    search,
+    segment,
+    submission,
+)
 
 
 @dataclass(frozen=True)

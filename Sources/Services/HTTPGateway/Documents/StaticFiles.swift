@@ -46,8 +46,8 @@ final class StaticFiles: Sendable {
     func answer(to request: Request, at path: Substring, _ exchange: RequestNotes?) throws(Problem) -> Response? {
         let address = String(path.dropFirst())
         let isHTML = request.headers.value(of: .accept)?.contains("text/html") ?? false
-        let isSDK = address == "sdk/laurel.js"
-        let name = isSDK ? "docs/source/sdks/javascript/laurel.js" : address
+        let isSDK = address.hasPrefix("sdk/") && address.hasSuffix(".js")
+        let name = isSDK ? "docs/source/sdks/javascript/\(address.dropFirst(4))" : address
         let resource = name.hasPrefix("docs") ? manual.resource(at: name, acceptsHTML: isHTML) : nil
         guard resource != nil || address.isEmpty else { return nil }
         guard request.method == .get || request.method == .head else { throw Problem(allowing: [.get]) }
@@ -61,7 +61,7 @@ final class StaticFiles: Sendable {
                 headers: [.location: target, .cacheControl: Self.freshness, .vary: "Accept"])
         case .page(let page)?: file = cached(page.path, Manual.htmlType) { Array(manual.html(of: page).utf8) }
         case .file(let source)? where isSDK:
-            var script = cached(source.path, "text/javascript; charset=utf-8") { source.bytes }
+            var script = cached(source.path, "text/javascript; charset=utf-8") { withoutComments(source.text) }
             script.headers[.accessControlAllowOrigin] = "*"
             file = script
         case .file(let source)?: file = cached(source.path, source.contentType) { source.bytes }
@@ -76,6 +76,15 @@ final class StaticFiles: Sendable {
         guard path.dropFirst() == Manual.searchAddress else { return nil }
         let body = ByteBuffer(string: await SearchPage.shared.html(queryString: String(query)))
         return Response(status: .ok, headers: headers(Manual.htmlType, body), body: .complete(body))
+    }
+
+    /// Drops a script's comment lines, as `sdks/pack` does.
+    private func withoutComments(_ script: String) -> [UInt8] {
+        let lines = script.split(separator: "\n", omittingEmptySubsequences: false).filter { line in
+            let code = line.drop { $0 == " " }
+            return !code.hasPrefix("//") && !code.hasPrefix("/**") && !code.hasPrefix("*")
+        }
+        return Array(lines.joined(separator: "\n").utf8)
     }
 
     private func response(to request: Request, with file: CachedFile) -> Response {

@@ -1,0 +1,317 @@
+import * as core from './laurel.js'
+import { Entry, LaurelError, Page, Place, Query, QueueOptions, Ranking, RequestOptions, Score, Scores, Store } from './laurel.js'
+
+export * from './laurel.js'
+
+export interface Options extends core.Options {
+  /** A key that is safe in a game: it only reads rankings and allows `signIn`. */
+  publishableKey?: string
+  /** Keeps the signed-in player. Default: `localStorage` in a browser, otherwise the queue's store. */
+  store?: Store
+}
+
+declare const Core: new () => Omit<core.Laurel, 'queue' | 'leaderboard'>
+
+export class Laurel<Given extends Options = Options> extends Core {
+  constructor(options: Given)
+  readonly queue: Given extends { queue: QueueOptions } ? Queue : Queue | undefined
+  leaderboard(id: string): Leaderboard
+  /** The signed-in player's ID, also offline. It is the default `user` of the calls below. */
+  readonly user: string | null
+  /** Without a login, resumes the stored player (also offline) or creates a guest. A login replaces the stored player. */
+  signIn(login?: Login): Promise<Player>
+  /** Forgets the player. A guest without a linked account or a second device is lost. */
+  signOut(): void
+  /** Lets the guest sign in with this account from now on. */
+  link(login: AccountLogin): Promise<void>
+  /** A single-use code that signs the guest in on another device. `expiresIn` is in seconds. */
+  transferCode(): Promise<{ code: string; expiresIn: number }>
+  profile(user?: string): Promise<Player>
+  setName(name: string | null, user?: string): Promise<Player>
+  /** Clears the player's own name. For another user it needs the admin scope, and blocks that name for them. */
+  resetName(user?: string): Promise<void>
+  /** Players whose names start with `prefix`. */
+  findPlayers(prefix: string, query?: Abortable & { limit?: number }): Promise<Player[]>
+  /** Everything that the project stores about a user, as the server wrote it. Other users need the `admin` scope. */
+  exportUser(user?: string, options?: Abortable): Promise<Record<string, any>>
+  /** Erases a user on the server, and their session and queued scores here. Other users need the `admin` scope. */
+  eraseUser(user?: string): Promise<void>
+  /** Up to 1000 scores, each of which succeeds or fails independently. */
+  submitBatch(updates: Update[], options?: RequestOptions): Promise<(Place | LaurelError)[]>
+  /** Up to 100 scores, all or none. */
+  submitAtomic(updates: Update[], options?: RequestOptions): Promise<Place[]>
+}
+
+export interface Player {
+  user: string
+  name: string | null
+}
+
+export type AccountLogin = { idToken: string } | { steamTicket: string }
+export type Login = AccountLogin | { transferCode: string }
+
+/** Signs an HS256 player token. For servers only. */
+export function playerToken(user: string, options: TokenOptions): Promise<string>
+
+export interface TokenOptions {
+  project: string
+  /** The signing key's `material`, in base64. */
+  secret: string
+  keyId?: string
+  /** The lifetime. Default 3600. */
+  seconds?: number
+  /** Restricts the token to these IDs, which may end in `*`. */
+  leaderboards?: string[]
+  issuer?: string
+  audience?: string
+}
+
+export interface Update extends Omit<Details, 'attachment'> {
+  leaderboard: string
+  user: string
+  score: Scores
+}
+
+export interface Details extends core.Details {
+  /** Up to 1 MiB, such as a ghost. Kept with the entries that this score sets. */
+  attachment?: ArrayBuffer | ArrayBufferView
+}
+
+export interface Queue extends core.Queue {
+  /** Stores a score and returns its key. It is sent in the background. A null user is the signed-in player, or a new guest. */
+  submit(leaderboard: string, user: string | null, score: Scores, details?: Details): string
+}
+
+export interface Leaderboard extends core.Leaderboard, StatisticsCalls, ContestCalls, ResultCalls {
+  /** Resolves when the score is durable. */
+  submit(user: string, score: Scores, details?: Details & RequestOptions): Promise<Place>
+  describe(options?: Abortable): Promise<Definition>
+  /** Null if the user has no entry, or the entry has no attachment. */
+  attachment(user: string, query?: Omit<Selection, 'maxAgeMs'>): Promise<Uint8Array | null>
+}
+
+export interface Definition {
+  id: string
+  title?: string
+  columns: { name: string; type: 'integer' | 'decimal'; order: 'asc' | 'desc'; operator: string; format?: string; unit?: string }[]
+  windows: { name: string }[]
+  entryCount: number
+  [field: string]: unknown
+}
+
+export type Selection = Omit<Ranking, 'metadata'>
+export type Totals = Pick<Page, 'total' | 'season' | 'nextReset'>
+
+/** Inclusive bounds on the first column. */
+export interface Bounds {
+  minScore?: Score
+  maxScore?: Score
+}
+
+export interface StatisticsCalls {
+  /** The rank that a new user would have with this score. */
+  place(score: Scores, query?: Ranking & Pick<Query, 'radius'>): Promise<ScorePlace>
+  /** `count` covers all pages. */
+  range(query?: Ranking & Bounds & Pick<Query, 'limit' | 'cursor'>): Promise<Totals & Paged & { entries: Entry[]; count: number }>
+  /** Each bucket starts at its score. */
+  histogram(query?: Selection & Bounds & { buckets?: number }): Promise<Totals & { buckets: (Scored & { count: number })[] }>
+  tiers(query: Selection & { user?: string } & ({ ranks: number[] } | { percents: number[] } | { scores: Score[] })): Promise<Tiers>
+  /** The scores that reach the top 1%, 5%, 10% and so on. */
+  distribution(query?: Selection): Promise<Totals & { marks: (Scored & { percent: number; rank: number })[] }>
+}
+
+export interface ScorePlace extends Totals {
+  rank: number
+  percentile: number
+  better: number
+  equal: number
+  above: Entry[]
+  below: Entry[]
+}
+
+export interface Tiers extends Totals {
+  tiers: { tier: number; count: number; last: Entry | null }[]
+  me?: (Entry & { tier: number; toNextTier: (Partial<Scored> & { places: number }) | null }) | null
+}
+
+export interface ContestCalls {
+  /** Newest first. */
+  seasons(query?: Paging & { window?: string }): Promise<Paged & { seasons: (Season & { entries: number; final: boolean })[] }>
+  /** Upcoming seasons, soonest first. */
+  resets(query?: Abortable & { window?: string; limit?: number }): Promise<{ seasons: Season[] }>
+  /** The current season. `me` is about `user`, by default the token's player. */
+  tournament(query?: Abortable & { user?: string }): Promise<Tournament>
+  join(user: string, options?: Abortable & { match?: string }): Promise<Required<Tournament>>
+  groups(query?: GroupQuery): Promise<GroupTotals & { groups: Group[] }>
+  /** A group's rank and a page of its members. */
+  group(group: string, query?: GroupQuery): Promise<GroupTotals & Group & { contributions: (Entry & { counts: boolean })[] }>
+  joinGroup(user: string, group: string, options?: Pick<GroupQuery, 'by' | 'signal'>): Promise<void>
+  leaveGroup(user: string, options?: Pick<GroupQuery, 'by' | 'signal'>): Promise<void>
+}
+
+export interface Season {
+  window: string
+  season: string
+  begin: string
+  end: string | null
+}
+
+export interface Tournament extends Omit<Season, 'end'> {
+  joinUntil: string
+  playUntil: string
+  players: number
+  cohorts: number
+  /** `attemptsLeft` is null if attempts are unlimited. */
+  me?: { joinedAt: string | null; league: string | null; cohort: number | null; attemptsUsed: number; attemptsLeft: number | null }
+}
+
+export interface GroupQuery extends Pick<Query, 'window' | 'season' | 'limit' | 'fromRank' | 'signal'> {
+  /** The dimension. Default: the first in the definition's `groups`. */
+  by?: string
+}
+
+export interface GroupTotals {
+  by: string
+  total: number
+  season: string | null
+}
+
+export interface Group extends Scored {
+  rank: number
+  group: string
+  members: number
+}
+
+/** `rewards` and `claim` also work with a player token. The others need the `admin` scope. */
+export interface ResultCalls {
+  /** A season's state and a page of its places. */
+  result(query: SeasonQuery): Promise<SeasonResult & Paged & { places: Placing[] }>
+  /** Settles a held result, which allows claims. */
+  confirm(season: SeasonName): Promise<SeasonResult>
+  /** A page of a season's winners. They can claim once it is `final`. */
+  rewards(query: SeasonQuery): Promise<Paged & { season: string | null; final: boolean; winners: Winner[] }>
+  /** Succeeds for one idempotency key. Any other fails with `already_claimed`. */
+  claim(user: string, options: ClaimOptions): Promise<Winner>
+  /** Replaces a claim with the better reward that the user's place has earned since. */
+  upgrade(user: string, options: ClaimOptions): Promise<Winner & { replaces: Award }>
+  /** A user's submitted scores, newest first. */
+  scores(user: string, query?: Paging): Promise<Paged & { scores: RecordedScore[] }>
+  strikes(query?: Paging & { user?: string }): Promise<Paged & { strikes: RecordedScore[] }>
+  /** Takes a score out of every ranking. */
+  strike(scoreId: string, options?: StrikeOptions): Promise<StrikeOutcome>
+  /** Undoes a strike. */
+  restore(scoreId: string, options?: StrikeOptions): Promise<StrikeOutcome>
+}
+
+export interface Abortable {
+  signal?: AbortSignal
+}
+
+export interface Paging extends Abortable {
+  /** 1 to 1000. Default 100. */
+  limit?: number
+  cursor?: string
+}
+
+export interface Paged {
+  /** The `cursor` of the next page, or null on the last one. */
+  nextCursor: string | null
+}
+
+export interface SeasonQuery extends Paging {
+  window: string
+  /** Default `previous`. */
+  season?: string
+  /** Returns only this user. */
+  user?: string
+}
+
+export interface SeasonName extends Abortable {
+  window: string
+  /** An ID such as `2026-W47`, not `previous`. */
+  season: string
+}
+
+export interface ClaimOptions extends SeasonName {
+  /** The idempotency key, by default a random one. Store your own first, so that you can retry after a crash. */
+  key?: string
+}
+
+export interface SeasonResult {
+  window: string
+  season: string | null
+  state: 'open' | 'held' | 'settled'
+  closedAt: string | null
+  settledAt: string | null
+  settledBy: 'closing' | 'reviews' | 'moderator' | null
+  openReviews: number
+  players: number
+  /** This window's seasons whose claims are held. */
+  heldSeasons: string[]
+  /** The `rewards`, `leagues` and `hold_claims` that apply, as in a definition. */
+  rules: Record<string, unknown>
+}
+
+export interface Scored {
+  /** The first of `scores`. */
+  score: Score
+  scores: Score[]
+}
+
+export interface Placing extends Scored {
+  /** Within the cohort, if there is one. */
+  rank: number
+  user: string
+  name?: string
+  cohort: number | null
+  league: string | null
+  nextLeague: string | null
+  /** What the place earns now, which can differ from what was `claimed`. */
+  reward: string | null
+  prize: Record<string, unknown> | null
+  claimed: Award | null
+  upgradable: boolean
+}
+
+export interface Award {
+  reward: string
+  rank: number
+  prize: Record<string, unknown> | null
+  claimedAt: string | null
+}
+
+export interface Winner extends Award {
+  user: string
+  name?: string
+}
+
+export interface RecordedScore extends Scored {
+  id: string
+  user: string
+  reachedAt: string
+  receivedAt: string
+  metadata?: Record<string, unknown>
+  build?: string
+  operator?: string
+  runDimensions?: Record<string, string>
+  struck: boolean
+  struckAt: string | null
+}
+
+export interface StrikeOptions extends Abortable {
+  /** The score's user. Needed to find an old score. */
+  user?: string
+  /** Proceeds even if the history lacks some of the user's scores. */
+  force?: boolean
+  /** Returns the outcome without changing anything. */
+  dryRun?: boolean
+}
+
+export interface StrikeOutcome extends RecordedScore {
+  changed: boolean
+  /** If false, `warnings` says what the history lacked. */
+  exact: boolean
+  warnings: { code: string; message: string }[]
+  /** The user's entries that changed. */
+  rankings: { window: string | null; season: string | null; dimension: string | null; before: Scored | null; after: Scored | null }[]
+}

@@ -16,7 +16,7 @@ struct ProfileTests {
     ].map { Array($0.utf8) }
 
     private func rename(_ user: [UInt8], _ name: String) throws {
-        let change = NameChange(user: user, name: try Nickname(name))
+        let change: (user: [UInt8], name: Nickname?) = (user: user, name: try Nickname(name))
         _ = try harness.command { shard, record throws(Refusal) in
             try shard.setNames([change], in: "p", from: .profile, areUnique: false, into: &record)
         }.get()

@@ -34,7 +34,8 @@ class LargeCluster(Cluster):
 def profile(number: int) -> Document:
     """A random UUID, and a name of about 12 bytes."""
     digest = hashlib.sha256(str(number).encode()).digest()
-    return {"user": str(uuid.UUID(bytes=digest[:16], version=4)), "name": f"{WORDS[digest[16] % 16]}{WORDS[digest[17] % 16]}{number % 1000}"}
+    name = f"{WORDS[digest[16] % 16]}{WORDS[digest[17] % 16]}{number % 1000}"
+    return {"user": str(uuid.UUID(bytes=digest[:16], version=4)), "name": name}
 
 
 class Project:

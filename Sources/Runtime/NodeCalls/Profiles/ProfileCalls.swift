@@ -25,7 +25,9 @@ package struct NamingRequest: LeaderboardChange {
     package func apply(to shard: Shard, into record: inout RecordBuilder, random: () -> UInt64) throws(Refusal)
         -> [NamingOutcome]
     {
-        try shard.setNames(changes, in: project, from: source, areUnique: areUnique, into: &record)
+        try shard.setNames(
+            changes.map { (user: $0.user, name: $0.name) }, in: project, from: source, areUnique: areUnique,
+            into: &record)
     }
 
     package func write(to writer: inout ByteWriter) {

@@ -1,7 +1,6 @@
 import ControlPlane
 import NameRules
 package import NodeCalls
-package import ShardEngine
 package import ShardModel
 import Tenancy
 

@@ -4,7 +4,6 @@ import HTTPConventions
 import JSON
 import NameRules
 import NodeCalls
-import ShardEngine
 import ShardModel
 import Tenancy
 import UseCases

@@ -6,7 +6,6 @@ import JSON
 import NIOCore
 import NameRules
 import NodeCalls
-import ShardEngine
 import ShardModel
 import Tenancy
 import UseCases

@@ -100,7 +100,8 @@ class Providers(http.server.ThreadingHTTPServer):
     def ticket(self, steam_id: int, *, banned: bool = False) -> str:
         """Of the greatest length that Steamworks allows, for a game borrowed from a relative."""
         ticket = f"{len(self.tickets):05120X}"
-        self.tickets[ticket] = {"result": "OK", "steamid": str(steam_id), "ownersteamid": "1", "vacbanned": False, "publisherbanned": banned}
+        self.tickets[ticket] = {"result": "OK", "steamid": str(steam_id), "ownersteamid": "1", "vacbanned": False,
+                                "publisherbanned": banned}
         return ticket
 
     def respond(self, name: str, query: dict[str, str]) -> tuple[int, object]:

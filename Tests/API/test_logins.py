@@ -5,13 +5,14 @@ import hmac
 import http.client
 import itertools
 import json
+import subprocess
 import tempfile
 import time
 import unittest
 from pathlib import Path
 
 from identity_providers import PRESETS, STEAM_KEY, Providers, SigningKey, encode
-from stage import PATIENCE, SIGNING_KEYS, eventually, token
+from stage import PATIENCE, PROGRAMS, SIGNING_KEYS, eventually, token
 from sweep.html_forms import Form, Page
 from twin.servers import Cluster, Standalone
 
@@ -163,6 +164,16 @@ class Logins(LoginTest):
         self.assertEqual(self.sign_in(id_token=token("7", project=None, **PRESETS["supabase"][1])), "_supabase:7")
         for text in (secret, STEAM_KEY):
             self.assertNotIn(text, json.dumps([shown, self.server.administer("GET /audit")]))
+
+    def test_the_cli_shows_refusals_and_takes_no_secret_as_an_argument(self):
+        def laurel(*arguments):
+            options = ["--admin", f"127.0.0.1:{self.server.admin}", "--token", f"@{self.server.data(0)}/operator.key"]
+            return subprocess.run([PROGRAMS / "laurel", *arguments, *options], capture_output=True, text=True, check=False)
+
+        for name, value in {"steam": self.providers.steam, "issuers": [self.providers.issuer("supabase") | SIGNING_KEYS]}.items():
+            self.assertIn("contains secrets", laurel("settings", "set", self.project, f"{name}={json.dumps(value)}").stderr)
+        self.read("a.b.c")
+        self.assertRegex(laurel("refusals", "show", self.project).stdout, "1 +token +The token isn't a well-formed JWT")
 
     def test_unsafe_or_ambiguous_issuers_are_rejected(self):
         google, issuer = self.providers.issuer("google"), self.providers.issuer

@@ -13,7 +13,7 @@ class NameRules(NodeTest):
 
     def test_names_are_normalized(self):
         self.configure()
-        unchanged = ["Σ", "ß", "∞", "김민준", "ジョン・スミス", "col·lega", "علی\u200cرضا", "क्\u200dष", "น้อง", "x" * 32, "😀" * 32, "🇳🇴"]
+        unchanged = ["Σ", "ß", "∞", "김민준", "ジョン・スミス", "col·lega", "\u06cc\u200c\u0631", "क्\u200dष", "น้อง", "x" * 32, "😀" * 32, "🇳🇴"]
         changed = {"  Foo \u00a0\u1680Bar ": "Foo Bar", "Richard \u2163": "Richard IV", "\uff2dia": "Mia", "Zoe\u0308": "Zo\u00eb",
                    "\u2764\ufe0f": "\u2764", "\u03d4": "\u03ab"}
         for name in [*unchanged, *changed]:

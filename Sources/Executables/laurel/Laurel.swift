@@ -17,6 +17,7 @@ struct Laurel: AsyncParsableCommand {
         version: "0.2.0",
         subcommands: [
             Tenants.self, Projects.self, Members.self, Keys.self, Plans.self, Limits.self, Settings.self, Filter.self,
+            Refusals.self,
             Analytics.self, Usage.self, Prices.self, Statements.self, Budgets.self, Audit.self, Anomalies.self,
             Cluster.self, Nodes.self, Shards.self, Regions.self, Log.self,
             Checkpoint.self, Feed.self, Boards.self, Replays.self, Seasons.self, Tournament.self, Rewards.self,

@@ -55,7 +55,7 @@ struct Settings: AsyncParsableCommand {
     }
 
     /// Settings whose values must not be among the arguments of a process.
-    private static let secretNames = ["submit_secret", "player_tokens"]
+    private static let secretNames = ["submit_secret", "player_tokens", "steam"]
 
     private static func patch(_ changes: [String], file: String?) throws -> JSONValue {
         var patch = try file.map(read) ?? [:]
@@ -65,13 +65,14 @@ struct Settings: AsyncParsableCommand {
             }
             let names = change[..<equals].split(separator: ".").map(String.init)
             let text = String(change[change.index(after: equals)...])
-            if let first = names.first, secretNames.contains(first), text != "null" {
+            let value = (try? JSONDecoder().decode(JSONValue.self, from: Data(text.utf8))) ?? .string(text)
+            let hasIssuerSecret = names.first == "issuers" && value.description.contains("\"HS256\"")
+            if let first = names.first, secretNames.contains(first) || hasIssuerSecret, text != "null" {
                 throw Failure(
                     .usage,
                     "\(first) contains secrets, and other users can read the arguments of a process: put it into a document for --file."
                 )
             }
-            let value = (try? JSONDecoder().decode(JSONValue.self, from: Data(text.utf8))) ?? .string(text)
             patch = patch.setting(names[...], to: value)
         }
         guard patch != [:] else { throw Failure.nothingToChange }

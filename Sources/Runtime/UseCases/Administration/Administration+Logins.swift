@@ -1,7 +1,6 @@
 import Admission
 package import ControlPlane
 import HTTPConventions
-import JSON
 import Leaderboards
 package import Tenancy
 
@@ -31,13 +30,7 @@ extension Administration {
         return report
     }
 
-    func checkLogins(from old: ProjectSettings, to new: ProjectSettings, by patch: JSONValue) throws {
-        // Otherwise a member could have the stored key sent to a server of their own.
-        if let url = new.steam?.url, url != old.steam?.url, patch["steam"]?["web_api_key"] == nil {
-            let findings = Findings()
-            findings.add("steam.web_api_key", .missing, "The key is required again when the URL changes.")
-            try findings.check()
-        }
+    func checkLogins(from old: ProjectSettings, to new: ProjectSettings) throws {
         if !hooks.areNodesCurrent(), let feature = new.newerFeatures.subtracting(old.newerFeatures).min() {
             throw AdminProblem(.notPossible, "You can use \(feature) once all nodes have been upgraded.")
         }

@@ -61,7 +61,7 @@ extension Administration {
             let tenant = try await existingTenant(project.tenant, call)
             let quota = try await existingPlan(tenant.plan).quota
             let change = try project.configured(by: patch, quota: quota, loginRanges: hooks.loginRanges, at: clock())
-            try checkLogins(from: project.settings, to: change.record.settings, by: patch)
+            try checkLogins(from: project.settings, to: change.record.settings)
             try checkBackpressure(from: project.settings, to: change.record.settings)
             if patch["public_boards"] != nil { try await checkSlugs(of: change.record) }
             return change

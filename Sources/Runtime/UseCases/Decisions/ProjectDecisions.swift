@@ -64,6 +64,7 @@ extension Project {
         let merged = settings.json.merged(with: settings.completing(patch))
         let reader = ProjectSettingsReader(quota: quota, findings: findings, loginRanges: loginRanges)
         var settings = reader.settings(merged, patch: patch)
+        settings.steam?.checkChange(from: self.settings.steam, by: patch, findings)
         // They have requests of their own.
         settings.endpoints = self.settings.endpoints
         settings.historyChangedAt =

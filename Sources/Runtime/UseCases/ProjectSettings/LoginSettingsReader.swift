@@ -114,3 +114,11 @@ struct LoginSettingsReader {
         return nil
     }
 }
+
+extension SteamSettings {
+    /// Keeps a member from having the stored key sent to a server of their own.
+    func checkChange(from old: SteamSettings?, by patch: JSONValue, _ findings: Findings) {
+        guard let old, url != nil, url != old.url, patch["steam"]?["web_api_key"] == nil else { return }
+        findings.add("steam.web_api_key", .missing, "The key is required again when the URL changes.")
+    }
+}

@@ -28,13 +28,14 @@ extension ConnectionsPage {
     private func row(_ refusal: AccessRefusal, note: HTML?) -> HTML {
         var reason: HTML = "\(refusal.text)"
         var action: HTML?
+        let last = Words.ago(refusal.lastAt, now).replacing(" ", with: "\u{A0}")
         if refusal.kind == .origin {
             reason = "The origin \(label(ofOrigin: refusal.text)) isn’t allowed."
             action = control("Allow", "allow-origin", ("origin", refusal.text), kind: "button")
         }
         return """
             <tr><th scope="row">\(reason)\(note)</th><td class="num extra">\(Words.number(refusal.count))</td>\
-            <td class="extra">\(Words.ago(refusal.lastAt, now))</td><td class="act">\(action)</td></tr>
+            <td class="extra">\(last)</td><td class="act">\(action)</td></tr>
             """
     }
 

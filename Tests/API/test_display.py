@@ -72,6 +72,10 @@ class Formats(DisplayTest):
             self.do("POST", "/v1/leaderboards", {"id": f"b{index}", "columns": [column]})
             self.submit("ann", value, f"b{index}")
             self.assertEqual(self.do("GET", f"/v1/leaderboards/b{index}/rank/ann").get("display"), text)
+        self.do("POST", "/v1/leaderboards", {"id": "two", "columns": [{"name": "laps", "unit": "laps"}, LAP | {"name": "time"}]})
+        self.do("POST", "/v1/scores/update", {"leaderboard": "two", "user": "bob", "scores": [7, 83456]})
+        self.assertEqual(self.do("GET", "/v1/leaderboards/two/rank/bob")["display"], "7 laps · 1:23.456")
+        eventually(lambda: "a new score7 laps" in self.words(f"{HOME}/player?user=bob"))
         bad = [{"title": text} for text in ("", " ", "x" * 101, "a\nb", "a\u202eb", 5)]
         for fields in [*bad, {"columns": [{"format": "time"}]}, {"columns": [{"unit": "m" * 17}]}]:
             self.assertRegex(self.ask("POST", "/v1/leaderboards", {"id": "bad", **fields})["errors"][0]["field"], "title|format|unit")
@@ -85,7 +89,7 @@ class Formats(DisplayTest):
         self.assertIn("score.format", self.laurel("boards", "apply", "-", text=json.dumps({"leaderboards": [definition]})).stdout)
         self.start()
         self.assertEqual(self.do("GET", BOARD)["title"], HARBOUR["title"])
-        for read in ("top", f"top?window=weekly&season={season}", "top?dimension=car&value=red", "around/ann", "range", "place?score=1"):
+        for read in ("top", f"top?window=weekly&season={season}", "top?dimension=car:red", "around/ann", "range", "place?score=1"):
             self.assertIn('"display": "1:23.456"', json.dumps(self.do("GET", f"{BOARD}/{read}")), read)
         self.assertEqual(self.do("POST", f"{BOARD}/ranks", {"users": ["ann"]})["entries"][0]["display"], "1:23.456")
         self.assertNotIn("title", self.do("PATCH", BOARD, {"title": None}))

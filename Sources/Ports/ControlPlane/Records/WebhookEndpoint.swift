@@ -41,10 +41,8 @@ package struct WebhookEndpoint: Hashable, Sendable {
         // Slack's secret is the last segment. Discord's is the second after `webhooks`, and others can follow it.
         let end = min(parts.firstIndex(of: "webhooks").map { $0 + 2 } ?? parts.count, parts.count - 1)
         let kept = parts.prefix(max(2, end)).dropFirst().joined(separator: "/")
-        return "\(parts.first ?? "")//\(kept)\(Self.omission)"
+        return "\(parts.first ?? "")//\(kept)/…"
     }
-
-    package static let omission = "/…"
 
     /// The secrets that count at a time, the newest first.
     package func secrets(at now: Timestamp) -> [String] {

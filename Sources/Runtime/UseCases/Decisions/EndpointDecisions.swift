@@ -20,17 +20,13 @@ package struct EndpointEdit: Sendable {
 
     func applied(to endpoint: WebhookEndpoint) throws(AdminProblem) -> WebhookEndpoint {
         var changed = endpoint
-        // Clients send back the address that they were shown.
-        if let url, url != endpoint.shownURL { changed.url = url }
+        if let url { changed.url = url }
         if let format { changed.format = format }
         if let types { changed.types = types }
         if let leaderboards { changed.leaderboards = leaderboards }
         if let isOrdered { changed.isOrdered = isOrdered }
         if let topCount { changed.topCount = topCount }
         if changed.format == .standard { return changed }
-        if changed.url.hasSuffix(WebhookEndpoint.omission) {
-            throw AdminProblem(field: "url", "The address is shortened. Copy the whole one from Discord or Slack.")
-        }
         if changed.types.isEmpty { changed.types = Announcement.defaultTypes }
         guard changed.types.allSatisfy({ Announcement.types.contains($0) }) else {
             throw AdminProblem(

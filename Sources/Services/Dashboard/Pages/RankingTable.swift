@@ -37,8 +37,11 @@ enum RankingTable: Resource {
                 try await writer.write(ByteBuffer(string: "\u{FEFF}" + header))
                 var part = first
                 while !part.entries.isEmpty {
-                    let entries = await context.actions.names.named(part.entries, in: project)
-                    let rows = entries.map { row($0, hasName: hasNames, hasDisplay: hasDisplay) }
+                    let names = await context.actions.names.names(
+                        of: part.entries.map(\.user), in: project, within: .seconds(5))
+                    let rows = part.entries.map {
+                        row($0.named(from: names), hasName: hasNames, hasDisplay: hasDisplay)
+                    }
                     try await writer.write(ByteBuffer(string: rows.joined()))
                     let next = part.offset + part.entries.count
                     guard next < part.total,

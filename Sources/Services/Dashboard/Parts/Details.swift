@@ -18,7 +18,9 @@ struct Details {
     }
 
     func text(_ name: String, decimals: Int = 0, _ formatter: ValueFormatter = ValueFormatter()) -> String? {
-        switch json?[name] {
+        var value = json?[name]
+        if name == "score", case .array(let columns)? = json?["scores"] { value = columns.first }
+        return switch value {
         case .string(let text)?: text
         case .integer(let number)?: formatter.text(.integer(number))
         case .decimal(let number)?: formatter.text(.decimal(number), decimals: decimals)

@@ -46,6 +46,8 @@ class Rules(test_rules.CSharp):
             driver.call("enqueue", user="{user}", metadata=metadata)
             driver.call("flush")
             self.assertEqual(driver.call("rank", user="{user}")["metadata"], metadata)
+            self.ask("POST", "/v1/scores/update", {"leaderboard": "race", "user": "bob", "score": 1, "metadata": {"half": "\ud800😀"}})
+            self.assertEqual(driver.call("rank", user="bob")["metadata"], {"half": "\ufffd😀"})
 
     def test_mistakes_are_reported_without_a_request(self) -> None:
         (self.folder / "file").touch()

@@ -15,6 +15,17 @@ class ConcurrentSignIn(Results):
         self.assertEqual(first, second)
         self.assertEqual([seen.body for seen in self.proxy.seen].count(b"{}"), 1)
 
+    def test_a_client_follows_a_sign_in_by_another_client_of_its_store(self) -> None:
+        self.create("race")
+        options = {"url": self.proxy.url, "store": str(self.folder / "store"), "publishable_key": self.make_key("publishable")}
+        with Driver(self.client, options) as first, Driver(self.client, options) as second:
+            first.call("sign_in")
+            second.call("sign_out")
+            user = second.call("sign_in")["user"]
+            first.call("enqueue")
+            first.call("flush")
+        self.assertEqual(self.scores("race"), {user: 1})
+
 
 class TokenMaking(Results):
     def test_a_server_makes_a_token_for_one_user_and_leaderboard(self) -> None:

@@ -17,6 +17,7 @@ namespace Laurel
         readonly object gate = new object();
         Task last = Task.CompletedTask;
         Task<string> token;
+        string tokenUser;
 
         public Account(Session session, IStore store)
         {
@@ -34,7 +35,14 @@ namespace Laurel
         /// <summary>Results in null if nobody is signed in.</summary>
         public Task<string> TokenAfter(Task<string> refused)
         {
-            lock (gate) return token = token == null || token == refused || token.IsFaulted ? Enqueue(RenewAsync) : token;
+            lock (gate)
+            {
+                // Another client of the store may have signed in or out.
+                var user = User;
+                if (token == null || token == refused || token.IsFaulted || user != tokenUser) token = Enqueue(RenewAsync);
+                tokenUser = user;
+                return token;
+            }
         }
 
         public Task<PlayerProfile> ResumeAsync(CancellationToken cancel) => Enqueue(async () =>
@@ -100,16 +108,24 @@ namespace Laurel
 
         async Task<object> ExchangeAsync(SignInProof proof, int? tries, CancellationToken cancel)
         {
+            var before = User;
             var grant = await session.RequestAsync(new Request("POST", Request.Sessions, Json.Write(proof.Body)) { Tries = tries }, 0, cancel);
             if (grant.Text("token") == null || grant.Text("user") == null) throw LaurelException.BadAnswer(null);
+            // If another client changed the player meanwhile, only an explicit sign-in overrides that.
+            if (User != before && !proof.IsExplicit) return grant;
             Save(grant.Text("user"), grant.Text("name"), grant.Text("device_secret") ?? proof.Body.Text("device_secret"));
             return grant;
         }
 
         PlayerProfile Adopt(object grant)
         {
-            lock (gate) token = Task.FromResult(grant.Text("token"));
-            return new PlayerProfile(grant);
+            lock (gate)
+            {
+                token = Task.FromResult(grant.Text("token"));
+                tokenUser = grant.Text("user");
+                if (User == null) throw LaurelException.NotSignedIn();
+                return new PlayerProfile(Stored);
+            }
         }
 
         void Save(string user, string name, string secret)

@@ -25,6 +25,7 @@ namespace Laurel
     {
         internal static readonly SignInProof NewGuest = new SignInProof();
         internal readonly Dictionary<string, object> Body = new Dictionary<string, object>();
+        internal bool IsExplicit => Body.Count > 0 && !Body.ContainsKey("device_secret");
         internal bool IsSingleUse => Body.ContainsKey("transfer_code");
 
         SignInProof() { }

@@ -88,7 +88,7 @@ namespace Laurel
                     catch (LaurelException error)
                     {
                         if (!error.IsPassing && error.Code != "bad_answer") throw;
-                        onWaiting?.Invoke(error);
+                        (onWaiting ?? LogReconnection)(error);
                         pause = LongBackoff(count++, error);
                     }
                     await DelayAsync(pause, cancel);
@@ -104,6 +104,15 @@ namespace Laurel
         }
 
         public TimeSpan LongBackoff(int count, Exception error) => Backoff(5, count, 30, error as LaurelException);
+
+        static void LogReconnection(LaurelException error)
+        {
+#if UNITY_5_3_OR_NEWER
+            UnityEngine.Debug.LogWarning("Laurel is reconnecting: " + error.Message);
+#else
+            Console.Error.WriteLine("Laurel is reconnecting: " + error.Message);
+#endif
+        }
 
         TimeSpan Backoff(int factor, int count, double secondsMax, LaurelException error)
         {

@@ -3,7 +3,7 @@ extends Node
 ## A client of a Laurel server. The plugin adds one as the Laurel autoload.
 ##
 ## Await each call on the main thread, and check the response's [member LaurelResponse.error].
-## Every [code]player[/code] defaults to the signed-in player. Freeing the client ends its work.
+## Every [code]player[/code] defaults to the signed-in player. A client works only in the tree.
 
 ## A different player has signed in, or the player has signed out.
 signal player_changed

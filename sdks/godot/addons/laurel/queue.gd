@@ -44,7 +44,7 @@ class Item:
 	var _sent_at := 0
 
 
-func _ready() -> void:
+func _enter_tree() -> void:
 	_run()
 
 
@@ -94,7 +94,7 @@ func _run() -> void:
 	# Lets the game configure the client and connect the signals.
 	await _client._session.next_frame()
 	var failures := 0
-	while automatic and count > 0:
+	while automatic and not _client._session.is_closed and count > 0:
 		var error := (await flush()).error
 		if error:
 			if failures == 0:

@@ -7,7 +7,7 @@ actor Account {
     static let recordName = "session"
     private let anonymous: Session
     private let store: any QueueStore
-    private var current: String?
+    private var current: (user: String, token: String)?
     private var last: Task<Void, Never>?
     private var renewal: Task<String?, any Error>?
 
@@ -23,7 +23,7 @@ actor Account {
 
     /// Nil if nobody is signed in.
     func token(refused: String?) async throws -> String? {
-        if let current, current != refused { return current }
+        if let token = try cached(unless: refused) { return token }
         let task = renewal ?? enqueue { try await self.renew(refused: refused) }
         renewal = task
         return try await task.sharedValue()
@@ -54,6 +54,12 @@ actor Account {
         return task
     }
 
+    /// Another client of the store may have signed in or out.
+    private func cached(unless refused: String?) throws -> String? {
+        guard let current, current.token != refused, try current.user == stored()["user"].string else { return nil }
+        return current.token
+    }
+
     private func forget() throws {
         try store.remove(Self.recordName)
         current = nil
@@ -61,12 +67,12 @@ actor Account {
 
     private func renew(refused: String?) async throws -> String? {
         defer { renewal = nil }
-        if let current, current != refused { return current }
+        if let token = try cached(unless: refused) { return token }
         do {
             guard let proof = try proof() else { return nil }
             // The request that needs the token does the retrying.
             _ = try await exchange(proof, tries: 1)
-            return current
+            return current?.token
         } catch var error as LaurelError {
             error.isFromRenewal = true
             throw error
@@ -94,13 +100,20 @@ actor Account {
         request.isIdempotent = proof["transfer_code"] == .null
         var session = anonymous
         session.options.tries = tries ?? session.options.tries
+        let before = try stored()["user"]
         let json = try await session.request(request)
         let profile = try PlayerProfile(json)
         let token: String = try required(json["token"].string)
         let secret = json["device_secret"] == .null ? proof["device_secret"] : json["device_secret"]
         let record: JSON = ["user": json["user"], "name": json["name"], "device_secret": secret]
-        if try record != stored() { try store.write(Self.recordName, record.text()) }
-        current = token
+        current = (profile.user, token)
+        let now = try stored()
+        if now["user"] != before, proof == [:] || proof["device_secret"] != .null {
+            // Another client changed the player meanwhile, and only an explicit sign-in overrides that.
+            if now["user"] == .null { throw LaurelError.notSignedIn }
+            return try PlayerProfile(now)
+        }
+        if record != now { try store.write(Self.recordName, record.text()) }
         return profile
     }
 }

@@ -61,9 +61,11 @@ public final class Laurel: Sendable {
     }
 
     /// Follows any live route until the loop is left. Events are named `page`, `me` or `overtaken`. The newest 1000 wait for a slow reader.
-    public func events(_ path: String) -> AsyncThrowingStream<(name: String, data: JSON), any Error> {
+    public func events(_ path: String, onWaiting: (@Sendable (LaurelError) -> Void)? = nil) -> AsyncThrowingStream<
+        (name: String, data: JSON), any Error
+    > {
         AsyncThrowingStream(keeping: 1000) { [session] yield in
-            try await session.watch(path, onWaiting: nil) { yield(($0, $1)) }
+            try await session.watch(path, onWaiting: onWaiting) { yield(($0, $1)) }
         }
     }
 

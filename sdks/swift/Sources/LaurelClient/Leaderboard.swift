@@ -98,7 +98,7 @@ public struct Leaderboard: Sendable {
 
     /// Yields the page at once and after changes, and reconnects by itself. A slow reader gets the newest one.
     ///
-    /// - Parameter onWaiting: called with the reason for each failed connection
+    /// - Parameter onWaiting: called with the reason for each failed connection, which is otherwise logged
     public func live(
         limit: Int = 10, fromRank: Int = 1, user: String? = nil, in ranking: Ranking = Ranking(),
         onWaiting: (@Sendable (LaurelError) -> Void)? = nil

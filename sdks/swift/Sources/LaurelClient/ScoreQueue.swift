@@ -155,7 +155,7 @@ public actor ScoreQueue {
 
     private func assignUser(_ name: String) async throws {
         guard try read(name)?.isUnassigned == true, let account = session.account else { return }
-        if try account.stored() == .null { _ = try await account.signIn() }
+        if try account.stored()["user"].string == nil { _ = try await account.signIn() }
         guard let record = try read(name), record.isUnassigned else { return }
         guard let user = try account.stored()["user"].string else { throw LaurelError.notSignedIn }
         try rewrite(name, record.item.submission.setting("user", .string(user)), sentAt: nil)

@@ -75,7 +75,7 @@ struct Session: Sendable {
                 }
             } catch let error as LaurelError where error.isPassing || error.code == "bad_answer" {
                 failure = error
-                onWaiting?(error)
+                if let onWaiting { onWaiting(error) } else { NSLog("%@", "Laurel is reconnecting: \(error)") }
             }
             try await Task.sleep(for: backoff(options.delay * 5, count, atMost: .seconds(30), after: failure))
             count += 1

@@ -11,6 +11,7 @@ const RECORD := "session"
 
 var _client: LaurelClient
 var _bearer: Bearer
+var _bearer_user := ""
 var _next_turn := 0
 var _turn := 0
 
@@ -46,9 +47,14 @@ func stored() -> LaurelPlayer:
 func bearer(refused: Bearer) -> Bearer:
 	if _client.key:
 		return Bearer.new(_client.key, false)
+	# Another instance of the game may have signed in or out.
+	var user := stored().user
+	if user != _bearer_user:
+		_bearer = null
+		_bearer_user = user
 	if _bearer and _bearer != refused and not (_bearer.error or _bearer.is_abandoned):
 		return _bearer
-	if _client.fetch_token.is_null() and stored().user == "":
+	if _client.fetch_token.is_null() and user == "":
 		return Bearer.new(_client.publishable_key, false)
 	_bearer = Bearer.new("", true)
 	_fill(_bearer)
@@ -69,6 +75,7 @@ func sign_in(proof: Dictionary) -> LaurelPlayer:
 		player = await _resume()
 	if "token" in player.json and player.error == null:
 		_bearer = Bearer.new(player.json.token, true)
+		_bearer_user = player.user
 	# Games log their responses.
 	player.json.erase("token")
 	player.json.erase("device_secret")
@@ -139,7 +146,11 @@ func _renew(tries: int) -> LaurelPlayer:
 func _exchange(proof: Dictionary, tries: int) -> LaurelPlayer:
 	var request := Session.Request.new("POST", Session.SESSIONS, proof)
 	request.tries = tries
+	var before := stored().user
 	var player: LaurelPlayer = (await _client._session.send(request))._as(LaurelPlayer, "token")
+	# If another instance changed the player meanwhile, only an explicit sign-in overrides that.
+	if stored().user != before and (proof.is_empty() or "device_secret" in proof):
+		return await _renew(tries)
 	if player.error == null:
 		var secret: String = player.json.get("device_secret", proof.get("device_secret", ""))
 		player.error = _save(player.user, player.name, secret)

@@ -1,6 +1,8 @@
 extends Node
 ## Requests by the rules of docs/reference/sdks.md: timeouts, retries, signatures and streams.
 
+signal _frame
+
 const Account := preload("account.gd")
 const Transport := preload("transport.gd")
 const Wire := preload("wire.gd")
@@ -14,6 +16,9 @@ static var _urls := RegEx.create_from_string(
 	r"^(https?://)(?|\[([^]]+)\]|([^:/\s]+))(?::(\d+))?(/\S*)?$"
 )
 static var _unprintable := RegEx.create_from_string("[^ -~]")
+
+## Whether the client has left the tree.
+var is_closed := false
 
 var _client: LaurelClient
 # Not the global generator, which a game may have seeded for its replays.
@@ -59,6 +64,21 @@ class Request:
 
 func _init(client: LaurelClient) -> void:
 	_client = client
+	process_mode = PROCESS_MODE_ALWAYS
+
+
+func _enter_tree() -> void:
+	is_closed = false
+
+
+func _process(_delta: float) -> void:
+	_frame.emit()
+
+
+# Lets streams and the queue return. Godot reports suspended coroutines as leaks.
+func _exit_tree() -> void:
+	is_closed = true
+	_frame.emit()
 
 
 func send(request: Request) -> LaurelResponse:
@@ -93,10 +113,11 @@ func watch(path: String, stream: LaurelLive) -> void:
 	request.stream = stream
 	# Lets the caller connect the signals.
 	await next_frame()
-	while not stream.is_stopped:
+	while _is_wanted(stream):
 		var error := (await _attempt(request, clock() + SILENCE_SECONDS_MAX)).error
-		if not stream.is_stopped:
+		if _is_wanted(stream):
 			stream._report(error)
+		if _is_wanted(stream):
 			await back_off(stream._failures - 1, error)
 
 
@@ -111,13 +132,13 @@ func clock() -> float:
 
 
 func next_frame() -> Signal:
-	return (Engine.get_main_loop() as SceneTree).process_frame
+	return _frame
 
 
 func _sleep(seconds: float) -> void:
 	var end := clock() + seconds
 	await next_frame()
-	while clock() < end:
+	while clock() < end and not is_closed:
 		await next_frame()
 
 
@@ -155,7 +176,7 @@ func _exchange(request: Request, credential: String, end: float) -> LaurelRespon
 	var http := _connection(url)
 	var path := url.get_string(4) + request.path
 	var transport := Transport.new(http, request.method, path, headers, request.body)
-	while not (request.stream and request.stream.is_stopped):
+	while request.stream == null or _is_wanted(request.stream):
 		transport.advance()
 		if request.stream and _is_event_stream(transport) and transport.body:
 			end = clock() + SILENCE_SECONDS_MAX
@@ -202,6 +223,10 @@ func _headers(request: Request, credential: String) -> Dictionary:
 		var digest := Crypto.new().hmac_digest(HashingContext.HASH_SHA256, secret, message)
 		headers["laurel-signature"] = "t=%d,n=%s,v1=%s" % [time, nonce, digest.hex_encode()]
 	return headers
+
+
+func _is_wanted(stream: LaurelLive) -> bool:
+	return not stream.is_stopped and not is_closed
 
 
 func _is_event_stream(transport: Transport) -> bool:

@@ -126,7 +126,8 @@ class Driver:
             details["at"] = datetime.fromtimestamp(step["at"] / 1000, UTC)
         if "attachment" in step:
             details["attachment"] = base64.b64decode(step["attachment"])
-        live = pick(step, "limit", "user") | {"on_waiting": lambda error: "report" in step and say(event="reconnecting", **problem(error))}
+        live = pick(step, "limit", "user")
+        live["on_waiting"] = lambda error: say(event="reconnecting", **problem(error)) if "report" in step else None
         match step["call"]:
             case "submit":
                 place = await use(board.submit, user, scores, **details)

@@ -62,7 +62,9 @@ def body_gaps(schema: Document, answer: Answer) -> Iterator[str]:
         yield from (f"{path} isn't named" for path in unnamed(schema, document, "$"))
         if answer.status >= 400 and document["status"] != answer.status:
             yield f"the body has status {document['status']}"
-        yield from code_gaps(document)
+        # A transfer code isn't an error code.
+        if (operation.name, answer.status) != ("createTransferCode", 201):
+            yield from code_gaps(document)
 
 
 def unnamed(schema: Document, value: Any, path: str) -> Iterator[str]:

@@ -52,6 +52,7 @@ class Faults(Shipping):
         location, saboteur = proxy.s3.location(), Saboteur()
         with mock.patch.dict("os.environ", proxy.environment):
             self.start(backup=location, backup_retention="1s")
+        eventually(lambda: proxy.writes)
         proxy.fault = saboteur
 
         def ship_until_all_has_failed() -> bool:
@@ -109,7 +110,7 @@ def piece_kinds(checkpoint: Path) -> Iterator[int]:
 
 class Contents(Shipping):
     def test_a_base_has_every_kind_of_checkpoint_piece_and_a_statement_follows_at_once(self) -> None:
-        self.start(backup="none")
+        self.start(backup="off")
         self.score("ann")
         self.servers.environment["LAUREL_BACKUP"] = str(self.archive)
         self.servers.restart()

@@ -221,7 +221,7 @@ class HistoryBackups(unittest.TestCase):
         self.ask(f"DELETE {BOARD}/replays/{replay}")
         self.back_up()
         self.restore("--at", moment)
-        self.assertEqual((self.top(), self.ask(f"GET {BOARD}/replays/{replay}")["without_users"]), ({"bob": 1}, ["ann"]))
+        self.assertEqual((self.top(), self.ask(f"GET {BOARD}/replays/{replay}")["state"]), ({"bob": 1}, "adopted"))
         self.switch(replay, "undo")
         self.assertEqual(self.top(), {"ann": 1, "bob": 1})
 

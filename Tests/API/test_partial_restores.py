@@ -267,7 +267,7 @@ class Projects(Stage):
         self.enter_test_project()
         self.configure(history="none")
         own: Any = self.enterContext(redis.Redis("127.0.0.1", self.redis, password=self.key, socket_timeout=PATIENCE))
-        fields = {f"field-{number}".encode(): b"x" * 100 for number in range(3000)}
+        fields = {f"field-{number}".encode(): b"x" * 100 for number in range(3000)} | {b"long": b"y" * 60_000}
         strings = {f"key-{number}": str(number).encode() for number in range(300)}
         self.create("race")
         self.submit("race", "ann", 1)
@@ -292,7 +292,7 @@ class Projects(Stage):
         self.assertIn("(305 replaced, 0 skipped)", restore("--replace"))
         self.assertEqual(self.scores("race"), {"ann": 1})
         self.assertEqual(own.mget("name", "later", *strings), [b"old", b"1", *strings.values()])
-        self.assertGreater(own.ttl("name"), 0)
+        self.assertEqual((own.ttl("name") > 0, own.ttl("hash"), own.dbsize()), (True, -1, 306))
         self.assertEqual((own.hgetall("hash"), own.smembers(b"\xff")), (fields, {b"a"}))
         self.assertEqual((own.zrange("pair", 0, -1), own.exists("single"), other.get("name")), ([b"ann"], 0, b"new"))
         # Verifying replays the records of both restores.
@@ -310,11 +310,14 @@ class PurgedProjects(Stage):
         def connect() -> Any:
             return self.enterContext(redis.Redis("127.0.0.1", self.redis, password=self.key, socket_timeout=PATIENCE))
 
+        def race(user: str, score: int) -> None:
+            self.ask("POST", "/v1/scores/update", {"leaderboard": "race", "user": user, "score": score, "dimensions": {"car": "red"}})
+
         new_key = self.key
         self.enter_test_project()
-        self.create("race", dimensions=[{"name": "car", "of": "run"}])
+        self.create("race", {"dimensions": [{"name": "car", "of": "run"}]})
         for user in ("ann", "gone", "eve"):
-            self.submit("race", user, 1, dimensions={"car": "red"})
+            race(user, 1)
             self.ask("PUT", f"/v1/players/{user}", {"name": user.title()})
         connect().pipeline(transaction=False).set("name", "old").zadd("set", {"ann": 1}).execute()
         laurel(self.folder, self.admin, "backup", "backup", "--no-verify")
@@ -330,7 +333,7 @@ class PurgedProjects(Stage):
         self.assertIn("are unknown", restore("--at", early, code=1))
         self.assertIn("Restored 1 leaderboard and 2 Redis keys", restore("--at", deleted))
         self.key = new_key
-        self.submit("race", "bob", 2, dimensions={"car": "red"})
+        race("bob", 2)
         top = self.ask("GET", "/v1/leaderboards/race/top?dimension=car:red")
         self.assertEqual([entry["user"] for entry in top["entries"]], ["bob", "ann"])
         self.assertEqual([self.ask("GET", f"/v1/players/{user}").get("name") for user in ("ann", "gone")], ["Ann", None])

@@ -25,7 +25,7 @@ OUTCOMES = [
     "flagged by beyond", "flagged by jump", "flagged by pace", "review.keep", "review.hide", "review.reopen",
     "score.struck", "score.restored", "claims_held", "settled by reviews", "settled by moderator", "reward by min_score",
     "replay changed nothing", "replay changed a ranking", "leaderboard.undo-replay", "entry carried over", "exchange interrupted",
-    "score during an exchange", "leaderboard.undelete"]
+    "score during an exchange", "leaderboard.undelete", "leaderboard.restore"]
 
 
 class Twin(unittest.TestCase):

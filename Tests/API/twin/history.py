@@ -125,6 +125,8 @@ class History(ModerationSteps, ReplaySteps, ContestSteps, ReadSteps, TrashSteps,
 
     def recover(self, interruption: str) -> None:
         self.log.append((interruption, None))
+        if interruption == "restore":
+            self.replace_from_backup("race", 0.5)
         self.undelete()
         if interruption == "kill":
             self.take(self.retry)

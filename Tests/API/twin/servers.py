@@ -110,6 +110,10 @@ class Standalone:
         run(PROGRAMS / "laurel", "restore", backup, *targets, *self.prepare_restore(), env=self.environment)
         self.start()
 
+    def restore_part(self, project: str, leaderboard: str) -> None:
+        run(PROGRAMS / "laurel", "restore-part", self.folder / f"backup-{self.generation - 1}", "--project", project, "--replace",
+            "--leaderboard", leaderboard, "--admin", f"127.0.0.1:{self.admin}", "--token", f"@{self.data(0)}/operator.key")
+
     def prepare_restore(self) -> list[str]:
         return ["--set", f"log-segment-bytes={16 << 20}"]
 

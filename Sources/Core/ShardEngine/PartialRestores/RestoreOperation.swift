@@ -65,7 +65,7 @@ package struct RestoreParcel: Sendable {
             }
             return Set(whole.allParts.map(\.key)).isSuperset(of: keys.dropFirst())
         }
-        let valueKeys = Set(values.map { LeaderboardKey(project: batch.keys[0].project, id: $0.id) })
+        let valueKeys = Set(values.map { LeaderboardKey(project: batch.keys[0].project, id: $0.id).visible })
         return valueKeys.isDisjoint(with: keys) && valueKeys.union(keys) == Set(batch.keys)
     }
 }
@@ -107,7 +107,8 @@ extension Shard {
         if let shelf = residentShelf(first.shelf) {
             // The project isn't billed for these writes.
             let counters = account.counters
-            for value in parcel.values where keys.contains(LeaderboardKey(project: first.project, id: value.id)) {
+            for value in parcel.values where keys.contains(LeaderboardKey(project: first.project, id: value.id).visible)
+            {
                 apply(ValueOperation(shelf: shelf.number, id: value.id, change: value.change))
             }
             account.counters = counters

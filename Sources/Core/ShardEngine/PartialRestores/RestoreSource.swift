@@ -122,15 +122,25 @@ package struct RestoreSource {
         try !erased(in: leaderboards(of: batch), erasures).isEmpty
     }
 
-    /// The bytes of a `RestoreParcel`.
-    package func pack(_ batch: RestoreBatch) throws -> [UInt8] {
+    /// The bytes of a `RestoreParcel`, and the pages that must be staged before its commit.
+    package func pack(_ batch: RestoreBatch, as label: ParcelLabel) throws -> (
+        parcel: [UInt8], pages: [LeaderboardKey: [StagedFields]]
+    ) {
+        var staged: [LeaderboardKey: [StagedFields]] = [:]
         var values: [ValueOperation] = []
         for key in batch.keys {
             guard let value = shard.value(own(key), at: shard.time) else { continue }
-            values.append(ValueOperation(shelf: 0, id: key.id, change: value.making))
-            if let deadline = value.deadline {
-                values.append(ValueOperation(shelf: 0, id: key.id, change: .setDeadline(deadline)))
+            let (pages, rest) = StagedFields.split(value, for: label)
+            if !pages.isEmpty {
+                staged[key] = pages
+                values.append(
+                    ValueOperation(shelf: 0, id: key.hidden(.restored, label.number).id, change: .rename(to: key.id)))
             }
+            if pages.isEmpty || !rest.isEmpty {
+                let change: ValueChange = pages.isEmpty ? value.making : .putFields(value.kind, rest)
+                values.append(ValueOperation(shelf: 0, id: key.id, change: change))
+            }
+            values.append(ValueOperation(shelf: 0, id: key.id, change: .setDeadline(value.deadline)))
         }
         var parcel = Parcel()
         var pieces: [StoredPiece: [UInt8]] = [:]
@@ -152,7 +162,7 @@ package struct RestoreSource {
                 guard let bytes = pieces[piece] else { throw .missing(piece) }
                 try bytes.withUnsafeBytes { bytes in Result { () throws(LoadError) in try body(bytes) } }.get()
             })
-        return try values.encoded + parcel.pack(with: stored)
+        return (try values.encoded + parcel.pack(with: stored), staged)
     }
 
     /// Frees the memory of a batch.

@@ -35,6 +35,9 @@ extension RestoreStep: ByteCoded {
         case .discard(let label):
             writer.write(UInt8(9))
             label.write(to: &writer)
+        case .stage(let page):
+            writer.write(UInt8(10))
+            page.write(to: &writer)
         }
     }
 
@@ -51,6 +54,7 @@ extension RestoreStep: ByteCoded {
             self = .receive(label, offset: try reader.readCount(), bytes: try reader.readArray())
         case 8: self = .commit(try reader.readValue())
         case 9: self = .discard(try ParcelLabel(from: &reader))
+        case 10: self = .stage(try reader.readValue())
         default: throw .invalid("step of a restore")
         }
     }

@@ -17,6 +17,7 @@ package enum RestoreStep: Sendable {
     /// Returns a `RestoreOutcome`.
     case commit(RestoreCommit)
     case discard(ParcelLabel)
+    case stage(StagedFields)
 }
 
 /// Keys of one shard that are restored in one step: a leaderboard with a definition, or some Redis keys.

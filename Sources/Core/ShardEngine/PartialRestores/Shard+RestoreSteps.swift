@@ -15,6 +15,7 @@ extension Shard {
             guard let copy = copyKey(of: key, deletedAt: deletedAt), let piece = missingWhole(copy) else { return [] }
             return [piece]
         case .receive, .discard: return []
+        case .stage: return missingShelf(of: key.project)
         case .commit(let commit):
             if case let pieces = missing(toSurvey: commit.batch), !pieces.isEmpty { return pieces }
             if commit.batch.isDefined { return missing(toDelete: commit.batch.keys[0], at: now) }
@@ -69,6 +70,7 @@ extension Shard {
         case .commit(let commit):
             guard let parcel else { throw .objection(.busy) }
             return try self.commit(commit, parcel, seed: seed, into: &record).encoded
+        case .stage(let page): try stage(page, for: key, seed: seed, into: &record)
         case .discard(let label):
             if hasParcel(label, at: record.time) { log(RestoreOperation(label: label), nil, into: &record) }
         }
@@ -80,7 +82,8 @@ extension Shard {
     ) throws(Refusal) -> RestoreOutcome {
         let batch = commit.batch
         guard record.time < commit.deadline, hasParcel(commit.label, at: record.time),
-            !batch.keys.contains(where: { holds.bars($0) })
+            !batch.keys.contains(where: { holds.bars($0) }),
+            hasStagedFields(of: parcel, in: batch.keys[0].project, at: record.time)
         else { throw .objection(.busy) }
         try requireRoomForLeaderboard()
         let present = survey(batch, at: record.time)

@@ -62,7 +62,7 @@ extension RestoreStepRequest {
     package var isForClients: Bool {
         switch step {
         case .listErasure, .lockErasures, .unlockErasures: false
-        case .readErasures, .survey, .readNotes, .receive, .commit, .discard: true
+        case .readErasures, .survey, .readNotes, .receive, .commit, .discard, .stage: true
         }
     }
 }

@@ -141,7 +141,14 @@ package struct RestoreUpload {
     {
         if isDry { return batch.keys }
         let (key, label) = (batch.keys[0], ParcelLabel(number: SystemClock().randomNumber()))
-        try await upload(try source.pack(batch), as: label, to: key)
+        let (parcel, staged) = try source.pack(batch, as: label)
+        for (large, pages) in staged {
+            for (index, page) in pages.enumerated() {
+                transport.show("Uploading \(large.id): \(index * 20 / pages.count * 5)%.")
+                _ = try await send(.stage(page), of: large)
+            }
+        }
+        try await upload(parcel, as: label, to: key)
         for _ in 0..<Self.attemptCountMax {
             let commit = RestoreCommit(
                 label, batch, replaces: replaces, fingerprint: survey.fingerprint, erasureCount: erasureCount)

@@ -90,7 +90,7 @@ extension Shard {
         if shelf.isPart, case .setDeadline(let deadline?) = operation.change {
             shelf.nextExpiry = min(shelf.nextExpiry ?? deadline, deadline)
         }
-        if key.purpose != .intent, key.purpose != .footprint {
+        if case let purpose = key.purpose, purpose != .intent, purpose != .footprint, purpose != .restored {
             shelf.account?.counters.setEntriesChanged &+= UInt64(operation.change.entryCount)
         }
         changed(shelf)

@@ -86,7 +86,7 @@ class Chat(test_display.DisplayTest):
 
     def test_names_stay_text(self):
         names = {name: name for name in ("@everyone <!channel> <@1>", "[a](https://x.example)", "# **b** _c_ `d` ||e|| \\ &lt;", "1. x")}
-        names |= {"*" * 255: "*" * 64 + "…", "a\u202eb": "a b", "فهد": "\u2068فهد\u2069"}
+        names |= {"*" * 255: "*" * 64 + "…", "a\u202eb": "a b", "بدر": "\u2068بدر\u2069"}
         for index, name in enumerate(names):
             self.do("POST", "/v1/leaderboards", {"id": f"b{index}"})
             self.submit(name, 1, f"b{index}")

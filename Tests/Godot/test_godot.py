@@ -27,6 +27,8 @@ def setUpModule() -> None:
     # The editor registers the class names, and the project's own plugin enables Laurel's.
     run(*GODOT, "--import")
     unittest.enterModuleContext(mock.patch.object(languages, "driver_command", lambda _: [*GODOT, "--", "driver.gd"]))
+    # Godot's TLS library prints its errors between the driver's JSON lines.
+    unittest.enterModuleContext(mock.patch.object(Driver, "line", lambda driver, containing="{": Child.line(driver, containing)))
 
 
 class Rules(test_rules.CSharp):
@@ -46,8 +48,6 @@ class Rules(test_rules.CSharp):
             driver.call("enqueue", user="{user}", metadata=metadata)
             driver.call("flush")
             self.assertEqual(driver.call("rank", user="{user}")["metadata"], metadata)
-            self.ask("POST", "/v1/scores/update", {"leaderboard": "race", "user": "bob", "score": 1, "metadata": {"half": "\ud800😀"}})
-            self.assertEqual(driver.call("rank", user="bob")["metadata"], {"half": "\ufffd😀"})
 
     def test_mistakes_are_reported_without_a_request(self) -> None:
         (self.folder / "file").touch()

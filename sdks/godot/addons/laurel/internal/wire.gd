@@ -4,9 +4,6 @@ extends RefCounted
 static var _integers := RegEx.create_from_string(
 	r'(?:"(?:[^"\\]++|\\.)*+"|-?\d++[.eE][-+.eE\d]*+)(*SKIP)(*FAIL)|-?\d++'
 )
-static var _lone_surrogates := RegEx.create_from_string(
-	r"(?i)(?:\\\\|\\ud[89ab]..\\ud[c-f]..)(*SKIP)(*FAIL)|\\ud[89a-f].."
-)
 static var _controls := RegEx.create_from_string(r"[\x01-\x1f]")
 static var _marker := random_key()
 
@@ -14,8 +11,6 @@ static var _marker := random_key()
 ## Returns null for invalid JSON. Godot reads every number as a float, which rounds large scores,
 ## so integers pass through its parser as marked strings.
 static func parse(text: String) -> Variant:
-	# Godot rejects them, so one player's metadata could make a whole page unreadable.
-	text = _lone_surrogates.sub(text, "\ufffd", true)
 	var json := JSON.new()
 	if text.is_empty() or json.parse(_integers.sub(text, '"%s$0"' % _marker, true)) != OK:
 		return null

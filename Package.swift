@@ -302,8 +302,8 @@ let package = Package(
         .target(
             name: "NodeCalls",
             dependencies: [
-                "CommitLogs", "EventDocuments", "Feeds", "HTTPConventions", "Leaderboards", "LogRecords", "Placement",
-                "Randomness", "Regions", "ShardEngine", "ShardModel", "TaskGroups", nioCore, nioPosix,
+                "CommitLogs", "EventDocuments", "Feeds", "HTTPConventions", "Leaderboards", "LogRecords", "NameRules",
+                "Placement", "Randomness", "Regions", "ShardEngine", "ShardModel", "TaskGroups", nioCore, nioPosix,
                 .product(name: "NIOConcurrencyHelpers", package: "swift-nio"),
             ],
             path: "Sources/Runtime/NodeCalls", swiftSettings: busy),
@@ -346,7 +346,7 @@ let package = Package(
             dependencies: [
                 "Admission", "Analytics", "Charges", "CommitLogs", "ControlPlane", "Cryptography", "EventDocuments",
                 "Feeds", "HTTPConventions", "JSON", "Leaderboards", "LogRecords", "NameRules", "NodeCalls",
-                "ObjectStores", "Placement", "Regions", "ShardEngine", "ShardModel", "Tenancy", lifecycle, logging,
+                "ObjectStores", "Placement", "Regions", "ShardModel", "Tenancy", lifecycle, logging,
             ], path: "Sources/Runtime/UseCases", swiftSettings: shared),
 
         // What background jobs share.

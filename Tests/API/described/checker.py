@@ -63,7 +63,7 @@ def body_gaps(schema: Document, answer: Answer) -> Iterator[str]:
         if answer.status >= 400 and document["status"] != answer.status:
             yield f"the body has status {document['status']}"
         # A transfer code isn't an error code.
-        if (operation.name, answer.status) != ("createTransferCode", 201):
+        if schema != {"$ref": "#/components/schemas/TransferCode"}:
             yield from code_gaps(document)
 
 

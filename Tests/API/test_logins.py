@@ -10,6 +10,7 @@ import tempfile
 import time
 import unittest
 from pathlib import Path
+from typing import Any, NamedTuple
 
 from identity_providers import PRESETS, STEAM_KEY, Providers, SigningKey, encode
 from stage import PATIENCE, PROGRAMS, SIGNING_KEYS, eventually, token
@@ -19,23 +20,32 @@ from twin.servers import Cluster, Standalone
 NUMBERS = itertools.count()
 
 
-def send(port, method, path, body=None, headers=None):
+class Response(NamedTuple):
+    status: int
+    headers: http.client.HTTPMessage
+    text: str
+
+
+def send(port: int, method: str, path: str, body: Any = None, headers: dict[str, str] | None = None) -> Response:
     with contextlib.closing(http.client.HTTPConnection("127.0.0.1", port, timeout=PATIENCE)) as client:
         client.request(method, path, json.dumps(body) if isinstance(body, dict) else body,
                        {"Content-Type": "application/json"} | (headers or {}))
         response = client.getresponse()
-        response.text = response.read().decode()
-        return response
+        return Response(response.status, response.headers, response.read().decode())
 
 
 class LoginTest(unittest.TestCase):
     """Each test has a project of its own."""
 
     maxDiff = None
-    kind = Standalone
+    kind: type[Standalone] = Standalone
+    folder: Path
+    providers: Providers
+    server: Standalone
+    operator: str
 
     @classmethod
-    def setUpClass(cls):
+    def setUpClass(cls) -> None:
         cls.folder = Path(cls.enterClassContext(tempfile.TemporaryDirectory(prefix="laurel-logins-")))
         cls.providers = cls.enterClassContext(Providers(cls.folder))
         cls.server = cls.enterClassContext(contextlib.closing(cls.kind(cls.folder)))
@@ -43,41 +53,41 @@ class LoginTest(unittest.TestCase):
         cls.server.open()
         cls.operator = (cls.server.data(0) / "operator.key").read_text().strip()
 
-    def setUp(self):
+    def setUp(self) -> None:
         self.project, self.port = f"game{next(NUMBERS)}", self.server.ports[0]
         self.server.administer("POST /tenants/default/projects", {"id": self.project, "name": "Game"})
         self.key, self.publishable = (self.admin("POST", "keys", {"name": "test", "scopes": scopes})["key"]
                                       for scopes in (["read", "admin"], ["publishable"]))
         eventually(lambda: self.call("POST", "/v1/leaderboards", self.key, {"id": "race"}).status < 500)
 
-    def admin(self, method, path, body=None, secret=None):
+    def admin(self, method: str, path: str, body: object = None, secret: str | None = None) -> Any:
         headers = {"Authorization": f"Bearer {secret or self.operator}"}
         return json.loads(send(self.server.admin, method, f"/admin/v1/projects/{self.project}/{path}", body, headers).text)
 
-    def configure(self, **settings):
+    def configure(self, **settings: object) -> Any:
         shown = self.admin("PATCH", "settings", settings)
         self.assertNotIn("code", shown)
         return shown
 
-    def call(self, method, path, bearer, body=None, **headers):
+    def call(self, method: str, path: str, bearer: str, body: object = None, **headers: str) -> Response:
         return send(self.port, method, path, body, {"Authorization": f"Bearer {bearer}", "Laurel-Project": self.project} | headers)
 
-    def read(self, bearer, **headers):
+    def read(self, bearer: str, **headers: str) -> Response:
         return self.call("GET", "/v1/leaderboards/race/top", bearer, **headers)
 
-    def submit(self, bearer, user):
+    def submit(self, bearer: str, user: str) -> int:
         return self.call("POST", "/v1/scores/update", bearer, {"leaderboard": "race", "user": user, "score": 1}).status
 
-    def sign_in(self, **proof):
+    def sign_in(self, **proof: str) -> str:
         response = json.loads(self.call("POST", "/v1/sessions", self.publishable, proof).text)
         return response.get("user") or f"{response['code']}: {response['detail']}"
 
-    def refused(self, part="refusals", secret=None):
+    def refused(self, part: str = "refusals", secret: str | None = None) -> list[str]:
         return [refusal["detail"] for refusal in self.admin("GET", "refusals", secret=secret)[part]]
 
 
 class Logins(LoginTest):
-    def test_equal_subjects_of_all_providers_are_different_players(self):
+    def test_equal_subjects_of_all_providers_are_different_players(self) -> None:
         self.configure(issuers=list(map(self.providers.issuer, PRESETS)), steam=self.providers.steam, player_tokens=SIGNING_KEYS)
         for preset in PRESETS:
             with self.subTest(preset):
@@ -92,7 +102,7 @@ class Logins(LoginTest):
             self.assertEqual(self.submit(token(user, project=self.project), user), status, user)
         self.assertIn("login_refused", self.sign_in(id_token=token("7", project=self.project)))
 
-    def test_each_refusal_has_its_reason(self):
+    def test_each_refusal_has_its_reason(self) -> None:
         providers, claims = self.providers, PRESETS["google"][1] | {"sub": "7"}
         self.configure(issuers=[providers.issuer("google"), providers.issuer("apple")])
         good = providers.token("google")
@@ -120,7 +130,7 @@ class Logins(LoginTest):
         self.configure(issuers=None)
         self.assertEqual(self.read(good).status, 401)
 
-    def test_an_rs256_token_works_for_two_projects_but_never_without_one(self):
+    def test_an_rs256_token_works_for_two_projects_but_never_without_one(self) -> None:
         signed = self.providers.rsa.sign({"sub": "ann"})
         keys = [{"algorithm": "RS256", "material": self.providers.rsa.pem}]
         for _ in range(2):
@@ -133,7 +143,7 @@ class Logins(LoginTest):
         self.assertEqual(response.status, 401)
         self.assertIn("Laurel-Project", response.text)
 
-    def test_steam(self):
+    def test_steam(self) -> None:
         providers = self.providers
         ticket = providers.ticket(76561198000000001)
         self.assertIn("doesn't accept Steam", self.sign_in(steam_ticket=ticket))
@@ -155,7 +165,7 @@ class Logins(LoginTest):
         self.assertIn("rate_limited", {self.sign_in(steam_ticket="ABCD").partition(":")[0] for _ in range(25)})
         self.assertNotIn(STEAM_KEY, (self.folder / "node-0.log").read_text())
 
-    def test_secrets_are_hidden_and_survive_a_round_trip(self):
+    def test_secrets_are_hidden_and_survive_a_round_trip(self) -> None:
         secret = SIGNING_KEYS["keys"][0]["material"]
         legacy = {"preset": "supabase", "keys": [{"algorithm": "HS256", "material": secret}]} | PRESETS["supabase"][0]
         shown = self.configure(issuers=[legacy], steam=self.providers.steam, sessions={"guests": False}, names={"unique": True})
@@ -165,8 +175,8 @@ class Logins(LoginTest):
         for text in (secret, STEAM_KEY):
             self.assertNotIn(text, json.dumps([shown, self.server.administer("GET /audit")]))
 
-    def test_the_cli_shows_refusals_and_takes_no_secret_as_an_argument(self):
-        def laurel(*arguments):
+    def test_the_cli_shows_refusals_and_takes_no_secret_as_an_argument(self) -> None:
+        def laurel(*arguments: str) -> subprocess.CompletedProcess[str]:
             options = ["--admin", f"127.0.0.1:{self.server.admin}", "--token", f"@{self.server.data(0)}/operator.key"]
             return subprocess.run([PROGRAMS / "laurel", *arguments, *options], capture_output=True, text=True, check=False)
 
@@ -175,7 +185,7 @@ class Logins(LoginTest):
         self.read("a.b.c")
         self.assertRegex(laurel("refusals", "show", self.project).stdout, "1 +token +The token isn't a well-formed JWT")
 
-    def test_unsafe_or_ambiguous_issuers_are_rejected(self):
+    def test_unsafe_or_ambiguous_issuers_are_rejected(self) -> None:
         google, issuer = self.providers.issuer("google"), self.providers.issuer
         self.configure(player_tokens=SIGNING_KEYS | {"issuer": "https://appleid.apple.com"})
         short, curve = SigningKey(self.folder / "short.pem", bits=1024), self.providers.keys["supabase"]
@@ -192,10 +202,10 @@ class Logins(LoginTest):
             with self.subTest(issuers):
                 self.assertEqual(self.admin("PATCH", "settings", {"issuers": issuers})["errors"][0]["field"], f"issuers{field}")
 
-    def preflight(self, origin, method="POST", path="/v1/scores/update"):
+    def preflight(self, origin: str, method: str = "POST", path: str = "/v1/scores/update") -> http.client.HTTPMessage:
         return send(self.port, "OPTIONS", path, headers={"Origin": origin, "Access-Control-Request-Method": method}).headers
 
-    def test_origins_of_apps_wildcards_and_local_pages(self):
+    def test_origins_of_apps_wildcards_and_local_pages(self) -> None:
         self.configure(cors_origins=["capacitor://localhost", "https://*.itch.example", "http://localhost:*", "http://[::1]:*", "null"])
         allowed = ["capacitor://localhost", "https://a.itch.example", "https://a.b.itch.example", "http://localhost",
                    "http://localhost:5173", "http://[::1]", "http://[::1]:81", "null"]
@@ -207,7 +217,7 @@ class Logins(LoginTest):
         self.assertEqual(self.refused(), others[::-1])
         self.assertIn("traceparent, tracestate", self.preflight("null")["Access-Control-Allow-Headers"])
 
-    def test_an_unknown_origin_can_identify_its_project_but_not_write(self):
+    def test_an_unknown_origin_can_identify_its_project_but_not_write(self) -> None:
         for method, path, granted in [("GET", "/v1/leaderboards/race", "GET"), ("POST", "/v1/sessions", "POST"),
                                       ("DELETE", "/v1/leaderboards/race", None), ("GET", "/v1/leaderboards", None)]:
             self.assertEqual(self.preflight("https://unknown.example", method, path)["Access-Control-Allow-Methods"], granted)
@@ -216,7 +226,7 @@ class Logins(LoginTest):
         secret = self.server.administer(f"POST /members/{member['id']}/tokens", {"name": "test"})["token"]
         self.assertEqual(self.refused("unattributed", secret), [])
 
-    def test_refusals_are_bounded_and_never_suggest_a_wildcard(self):
+    def test_refusals_are_bounded_and_never_suggest_a_wildcard(self) -> None:
         self.read("a.b.c")
         origins = [f"https://site{number}.example" for number in range(25)]
         for origin in [*origins, "*", "https://*.any.example"]:
@@ -226,12 +236,12 @@ class Logins(LoginTest):
         self.assertEqual(listed, origins[:4:-1])
         self.assertIn("well-formed", oldest)
 
-    def test_the_dashboard_explains_refusals_and_fixes_them(self):
-        def browse(form, cookie=None):
+    def test_the_dashboard_explains_refusals_and_fixes_them(self) -> None:
+        def browse(form: Form, cookie: str = "") -> Response:
             request = form.request()
-            return send(self.server.admin, request.method, request.target, request.body, request.headers | {"Cookie": cookie or ""})
+            return send(self.server.admin, request.method, request.target, request.body, request.headers | {"Cookie": cookie})
 
-        def press(action, query=None, **typed):
+        def press(action: str, query: dict[str, str] | None = None, **typed: str) -> Response:
             forms = Page(path, browse(Form("GET", path, query or {}), cookie).text).targets()
             return browse(next(form for form in forms if form.fields.get("do") == action).having(typed), cookie)
 
@@ -256,7 +266,7 @@ class Logins(LoginTest):
 class ClusterLogins(LoginTest):
     kind = Cluster
 
-    def test_refusals_of_all_nodes_add_up(self):
+    def test_refusals_of_all_nodes_add_up(self) -> None:
         eventually(lambda: "code" not in self.admin("PATCH", "settings", {"issuers": [self.providers.issuer("apple")]}))
         signed = self.providers.token("apple")
         for port in self.server.ports:

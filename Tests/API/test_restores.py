@@ -392,3 +392,12 @@ class ClusterRestores(RestoreTest):
         self.add()
         eventually(lambda: len(self.ask("GET /v1/events?type=score.changed")["events"]) == 10)
         self.assertEqual(self.sums(), {2})
+
+        # Without restore-from, an empty node has the default shard count. It must be able to correct that.
+        self.server.stop(signal.SIGTERM, 1)
+        shutil.rmtree(data)
+        self.server.more = {}
+        self.assertIn("created with shards 4", self.refusal())
+        self.server.more = {"shards": 4}
+        self.server.start()
+        self.assertEqual(self.sums(), {2})

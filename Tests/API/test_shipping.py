@@ -17,7 +17,7 @@ from functools import partial
 from pathlib import Path
 
 from stage import PATIENCE, PROGRAMS, REPOSITORY, Document, eventually, run
-from test_restores import BOARDS
+from test_restores import BOARDS, passed_moment
 from twin.client import Client
 from twin.servers import Cluster, Standalone
 
@@ -265,10 +265,13 @@ class ThreeNodes(Shipping):
             process.send_signal(signal.SIGSTOP)
             self.ship(f"without-{index}", (index + 1) % 3)
             process.send_signal(signal.SIGCONT)
+        moment = passed_moment()
+        self.ship("before-resharding")
         admin = ["--admin", f"127.0.0.1:{self.servers.admin}", "--token", f"@{self.servers.data(0)}/operator.key"]
         command = [str(PROGRAMS / "laurel"), "shards", "divide", "--to", "8", "--yes", *admin]
         eventually(lambda: subprocess.run(command, capture_output=True, check=False, timeout=PATIENCE).returncode == 0)
         self.ship("after-resharding")
+        self.laurel("restore-part", self.archive, "--project", "default", "--leaderboard", "coins", "--at", moment, "--replace", *admin)
         self.servers.stop(signal.SIGTERM)
         self.assertEqual([folder.name for folder in (self.archive / "timelines").iterdir()], ["000001"])
         environment = self.servers.environment

@@ -55,18 +55,19 @@ package struct DataDirectory {
         keysSeed = settings.keysSeed.map(KeyPepper.init)
         try Self.create(path)
         let file = path + "/node.yaml"
-        if let text = try Self.read(file) {
-            identity = try Self.parse(text, file)
-            if identity.shardCount != settings.shardCount {
+        let stored = try Self.read(file).map { try Self.parse($0, file) }
+        identity = Identity(shardCount: settings.shardCount, node: stored?.node ?? UInt64.random(in: 1...UInt64.max))
+        if let stored {
+            if stored.shardCount == settings.shardCount { return }
+            // A node that a cluster has refused for its shard count has stored nothing, and may try another.
+            guard settings.cluster.name != nil, !hasStore, !FileManager.default.fileExists(atPath: logPath) else {
                 throw StartError(
-                    "\(path) was made with \(identity.shardCount) shards, and \(settings.shardCount) are configured: the setting can't change, not even after a division, so set shards to \(identity.shardCount)"
+                    "\(path) was made with \(stored.shardCount) shards, and \(settings.shardCount) are configured: the setting can't change, not even after a division, so set shards to \(stored.shardCount)"
                 )
             }
-        } else {
-            identity = Identity(shardCount: settings.shardCount, node: UInt64.random(in: 1...UInt64.max))
-            let text = "format: \(Self.format)\nshards: \(identity.shardCount)\nnode: \(identity.node)\n"
-            try Self.write(text, to: file, mode: 0o644)
         }
+        let text = "format: \(Self.format)\nshards: \(identity.shardCount)\nnode: \(identity.node)\n"
+        try Self.write(text, to: file, mode: 0o644)
     }
 
     /// Whether a node or a finished restore has set the directory up.

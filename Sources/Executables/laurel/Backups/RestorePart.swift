@@ -122,7 +122,7 @@ struct RestorePart: AsyncParsableCommand {
         // The node may itself come from an earlier backup, and not know these erasures.
         let list = upload.erasureKey
         for shard in shards(with: list, in: manifest) where time != nil {
-            try upload.addErasures(listedIn: try fold(shard, to: .end, in: directory, manifest))
+            try upload.addErasures(listedIn: try fold(shard, to: .end, in: directory))
         }
         let wanted = shards(with: list.liesTogether ? list : onlyKey, in: manifest)
         var hasStarted = false
@@ -131,10 +131,10 @@ struct RestorePart: AsyncParsableCommand {
             "\(leaderboard == nil ? "all keys" : "one key")\(origin) as of \(moment)\(replace ? ", replacing" : "")"
         for (index, shard) in wanted.enumerated() {
             node.show("Shard \(index + 1) of \(wanted.count): \(upload.report.summary) so far.")
-            let folding = try fold(shard, to: cut.point(of: shard), in: directory, manifest)
+            let folding = try foldAtRest(shard, to: cut.point(of: shard), in: directory, manifest)
             try await upload.restore(onlyKey, from: folding) { key in
                 guard let other = shards(with: key, in: manifest).first else { return nil }
-                return try fold(other, to: cut.point(of: other), in: directory, manifest)
+                return try foldAtRest(other, to: cut.point(of: other), in: directory, manifest)
             } begin: {
                 if !hasStarted, !dryRun { try await node.audit("started: \(scope)") }
                 hasStarted = true
@@ -166,14 +166,21 @@ struct RestorePart: AsyncParsableCommand {
         return manifest.shards.filter { Int($0.shard) == place }
     }
 
-    private func fold(
-        _ shard: ShardBackup, to point: RestorePoint, in directory: BackupDirectory, _ manifest: BackupManifest
-    ) throws -> ShardFolding {
+    private func fold(_ shard: ShardBackup, to point: RestorePoint, in directory: BackupDirectory) throws
+        -> ShardFolding
+    {
         let history = try ShardHistory(shard, to: point, in: directory)
         for file in history.files { try directory.check(file) }
         let checkpoint = try history.checkpoint.map { try directory.checkpoint($0, of: history.shard) }
         let folding = try ShardFolding(history.shard, from: checkpoint)
         while let entry = try history.next() { try folding.apply(entry) }
+        return folding
+    }
+
+    private func foldAtRest(
+        _ shard: ShardBackup, to point: RestorePoint, in directory: BackupDirectory, _ manifest: BackupManifest
+    ) throws -> ShardFolding {
+        let folding = try fold(shard, to: point, in: directory)
         guard folding.isAtRest(among: manifest.shardCount) else {
             throw Failure(
                 .refused,

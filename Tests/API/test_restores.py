@@ -283,6 +283,15 @@ class Restores(RestoreTest):
             self.assertIn(words, self.refusal())
             self.assertEqual([file.name for file in data.iterdir()], ["lost+found"])
 
+    def test_the_initial_shard_count_restores_a_backup_from_after_a_division(self) -> None:
+        self.add()
+        self.back_up()
+        self.lose_disk()
+        self.server.more = {"restore-from": self.backup, "shards": 2}
+        self.server.start()
+        self.assertIn("4 shards become the 2", self.output())
+        self.assertEqual(self.sums(), {1})
+
     def test_a_wrong_pepper_is_reported_at_every_start(self) -> None:
         self.back_up()
         pepper = self.server.environment["LAUREL_PEPPER"]

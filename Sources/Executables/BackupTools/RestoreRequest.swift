@@ -15,6 +15,8 @@ package struct RestoreRequest: Sendable {
     package var records: [UInt16: UInt64] = [:]
     /// Nil: as many as the backup has.
     package var shardCount: Int?
+    /// Whether a backup with a multiple of the configured shards goes back to those, as the setting never follows a division.
+    var undoesDivisions = false
     package var hasControl = true
     package var hasHistory = true
     package var isDry = false
@@ -41,15 +43,21 @@ package struct RestoreRequest: Sendable {
         let manifest = try backup.existingManifest()
         try await Restoration(
             request: self, backup: backup, manifest: manifest, pepper: pepper,
-            settings: try withShardCount(settings, manifest), workspaces: workspaces, say: say
+            settings: try withShardCount(settings, manifest, say), workspaces: workspaces, say: say
         ).run()
     }
 
-    private func withShardCount(_ settings: Settings, _ manifest: BackupManifest) throws -> Settings {
+    private func withShardCount(_ settings: Settings, _ manifest: BackupManifest, _ say: (String) -> Void) throws
+        -> Settings
+    {
         let (count, configured) = (shardCount ?? manifest.shardCount, settings.shardCount)
         let isDefault =
             settings.sources["shards"] == nil || settings.cluster.name == nil && configured == Settings().shardCount
         guard configured == count || isDefault else {
+            if undoesDivisions, count.isMultiple(of: configured) {
+                say("Warning: the backup's \(count) shards become the \(configured) that the setting shards names.")
+                return settings
+            }
             throw StartError(
                 "\(shardCount == nil ? "the backup has" : "--shards asks for") \(count) shards, and \(configured) are configured. "
                     + "Set shards to \(count), or restore with --shards \(configured)")

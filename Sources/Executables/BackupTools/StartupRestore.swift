@@ -63,6 +63,7 @@ package struct StartupRestore: Sendable {
         say("Restoring \(location), because \(path) is empty.")
         var request = RestoreRequest(location, to: [path])
         request.time = time
+        request.undoesDivisions = true
         try await request.run(settings, say: say)
     }
 

@@ -1128,6 +1128,7 @@ paths:
               additionalProperties: false
               properties:
                 step: {type: string, minLength: 1, description: A step in base64url. Its format is internal.}
+                ban: {type: string, minLength: 1, maxLength: 340, description: "A player to ban from the project, in base64url."}
                 note: {type: string, minLength: 1, maxLength: 200, description: The detail of a `project.restore` audit entry.}
       responses:
         "200": {description: "The step's result, or the shard count and the history's erasures.", content: {application/json: {schema: {type: object}}}}

@@ -333,6 +333,7 @@ class PurgedProjects(Stage):
         self.assertIn("are unknown", restore("--at", early, code=1))
         self.assertIn("Restored 1 leaderboard and 2 Redis keys", restore("--at", deleted))
         self.key = new_key
+        self.assertEqual(self.ask("GET", "/v1/hidden")["users"], ["eve"])
         race("bob", 2)
         top = self.ask("GET", "/v1/leaderboards/race/top?dimension=car:red")
         self.assertEqual([entry["user"] for entry in top["entries"]], ["bob", "ann"])

@@ -19,8 +19,6 @@ struct Reconciliation {
     let projectBans: [[UInt8]]
     /// The players with an atomic submission that the node entered only after the backup, but that counts here.
     var committed: Set<[UInt8]> = []
-    /// The bans of the backup's project, if the leaderboard goes to another one.
-    var inheritedBans: [[UInt8]] = []
     var warnings: [String] = []
 
     /// The copies of this very leaderboard, as opposed to others that were created with its id.
@@ -44,7 +42,6 @@ struct Reconciliation {
 
     /// Returns the warnings.
     mutating func run(erasing erased: [[UInt8]], _ record: inout RecordBuilder) -> [String] {
-        for user in inheritedBans { ban(user, &record) }
         followProjectBans(keeping: erased)
         followTestClock(&record)
         // Before the erasures, because an erased winner keeps their place only in a closed season.

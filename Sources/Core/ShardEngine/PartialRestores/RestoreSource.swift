@@ -62,6 +62,12 @@ package struct RestoreSource {
         return batches
     }
 
+    /// The players who are banned from the whole project. Every shard has them.
+    package func bans(without erased: ErasureList) -> [[UInt8]] {
+        let names: [[UInt8]] = shard.usage[project]?.banned?.names ?? []
+        return names.filter { name in !name.withUnsafeBytes { erased.contains($0, from: shard.time) } }
+    }
+
     /// Whether a Redis transaction with keys in several shards was in progress.
     package var hasOpenCrossing: Bool { allKeys.contains { $0.purpose == .intent } }
 
@@ -114,7 +120,6 @@ package struct RestoreSource {
         if whole.key.isRoster { return [] }
         var reconciliation = try Reconciliation(whole, in: shard, with: survey)
         reconciliation.committed = committed
-        if destination != project { reconciliation.inheritedBans = shard.usage[project]?.banned?.names ?? [] }
         return reconciliation.run(erasing: erased(in: all, erasures), &record)
     }
 

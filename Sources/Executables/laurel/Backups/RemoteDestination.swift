@@ -54,6 +54,11 @@ final class RemoteDestination: RestoreTransport {
             .post, "projects/\(escaped(project))/restore", body: ["note": .string(note)])
     }
 
+    func ban(_ user: [UInt8]) async throws {
+        let _: Answer<Reply> = try await client.send(
+            .post, "projects/\(escaped(project))/restore", body: ["ban": .string(base64URL(user))])
+    }
+
     /// Repeats a step while the node says that it has done nothing, for longer than a killed run's parcel or lock lasts.
     func send(_ step: [UInt8]) async throws -> [UInt8] {
         let body: JSONValue = ["step": .string(base64URL(step))]

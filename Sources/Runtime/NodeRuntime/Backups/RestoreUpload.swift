@@ -7,6 +7,8 @@ import ShardModel
 package protocol RestoreTransport {
     /// Takes an encoded `RestoreStepRequest`, and returns its result.
     func send(_ step: [UInt8]) async throws -> [UInt8]
+    /// Bans a player from the whole project.
+    func ban(_ user: [UInt8]) async throws
     /// Reports progress.
     func show(_ text: String)
     func warn(_ text: String)
@@ -44,6 +46,7 @@ package struct RestoreUpload {
     private let isDry: Bool
     private var erasures = ErasureList()
     private var erasureCount = 0
+    private var hasSentBans = false
     /// By the deciding leaderboard in the backup.
     private var decisions: [LeaderboardKey: [Transaction]] = [:]
     /// The leaderboards whose deletion would purge an earlier copy.
@@ -86,8 +89,15 @@ package struct RestoreUpload {
         }
         let batches = try source.batches(only: key, among: shardCount, at: SystemClock().now())
         if batches.isEmpty { return }
-        _ = try await readNewErasures()
+        let erased = try await readNewErasures()
         try await begin()
+        if origin != project, !isDry, !hasSentBans {
+            for (index, user) in source.bans(without: erased).enumerated() {
+                transport.show("Bans: \(index) so far.")
+                try await transport.ban(user)
+            }
+            hasSentBans = true
+        }
         for (index, batch) in batches.enumerated() {
             if batches.count > 100 { transport.show("This shard: \(index * 20 / batches.count * 5)%.") }
             for decider in try source.deciders(of: batch) where decisions[decider] == nil {

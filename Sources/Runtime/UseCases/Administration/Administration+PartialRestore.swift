@@ -59,6 +59,18 @@ extension Administration {
         try await commitEntry(note(call, "project.restore", id.text, tenant: project.tenant, detail: detail))
     }
 
+    /// Carries a ban of a purged project over to the one that gets its data.
+    package func restoreBan(of user: [UInt8], in id: ProjectID, _ call: AdminCall) async throws {
+        _ = try await restorableProject(id, call)
+        let service = try partialRestoreHooks().service
+        if user.isEmpty {
+            throw AdminProblem(fields: [DefinitionProblem(field: "ban", code: "value", message: "It isn't base64url.")])
+        }
+        do throws(ServiceError) { try await service.setBanned(true, project: id.text, user: user) } catch {
+            throw AdminProblem(restoring: error)
+        }
+    }
+
     /// Takes an encoded `RestoreStepRequest`, and returns its encoded result.
     package func performRestoreStep(_ bytes: [UInt8], in id: ProjectID, _ call: AdminCall) async throws -> [UInt8] {
         let project = try await restorableProject(id, call)

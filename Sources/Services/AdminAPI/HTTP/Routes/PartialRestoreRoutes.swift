@@ -11,12 +11,16 @@ extension AdminRoute {
         AdminRoute(.post, "projects/{project}/restore") { exchange in
             let (administration, call) = (exchange.administration, exchange.call)
             let id: ProjectID = try exchange.id("project")
-            let (note, step) = try exchange.read { reader -> (String?, String?) in
-                (reader.name("note"), reader.text("step", byteCount: 1...(256 << 10)))
+            let (note, step, ban) = try exchange.read { reader -> (String?, String?, String?) in
+                (
+                    reader.name("note"), reader.text("step", byteCount: 1...(256 << 10)),
+                    reader.text("ban", byteCount: 1...340)
+                )
             }
-            if note == nil, step == nil {
+            if note == nil, step == nil, ban == nil {
                 return AdminAnswer(try await administration.restoreDestination(id, call).json)
             }
+            if let ban { try await administration.restoreBan(of: bytes(ofBase64URL: ban) ?? [], in: id, call) }
             var result: [UInt8] = []
             if let step {
                 result = try await administration.performRestoreStep(bytes(ofBase64URL: step) ?? [], in: id, call)

@@ -13,7 +13,7 @@ import subprocess
 import tempfile
 import time
 import unittest
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from datetime import UTC, datetime
 from pathlib import Path
 
@@ -163,6 +163,11 @@ class Restores(RestoreTest):
         self.restore(*(f"--record={shard}:{(first, last)[shard % 2][shard]}" for shard in range(4) if last[shard]))
         self.assertEqual(self.sums(), {0, 6})
 
+    def restore_part(self, *words: str) -> subprocess.CompletedProcess[str]:
+        admin = ["--admin", f"127.0.0.1:{self.server.admin}", "--token", f"@{self.server.data(0)}/operator.key"]
+        return subprocess.run([PROGRAMS / "laurel", "restore-part", self.backup, "--project", "default", "--replace", *admin, *words],
+                              capture_output=True, text=True, check=False, timeout=PATIENCE)
+
     def event_ids(self) -> list[str]:
         return sorted(event["id"] for event in self.ask("GET /v1/events?limit=1000&type=score.changed,leader.changed")["events"])
 
@@ -174,18 +179,21 @@ class Restores(RestoreTest):
                     transaction.execute_command("ZADD", board, 1, "ann", 1, "ann")
                 transaction.execute()
 
-        for work, total in ((self.add, 1), (transact, 3)):
+        def redo(work: Callable[[], None], total: int) -> None:
             self.backup = self.folder / f"backup-{total}"
             self.back_up()
             work()
-            eventually(lambda total=total: len(self.event_ids()) == 5 + 5 * total)
+            eventually(lambda: len(self.event_ids()) == 5 + 5 * total)
             before, moment = self.event_ids(), passed_moment()
             self.back_up()
             self.cut_at_last_board()
             self.restore()
-            eventually(lambda before=before: len(self.event_ids()) >= len(before))
+            eventually(lambda: len(self.event_ids()) >= len(before))
             self.assertEqual((self.event_ids(), self.sums()), (before, {total}))
             self.assertGreater(self.ask("GET /v1/events?limit=1000")["events"][-1]["timestamp"], moment)
+
+        redo(self.add, 1)
+        redo(transact, 3)
         for score in self.ask("GET /v1/leaderboards/a/scores/ann")["scores"][1:]:
             self.assertEqual(self.ask(f"PUT /v1/leaderboards/a/strikes/{score['id']}")["warnings"], [])
         self.assertEqual(self.sums(), {1, 3})
@@ -205,9 +213,7 @@ class Restores(RestoreTest):
         self.back_up()
         for offset, total in ((-1, 0), (0, 1)):
             self.cut_at_last_board(offset)
-            run(PROGRAMS / "laurel", "restore-part", self.backup, "--project", "default", "--replace",
-                "--admin", f"127.0.0.1:{self.server.admin}", "--token", f"@{self.server.data(0)}/operator.key")
-            self.assertEqual(self.sums(), {total})
+            self.assertEqual((self.restore_part().returncode, self.sums()), (0, {total}))
 
     def test_mistakes_are_caught_before_anything_is_done(self) -> None:
         for words, hint in (("laurel backup stats", "backup status?"), ("laurel backup verfiy", "backup verify?"),
@@ -238,6 +244,8 @@ class Restores(RestoreTest):
         self.assertEqual([self.ask("GET /v1/leaderboards", key=key).get("code") for key in [*keys, late]], [None] * 3 + ["invalid_api_key"])
         self.assertEqual((self.server.administer("GET /projects/early")["name"], self.sums()), ("Old", {1}))
         create("late")
+        self.assertIn("has rolled back", self.restore_part().stderr)
+        self.assertEqual(self.restore_part("--at", moment).returncode, 0)
 
     def test_a_node_that_is_killed_while_it_restores_finishes_at_its_next_start(self) -> None:
         self.add()

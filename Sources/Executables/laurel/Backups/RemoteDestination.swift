@@ -43,9 +43,10 @@ final class RemoteDestination: RestoreTransport {
         return upload
     }
 
-    /// The time of the first audit entry.
-    func creationTime() async throws -> Timestamp? {
-        let answer: Answer<AuditPage> = try await client.send(.get, "audit", query: [("cursor", "2")])
+    /// The time of that audit entry, or of the last one before it.
+    func time(ofRevision revision: Int64) async throws -> Timestamp? {
+        let answer: Answer<AuditPage> = try await client.send(
+            .get, "audit", query: [("cursor", String(revision + 1)), ("limit", "1")])
         return answer.content.items.first.flatMap { Timestamp(rfc3339: $0.at) }
     }
 

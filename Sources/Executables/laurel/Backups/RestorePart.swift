@@ -77,20 +77,39 @@ struct RestorePart: AsyncParsableCommand {
         }
     }
 
-    /// The time of the first audit entry identifies an installation, also after a restore.
-    private func checkOrigin(of dump: [UInt8]?, _ node: RemoteDestination) async throws {
-        let lines = (dump ?? []).split(separator: UInt8(ascii: "\n"))
-        let header = lines.firstIndex { line in
-            line.first == UInt8(ascii: "{") && String(decoding: line, as: UTF8.self).contains(#""table":"audit_log""#)
-        }
-        guard let header, header + 1 < lines.count, let createdAt = try await node.creationTime() else {
+    /// The node knows what followed a moment only if its audit log continues the backup's.
+    private func checkOrigin(of dump: [UInt8]?, at moment: Timestamp, _ node: RemoteDestination) async throws {
+        let entries = Self.auditEntries(in: dump ?? [])
+        guard let first = entries.first, let createdAt = try await node.time(ofRevision: first.revision) else {
             return node.warn("without its control database, the backup may be another installation's")
         }
-        if lines[header + 1].starts(with: "[1,\(createdAt.milliseconds),".utf8) { return }
+        var origin = "another installation"
+        if createdAt == first.at {
+            let last = entries.prefix(while: { $0.at <= moment }).last ?? first
+            let known = try await node.time(ofRevision: last.revision)
+            if known == last.at { return }
+            origin = "a time that a full restore has rolled back"
+        }
         throw Failure(
             .refused,
-            "The backup is from another installation, whose later erasures, bans and claims this node doesn't know. Pass --foreign to restore it anyway."
+            "The backup is from \(origin), whose later erasures, bans and claims this node doesn't know. Pass --foreign to restore it anyway."
         )
+    }
+
+    /// The oldest first. A row of the dump begins with `[revision,milliseconds,`.
+    private static func auditEntries(in dump: [UInt8]) -> [(revision: Int64, at: Timestamp)] {
+        var entries: [(revision: Int64, at: Timestamp)] = []
+        var isAudit = false
+        for line in dump.split(separator: UInt8(ascii: "\n")) {
+            if line.first == UInt8(ascii: "{") {
+                isAudit = String(decoding: line, as: UTF8.self).contains(#""table":"audit_log""#)
+            } else if isAudit {
+                let cells = line.dropFirst().split(separator: UInt8(ascii: ","), maxSplits: 2).prefix(2)
+                let numbers: [Int64] = cells.compactMap { Int64(String(decoding: $0, as: UTF8.self)) }
+                if numbers.count == 2 { entries.append((numbers[0], Timestamp(milliseconds: numbers[1]))) }
+            }
+        }
+        return entries.sorted { $0.revision < $1.revision }
     }
 
     /// A purge removes all that the node knew about a project's erasures, bans and claims.
@@ -116,7 +135,7 @@ struct RestorePart: AsyncParsableCommand {
     {
         let manifest = try directory.existingManifest()
         let moment = try moment(in: manifest)
-        if !foreign { try await checkOrigin(of: try directory.control(manifest), node) }
+        if !foreign { try await checkOrigin(of: try directory.control(manifest), at: moment, node) }
         if !foreign, into ?? project != project { try await checkPurge(at: moment, node) }
         let cut = try RestoreCut(manifest, in: directory, at: time)
         // The node may itself come from an earlier backup, and not know these erasures.

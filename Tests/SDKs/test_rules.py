@@ -37,6 +37,11 @@ class Rules(Results):
             with self.subTest(case["title"]):
                 self.play(case)
 
+    def test_the_queue_refuses_an_oversized_attachment_at_once(self) -> None:
+        step, start = {"call": "enqueue", "user": "ann", "score": "1"}, "AAAA" * (2**20 // 3)
+        self.play({"steps": [step | {"attachment": start + "AAA=", "expect": {"error": "too_long"}},
+                             step | {"attachment": start + "AA=="}, {"call": "flush"}], "scores": {"ann": 1}})
+
     def play(self, case: Document) -> None:
         self.renew_proxy()
         self.create("race", case.get("race", SUM))

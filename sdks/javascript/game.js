@@ -473,6 +473,7 @@ function base64(data) {
   const view = data instanceof ArrayBuffer ? new DataView(data) : data
   if (!ArrayBuffer.isView(view)) throw new TypeError('attachment must be an ArrayBuffer or a typed array')
   const bytes = new Uint8Array(view.buffer, view.byteOffset, view.byteLength)
+  if (bytes.length > 2 ** 20) throw new LaurelError('too_long', 'An attachment may have at most 1 MiB.')
   let text = ''
   for (let start = 0; start < bytes.length; start += 8192) text += String.fromCharCode(...bytes.subarray(start, start + 8192))
   return btoa(text)

@@ -17,6 +17,7 @@ from ._store import Store
 from ._values import Details, Document, Place, Scores, call, parse, segment, submission
 
 COUNT_MAX = 1000
+ATTACHMENT_BYTES_MAX = 1 << 20
 AGE_MS_MAX = 315_000_000_000
 FULL = ("queue_full", f"{COUNT_MAX} scores are waiting.")
 RECORD_NAME = re.compile(r"\d{10}-\w+")
@@ -71,6 +72,8 @@ class AsyncQueue:
 
     async def submit(self, leaderboard: str, user: str | None, score: Scores, **details: Unpack[Details]) -> str:
         """Stores a score and returns its key. It is sent in the background. With no user, it is the signed-in player's or a new guest's."""
+        if len(details.get("attachment") or b"") > ATTACHMENT_BYTES_MAX:
+            raise LaurelError("too_long", "An attachment may have at most 1 MiB.")
         # `age_ms` marks `at` as the device's time.
         fields = {**details} if details.get("at") else {**details, "at": datetime.now(UTC), "age_ms": 0}
         body = submission(leaderboard, self._session.account.user if user is None else user, score, **fields)

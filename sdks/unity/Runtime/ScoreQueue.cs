@@ -56,6 +56,7 @@ namespace Laurel
     public sealed class ScoreQueue
     {
         const int CountMax = 1000;
+        const int AttachmentBytesMax = 1 << 20;
         readonly Session session;
         readonly QueueOptions options;
         readonly IStore store;
@@ -85,6 +86,7 @@ namespace Laurel
         public string Submit(string leaderboard, string user, Score[] scores, Details details = null)
         {
             if (user == null && session.Account == null) throw LaurelException.NotSignedIn();
+            if (details?.Attachment?.Length > AttachmentBytesMax) throw new LaurelException("too_long", "An attachment may have at most 1 MiB.");
             var submission = Leaderboard.Submission(leaderboard, user ?? session.Account.User, scores, details, details?.At ?? DateTimeOffset.UtcNow);
             if (details?.At == null) submission["age_ms"] = 0;
             string body = Json.Write(submission), key = Request.RandomKey();

@@ -69,6 +69,7 @@ public actor ScoreQueue {
         metadata: [String: JSON]? = nil, dimensions: [String: String] = [:], build: String? = nil,
         attachment: Data? = nil
     ) throws -> String {
+        try checkSize(of: attachment)
         let json = submission(leaderboard, user, [score], at ?? .now, metadata, dimensions, build, attachment)
         return try add(json, sendsAge: at == nil)
     }
@@ -79,6 +80,7 @@ public actor ScoreQueue {
         to leaderboard: String, user: String? = nil, scores: [Score], at: Date? = nil, metadata: [String: JSON]? = nil,
         dimensions: [String: String] = [:], build: String? = nil, attachment: Data? = nil
     ) throws -> String {
+        try checkSize(of: attachment)
         let json = submission(leaderboard, user, scores, at ?? .now, metadata, dimensions, build, attachment)
         return try add(json, sendsAge: at == nil)
     }
@@ -102,6 +104,11 @@ public actor ScoreQueue {
             let owner = try read(name)?.item.submission["user"].string ?? current
             if owner == user { try store.remove(name) }
         }
+    }
+
+    private func checkSize(of attachment: Data?) throws {
+        guard let attachment, attachment.count > 1 << 20 else { return }
+        throw LaurelError("too_long", "An attachment may have at most 1 MiB.")
     }
 
     private func add(_ submission: JSON, sendsAge: Bool) throws -> String {

@@ -2023,6 +2023,7 @@ components:
         project: {type: string}
         exported_at: {type: string, format: date-time}
         accounts: {type: array, items: {type: string}, description: "A guest's linked accounts, if any."}
+        linked_to: {type: string, description: "For a linked account, the guest who has its data."}
         banned: {type: boolean, description: Whether the user is hidden across the project.}
         leaderboards: {type: array, items: {$ref: "#/components/schemas/ExportedLeaderboard"}}
         attachments: {type: array, items: {$ref: "#/components/schemas/ExportedAttachment"}, description: Present if any of the entries has one.}

@@ -186,6 +186,27 @@ class Guests(PlayerTest):
             self.node.ask("POST", UPDATE, {"leaderboard": "matches", "user": user, "score": 1}, key=key, once="match-1")
         self.assertEqual(len(self.scores("matches")), 2)
 
+    def test_mistakes_of_a_client_are_explained(self) -> None:
+        self.assertEqual([self.sign_in(**{name: None}).get("code") for name in ("id_token", "device_secret")], ["wrong_type", None])
+        for key in (self.key, "lrl_session.old"):
+            self.assertIn("Sign in", self.play({"user": "ann", "token": key}, "any")["detail"])
+
+    def test_moderators_reach_a_guest_through_their_account(self) -> None:
+        self.create("reached")
+        guest = self.sign_in()
+        self.link(guest, "pat")
+        self.own(guest, "DELETE /users/{}")
+        again = self.log_in("pat")
+        self.assertEqual(self.own(again, "GET /users/{}/export").get("accounts"), ["_club:pat"])
+        self.assertEqual(self.node.ask("GET", "/v1/users/_club:pat/export").get("linked_to"), guest["user"])
+        self.play(again, "reached")
+        for method, count in [("PUT", 0), ("DELETE", 1)]:
+            self.node.ask(method, "/v1/hidden/_club:pat")
+            self.assertEqual(len(self.scores("reached")), count)
+        self.assertIn("token", self.sign_in(device_secret=again["device_secret"]))
+        self.node.ask("DELETE", "/v1/users/_club:pat")
+        self.assertEqual(self.sign_in(device_secret=again["device_secret"]).get("code"), "login_refused")
+
     def test_one_player_cannot_keep_exporting(self) -> None:
         guest = self.sign_in()
         self.assertEqual([self.own(guest, "GET /users/{}/export").get("code") for _ in range(6)], [None] * 5 + ["rate_limited"])

@@ -313,8 +313,12 @@ class PurgedProjects(Stage):
         def race(user: str, score: int) -> None:
             self.ask("POST", "/v1/scores/update", {"leaderboard": "race", "user": user, "score": score, "dimensions": {"car": "red"}})
 
+        def sign_in(secret: str | None) -> Any:
+            return self.ask("POST", "/v1/sessions", {"device_secret": secret}, {"X-Api-Key": self.make_key("publishable")})
+
         new_key = self.key
         self.enter_test_project()
+        guest = sign_in(None)
         self.create("race", {"dimensions": [{"name": "car", "of": "run"}]})
         for user in ("ann", "gone", "eve"):
             race(user, 1)
@@ -332,7 +336,8 @@ class PurgedProjects(Stage):
         self.assertIn("was purged by then", restore(code=1))
         self.assertIn("are unknown", restore("--at", early, code=1))
         self.assertIn("Restored 1 leaderboard and 2 Redis keys", restore("--at", deleted))
-        self.key = new_key
+        self.key, self.project = new_key, "default"
+        self.assertEqual(sign_in(guest["device_secret"]).get("user"), guest["user"])
         self.assertEqual(self.ask("GET", "/v1/hidden")["users"], ["eve"])
         race("bob", 2)
         top = self.ask("GET", "/v1/leaderboards/race/top?dimension=car:red")

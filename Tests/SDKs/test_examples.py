@@ -178,7 +178,7 @@ class Documents(Reader):
         if route.endswith(("/sessions", "/links", "/transfer-codes")):
             self.configure(**SIGN_IN)
             key = self.make_key("publishable")
-            guest = self.ask("POST", "/v1/sessions", {"id_token": None}, {"Authorization": f"Bearer {key}"})
+            guest = self.ask("POST", "/v1/sessions", {"device_secret": None}, {"Authorization": f"Bearer {key}"})
             self.environment["LAUREL_KEY"] = key if route == "/v1/sessions" else guest["token"]
             self.proxy.names.update(GUEST_ID=guest["user"], DEVICE_SECRET=guest["device_secret"], ID_TOKEN=id_token("ann", self.project))
         if "/receipts/" in route:

@@ -122,7 +122,7 @@ final class GatewayResponder: Sendable {
             return answer(admitted(known, figures), match, query, receiver)
         }
         switch verdict {
-        case .denied(let denial): throw Problem(denial)
+        case .denied(let denial): throw Problem(denial, of: access)
         case .admitted, .unverified:
             receiver(
                 .unfinished {

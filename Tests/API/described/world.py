@@ -63,7 +63,7 @@ class World:
         self.words["review"] = [self.review()]
         stage.configure(**SIGN_IN)
         self.publishable = stage.make_key("publishable")
-        self.guest = self.change("POST", "/v1/sessions", {"id_token": None}, {"Authorization": f"Bearer {self.publishable}"})
+        self.guest = self.change("POST", "/v1/sessions", {"device_secret": None}, {"Authorization": f"Bearer {self.publishable}"})
         self.credentials += [self.publishable, self.guest["token"]]
         self.words |= {"id_token": [id_token("ann", stage.project)], "device_secret": [self.guest["device_secret"]]}
         self.change("POST", f"/v1/players/{self.guest['user']}/links", {"id_token": self.words["id_token"][0]},

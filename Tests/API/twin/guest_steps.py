@@ -14,6 +14,7 @@ class Device:
     user: str
     token: str
     secret: str
+    subject: str | None
     is_erased: bool = False
 
 
@@ -47,7 +48,7 @@ class GuestSteps:
     def sign_in(self, proof: Document, expected: Document) -> Document:
         found = self.session.check("POST /v1/sessions", lambda: expected, proof, key=self.session.publishable_key)
         if "device_secret" in found:
-            self.devices.append(Device(found["user"], found["token"], found["device_secret"]))
+            self.devices.append(Device(found["user"], found["token"], found["device_secret"], self.subject if "id_token" in proof else None))
         return found
 
     def act(self, request: str, expected: Document, body: object = None, *, for_guests: bool = False) -> Document | None:
@@ -68,6 +69,8 @@ class GuestSteps:
 
     def renew(self) -> None:
         expected = {"code": "invalid_device_secret"} if self.device.is_erased else {"user": self.device.user}
+        if not self.device.is_erased and self.device.subject and self.players.get(self.device.subject) != self.device.user:
+            expected = {"code": "login_refused"}
         self.device.token = self.sign_in({"device_secret": self.device.secret}, expected).get("token", self.device.token)
 
     def link(self) -> None:

@@ -33,7 +33,13 @@ extension Shard {
     /// Makes a login a player of its own, unless it has a player.
     package func register(login: [UInt8], in project: String, into record: inout RecordBuilder) throws(Refusal) {
         let key = AccountNote.login.key(login)
-        guard rosterNote(key, of: project) == nil else { return }
+        if let guest = rosterNote(key, of: project) {
+            // After a self-erasure, the link has no id until the login is used again.
+            var account = playerAccount(of: guest, in: project)
+            guard let index = account.links.firstIndex(of: PlayerAccount.Link(key: key, login: nil)) else { return }
+            account.links[index].login = String(decoding: login, as: UTF8.self)
+            return try writeRoster([account.note(of: guest)], of: project, ignoresPlan: true, into: &record)
+        }
         try writeRoster([RosterNote(key, [])], of: project, into: &record)
     }
 

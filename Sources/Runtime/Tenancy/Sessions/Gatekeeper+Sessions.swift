@@ -19,21 +19,22 @@ extension Gatekeeper {
         return sessionSigner.sign(pass, as: .token)
     }
 
-    package func deviceSecret(for user: String, generation: Int, signingKey: [UInt8], isFromLogin: Bool) -> String {
+    package func deviceSecret(for user: String, generation: Int, signingKey: [UInt8], login: String?) -> String {
         let pass = SessionPass(
-            realm: [], user: user, generation: generation,
-            expiresAt: isFromLogin ? clock.now().advanced(by: .seconds(Self.loginSecretDays * 86_400)) : nil)
+            realm: Array((login ?? "").utf8), user: user, generation: generation,
+            expiresAt: login != nil ? clock.now().advanced(by: .seconds(Self.loginSecretDays * 86_400)) : nil)
         return SessionSigner(key: signingKey).sign(pass, as: .deviceSecret)
     }
 
     /// Nil unless the key has signed it. Only the roster knows whether its generation is current.
     package func holder(ofDeviceSecret text: String, signingKey: [UInt8])
-        -> (user: String, generation: Int, isExpired: Bool)?
+        -> (user: String, generation: Int, login: String?, isExpired: Bool)?
     {
         guard let pass = SessionSigner(key: signingKey).open(text, as: .deviceSecret) else {
             return nil
         }
-        return (pass.user, pass.generation, pass.expiresAt.map { $0 <= clock.now() } ?? false)
+        let login = pass.realm.isEmpty ? nil : String(decoding: pass.realm, as: UTF8.self)
+        return (pass.user, pass.generation, login, pass.expiresAt.map { $0 <= clock.now() } ?? false)
     }
 
     func judgeSession(_ token: String, _ request: AccessRequest) -> Verdict {

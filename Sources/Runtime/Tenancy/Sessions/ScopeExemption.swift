@@ -7,6 +7,10 @@ package enum ScopeExemption: Sendable {
     case sessions
 }
 
+extension AccessRequest {
+    package var hasSessionToken: Bool { credential.map(SessionPass.Kind.token.marks) ?? false }
+}
+
 extension Caller {
     package var isPublishable: Bool { scopes.contains(.publishable) }
 

@@ -16,7 +16,7 @@ struct SessionPass {
         func marks(_ text: String) -> Bool { text.utf8.starts(with: rawValue.utf8) }
     }
 
-    /// Empty for a secret. For a token, the digest of the publishable key that it depends on.
+    /// For a secret, the login that it came from, if any. For a token, the digest of the publishable key that it depends on.
     var realm: [UInt8]
     var user: String
     var generation: Int

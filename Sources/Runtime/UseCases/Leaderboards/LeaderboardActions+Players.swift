@@ -22,6 +22,9 @@ extension LeaderboardActions {
         try await audited(action, nil, player: user, by: principal, if: { _ in wasBanned != isBanned }) {
             try await service.setBanned(isBanned, project: project, user: user)
         }
+        if let guest = try await accounts(of: principal).guest(linkedTo: user) {
+            try await setBanned(isBanned, user: guest, by: principal)
+        }
     }
 
     package func removeEntry(of user: [UInt8], from id: String, by principal: Principal) async throws {

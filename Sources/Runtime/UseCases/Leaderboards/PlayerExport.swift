@@ -19,6 +19,7 @@ package struct PlayerExport: Sendable {
     fileprivate var isBanned = false
     fileprivate var profile = ProfileData()
     fileprivate var accounts: [String] = []
+    fileprivate var linkedGuest: [UInt8]?
     /// Set if the player reads it, who must see no sign of moderation.
     fileprivate var reader: Caller?
     fileprivate var leaderboards: [(id: String, data: PlayerData)] = []
@@ -43,7 +44,7 @@ package struct PlayerExport: Sendable {
 
     fileprivate var isEmpty: Bool {
         !isBanned && leaderboards.isEmpty && deleted.isEmpty && reviews.isEmpty && profile == ProfileData()
-            && accounts.isEmpty
+            && accounts.isEmpty && linkedGuest == nil
             && lists.allSatisfy { $0.page?.events.isEmpty != false }
     }
 
@@ -103,6 +104,7 @@ package struct PlayerExport: Sendable {
             if profile.resetCount > 0 { $0.member("name_resets", profile.resetCount) }
             $0.member("project", project)
             $0.member("exported_at", time)
+            if let linkedGuest { $0.member("linked_to", EventDocument.text(of: linkedGuest)) }
             if !accounts.isEmpty {
                 $0.name("accounts")
                 $0.value(.strings(accounts))
@@ -161,6 +163,7 @@ extension LeaderboardActions {
         for (id, data) in export.deleted {
             export.reviews += data.reviews.map { Review($0, on: LeaderboardKey(project: project, id: id)) }
         }
+        export.linkedGuest = try await accounts(of: principal).guest(linkedTo: user)
         export.accounts = try await accounts(of: principal).links(of: user)
         if isForPlayer, let caller = principal.caller { export.restrict(to: caller) }
         try await export.addList("events", ofEventsIn: project)

@@ -31,13 +31,20 @@ struct AccountRoster: Sendable {
     /// The player of a login, which becomes one of its own unless it is linked.
     func register(login: String) async throws(ServiceError) -> AccountState {
         let known = try await state(of: login)
-        if known.hasLogin { return known }
+        if known.hasLogin, known.user.elementsEqual(login.utf8) || known.links.contains(login) { return known }
         return try await change(.register, login)
     }
 
     func links(of user: [UInt8]) async throws(ServiceError) -> [String] {
         let found = try await state(of: String(decoding: user, as: UTF8.self))
         return found.user == user ? found.links : []
+    }
+
+    /// Nil unless the id is that of a linked login.
+    func guest(linkedTo user: [UInt8]) async throws(ServiceError) -> [UInt8]? {
+        guard let id = String(validating: user, as: UTF8.self), !LoginNamespace.guest.contains(id) else { return nil }
+        let found = try await state(of: id)
+        return found.user == user ? nil : found.user
     }
 
     func erase(_ user: [UInt8], _ kind: ErasureKind) async throws(ServiceError) {

@@ -49,19 +49,13 @@ package struct PlayerSessions: Sendable {
         // Derived and then stored, so that guests survive the loss of either the pepper or the roster.
         let signingKey = try await roster.service.signingKey(
             of: caller.project.text, proposing: gatekeeper.secret(for: "device secrets of \(caller.project.text)"))
-        let state = try await identify(proof, signingKey)
+        var login: String?
+        let state = try await identify(proof, signingKey, login: &login)
         let user = String(decoding: state.user, as: UTF8.self)
         let seconds = gatekeeper.sessionSettings(of: caller.project).tokenSeconds
-        func secret(isFromLogin: Bool) -> String {
-            gatekeeper.deviceSecret(
-                for: user, generation: state.generation, signingKey: signingKey, isFromLogin: isFromLogin)
-        }
-        let deviceSecret: String? =
-            switch proof {
-            case .deviceSecret: nil
-            case .newGuest, .transferCode: secret(isFromLogin: false)
-            case .login: secret(isFromLogin: true)
-            }
+        var deviceSecret: String? = gatekeeper.deviceSecret(
+            for: user, generation: state.generation, signingKey: signingKey, login: login)
+        if case .deviceSecret = proof { deviceSecret = nil }
         let token = gatekeeper.sessionToken(
             for: user, generation: state.generation, publishableKey: publishableKey, seconds: seconds)
         return PlayerSession(
@@ -104,7 +98,10 @@ package struct PlayerSessions: Sendable {
         return state.map { caller.acting(as: String(decoding: $0.user, as: UTF8.self)) } ?? caller
     }
 
-    private func identify(_ proof: SignInProof, _ signingKey: [UInt8]) async throws -> AccountState {
+    /// - Parameter proven: set to the login's id if the proof is one
+    private func identify(_ proof: SignInProof, _ signingKey: [UInt8], login proven: inout String?) async throws
+        -> AccountState
+    {
         switch proof {
         case .newGuest:
             guard gatekeeper.sessionSettings(of: caller.project).allowsGuests else { throw SessionError.guestsDisabled }
@@ -114,9 +111,11 @@ package struct PlayerSessions: Sendable {
             guard let holder = gatekeeper.holder(ofDeviceSecret: secret, signingKey: signingKey),
                 let state = try await roster.state(of: holder.user, at: holder.generation)
             else { throw SessionError.invalidDeviceSecret }
-            guard LoginNamespace.guest.contains(holder.user) || gatekeeper.isAccount(holder.user, in: caller.project)
-            else {
-                throw SessionError.loginRefused("The project no longer accepts this login.")
+            if let login = holder.login {
+                let present = try await roster.state(of: login)
+                guard present.user == state.user, gatekeeper.isAccount(login, in: caller.project) else {
+                    throw SessionError.loginRefused("The account was unlinked, or the project no longer accepts it.")
+                }
             }
             if holder.isExpired {
                 throw SessionError.loginRefused(
@@ -130,6 +129,7 @@ package struct PlayerSessions: Sendable {
             return try await apply(request, ifUnknown: SessionError.invalidTransferCode)
         case .login(let proof):
             let login = try await verify(proof)
+            proven = login
             return try await roster.register(login: login)
         }
     }

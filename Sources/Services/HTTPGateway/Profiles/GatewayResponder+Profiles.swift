@@ -57,7 +57,7 @@ extension GatewayResponder {
     func setName(_ inquiry: Inquiry, _ match: Route.Match, _ query: Query) async throws -> Response {
         let (user, caller) = (try match.userName(), inquiry.access.caller)
         if let player = caller.userName {
-            guard player == user else { throw Denial.foreignUser }
+            guard player == user else { throw Problem(.foreignUser, "Players can only set their own name.") }
         } else {
             guard caller.seesAllLeaderboards else { throw Denial.foreignLeaderboard }
             // Such a key is built into a game, and a signature wouldn't cover the user in the path.

@@ -15,6 +15,7 @@ extension GatewayResponder {
     func exportPlayer(_ inquiry: Inquiry, _ match: Route.Match, _: Query) async throws -> Response {
         let export: PlayerExport
         if inquiry.access.caller.sessionGeneration != nil {
+            try requireOwnSession(inquiry, match)
             export = try await actions.exportSelf(
                 match.userName(), withEventsFrom: configuration.history, by: inquiry.principal,
                 from: inquiry.context.client)

@@ -85,7 +85,7 @@ extension GatewayResponder {
         PlayerSessions(service: service, gatekeeper: gatekeeper, caller: access.caller, address: access.request.address)
     }
 
-    private func requireOwnSession(_ inquiry: Inquiry, _ match: Route.Match) throws {
+    func requireOwnSession(_ inquiry: Inquiry, _ match: Route.Match) throws {
         let caller = inquiry.access.caller
         guard caller.sessionGeneration != nil else {
             throw Problem(.missingScope, "The request needs a token from POST /v1/sessions.")
@@ -103,10 +103,11 @@ extension GatewayResponder {
 
 private let proofByteCountMax = 16_384
 
-/// Reads an object with at most one proof. Null counts as absent.
+/// Reads an object with at most one proof.
 private func readSignInProof(_ bytes: UnsafeRawBufferPointer) throws(JSONError) -> SignInProof {
     var scanner = JSONScanner(bytes)
     var proof: SignInProof?
+    var nulls: Set<String> = []
     var isFirst = true
     try scanner.beginObject()
     while let name = try scanner.nextName(&isFirst)?.string {
@@ -120,6 +121,7 @@ private func readSignInProof(_ bytes: UnsafeRawBufferPointer) throws(JSONError) 
         }
         if scanner.isAtNull() {
             try scanner.null()
+            nulls.insert(name)
             continue
         }
         do throws(JSONError) {
@@ -134,10 +136,25 @@ private func readSignInProof(_ bytes: UnsafeRawBufferPointer) throws(JSONError) 
         }
     }
     try scanner.finish()
+    // A device without a secret is new, but a login that has failed on the device must not become a guest.
+    if proof == nil, !nulls.contains("device_secret"), let name = nulls.min() {
+        throw JSONError(.wrongType, at: name, "Expected a string, not null. For a new guest, send {}.")
+    }
     return proof ?? .newGuest
 }
 
 extension Problem {
+    /// A denial, with advice that fits a publishable key or a session token.
+    init(_ denial: Denial, of request: AccessRequest) {
+        self.init(denial)
+        if case .missingScope = denial, request.credential?.hasPrefix(APIKey.publishablePrefix) == true {
+            detail =
+                "A publishable key only reads rankings. Sign in with POST /v1/sessions, and send the player's token."
+        } else if denial == .invalidCredential, request.hasSessionToken {
+            detail = "The token has expired, its key was revoked or its player was erased. Sign in again."
+        }
+    }
+
     init(_ error: SessionError) {
         switch error {
         case .guestsDisabled: self.init(.guestsDisabled, "The project has sessions.guests off. Sign in with a login.")

@@ -276,6 +276,7 @@ paths:
         - $ref: "#/components/parameters/query_max_age_ms"
         - $ref: "#/components/parameters/query_stale_if_error_ms"
         - $ref: "#/components/parameters/query_at_least"
+        - {name: Laurel-Names, in: header, description: "For exports from a server: return 503 rather than omit names that can't be read.", schema: {type: string, enum: [required]}}
       responses:
         "200": {$ref: "#/components/responses/Page"}
         default: {$ref: "#/components/responses/Problem"}

@@ -33,7 +33,7 @@ def noise(seed: int, size: int = MIB) -> bytes:
     return random.Random(seed).randbytes(size)
 
 
-def exchange(port: int, key: str, path: str, body: str | None = None, **headers: str) -> tuple[http.client.HTTPResponse, bytes]:
+def exchange(port: int, key: str, path: str, body: str | None = None, /, **headers: str) -> tuple[http.client.HTTPResponse, bytes]:
     with contextlib.closing(http.client.HTTPConnection("127.0.0.1", port, timeout=PATIENCE)) as node:
         fields = {"Authorization": f"Bearer {key}", "Content-Type": "application/json", **headers}
         node.request("POST" if body else "GET", path, body, fields)

@@ -6,16 +6,17 @@ import http.server
 import json
 import re
 import threading
+from typing import Any
 
 import test_display
 from stage import eventually
-from test_display import BOARD, HARBOUR, HOME, MONA
+from test_display import BOARD, GUEST, HARBOUR, HOME, MONA
 
 ENDPOINTS = "/admin/v1/projects/default/endpoints"
 PATHS = {"discord": "/api/webhooks/123/t0ken", "slack": "/services/T1/B1/t0ken"}
 
 
-def shown_by_discord(path, body):
+def shown_by_discord(path: str, body: Any) -> str:
     assert path.endswith("?wait=true")
     assert (body["allowed_mentions"], body["flags"]) == ({"parse": []}, 4)
     assert 0 < len(body["content"]) <= 2000
@@ -23,15 +24,24 @@ def shown_by_discord(path, body):
     return re.sub(r"\\(.)", r"\1", body["content"])
 
 
-def shown_by_slack(_, body):
+def shown_by_slack(_: str, body: Any) -> str:
     assert (body["mrkdwn"], body["parse"], body["unfurl_links"]) == (False, "none", False)
     assert 0 < len(body["text"]) <= 4000
     assert not re.search("[<>]", body["text"]), body
-    return html.unescape(body["text"])
+    return html.unescape(str(body["text"]))
+
+
+class Services(http.server.ThreadingHTTPServer):
+    def __init__(self) -> None:
+        super().__init__(("127.0.0.1", 0), Channel)
+        self.posts: dict[str, list[tuple[str, Any]]] = {service: [] for service in PATHS}
+        self.refusals: dict[str, list[str]] = {service: [] for service in PATHS}
 
 
 class Channel(http.server.BaseHTTPRequestHandler):
-    def do_POST(self):
+    server: Services
+
+    def do_POST(self) -> None:
         body = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
         service = "discord" if self.path.startswith("/api/") else "slack"
         refusals = self.server.refusals[service]
@@ -43,10 +53,9 @@ class Channel(http.server.BaseHTTPRequestHandler):
 
 
 class Chat(test_display.DisplayTest):
-    def setUp(self):
+    def setUp(self) -> None:
         super().setUp()
-        self.server = self.enterContext(http.server.ThreadingHTTPServer(("127.0.0.1", 0), Channel))
-        self.server.posts, self.server.refusals = ({service: [] for service in PATHS} for _ in range(2))
+        self.server = self.enterContext(Services())
         threading.Thread(target=self.server.serve_forever, args=(0.05,), daemon=True).start()
         self.addCleanup(self.server.shutdown)
         urls = {service: f"http://127.0.0.1:{self.server.server_port}{path}" for service, path in PATHS.items()}
@@ -55,14 +64,14 @@ class Chat(test_display.DisplayTest):
         self.assertEqual(self.post(f"{HOME}/connections", {"url": urls["slack"], "format": "slack", "types": ""}), 303)
         self.endpoints = [f"{ENDPOINTS}/{each['id']}" for each in self.do("GET", ENDPOINTS)["items"]]
 
-    def messages(self, count):
+    def messages(self, count: int) -> list[str]:
         """What people read, which is the same in both channels."""
         eventually(lambda: all(len(posts) >= count for posts in self.server.posts.values()))
         texts = [shown_by_discord(*post) for post in self.server.posts["discord"]]
         self.assertEqual(texts, [shown_by_slack(*post) for post in self.server.posts["slack"]])
         return texts
 
-    def test_leaders_and_winners_are_announced_and_the_url_stays_secret(self):
+    def test_leaders_and_winners_are_announced_and_the_url_stays_secret(self) -> None:
         for endpoint in self.endpoints:
             self.assertEqual(self.ask("PATCH", endpoint, {"types": ["entry.hidden"]})["status"], 422)
             self.assertEqual(self.ask("PATCH", endpoint, {"url": self.do("GET", endpoint)["url"]})["status"], 422)
@@ -84,9 +93,9 @@ class Chat(test_display.DisplayTest):
             self.assertIn("/api/webhooks/123/…", str(shown))
             self.assertNotIn("t0ken", str(shown))
 
-    def test_names_stay_text(self):
+    def test_names_stay_text(self) -> None:
         names = {name: name for name in ("@everyone <!channel> <@1>", "[a](https://x.example)", "# **b** _c_ `d` ||e|| \\ &lt;", "1. x")}
-        names |= {"*" * 255: "*" * 64 + "…", "a\u202eb": "a b", "بدر": "\u2068بدر\u2069"}
+        names |= {GUEST: "Guest 0cb1e29c", "*" * 255: "*" * 64 + "…", "a\u202eb": "a b", "بدر": "\u2068بدر\u2069"}
         for index, name in enumerate(names):
             self.do("POST", "/v1/leaderboards", {"id": f"b{index}"})
             self.submit(name, 1, f"b{index}")
@@ -94,7 +103,7 @@ class Chat(test_display.DisplayTest):
             self.assertNotRegex(text, r"@\w|://|\w\.\w")
             self.assertEqual(text.replace("\u200b", ""), f"{names[name]} took the lead with 1 on b{index}.")
 
-    def test_rate_limits_cost_no_attempts_and_a_revoked_webhook_is_paused(self):
+    def test_rate_limits_cost_no_attempts_and_a_revoked_webhook_is_paused(self) -> None:
         # The standard schedule would wait five minutes after the second refusal.
         self.server.refusals["discord"] = ["429 Slow\r\nRetry-After: 900\r\nX-RateLimit-Remaining: 0\r\nX-RateLimit-Reset-After: 0.9"] * 2
         self.server.refusals["slack"] = ["429 Slow\r\nRetry-After: 1"] * 2

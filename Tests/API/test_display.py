@@ -8,6 +8,7 @@ import os
 import re
 import subprocess
 import uuid
+from typing import Any
 
 from configured import ConfiguredTest
 from stage import PATIENCE, PROGRAMS, REPOSITORY, eventually
@@ -19,41 +20,45 @@ BOARD = "/v1/leaderboards/harbour"
 HOME = "/p/default"
 PAGE = f"{HOME}/leaderboards/harbour"
 MONA, MONK, ODD = (str(uuid.uuid5(uuid.NAMESPACE_OID, name)) for name in "abc")
+GUEST = "_guest:0cb1e29c-658c-4a14-95e6-0af593bd04cf"
 NAMES = {MONA: "Mona", MONK: "Monk", ODD: "=<i>x</i>"}
 
 
 class DisplayTest(ConfiguredTest):
-    def setUp(self):
+    def setUp(self) -> None:
         super().setUp()
         self.start("webhook-allow=127.0.0.1")
         self.cookie = ""
         self.browse(Form("POST", "/sign-in", {"token": (self.folder / "laurel-data/operator.key").read_text().strip()}))
         self.cookie = self.response.headers["set-cookie"]
 
-    def do(self, method, path, body=None):
+    def do(self, method: str, path: str, body: object = None) -> Any:
         response = self.ask(method, path, body)
         self.assertNotIn("code", response)
         return response
 
-    def submit(self, user, score, board="harbour", **more):
+    def submit(self, user: str, score: float, board: str = "harbour", **more: object) -> None:
         self.do("POST", "/v1/scores/update", {"leaderboard": board, "user": user, "score": score, **more})
 
-    def laurel(self, *arguments, text=""):
+    def laurel(self, *arguments: str, text: str = "") -> subprocess.CompletedProcess[str]:
         variables = {f"LAUREL_{name.upper()}": f"http://127.0.0.1:{self.ports[name]}" for name in ("http", "admin")}
         return subprocess.run([PROGRAMS / "laurel", *arguments], input=text, capture_output=True, text=True, cwd=self.folder,
                               env=os.environ | variables, timeout=PATIENCE, check=False)
 
-    def browse(self, form):
+    def browse(self, form: Form) -> str:
         request, client = form.request(), self.connect("http" if form.path.startswith("/b/") else "admin")
         client.request(request.method, request.target, request.body, request.headers | {"Cookie": self.cookie})
         self.response = client.getresponse()
         return self.response.read().decode()
 
-    def words(self, address):
+    def words(self, address: str) -> str:
         """The text that a visitor reads, without code samples."""
         return html.unescape(re.sub(r"(?s)<code>.*?</code>|<[^>]*>", "", self.browse(link(address))))
 
-    def post(self, address, fields):
+    def await_words(self, address: str, text: str) -> None:
+        eventually(lambda: text in self.words(address))
+
+    def post(self, address: str, fields: dict[str, str]) -> int:
         forms = Page(address, self.browse(link(address))).targets()
         self.browse(next(form for form in forms if form.method == "POST" and fields.keys() <= form.fields.keys()
                          and fields.get("do") in (None, form.fields.get("do"))).having(fields))
@@ -61,7 +66,7 @@ class DisplayTest(ConfiguredTest):
 
 
 class Formats(DisplayTest):
-    def test_values_are_shown_as_the_guide_says(self):
+    def test_values_are_shown_as_the_guide_says(self) -> None:
         guide = re.findall(r"\| `(.*?)` \| (.*?) \| (.*?) \|", (REPOSITORY / "docs/build/formats.md").read_text())
         self.assertEqual(len(guide), 7)
         cases = [(json.loads(f"{{{column}}}"), json.loads(value), text) for column, value, text in guide] + [
@@ -76,11 +81,12 @@ class Formats(DisplayTest):
         self.do("POST", "/v1/scores/update", {"leaderboard": "two", "user": "bob", "scores": [7, 83456]})
         self.assertEqual(self.do("GET", "/v1/leaderboards/two/rank/bob")["display"], "7 laps · 1:23.456")
         eventually(lambda: "a new score7 laps" in self.words(f"{HOME}/player?user=bob"))
-        bad = [{"title": text} for text in ("", " ", "x" * 101, "a\nb", "a\u202eb", 5)]
-        for fields in [*bad, {"columns": [{"format": "time"}]}, {"columns": [{"unit": "m" * 17}]}]:
+        bad: list[dict[str, object]] = [{"title": text} for text in ("", " ", "x" * 101, "a\nb", "a\u202eb", 5)]
+        bad += [{"columns": [{"format": "time"}]}, {"columns": [{"unit": "m" * 17}]}]
+        for fields in bad:
             self.assertRegex(self.ask("POST", "/v1/leaderboards", {"id": "bad", **fields})["errors"][0]["field"], "title|format|unit")
 
-    def test_a_format_can_be_added_later_and_reaches_every_ranking(self):
+    def test_a_format_can_be_added_later_and_reaches_every_ranking(self) -> None:
         definition = HARBOUR | {"dimensions": [{"name": "car", "of": "run"}]}
         self.do("POST", "/v1/leaderboards", definition | {"title": None, "columns": [LAP | {"format": None}]})
         self.submit("ann", 83456, dimensions={"car": "red"})
@@ -94,8 +100,8 @@ class Formats(DisplayTest):
         self.assertEqual(self.do("POST", f"{BOARD}/ranks", {"users": ["ann"]})["entries"][0]["display"], "1:23.456")
         self.assertNotIn("title", self.do("PATCH", BOARD, {"title": None}))
 
-    def test_an_import_converts_times_to_the_columns_unit(self):
-        def load(board, more=""):
+    def test_an_import_converts_times_to_the_columns_unit(self) -> None:
+        def load(board: str, more: str = "") -> subprocess.CompletedProcess[str]:
             return self.laurel("import", "-", "--leaderboard", board, text="user;score\nann;1:23.456\nbob;0:01,001\ncid;1:00:00\n" + more)
 
         for name, column in {"ms": LAP, "s": {"order": "asc", "format": "duration_s"}, "plain": {}}.items():
@@ -109,7 +115,7 @@ class Formats(DisplayTest):
             self.assertIn(reason, refused.stderr)
             self.assertNotEqual(refused.returncode, 0)
 
-    def test_the_dashboards_forms_take_times(self):
+    def test_the_dashboards_forms_take_times(self) -> None:
         self.assertEqual(self.post(f"{HOME}/new", {"id": "harbour", "order": "asc", "format-0": "duration_ms"}), 303)
         for score in (0, -5):
             refused = self.ask("POST", "/v1/scores/update", {"leaderboard": "harbour", "user": "ann", "score": score})
@@ -123,7 +129,7 @@ class Formats(DisplayTest):
 
 
 class Pages(DisplayTest):
-    def setUp(self):
+    def setUp(self) -> None:
         super().setUp()
         self.do("POST", "/v1/leaderboards", HARBOUR | {"rewards": [{"name": "gold", "rank": 3}]})
         self.assertEqual(self.post(f"{HOME}/review/rules/harbour", {"beyond": "1:23.500"}), 303)
@@ -133,7 +139,7 @@ class Pages(DisplayTest):
         self.post(PAGE, {"do": "publish"})
         eventually(lambda: NAMES[ODD] in self.words("/b/harbour") and "Mona" in self.words(f"{HOME}/review"))
 
-    def test_pages_show_names_and_times_and_never_ids_or_raw_scores(self):
+    def test_pages_show_names_and_times_and_never_ids_or_raw_scores(self) -> None:
         expected = {
             HOME: "Mona leads by 0.214 s", PAGE: "Mona leads Harbour <GP> by 0.214 s.", f"{HOME}/leaderboards": "Harbour <GP>",
             f"{PAGE}/end": "Mona would win Harbour <GP>", f"{PAGE}/contest": NAMES[ODD], f"{PAGE}/result": "1:30.000",
@@ -150,7 +156,22 @@ class Pages(DisplayTest):
             download = next(each for each in Page(address, self.browse(link(address))).links if each.path.endswith("/attachment"))
             self.assertEqual((self.browse(download), self.response.headers["content-type"]), ("<p>ghost", "application/octet-stream"))
 
-    def test_players_are_found_by_name_and_names_are_moderated(self):
+    def test_a_guest_without_a_name_is_shown_and_found_by_a_label(self) -> None:
+        self.submit(GUEST, 83600)
+        for address in (PAGE, "/b/harbour", "/b/harbour?overlay=1", f"{HOME}/player?user={GUEST}"):
+            self.await_words(address, "Guest 0cb1e29c")
+            self.assertNotIn("_guest", self.words(address))
+        search = "?user=guest+0CB1e29c"
+        for address in (PAGE, "/b/harbour"):
+            self.assertEqual(re.findall('class="own".*?<bdi>(.*?)<', self.browse(link(address + search))), ["Guest 0cb1e29c"])
+        self.assertIn("search on the page of their leaderboard", self.words(f"{HOME}/player{search}"))
+        self.do("PUT", f"/v1/players/{GUEST}", {"name": "Gus"})
+        self.browse(link(f"{HOME}/player{search}"))
+        self.assertIn(GUEST[7:], self.response.headers["location"])
+        self.post(PAGE, {"do": "hide", "user": GUEST})
+        self.assertNotIn("Gus", self.words("/b/harbour?user=Guest+0cb1"))
+
+    def test_players_are_found_by_name_and_names_are_moderated(self) -> None:
         for typed in ("monk", MONK[:8]):
             self.browse(link(f"{HOME}/player?user={typed}"))
             self.assertEqual(self.response.headers["location"], f"{HOME}/player?user={MONK}")

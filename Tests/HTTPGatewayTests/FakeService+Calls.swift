@@ -30,6 +30,11 @@ extension FakeService {
                 return UserNames(Array(rest.prefix(question.limit)))
             }
         case is AttachmentQuestion: answer = try await describe(question.key).map { _ in EntryAttachment() }
+        case _ where Question.operation.rawValue == "names":
+            answer = try read { state throws(ServiceError) -> NameLookup in
+                if !state.failures.isEmpty, let failure = state.failures.removeFirst() { throw failure }
+                return NameLookup()
+            }
         case is ProfileQuestion, is ProfileSearchQuestion: throw .unknownOperation
         case is StrikesQuestion: answer = try await describe(question.key).map { _ in [PlayerScore]() }
         case is ReceiptQuestion, is ResultQuestion, is RewardQuestion, is GroupQuestion:

@@ -1,7 +1,10 @@
+import HTTPTypes
+import HummingbirdTesting
 import Leaderboards
 import ShardModel
 import Testing
 
+@testable import HTTPGateway
 @testable import NodeCalls
 
 @Suite("The cache of display names", .timeLimit(.minutes(20)))
@@ -54,6 +57,23 @@ struct NameCacheTests {
         let others = (0..<2 * NameCache.generationCountMax).map { (number: Int) in Array(String(number).utf8) }
         teach(&cache, [ann] + others, from: 0, to: 1, renamed: nil)
         #expect(shown(cache) == nil)
+    }
+
+    @Test("A page that requires names fails without the roster, unless that is on an older node")
+    func requiredNames() async throws {
+        var gateway = Gateway()
+        let roster = FakeService()
+        gateway.configuration.names = NameDirectory(roster)
+        try await gateway.run { client in
+            try await client.createSum("a")
+            try await client.submit("a", "ann", "1")
+            let path = "/v1/leaderboards/a/top"
+            #expect(try await client.get(path).status == 200)
+            roster.fail(.unavailable("no owner", retryAfter: 1), .unknownOperation)
+            #expect(try await client.get(path, headers: [.laurelNames: "required"]).status == 503)
+            #expect(try await client.get(path, headers: [.laurelNames: "required"]).status == 200)
+            #expect(try await client.get(path, headers: [.laurelNames: "all"]).status == 400)
+        }
     }
 
     @Test("Only the first reader waits for a roster that doesn't respond")

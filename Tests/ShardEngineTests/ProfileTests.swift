@@ -23,6 +23,14 @@ struct ProfileTests {
         harness.commit()
     }
 
+    private func eraseAll() {
+        for user in users {
+            _ = harness.command { shard, record in
+                shard.eraseProfile(of: user, in: "p", keepsResets: false, into: &record)
+            }
+        }
+    }
+
     private func lookup(since revision: ContentHash) throws -> NameLookup {
         try NameLookup.decode(harness.shard.names(of: users, in: "p", since: revision, at: harness.now).encoded)
     }
@@ -39,11 +47,22 @@ struct ProfileTests {
         let found = harness.shard.profiles(matching: "mo", in: "p", limit: 10, seenBy: nil)
         #expect(Set(found.map(\.user)) == Set(users.dropFirst()))
         _ = harness.command { shard, record in shard.resetName(of: users[1], in: "p", into: &record) }
-        for user in users {
-            _ = harness.command { shard, record in
-                shard.eraseProfile(of: user, in: "p", keepsResets: false, into: &record)
-            }
-        }
+        eraseAll()
+        #expect(harness.shard.rosterNotes(withPrefix: [], of: "p", limit: 1).isEmpty)
+    }
+
+    @Test("Erasure removes index keys that today's rules wouldn't compute", arguments: ["Zoë", "OLD", "a\u{202E}b"])
+    func otherUnicodeVersion(_ text: String) throws {
+        let (key, indexed) = (
+            ProfileKey(user: users[0]), IndexedName(hash: [1, 0, 0, 1], searchKey: Array("old".utf8))
+        )
+        let name = StoredName(text: text, isFromMetadata: true, indexed: indexed)
+        let notes = [RosterNote(key.bytes, name.bytes)] + indexed.additions(key.stem)
+        try harness.command { shard, record throws(Refusal) in try shard.writeRoster(notes, of: "p", into: &record) }
+            .get()
+        try rename(users[1], "Léa")
+        #expect(harness.shard.profiles(matching: "old", in: "p", limit: 9, seenBy: nil).map(\.name) == [text])
+        eraseAll()
         #expect(harness.shard.rosterNotes(withPrefix: [], of: "p", limit: 1).isEmpty)
     }
 

@@ -73,16 +73,23 @@ extension ShardActor {
 struct FreedMemory {
     /// The least that the process has had beyond its leaderboards, since it last returned memory.
     private var otherBytes = Int.max
-    private static let byteCountMin = 64 << 20
+    private var previousBytes = 0
+    /// For how many calls the size of the leaderboards has been steady.
+    private var calmCount = 0
+
+    /// A busy node would soon need the memory again.
+    private var byteCountMin: Int { calmCount >= 3 ? 8 << 20 : 64 << 20 }
 
     /// - Parameter leaderboards: memory of all leaderboards
     ///
     /// The allocator knows how much is free, but counts it chunk by chunk, and other threads wait for the end.
     mutating func giveBack(beyond leaderboards: Int, on threads: NIOThreadPool) async {
+        calmCount = abs(leaderboards - previousBytes) < 64 << 10 ? calmCount + 1 : 0
+        previousBytes = leaderboards
         let resident = ProcessMemory.residentBytes
         otherBytes = min(otherBytes, resident - leaderboards)
-        guard resident - leaderboards - otherBytes >= max(Self.byteCountMin, resident / 16) else { return }
+        guard resident - leaderboards - otherBytes >= max(byteCountMin, resident / 16) else { return }
         try? await threads.runIfActive { Allocator.returnFreed() }
-        otherBytes = ProcessMemory.residentBytes - leaderboards
+        (otherBytes, calmCount) = (ProcessMemory.residentBytes - leaderboards, 0)
     }
 }

@@ -1,4 +1,5 @@
 import ControlPlane
+import EventDocuments
 import Leaderboards
 import NodeCalls
 import PageParts
@@ -63,8 +64,10 @@ extension RequestContext {
 }
 
 extension RequestScoped {
-    /// The player's name, or else their id.
-    func playerLabel(_ user: String) -> String { playerName(user).flatMap { state.labels.name(of: $0) } ?? user }
+    func displayName(of user: String) -> String? { playerName(user).flatMap { state.labels.name(of: $0) } }
+
+    /// The player's name, or else their guest label or id.
+    func playerLabel(_ user: String) -> String { displayName(of: user) ?? GuestLabel.text(for: user) }
 
     /// The leaderboard's title, or else its id.
     func boardLabel(_ id: String) -> HTML {

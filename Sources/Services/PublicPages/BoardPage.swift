@@ -76,11 +76,14 @@ extension BoardPages {
         if search.isUnavailable {
             return "<p class=\"hint\" role=\"status\">Search is unavailable. Try again in a moment.</p>"
         }
+        if search.entries.isEmpty, search.isPartial {
+            return "<p class=\"hint\" role=\"status\">\(NameSearch.partialHint)</p>"
+        }
         if search.entries.isEmpty { return "<p class=\"hint\" role=\"status\"><bdi>\(text)</bdi> isn’t on it.</p>" }
         let items: [HTML] = search.entries.map { entry in
             let user = EventDocument.text(of: entry.user)
             return
-                "<li><a href=\"/b/\(board.slug)?user=\(Form.encoded(user))\"><bdi>\(entry.name ?? user)</bdi></a> \(Words.ordinal(entry.rank.number))</li>"
+                "<li><a href=\"/b/\(board.slug)?user=\(Form.encoded(user))\"><bdi>\(entry.name ?? GuestLabel.text(for: user))</bdi></a> \(Words.ordinal(entry.rank.number))</li>"
         }
         return "<p class=\"hint\" role=\"status\">Which one are you?</p><ul class=\"marks\">\(items)</ul>"
     }

@@ -12,7 +12,7 @@ enum BoardRows {
         let place: HTML = rank <= 3 ? "<span class=\"medal m\(rank)\">\(rank)</span>" : "\(Words.number(rank))"
         let at: HTML? = x.map { " data-x=\"\(Charts.short($0))\"" }
         return """
-            <tr data-user="\(name)" class="\(isOwn ? "own" : "")"\(at)><td class="place">\(place)</td><th scope="row"><bdi>\(entry.name ?? name)</bdi></th><td class="num score">\(format.text(entry.score))</td></tr>
+            <tr data-user="\(name)" class="\(isOwn ? "own" : "")"\(at)><td class="place">\(place)</td><th scope="row"><bdi>\(entry.name ?? GuestLabel.text(for: name))</bdi></th><td class="num score">\(format.text(entry.score))</td></tr>
             """
     }
 }

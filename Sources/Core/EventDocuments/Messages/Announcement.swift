@@ -50,7 +50,7 @@ package struct Announcement {
     }
 
     private func player(_ entry: JSONValue) -> String {
-        Self.inert(entry.string(at: "name") ?? entry.string(at: "user") ?? "Somebody")
+        Self.inert(entry.string(at: "name") ?? GuestLabel.text(for: entry.string(at: "user") ?? "Somebody"))
     }
 
     private func score(_ entry: JSONValue) -> String {

@@ -39,7 +39,7 @@ for (const table of document.querySelectorAll('[data-board]')) {
 
   const fill = (row, entry) => {
     const [place, player, score] = row.cells
-    player.firstChild.textContent = entry.name ?? entry.user
+    player.firstChild.textContent = entry.name ?? entry.user.replace(/^_guest:(.{0,8}).*/, 'Guest $1')
     const rank = entry.rank > 3 ? [whole.format(entry.rank)] : [make('span', `medal m${entry.rank}`, entry.rank)]
     place.replaceChildren(...rank)
     const text = words(entry)

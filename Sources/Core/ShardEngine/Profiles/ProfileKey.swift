@@ -3,7 +3,7 @@ import ShardModel
 
 /// The key of a profile's note. These are the notes of profiles, so never reuse a number:
 ///
-///   0x80, the id, 0                        the name, after a byte 1 if it is from metadata
+///   0x80, the id, 0                        a `StoredName`
 ///   0x81 to 0x83, a UUID's 16 bytes        the same, for ids of a `UUIDForm`
 ///   0x88, the search key, 0, a reference   empty: the search index
 ///   0x89, the name's hash, a reference     empty: the uniqueness index
@@ -51,18 +51,37 @@ struct ProfileKey {
     var resets: [UInt8] { [0x8A] + bytes }
 }
 
-/// The value of a profile's note.
+/// The value of a profile's note: the name's hash, a byte 1 if it is from metadata, and the name. A 0 and the search key
+/// follow, unless that is just the name with its ASCII letters in lowercase.
 struct StoredName {
     let text: String
     let isFromMetadata: Bool
+    /// Stored, because another version of ICU could compute other keys and so leave an erased name in the indexes.
+    let indexed: IndexedName
 
-    var bytes: [UInt8] { isFromMetadata ? [1] + Array(text.utf8) : Array(text.utf8) }
+    var bytes: [UInt8] {
+        var bytes = indexed.hash
+        if isFromMetadata { bytes.append(1) }
+        bytes += text.utf8
+        if indexed.searchKey != Self.impliedSearchKey(of: text) { bytes += [0] + indexed.searchKey }
+        return bytes
+    }
+
+    private static func impliedSearchKey(of text: String) -> [UInt8] {
+        text.utf8.map { (UInt8(ascii: "A")...UInt8(ascii: "Z")).contains($0) ? $0 | 0x20 : $0 }
+    }
 }
 
 extension StoredName {
     init(bytes: [UInt8]) {
-        isFromMetadata = bytes.first == 1
-        text = String(decoding: bytes.dropFirst(isFromMetadata ? 1 : 0), as: UTF8.self)
+        let rest = bytes.dropFirst(IndexedName.hashByteCount)
+        isFromMetadata = rest.first == 1
+        let name = rest.dropFirst(isFromMetadata ? 1 : 0).prefix { $0 != 0 }
+        text = String(decoding: name, as: UTF8.self)
+        let searchKey = bytes.dropFirst(name.endIndex + 1)
+        indexed = IndexedName(
+            hash: Array(bytes.prefix(IndexedName.hashByteCount)),
+            searchKey: name.endIndex == bytes.count ? Self.impliedSearchKey(of: text) : Array(searchKey))
     }
 
     /// Nil if today's rules refuse the name.
@@ -75,19 +94,21 @@ struct IndexedName {
 
     /// Of the skeleton.
     let hash: [UInt8]
-    private let searchPrefix: [UInt8]
+    let searchKey: [UInt8]
 
-    init(_ name: Nickname) {
-        hash = Array(IDHash(of: name.skeleton).encoded.prefix(Self.hashByteCount))
-        searchPrefix = [ProfileKey.searchTag] + name.searchKey + [0]
-    }
-
+    private var searchPrefix: [UInt8] { [ProfileKey.searchTag] + searchKey + [0] }
     var uniquenessPrefix: [UInt8] { [0x89] + hash }
 
     func additions(_ reference: [UInt8]) -> [RosterNote] { keys(reference).map { RosterNote($0, []) } }
     func removals(_ reference: [UInt8]) -> [RosterNote] { keys(reference).map { RosterNote($0, nil) } }
 
     private func keys(_ reference: [UInt8]) -> [[UInt8]] { [searchPrefix + reference, uniquenessPrefix + reference] }
+}
+
+extension IndexedName {
+    init(_ name: Nickname) {
+        self.init(hash: Array(IDHash(of: name.skeleton).encoded.prefix(Self.hashByteCount)), searchKey: name.searchKey)
+    }
 }
 
 /// A way to write a UUID as an id. Packing keeps the order of such ids.

@@ -96,19 +96,19 @@ extension Notes {
     /// The notes that set or remove a name, in the order in which they must be written.
     fileprivate func changes(naming key: ProfileKey, _ name: Nickname?, isFromMetadata: Bool = false) -> [RosterNote] {
         let (old, stem) = (storedName(key), key.stem)
-        let new = name.map { StoredName(text: $0.text, isFromMetadata: isFromMetadata) }
+        let new = name.map { StoredName(text: $0.text, isFromMetadata: isFromMetadata, indexed: IndexedName($0)) }
         if old?.bytes == new?.bytes { return [] }
         var notes = [RosterNote(key.bytes, new?.bytes)]
-        if let indexed = old?.nickname.map(IndexedName.init) {
+        if let indexed = old?.indexed {
             notes += indexed.removals(key.bytes) + indexed.removals(stem)
         }
-        guard let name else { return notes }
+        guard let new else { return notes }
         let others = first(2, withPrefix: stem).filter { $0.key != key.bytes }
         // The stem is about to become ambiguous.
-        if old == nil, others.count == 1, let other = StoredName(bytes: others[0].value ?? []).nickname {
-            let indexed = IndexedName(other)
+        if old == nil, others.count == 1 {
+            let indexed = StoredName(bytes: others[0].value ?? []).indexed
             notes += indexed.removals(stem) + indexed.additions(others[0].key)
         }
-        return notes + IndexedName(name).additions(others.isEmpty ? stem : key.bytes)
+        return notes + new.indexed.additions(others.isEmpty ? stem : key.bytes)
     }
 }

@@ -89,8 +89,9 @@ struct AdminClient {
     }
 
     /// The bytes of a document of any type.
-    func whole(_ path: String, query: [(String, String?)]) async throws -> [UInt8] {
+    func whole(_ path: String, query: [(String, String?)], headers: [(String, String)] = []) async throws -> [UInt8] {
         var request = HTTPClientRequest(url: address + root + path + Self.text(of: query))
+        request.headers.add(contentsOf: headers)
         request.headers.add(name: "Authorization", value: "Bearer \(token)")
         return Array(try await answer(to: request, within: 60).1)
     }

@@ -32,7 +32,9 @@ struct Export: AsyncParsableCommand {
                 ]
                 let page = try export.take(
                     await patiently(throughOutages: true) {
-                        try await client.whole("leaderboards/\(escaped(leaderboard))/top", query: query)
+                        try await client.whole(
+                            "leaderboards/\(escaped(leaderboard))/top", query: query,
+                            headers: [("Laurel-Names", "required")])
                     })
                 Output.write(Array(((cursor == nil ? export.head : "") + page.text).utf8))
                 cursor = page.next

@@ -3,7 +3,7 @@ import Synchronization
 
 /// Adds players' names to what a node returns, from a cache that it revalidates while a project is being read.
 ///
-/// It never fails: if the roster doesn't respond in time, readers get the cached names only.
+/// If the roster doesn't respond in time, readers get the cached names only. Only `withAllNames` can fail.
 package final class NameDirectory: Sendable {
     package typealias Names = [[UInt8]: String]
 
@@ -75,11 +75,10 @@ package final class NameDirectory: Sendable {
         return names
     }
 
-    /// Whether any player of the project has a name.
-    package func hasNames(in project: String) async -> Bool {
-        if service == nil { return false }
-        let lookup = await attempt(in: project) { await self.lookUp([], in: project) }
-        return lookup?.hasNames ?? cache.withLock { $0.project(project).hasNames }
+    /// For exports, which wait or fail rather than omit names.
+    package func withAllNames(_ entries: [Entry], in project: String) async throws(ServiceError) -> [Entry] {
+        guard let names = try await service?.currentNames(of: entries.map(\.user), in: project) else { return entries }
+        return entries.map { $0.named(from: names) }
     }
 
     /// Call this after changing names, so that this node's next read shows them.

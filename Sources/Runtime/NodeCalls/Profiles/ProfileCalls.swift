@@ -203,14 +203,23 @@ extension LeaderboardService {
         }
     }
 
+    /// Whether any player of the project has a name.
+    package func hasNames(in project: String) async throws(ServiceError) -> Bool {
+        try await !profiles(matching: "", in: project, limit: 1, includesBanned: true).isEmpty
+    }
+
     /// Bypasses the node's cache.
     package func currentNames(of users: [[UInt8]], in project: String) async throws(ServiceError) -> NameDirectory.Names
     {
         var names = NameDirectory.Names()
         for start in stride(from: 0, to: users.count, by: NamesQuestion.userCountMax) {
             let batch = Array(users[start...].prefix(NamesQuestion.userCountMax))
-            let lookup = try await answer(NamesQuestion(project: project, users: batch, revision: .zero)).value
-            for profile in lookup.profiles { names[profile.user] = profile.name }
+            do throws(ServiceError) {
+                let lookup = try await answer(NamesQuestion(project: project, users: batch, revision: .zero)).value
+                for profile in lookup.profiles { names[profile.user] = profile.name }
+            } catch {
+                guard error == .unknownOperation else { throw error }
+            }
         }
         return names
     }

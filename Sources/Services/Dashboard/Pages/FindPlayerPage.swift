@@ -1,4 +1,5 @@
 import ControlPlane
+import EventDocuments
 import HummingbirdCore
 import NodeCalls
 import PageParts
@@ -23,11 +24,15 @@ struct FindPlayerPage: View {
         let trimmed = query.trimmed("user")
         let hint: HTML? =
             trimmed == name ? nil : trimmed.map { " This one begins or ends with a space. Try \(link(to: $0))." }
+        let isGuest = trimmed.flatMap(GuestLabel.idPrefix(for:)) != nil
+        let advice: HTML? =
+            isGuest
+            ? "<p class=\"also\">To find a guest without a name, search on the page of their leaderboard.</p>" : nil
         let words: HTML =
-            (matches.isEmpty ? name : nil).map {
+            (matches.isEmpty && !isGuest ? name : nil).map {
                 "<h1 class=\"say\"><strong><bdi>\($0)</bdi></strong> has never played here.</h1><p class=\"also\">No player has this id, and no name begins with it.\(hint)</p>"
             }
-            ?? "<h1 class=\"say\">Which <strong>player</strong>?</h1>"
+            ?? "<h1 class=\"say\">Which <strong>player</strong>?</h1>\(advice)"
         return frame(
             "Find a player", in: nil,
             """
@@ -55,7 +60,10 @@ extension FindPlayerPage {
     init(searching name: String, _ context: RequestContext) async throws {
         self.init(state: context.state, name: name)
         guard let prefix = context.query.trimmed("user") else { return }
-        matches = try await context.service.profiles(
-            matching: prefix, in: context.project.id.text, limit: Self.matchCountMax, includesBanned: true)
+        // A guest may have taken a name since their label was shown.
+        for case let text? in [GuestLabel.idPrefix(for: prefix), prefix] where matches.isEmpty {
+            matches = try await context.service.profiles(
+                matching: text, in: context.project.id.text, limit: Self.matchCountMax, includesBanned: true)
+        }
     }
 }

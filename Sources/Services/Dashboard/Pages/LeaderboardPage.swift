@@ -81,7 +81,7 @@ struct LeaderboardPage: DashboardPage {
               <div class="beside">
                 <section><h2>Find a player</h2>
                   <form class="input joined" action="\(boardPath)"><label class="unseen" for="who">Name or id</label>\(rankingFields)
-                  <input id="who" name="user" value="\(wanted.map(playerLabel) ?? "")" placeholder="Name or id" autocomplete="off"><button class="button">Find</button></form></section>
+                  <input id="who" name="user" value="\(wanted.map { displayName(of: $0) ?? $0 } ?? "")" placeholder="Name or id" autocomplete="off"><button class="button">Find</button></form></section>
                 \(marks())
                 <section><h2>How it counts</h2><p>\(definition.shownInSentences)</p>\(expiry(definition))\(missingSnapshots(summary.description))\(mayChange ? "<p><a href=\"\(boardPath)/rules\">Change the rules</a>, or see what <a href=\"\(boardPath)/replay\">other rules</a> would have made of it</p>\(displayLink)" : nil)</section>
                 <section><h2>The end</h2><p class="links"><a href="\(boardPath)/end">Who would win if it ended now?</a></p><p class="links"><a href="\(boardPath)/contest">Rewards, groups and the next seasons</a></p></section>
@@ -269,6 +269,7 @@ struct LeaderboardPage: DashboardPage {
         if !matches.isEmpty {
             return "<p role=\"status\">Which player do you mean?</p><ul class=\"marks\">\(matches)</ul>"
         }
+        if search.isPartial { return "<p class=\"error\" role=\"status\">\(NameSearch.partialHint)</p>" }
         let hint: HTML = query.trimmed("user") == player ? "" : " This one begins or ends with a space."
         return
             "<p class=\"error\" role=\"status\"><bdi>\(playerLabel(player))</bdi> has no score here.\(hint)</p>"

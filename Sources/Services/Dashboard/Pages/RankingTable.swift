@@ -20,7 +20,7 @@ enum RankingTable: Resource {
             throw AdminProblem.notFound
         }
         let project = description.key.project
-        let hasNames = await context.actions.names.hasNames(in: project)
+        let hasNames = try await context.service.hasNames(in: project)
         let hasDisplay = !definition.notations.isEmpty
         var headings: [String] = ["place", "player"] + first.columns.map(TableCell.text) + ["last score"]
         if hasNames { headings.append("name") }
@@ -37,11 +37,10 @@ enum RankingTable: Resource {
                 try await writer.write(ByteBuffer(string: "\u{FEFF}" + header))
                 var part = first
                 while !part.entries.isEmpty {
-                    let names = await context.actions.names.names(
-                        of: part.entries.map(\.user), in: project, within: .seconds(5))
-                    let rows = part.entries.map {
-                        row($0.named(from: names), hasName: hasNames, hasDisplay: hasDisplay)
+                    if hasNames {
+                        part.entries = try await context.actions.names.withAllNames(part.entries, in: project)
                     }
+                    let rows = part.entries.map { row($0, hasName: hasNames, hasDisplay: hasDisplay) }
                     try await writer.write(ByteBuffer(string: rows.joined()))
                     let next = part.offset + part.entries.count
                     guard next < part.total,

@@ -1,6 +1,8 @@
 import ControlPlane
 import EventDocuments
 import HTTPConventions
+import HTTPTypes
+import Hummingbird
 import JSON
 import NameRules
 import NodeCalls
@@ -15,6 +17,13 @@ extension GatewayResponder {
     func named(_ events: [EventDocument], in project: String) async -> [EventDocument] {
         let names = await nameDirectory.names(of: events.flatMap(\.mentionedUsers), in: project)
         return names.isEmpty ? events : events.map { $0.named(from: names) }
+    }
+
+    func named(_ page: Positioned<Page>, in project: String, isRequired: Bool) async throws -> Positioned<Page> {
+        guard isRequired else { return await nameDirectory.named(page, in: project) }
+        var page = page
+        page.value.entries = try await nameDirectory.withAllNames(page.value.entries, in: project)
+        return page
     }
 
     /// For exports, which wait or fail rather than omit names.
@@ -62,6 +71,24 @@ extension GatewayResponder {
             _ = await adopt()
         } else {
             _ = await nameDirectory.attempt(in: project, adopt)
+        }
+    }
+}
+
+extension HTTPField.Name {
+    /// A header, because older nodes would refuse a query parameter.
+    static let laurelNames = Self("Laurel-Names")!
+}
+
+extension Inquiry {
+    /// Whether the client prefers an error to a page that lacks names.
+    var requiresNames: Bool {
+        get throws(Problem) {
+            guard let value = request.headers.value(of: .laurelNames) else { return false }
+            guard value == "required" else {
+                throw Problem(.invalidHeader, at: "Laurel-Names", "The only value is 'required'.")
+            }
+            return true
         }
     }
 }

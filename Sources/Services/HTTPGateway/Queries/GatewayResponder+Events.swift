@@ -71,8 +71,7 @@ extension GatewayResponder {
         let (start, isTable) = (wanted, format == "csv")
         // Read before the status is sent, so that an outage is a 503.
         let first = try await history.events(start)
-        let hasNames = try await !service.profiles(matching: "", in: inquiry.project, limit: 1, includesBanned: true)
-            .isEmpty
+        let hasNames = try await service.hasNames(in: inquiry.project)
         let lines = ResponseBody.stream { output in
             var (wanted, page) = (start, first)
             if isTable { try await output.write(ByteBuffer(string: EventTable.header(withNames: hasNames))) }

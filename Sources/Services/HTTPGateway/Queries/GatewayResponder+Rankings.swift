@@ -54,7 +54,8 @@ extension GatewayResponder {
         // They see themselves, even if nobody else does.
         if let viewer = user ?? inquiry.access.caller.userName, service.knowsViewers(of: key) { page.viewer = viewer }
         let question = page
-        guard query[.order] == nil, user == nil, query[.since] == nil else {
+        let requiresNames = try inquiry.requiresNames
+        guard query[.order] == nil, user == nil, query[.since] == nil, !requiresNames else {
             return receiver(
                 .unfinished {
                     let isReversed = try await self.isReversed(key, query)
@@ -62,7 +63,7 @@ extension GatewayResponder {
                         isReversed
                         ? try await self.service.reversedPage(key, board, rows, options)
                         : try await self.service.answer(question)
-                    page = await self.nameDirectory.named(page, in: key.project)
+                    page = try await self.named(page, in: key.project, isRequired: requiresNames)
                     let me = try await self.ownEntry(user, on: &page, isReversed, key, board, options)
                     let moves = try await self.moves(of: page.value.entries.map(\.user), on: board, query, key)
                     return self.answer(page, list, board, options, me: me, moves)

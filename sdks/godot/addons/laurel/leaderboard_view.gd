@@ -100,7 +100,7 @@ func _add_row(entry: LaurelEntry, is_mine: bool) -> TreeItem:
 func _name_of(entry: LaurelEntry) -> String:
 	if entry.name:
 		return entry.name
-	return tr("Guest %s") % entry.user.substr(7, 4) if entry.user.begins_with("_guest:") else entry.user
+	return tr("Guest %s") % entry.user.substr(7, 8) if entry.user.begins_with("_guest:") else entry.user
 
 
 func _selected() -> LaurelEntry:

@@ -143,6 +143,8 @@ class Undeletion(NodeTest):
         self.undelete(first)
         self.end_week()
         self.assertEqual((self.scores("race", **W10), self.claim("ann")), ({"ann": 1}, "no_reward"))
+        closings = eventually(lambda: len(found := self.node.ask("GET", "/v1/events?type=season.closed")["events"]) == 2 and found)
+        self.assertEqual(closings[0]["id"], closings[1]["id"])
 
     def test_a_loop_doesnt_displace_an_accident(self) -> None:
         update = {"leaderboard": "race", "user": "ann", "score": 1}

@@ -89,6 +89,8 @@ struct SeasonNote {
     var groupLock: [UInt8] { NoteKey<Field>(in: prefix, "g").bytes }
     /// An empty note: another leaderboard with the same id closed this season with rewards.
     var paidElsewhere: [UInt8] { NoteKey<Field>(in: prefix, "V").bytes }
+    /// The identity in UTF-8 under which another leaderboard with the same id closed this season.
+    var identity: [UInt8] { NoteKey<Field>(in: prefix, "Y").bytes }
     /// The rewards as they were when the season was sealed.
     var rewards: NoteKey<[Reward]> { NoteKey(in: prefix, "r") }
     func claim(of user: [UInt8]) -> NoteKey<Claim> { NoteKey(in: prefix, "c", user) }

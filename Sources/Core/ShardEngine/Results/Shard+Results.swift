@@ -109,6 +109,9 @@ extension Leaderboard {
 
     /// Identifies a season in its events' ids. It survives a restore, and differs for a recreated leaderboard.
     func identity(of slot: SeasonSlot) -> String {
+        if hasNotes, !isBackfill(slot), let other = members.notes[slot.note.identity] {
+            return String(decoding: other, as: UTF8.self)
+        }
         var writer = ByteWriter()
         writer.write(seed)
         writer.write(createdAt.milliseconds)

@@ -20,7 +20,7 @@ extension Shard {
             let user = Array(promise.batch.text(first.user))
             if whole.isHeld(user) { return [.hold(leaderboard: whole.number, user: user)] }
         }
-        let earlier = whole.paidSeasons.isEmpty ? [] : numbers.trash.copies(of: key)
+        let earlier = whole.playedSeasons.isEmpty ? [] : numbers.trash.copies(of: key)
         return missing(of: Array(Set(earlier + displaced(by: whole))))
     }
 
@@ -129,21 +129,32 @@ extension Shard {
         return whole
     }
 
-    /// Keeps earlier leaderboards with the same id from paying for these seasons again.
+    /// Keeps earlier leaderboards with the same id from paying for these seasons again, by rewards or by a webhook.
     private func markSeasons(paidBy whole: Leaderboard, _ record: inout RecordBuilder) {
-        let paid = whole.paidSeasons
-        if paid.isEmpty { return }
+        let played = whole.playedSeasons
+        if played.isEmpty { return }
+        let paid = played.filter { whole.hasNotes && whole.members.notes[$0.note.rewards.bytes] != nil }
         for deleted in numbers.trash.copies(of: whole.key) {
             guard let other = numbers[deleted.trashKey].map(residentLeaderboard) else { continue }
-            let open = Set(other.seasons.filter { !$0.isClosed }.map(\.note.prefix))
-            // A recent season may have been ended early, so that the other leaderboard can still open it.
-            for (age, slot) in paid.reversed().enumerated()
-            where age < Self.paidSeasonCountMax || open.contains(slot.note.prefix) {
-                let key = slot.note.paidElsewhere
-                guard other.members.notes[key] == nil else { continue }
-                carryOut(NoteOperation(leaderboard: other.number, key: key, value: []), into: &record)
+            var notes: [(key: [UInt8], value: [UInt8])] = []
+            for slot in seasons(among: paid, closableBy: other) { notes.append((slot.note.paidElsewhere, [])) }
+            let closed = Set(other.seasons.filter(\.isClosed).map(\.name))
+            for slot in seasons(among: played, closableBy: other) where !closed.contains(slot.name) {
+                notes.append((slot.note.identity, Array(whole.identity(of: slot).utf8)))
+            }
+            for (key, value) in notes where other.members.notes[key] == nil {
+                carryOut(NoteOperation(leaderboard: other.number, key: key, value: value), into: &record)
             }
         }
+    }
+
+    /// A recent season may have been ended early, so that the other leaderboard can still open it.
+    private func seasons(among slots: [Leaderboard.SeasonSlot], closableBy other: Leaderboard) -> [Leaderboard
+        .SeasonSlot]
+    {
+        let open = Set(other.seasons.filter { !$0.isClosed }.map(\.name))
+        let older: [Leaderboard.SeasonSlot] = slots.dropLast(Self.paidSeasonCountMax).filter { open.contains($0.name) }
+        return older + slots.suffix(Self.paidSeasonCountMax)
     }
 }
 
@@ -155,8 +166,5 @@ extension Leaderboard {
         hasNotes && members.notes[slot.note.paidElsewhere] != nil ? [] : rewards(of: slot.window)
     }
 
-    fileprivate var paidSeasons: [SeasonSlot] {
-        guard hasNotes else { return [] }
-        return seasons.filter { $0.isClosed && $0.entryCount > 0 && members.notes[$0.note.rewards.bytes] != nil }
-    }
+    fileprivate var playedSeasons: [SeasonSlot] { seasons.filter { $0.isClosed && $0.entryCount > 0 } }
 }

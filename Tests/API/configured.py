@@ -40,7 +40,7 @@ class ConfiguredTest(unittest.TestCase):
         is_admin = path.startswith("/admin/")
         key = (self.folder / "laurel-data/operator.key").read_text().strip() if is_admin else self.key
         with contextlib.closing(self.connect("admin" if is_admin else "http")) as client:
-            client.request(method, path, json.dumps(body) if body else None,
+            client.request(method, path, json.dumps(body) if body is not None else None,
                            {"Authorization": f"Bearer {key}", "Content-Type": "application/json"})
             return json.load(client.getresponse())
 

@@ -11,6 +11,7 @@ import uuid
 from typing import Any
 
 from configured import ConfiguredTest
+from guests import SIGN_IN, id_token
 from stage import PATIENCE, PROGRAMS, REPOSITORY, eventually
 from sweep.html_forms import Form, Page, link
 
@@ -115,6 +116,9 @@ class Formats(DisplayTest):
             self.assertIn(reason, refused.stderr)
             self.assertNotEqual(refused.returncode, 0)
 
+    def test_an_import_says_how_to_show_its_names(self) -> None:
+        self.assertIn("adopt-names", self.laurel("import", "-", "--leaderboard", "a", "--dry-run", text="user,score,name\n7,1,Ann").stdout)
+
     def test_the_dashboards_forms_take_times(self) -> None:
         self.assertEqual(self.post(f"{HOME}/new", {"id": "harbour", "order": "asc", "format-0": "duration_ms"}), 303)
         for score in (0, -5):
@@ -170,6 +174,16 @@ class Pages(DisplayTest):
         self.assertIn(GUEST[7:], self.response.headers["location"])
         self.post(PAGE, {"do": "hide", "user": GUEST})
         self.assertNotIn("Gus", self.words("/b/harbour?user=Guest+0cb1"))
+
+    def test_a_guest_and_their_login_refer_to_each_other(self) -> None:
+        self.do("PATCH", "/admin/v1/projects/default/settings", SIGN_IN)
+        self.key = self.laurel("keys", "publishable").stdout.strip()
+        eventually(lambda: "entries" in self.ask("GET", f"{BOARD}/top"))
+        guest = self.do("POST", "/v1/sessions", {})
+        self.key = guest["token"]
+        self.do("POST", f"/v1/players/{guest['user']}/links", {"id_token": id_token("kim", "default")})
+        self.assertIn("Linked to _club:kim.", self.words(f"{HOME}/player?user={guest['user']}"))
+        self.assertIn(f"Linked to Guest {guest['user'][7:15]}.", self.words(f"{HOME}/player?user=_club:kim"))
 
     def test_players_are_found_by_name_and_names_are_moderated(self) -> None:
         for typed in ("monk", MONK[:8]):

@@ -127,6 +127,7 @@ class Profiles(PlayerTest):
         self.assertEqual(play("Max"), "Chosen")
         self.node.ask("DELETE", "/v1/players/max/name")
         self.assertIsNone(play("Max"))
+        self.assertIn("Skipped 1", self.command("players", "adopt-names", "meta"))
 
     def test_search_equals_a_scan_for_all_forms_of_id(self) -> None:
         chance = Random(1)

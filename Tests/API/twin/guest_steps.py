@@ -48,7 +48,8 @@ class GuestSteps:
     def sign_in(self, proof: Document, expected: Document) -> Document:
         found = self.session.check("POST /v1/sessions", lambda: expected, proof, key=self.session.publishable_key)
         if "device_secret" in found:
-            self.devices.append(Device(found["user"], found["token"], found["device_secret"], self.subject if "id_token" in proof else None))
+            subject = self.subject if "id_token" in proof else None
+            self.devices.append(Device(found["user"], found["token"], found["device_secret"], subject))
         return found
 
     def act(self, request: str, expected: Document, body: object = None, *, for_guests: bool = False) -> Document | None:

@@ -75,9 +75,13 @@ package struct ColumnMap {
         ]
         let used = Set(roles.flatMap(\.1))
         let ignored: [Int?] = names.indices.filter { !used.contains($0) && !names[$0].isEmpty }
-        return (roles + [("ignored", ignored)]).map {
+        var lines: [(String, String)] = (roles + [("ignored", ignored)]).map {
             ($0, $1.compactMap { $0.map { quoted(names[$0]) } }.joined(separator: ", "))
-        }.filter { !$1.isEmpty }
+        }
+        if extras.contains(where: { $0.name == "name" }) {
+            lines.append(("names", "kept as metadata; 'laurel players adopt-names' shows them in rankings"))
+        }
+        return lines.filter { !$1.isEmpty }
     }
 
     private static func find(_ wanted: [String], in names: [String]) -> Int? {

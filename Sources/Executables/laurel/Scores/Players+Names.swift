@@ -61,7 +61,7 @@ extension Players {
 
         func run() async throws {
             try await project.run { client in
-                var (wantedCount, namedCount, cursor) = (0, 0, String?.none)
+                var (counts, cursor) = (Counts(), String?.none)
                 repeat {
                     let query = [("limit", "250"), ("metadata", "true"), ("cursor", cursor)]
                     let page: Answer<JSONValue> = try await patiently {
@@ -73,25 +73,34 @@ extension Players {
                         }
                         return ["user": entry[field: "user"], "name": .string(name)]
                     }
-                    wantedCount += players.count
-                    namedCount += try await adopt(players, client)
+                    try await adopt(players, client, &counts)
                     cursor = if case .string(let next)? = page.document["next"] { next } else { nil }
                 } while cursor != nil
-                Output.say("Named \(namedCount) of \(wantedCount) players.")
-                if namedCount < wantedCount { throw Failure(.unsound, "Some names were refused.") }
+                Output.say("Named \(counts.named) of \(counts.named + counts.refused) players.")
+                if counts.skipped > 0 { Output.say("Skipped \(counts.skipped) whose name was set or reset.") }
+                if counts.refused > 0 { throw Failure(.unsound, "Some names were refused.") }
             }
         }
 
-        /// Returns how many names were set.
-        private func adopt(_ players: [JSONValue], _ client: AdminClient) async throws -> Int {
+        private struct Counts {
+            var named = 0
+            var skipped = 0
+            var refused = 0
+        }
+
+        private func adopt(_ players: [JSONValue], _ client: AdminClient, _ counts: inout Counts) async throws {
             let body: JSONValue = ["players": .array(players), "from_metadata": .boolean(true)]
             let answer: Answer<JSONValue> = try await patiently { try await client.send(.post, "players", body: body) }
             let results = answer.document[field: "results"].elements
             for (player, result) in zip(players, results) {
-                guard let detail = result["detail"] else { continue }
-                Output.complain(Output.printable("\(player[field: "user"]): \(detail)"))
+                switch result["code"] {
+                case .none: counts.named += 1
+                case .string("condition_failed")?: counts.skipped += 1
+                default:
+                    counts.refused += 1
+                    Output.complain(Output.printable("\(player[field: "user"]): \(result[field: "detail"])"))
+                }
             }
-            return results.count { $0["code"] == nil }
         }
     }
 }

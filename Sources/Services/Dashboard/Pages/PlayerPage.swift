@@ -21,6 +21,7 @@ struct PlayerPage: DashboardPage {
     let isBanned: Bool
     let hiddenOn: [LeaderboardDescription]
     let scoreList: ScoreList?
+    let linkedIDs: [[UInt8]]
 
     struct Standing: Sendable {
         var board: LeaderboardDescription
@@ -47,7 +48,8 @@ struct PlayerPage: DashboardPage {
         let defined = Set((boards.items + recent).filter { !$0.definition.isPlainSet }.map(\.key.id))
         let played = (events.map(\.leaderboard) + standings.map(\.board.key.id)).filter(defined.contains)
         let scoreList = try await scoreList(context, of: bytes, on: played)
-        if standings.isEmpty, events.isEmpty, scoreList?.scores.isEmpty ?? true {
+        let linkedIDs = try await context.actions.linkedIDs(of: bytes, by: context.principal)
+        if standings.isEmpty, events.isEmpty, linkedIDs.isEmpty, scoreList?.scores.isEmpty ?? true {
             // A player with a name has a page even without a score.
             let names = await context.actions.names.names(of: [bytes], in: context.project.id.text)
             if names.isEmpty, context.query["done"] != "reset-name" {
@@ -60,7 +62,7 @@ struct PlayerPage: DashboardPage {
         let hiddenOn = try await leaderboards(context, hiding: bytes, among: standings)
         return Self(
             state: context.state, name: name, events: events, boards: boards, isPartial: isPartial,
-            standings: standings, isBanned: isBanned, hiddenOn: hiddenOn, scoreList: scoreList)
+            standings: standings, isBanned: isBanned, hiddenOn: hiddenOn, scoreList: scoreList, linkedIDs: linkedIDs)
     }
 
     func render() -> HTML {
@@ -79,10 +81,11 @@ struct PlayerPage: DashboardPage {
         let places: [HTML] = isBanned ? ["all boards"] : boardLabels(hiddenOn.map(\.key.id))
         let also: HTML? =
             places.isEmpty ? nil : "<p class=\"also\">Hidden on \(places): only they can still see themselves.</p>"
+        let links: [HTML] = linkedIDs.map { "<p class=\"also\">Linked to \(link(to: text(of: $0))).</p>" }
         return frame(
             playerLabel(name), in: nil,
             """
-            <header class="field"><div class="wide"><p class="when"><code>\(name)</code></p><h1 class="say">\(title)</h1>\(also)</div></header>
+            <header class="field"><div class="wide"><p class="when"><code>\(name)</code></p><h1 class="say">\(title)</h1>\(also)\(links)</div></header>
             <div class="wide page split">
               <section aria-labelledby="places"><h2 id="places">Where they stand</h2>\(table(standings))\(partial)</section>
               <section aria-labelledby="scores"><h2 id="scores">What they did</h2>\(table(events))\(events.count < Self.eventCountMax ? nil : earlierEvents)</section>

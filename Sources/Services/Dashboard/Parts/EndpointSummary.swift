@@ -56,7 +56,10 @@ struct EndpointSummary {
     /// `new leaders, ended seasons`
     var gets: String {
         if endpoint.types.isEmpty { return "everything" }
-        let names = ["season.closed": "ended seasons", "leader.changed": "new leaders"]
+        let names = [
+            "season.closed": "ended seasons", "leader.changed": "new leaders", "top.entered": "new top entries",
+            "review.opened": "new reviews",
+        ]
         return endpoint.types.map { names[$0] ?? $0 }.joined(separator: ", ")
     }
 

@@ -390,12 +390,15 @@ class ClusterRestores(RestoreTest):
     server: Nodes
 
     def configure(self) -> None:
-        pass
+        self.server.environment["LAUREL_BACKUP_KEY"] = "cd" * 32
+        self.server.more = {"backup": self.backup}
 
     def test_one_node_restores_despite_a_kill_and_the_others_wait(self) -> None:
         self.add()
-        self.back_up()
+        moment = passed_moment()
+        eventually(lambda: (self.server.administer("GET /backup/status")["complete_until"] or "") > moment)
         data = self.lose_disk()
+        del self.server.environment["LAUREL_PEPPER"]
         self.server.create_databases()
         self.server.more = {"restore-from": self.backup, "cluster-log-create": "false"}
         # By then it has filled the databases and the log.
@@ -412,6 +415,7 @@ class ClusterRestores(RestoreTest):
 
         # Without restore-from, an empty node has the default shard count. It must be able to correct that.
         self.server.stop(signal.SIGTERM, 1)
+        self.server.environment["LAUREL_PEPPER"] = (data / "pepper").read_text().strip()
         shutil.rmtree(data)
         self.server.more = {}
         self.assertIn("created with shards 4", self.refusal())

@@ -109,7 +109,9 @@ struct Restoration: Sendable {
         }
         // The first workspace has the journal, so it goes last.
         for (directory, workspace) in zip(directories, workspaces).reversed() {
-            if let pepper, !DataDirectory.hasPepper(at: workspace.target) { try directory.keep(pepper: pepper) }
+            if let pepper, !DataDirectory.hasPepper(at: workspace.target) {
+                try DataDirectory.keep(pepper: pepper, at: directory.path)
+            }
             try workspace.publish(directory)
         }
         say(

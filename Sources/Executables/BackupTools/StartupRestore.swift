@@ -39,6 +39,7 @@ package struct StartupRestore: Sendable {
                 if !hasData { try await restore(location) }
             } else if !hasData || RestoreTicket.exists(in: path) {
                 clusterCount = try await restoreCluster(location)
+                try await fetchPepper(from: location)
             }
         }
         try RestoreWorkspace.requireFinished(in: path)
@@ -82,6 +83,14 @@ package struct StartupRestore: Sendable {
     }
 
     // MARK: Clusters
+
+    /// A node that hasn't restored the backup itself would otherwise generate a pepper of its own.
+    private func fetchPepper(from location: String) async throws {
+        guard let key = settings.backup.key, settings.pepper == nil, !DataDirectory.hasPepper(at: path),
+            let pepper = try await BackupArchive.open(location, key: key)?.pepper()
+        else { return }
+        try DataDirectory.keep(pepper: pepper, at: path)
+    }
 
     /// Returns the shard count of a restored cluster.
     private func restoreCluster(_ location: String) async throws -> Int? {

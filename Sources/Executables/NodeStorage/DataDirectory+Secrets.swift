@@ -59,11 +59,11 @@ extension DataDirectory {
             return bytes
         }
         let bytes = Self.randomBytes(KeyPepper.byteCount)
-        try keep(pepper: bytes)
+        try Self.keep(pepper: bytes, at: path)
         return bytes
     }
 
-    package func keep(pepper: [UInt8]) throws {
+    package static func keep(pepper: [UInt8], at path: String) throws {
         try Self.write(pepper.hexadecimal + "\n", to: path + "/pepper", mode: 0o600)
     }
 

@@ -224,8 +224,7 @@ class Restores(PlayerTest):
         (node.folder / "laurel-data").rename(node.folder / "lost")
         run(PROGRAMS / "laurel", "restore", "saved", "--to-directory=laurel-data", cwd=node.folder)
         node.start()
-        self.assertEqual(node.ask("POST", "/v1/sessions", {}, key=key)["code"], "invalid_api_key")
-        key = node.make_key("play", "publishable")
+        self.assertEqual(node.ask("GET", "/v1/leaderboards")["code"], "invalid_api_key")
         renewed = [node.ask("POST", "/v1/sessions", {"device_secret": each["device_secret"]}, key=key) for each in (kept, erased, later)]
         self.assertEqual([each.get("user") for each in renewed], [kept["user"], None, later["user"]])
 

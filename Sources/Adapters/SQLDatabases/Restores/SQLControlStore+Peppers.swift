@@ -40,7 +40,7 @@ extension SQLControlStore {
     private static let olderKeys = """
         SELECT COUNT(*) FROM (
             SELECT created_at, expires_at, revoked_at FROM api_keys
-            WHERE project IN (SELECT id FROM projects WHERE deleted = 0)
+            WHERE project IN (SELECT id FROM projects WHERE deleted = 0) AND scopes <> \(Scopes.publishable.rawValue)
             UNION ALL
             SELECT created_at, expires_at, revoked_at FROM member_tokens
             WHERE member IN (SELECT id FROM members WHERE removed = 0)

@@ -36,6 +36,10 @@ package struct KeyPepper: Sendable {
     /// The digest of any text that a client sent. Look-ups needn't take constant time, since without the pepper an
     /// attacker can't choose digests.
     package func digest(of key: some StringProtocol) -> KeyDigest {
+        // Such a key is no secret, and installed games must keep working if the pepper is lost.
+        if key.utf8.starts(with: APIKey.publishablePrefix.utf8) {
+            return KeyDigest(bytes: SHA256.digest(of: key.utf8).bytes)!
+        }
         var code = begun
         code.update(key.utf8)
         return KeyDigest(bytes: code.code.bytes)!

@@ -134,6 +134,16 @@ class OneNode(NodeTest):
         self.do("PUT /hidden/ann")
         self.assertEqual([self.ghost("ann", key) for key in keys], [b"lap", b"lap", "unknown_user", "unknown_user"])
 
+    def test_a_guests_export_has_only_those_of_the_leaderboards_of_its_key(self) -> None:
+        request = {"name": "game", "scopes": ["publishable"], "leaderboards": ["shown"]}
+        key = self.node.administer("POST", "/projects/play/keys", request)["key"]
+        guest = eventually(lambda: "token" in (session := self.node.ask("POST", "/v1/sessions", {}, key=key)) and session)
+        for board in ("shown", "private"):
+            self.start(board)
+            self.play(guest["user"], 1, b"lap")
+        export = self.node.ask("GET", f"/v1/users/{guest['user']}/export", key=guest["token"])
+        self.assertEqual([each["leaderboard"] for each in export["attachments"]], ["shown"])
+
     def test_a_strike_falls_back_to_that_of_a_closed_season(self) -> None:
         self.start("strikes", **DAILY)
         self.play("ann", 5, b"fair")

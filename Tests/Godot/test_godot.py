@@ -101,6 +101,19 @@ class Guide(Stage):
             self.assertEqual([game.line().strip() for _ in expected], expected)
             game.end()
 
+    def test_a_missing_login_keeps_the_guest_and_an_attachment_must_be_bytes(self) -> None:
+        calls = ['await Laurel.sign_in({"id_token": null})', 'await Laurel.sign_in({"id_token": ""})',
+                 'await Laurel.leaderboard("harbour").submit(1, {"attachment": "left"})',
+                 'Laurel.queue.submit("harbour", 1, {"attachment": PackedVector2Array([Vector2.ONE])})']
+        lines = ["var guest: String = (await Laurel.sign_in()).user", *(f'print("error ", ({call}).error)' for call in calls),
+                 'print("kept ", guest != "" and guest == Laurel.user)', "get_tree().quit()"]
+        (GAME / "mistakes.gd").write_text("extends Node\nfunc _ready() -> void:\n" + "".join(f"    {line}\n" for line in lines))
+        with self.play("mistakes.gd", self.url) as game:
+            for call in calls:
+                self.assertIn("misuse", game.line("error "), call)
+            self.assertEqual(game.line("kept").strip(), "kept true")
+            game.end()
+
     def test_the_sample_keeps_an_offline_lap_and_shows_it_live(self) -> None:
         def do(*action: object) -> None:
             assert game.process.stdin

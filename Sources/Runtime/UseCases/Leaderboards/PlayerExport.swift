@@ -152,7 +152,6 @@ extension LeaderboardActions {
         export.profile = try await service.profile(of: user, in: project)
         export.leaderboards = try await service.data(of: user, in: project)
         export.deleted = try await service.deletedData(of: user, in: project)
-        export.attachments = AttachmentExport(of: export.leaderboards + export.deleted, in: project, from: service)
         var query = ReviewQuery(project: project)
         (query.user, query.limit) = (EventDocument.text(of: user), 1000)
         repeat {
@@ -166,6 +165,7 @@ extension LeaderboardActions {
         export.linkedGuest = try await accounts(of: principal).guest(linkedTo: user)
         export.accounts = try await accounts(of: principal).links(of: user)
         if isForPlayer, let caller = principal.caller { export.restrict(to: caller) }
+        export.attachments = AttachmentExport(of: export.leaderboards + export.deleted, in: project, from: service)
         try await export.addList("events", ofEventsIn: project)
         try await export.addList("unranked_scores", ofEventsIn: EventQuery.reserve(of: project))
         // An export that verifies an erasure must not bring the id back into the audit log.

@@ -50,6 +50,17 @@ static func _bad_answer() -> LaurelError:
 	return LaurelError.new("bad_answer", "The response isn't from Laurel.")
 
 
+## Null if the attachment is valid or absent.
+static func _of_attachment(attachment: Variant) -> LaurelError:
+	if typeof(attachment) == TYPE_NIL:
+		return null
+	if not attachment is PackedByteArray:
+		return LaurelError.new("misuse", "An attachment must be a PackedByteArray. Use var_to_bytes.")
+	if attachment.size() > 1 << 20:
+		return LaurelError.new("too_long", "An attachment may have at most 1 MiB.")
+	return null
+
+
 static func _not_signed_in() -> LaurelError:
 	return LaurelError.new("not_signed_in", "Call sign_in first, or name the user.")
 

@@ -22,8 +22,9 @@ func _init(client: LaurelClient, leaderboard_id: String) -> void:
 ## (a PackedByteArray of up to 1 MiB) and the idempotency "key".
 func submit(score: Variant, details := {}) -> LaurelPlace:
 	var body := _client._submission(id, score, details)
-	var response := LaurelResponse._failed(LaurelError._not_signed_in())
-	if body.user:
+	var error := LaurelError._of_attachment(details.get("attachment"))
+	var response := LaurelResponse._failed(error if error else LaurelError._not_signed_in())
+	if body.user and error == null:
 		var headers := {"idempotency-key": details.get("key", "")}
 		response = await _client.request("POST", "/v1/scores/update", body, headers)
 	return response._as(LaurelPlace, "windows")

@@ -13,7 +13,6 @@ signal uncertain(item: Item)
 signal waiting(error: LaurelError)
 
 const COUNT_MAX := 1000
-const ATTACHMENT_BYTES_MAX := 1 << 20
 const _Session := preload("internal/session.gd")
 const _Wire := preload("internal/wire.gd")
 
@@ -55,6 +54,7 @@ func _enter_tree() -> void:
 func submit(leaderboard: String, score: Variant, details := {}) -> Item:
 	var item := Item.new()
 	item.key = _Wire.random_key()
+	item.error = LaurelError._of_attachment(details.get("attachment"))
 	item.submission = _Wire.submission(leaderboard, score, details)
 	if not item.submission.get("user"):
 		item.submission["user"] = null
@@ -62,9 +62,6 @@ func submit(leaderboard: String, score: Variant, details := {}) -> Item:
 			item.submission["user"] = _client.user
 		elif not _client._account._signs_in():
 			item.error = LaurelError._not_signed_in()
-	var attachment: Variant = details.get("attachment")
-	if attachment is PackedByteArray and attachment.size() > ATTACHMENT_BYTES_MAX:
-		item.error = LaurelError.new("too_long", "An attachment may have at most 1 MiB.")
 	if "at" not in item.submission:
 		# age_ms marks "at" as the device's time.
 		var at: int = _Wire.now_ms() - item.submission.get("age_ms", 0)

@@ -67,6 +67,10 @@ func sign_in(proof: Dictionary) -> LaurelPlayer:
 	if not _signs_in():
 		player.error = LaurelError.new("misuse", "Signing in needs publishable_key, and no other credential.")
 		return player
+	# A cancelled login must not pass for a request for a new guest.
+	if proof and not proof.values().any(func(value: Variant) -> bool: return value is String and value != ""):
+		player.error = LaurelError.new("misuse", "A login needs a transfer_code, id_token or steam_ticket.")
+		return player
 	await _take_turn()
 	var before := stored().user
 	if proof:

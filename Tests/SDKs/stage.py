@@ -98,6 +98,7 @@ class Stage(unittest.TestCase):
     def setUp(self) -> None:
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="laurel-sdks-")))
         settings = ["--admin", "127.0.0.1:0", "--redis", "127.0.0.1:0", "--set", "shards=2", "--set", "log-segment-bytes=16777216"]
+        settings += ["--set", "attachment-bytes=1048576"]
         node = self.enterContext(Child(PROGRAMS / "laureld", "--http", "127.0.0.1:0", *settings, cwd=self.folder, stderr=subprocess.STDOUT))
         self.output = node.lines
         ports: dict[str, str] = {}

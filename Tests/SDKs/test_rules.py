@@ -37,10 +37,12 @@ class Rules(Results):
             with self.subTest(case["title"]):
                 self.play(case)
 
-    def test_the_queue_refuses_an_oversized_attachment_at_once(self) -> None:
+    def test_the_queue_refuses_an_oversized_attachment_and_omits_one_without_room(self) -> None:
         step, start = {"call": "enqueue", "user": "ann", "score": "1"}, "AAAA" * (2**20 // 3)
         self.play({"steps": [step | {"attachment": start + "AAA=", "expect": {"error": "too_long"}},
-                             step | {"attachment": start + "AA=="}, {"call": "flush"}], "scores": {"ann": 1}})
+                             step | {"attachment": start + "AA=="}, step | {"user": "bob", "attachment": "YQ=="},
+                             {"call": "flush", "handled": ["sent ann", "sent bob"]},
+                             {"call": "rank", "user": "bob", "expect": {"attachment_bytes": None}}], "scores": {"ann": 1, "bob": 1}})
 
     def play(self, case: Document) -> None:
         self.renew_proxy()

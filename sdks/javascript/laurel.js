@@ -315,6 +315,10 @@ class Queue {
       this.#store.write(name, `${sentAt}\n${JSON.stringify({ ...item.submission, age_ms: undefined })}`)
       return this.#settle(name, reached)
     }
+    if (item.submission?.attachment && outcome.code === 'limit_reached') {
+      this.#store.write(name, `${sentAt}\n${JSON.stringify({ ...item.submission, attachment: undefined })}`)
+      return this.#settle(name, reached)
+    }
     if (outcome.code === 'time_in_future') {
       this.#store.write(name, `0\n${JSON.stringify({ ...item.submission, at: null })}`)
       return this.#settle(name, reached)

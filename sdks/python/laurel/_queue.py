@@ -145,6 +145,9 @@ class AsyncQueue:
                 # Older nodes know only `at`.
                 await self._amend(name, {field: value for field, value in record.fields.items() if field != "age_ms"})
                 await self._settle(name, reached)
+            elif error.code == "limit_reached" and "attachment" in record.fields:
+                await self._amend(name, {field: value for field, value in record.fields.items() if field != "attachment"})
+                await self._settle(name, reached)
             elif error.code == "idempotency_key_forgotten":
                 await call(self._options.on_uncertain, record.item)
             else:

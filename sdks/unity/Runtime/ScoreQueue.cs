@@ -213,6 +213,11 @@ namespace Laurel
                 lock (gate) store.Write(name, $"{item.SentAt}\n{Json.Write(item.Submission)}");
                 await SettleAsync(name, cancel);
             }
+            else if (refusal.Code == "limit_reached" && item.Submission.Remove("attachment"))
+            {
+                lock (gate) store.Write(name, $"{item.SentAt}\n{Json.Write(item.Submission)}");
+                await SettleAsync(name, cancel);
+            }
             else options.OnRefused(item, refusal);
             lock (gate) store.Remove(name);
         }

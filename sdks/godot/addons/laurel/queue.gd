@@ -168,6 +168,8 @@ func _settle(item: Item, place: LaurelPlace) -> LaurelError:
 	elif error.errors.any(_is_about_age) and item.submission.erase("age_ms"):
 		# Older servers only know "at".
 		return _write(item)
+	elif error.code == "limit_reached" and item.submission.erase("attachment"):
+		return _write(item)
 	elif error.code == "idempotency_key_forgotten":
 		_warn_unless_connected(uncertain, error)
 		uncertain.emit(item)

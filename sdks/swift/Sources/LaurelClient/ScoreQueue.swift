@@ -202,6 +202,9 @@ public actor ScoreQueue {
                 // Older servers only know `at`.
                 try rewrite(name, record.item.submission.setting("age_ms", nil), sentAt: record.sentAt)
                 return try await settle(name)
+            case "limit_reached" where record.item.submission["attachment"] != .null:
+                try rewrite(name, record.item.submission.setting("attachment", nil), sentAt: record.sentAt)
+                return try await settle(name)
             case "idempotency_key_forgotten": try options.onUncertain(record.item)
             default: try options.onRefused(record.item, error)
             }

@@ -59,7 +59,7 @@ extension DataDirectory {
             return bytes
         }
         let bytes = Self.randomBytes(KeyPepper.byteCount)
-        try Self.keep(pepper: bytes, at: path)
+        try Self.keep(pepper: bytes, at: self.path)
         return bytes
     }
 

@@ -28,6 +28,8 @@ struct Restoration: Sendable {
     let request: RestoreRequest
     let backup: BackupDirectory
     let manifest: BackupManifest
+    /// Whether the files were compared with their checksums while they were fetched.
+    let isChecked: Bool
     /// From an encrypted archive.
     let pepper: [UInt8]?
     let settings: Settings
@@ -40,10 +42,11 @@ struct Restoration: Sendable {
         let cut = try RestoreCut(manifest, in: backup, at: request.time, records: request.records) { reading.advance() }
         let histories = try manifest.shards.map { try ShardHistory($0, to: cut.point(of: $0), in: backup) }
         var files = controlFiles + histories.flatMap(\.files)
-        // In a real run, the history checks its own files.
-        if request.isDry, request.hasHistory { files += [manifest.history, manifest.historyChanges].compactMap { $0 } }
+        if request.hasHistory, request.isDry || settings.history != nil {
+            files += [manifest.history, manifest.historyChanges].compactMap { $0 }
+        }
         var checking = RestoreProgress("Checking", of: files.reduce(0) { $0 + $1.bytes }, "bytes", say)
-        for file in files {
+        for file in files where !isChecked {
             try backup.check(file)
             checking.advance(by: file.bytes)
         }

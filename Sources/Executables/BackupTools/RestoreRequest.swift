@@ -42,7 +42,7 @@ package struct RestoreRequest: Sendable {
         let pepper = try await archive?.pepper()
         let manifest = try backup.existingManifest()
         try await Restoration(
-            request: self, backup: backup, manifest: manifest, pepper: pepper,
+            request: self, backup: backup, manifest: manifest, isChecked: archive != nil, pepper: pepper,
             settings: try withShardCount(settings, manifest, say), workspaces: workspaces, say: say
         ).run()
     }

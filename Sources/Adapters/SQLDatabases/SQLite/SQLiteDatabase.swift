@@ -51,13 +51,13 @@ final class SQLiteDatabase: SQLDatabase {
         return SQLiteDatabase(writer: writer, readers: readers)
     }
 
-    /// For filling a file that nobody else has open. A rollback journal writes new pages once, a write-ahead log twice.
+    /// For filling a file that nobody else has open. The caller syncs it at the end, and discards it after a crash.
     static func openForLoading(path: String) async throws(SQLError) -> SQLiteDatabase {
         try makeFile(path)
         let session = try await SQLiteSession(
             "sqlite loader", path: path, patienceSeconds: 5,
-            settings: "PRAGMA journal_mode = DELETE; PRAGMA synchronous = EXTRA; PRAGMA foreign_keys = ON;"
-                + " PRAGMA secure_delete = ON; PRAGMA cache_size = -65536")
+            settings: "PRAGMA journal_mode = MEMORY; PRAGMA synchronous = OFF; PRAGMA foreign_keys = ON;"
+                + " PRAGMA secure_delete = ON; PRAGMA cache_size = -32768")
         return SQLiteDatabase(writer: session, readers: [session])
     }
 

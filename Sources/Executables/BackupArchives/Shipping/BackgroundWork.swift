@@ -4,10 +4,12 @@ import NIOPosix
 import Synchronization
 
 /// A thread of its own for a task that blocks or computes, which would otherwise occupy one that serves requests.
-final class DedicatedThread: TaskExecutor {
+package final class DedicatedThread: TaskExecutor {
     private let pool = NIOThreadPool(numberOfThreads: 1)
 
-    static func run(isLowPriority: Bool = false, _ body: @escaping @Sendable () async throws -> Void) async throws {
+    package static func run(isLowPriority: Bool = false, _ body: @escaping @Sendable () async throws -> Void)
+        async throws
+    {
         let thread = DedicatedThread()
         thread.pool.start()
         defer { thread.pool.shutdownGracefully { _ in } }
@@ -21,7 +23,7 @@ final class DedicatedThread: TaskExecutor {
         }
     }
 
-    func enqueue(_ job: consuming ExecutorJob) {
+    package func enqueue(_ job: consuming ExecutorJob) {
         let job = UnownedJob(job)
         pool.submit { _ in job.runSynchronously(on: self.asUnownedTaskExecutor()) }
     }

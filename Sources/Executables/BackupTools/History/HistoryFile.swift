@@ -31,6 +31,16 @@ final class HistoryFile {
         return HistoryFrame(kind, payload: payload)
     }
 
+    /// Frames with about this many bytes. Empty at the end.
+    func next(byteCount: Int) throws -> [HistoryFrame] {
+        var (frames, remaining) = ([HistoryFrame](), byteCount)
+        while remaining > 0, let frame = try next() {
+            frames.append(frame)
+            remaining -= HistoryFrame.headerByteCount + frame.payload.count
+        }
+        return frames
+    }
+
     /// Nil after the records that the file begins with.
     func nextRecord() throws -> LogEntry? {
         guard let frame = try next(), frame.kind == .record else { return nil }

@@ -1,7 +1,9 @@
+import BackupArchives
 package import BackupFiles
 package import CheckpointStores
 import ControlPlane
 package import Feeds
+import Foundation
 package import LaureldSettings
 package import Leaderboards
 import LogRecords
@@ -19,7 +21,7 @@ import Tenancy
 ///
 /// Call `load`, `advance` and `finish` in this order. Until the last has returned, nodes refuse the database.
 package final class HistoryRestoration: Sendable {
-    private static let transactionByteCount = 32 << 20
+    private static let transactionByteCount = 16 << 20
     private static let progressInterval = Duration.seconds(2)
     private static let boardCountMax = 10_000
     /// A running endpoint has stored its place by then.
@@ -31,6 +33,8 @@ package final class HistoryRestoration: Sendable {
     private let time: Timestamp?
     private let shardCount: Int
     private let history: SQLHistory
+    /// The database, if SQLite doesn't sync it.
+    private let unsyncedFile: FileHandle?
     private let say: @Sendable (String) -> Void
     /// The outcome of `load`, with the records that the snapshot's analytics include.
     private let outcome = Mutex<(loaded: HistoryLoad, counted: FeedCoverage)?>(nil)
@@ -55,10 +59,10 @@ package final class HistoryRestoration: Sendable {
         if manifest.historyFailure != nil {
             say("Warning: the history is from an earlier run of the backup, so webhooks since then are sent again.")
         }
-        try backup.check(snapshot)
-        if let changes = manifest.historyChanges { try backup.check(changes) }
         // A file outside of the new directory may be in use.
-        let history = try await directory.openHistory(settings, isLoading: settings.history == "sqlite")
+        let ownPath = settings.history == "sqlite" ? directory.historyFile("sqlite") : nil
+        let history = try await directory.openHistory(settings, isLoading: ownPath != nil)
+        unsyncedFile = try ownPath.map { try FileHandle(forUpdating: URL(fileURLWithPath: $0)) }
         do throws(FeedError) {
             guard try await history.beginRestore(isResuming: isResuming) else {
                 await history.close()
@@ -127,26 +131,34 @@ package final class HistoryRestoration: Sendable {
                 (parts, boardCount) = ([], 0)
             }
             try await history.finishRestore()
+            try unsyncedFile?.synchronize()
         } catch { throw Self.explanation(of: error) }
     }
 
     private func load(_ seal: FileSeal, _ title: String, _ state: inout HistoryLoad) async throws {
         let file = try HistoryFile(seal, in: backup)
-        var frames: [HistoryFrame] = []
-        var (readCount, appliedCount, saidAt) = (0, 0, ContinuousClock.now)
-        while let frame = try file.next() {
-            frames.append(frame)
-            readCount += HistoryFrame.headerByteCount + frame.payload.count
-            guard readCount - appliedCount >= Self.transactionByteCount else { continue }
+        var (appliedCount, saidAt) = (0, ContinuousClock.now)
+        var frames = try file.next(byteCount: Self.transactionByteCount)
+        while !frames.isEmpty {
             try Task.checkCancellation()
-            try await history.apply(frames, &state)
-            (frames, appliedCount) = ([], readCount)
+            let (batch, before) = (frames, state)
+            // The next batch is read, and the previous one synced, while the database works.
+            async let after = apply(batch, after: before)
+            frames = try file.next(byteCount: Self.transactionByteCount)
+            try await DedicatedThread.run { try self.unsyncedFile?.synchronize() }
+            state = try await after
+            appliedCount += batch.reduce(0) { $0 + HistoryFrame.headerByteCount + $1.payload.count }
             guard saidAt.duration(to: .now) >= Self.progressInterval else { continue }
-            say("\(title): \(readCount) of \(seal.bytes) bytes.")
+            say("\(title): \(appliedCount) of \(seal.bytes) bytes.")
             saidAt = .now
         }
-        try await history.apply(frames, &state)
         guard state.isComplete else { throw file.damaged }
+    }
+
+    private func apply(_ frames: [HistoryFrame], after before: HistoryLoad) async throws -> HistoryLoad {
+        var state = before
+        try await history.apply(frames, &state)
+        return state
     }
 
     private func rewind(_ stored: FeedCoverage, to ends: [ShardID: RestoredEnd]) -> HistoryRewind {

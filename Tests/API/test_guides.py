@@ -13,6 +13,7 @@ END = "-- end of a step --"
 class Guides(NodeTest):
     def follow(self, guide: str, count: int, folder: str = "build") -> None:
         """All steps run in one shell, as a reader's do."""
+        self.node.ask("DELETE", "/v1/leaderboards/harbour", key=self.node.live_key)  # Several guides create it.
         text = (REPOSITORY / f"docs/{folder}/{guide}.md").read_text().replace("127.0.0.1:8080", f"127.0.0.1:{self.node.port}")
         steps = re.findall(r"```sh\n(.*?)```\n+(?:```(?:text|json)\n(.*?)```)?", text, re.DOTALL)
         self.assertEqual(len(steps), count)

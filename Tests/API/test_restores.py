@@ -413,6 +413,9 @@ class ClusterRestores(RestoreTest):
         eventually(lambda: len(self.ask("GET /v1/events?type=score.changed")["events"]) == 10)
         self.assertEqual(self.sums(), {2})
 
+        # Until then, only the first node's directory has the data.
+        eventually(lambda: all(len(shard["followers"]) >= 1 and all(each["number"] for each in shard["followers"])
+                               for shard in self.server.administer("GET /shards")["items"]))
         # Without restore-from, an empty node has the default shard count. It must be able to correct that.
         self.server.stop(signal.SIGTERM, 1)
         self.server.environment["LAUREL_PEPPER"] = (data / "pepper").read_text().strip()

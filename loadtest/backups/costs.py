@@ -6,7 +6,6 @@ import statistics
 import sys
 import time
 from concurrent.futures import ThreadPoolExecutor
-from datetime import UTC, datetime
 
 from backed_up import SUM, BackedUp, running
 from buckets import S3Server
@@ -72,7 +71,8 @@ def compare_restore(s3: S3Server, members: int) -> None:
     """Restores the latest state after a pause, and then the worst case: the end of the load, when most of the data is log."""
     with running(s3) as node:
         print(f"filled at {fill(node, members, 1000):,.0f} scores/s", flush=True)
-        filled = datetime.now(UTC).isoformat(timespec="milliseconds")
+        with node.connect() as client:
+            filled = client.ask("GET /v1/leaderboards/xp/rank/last")["updated_at"]
         time.sleep(PAUSE_SECONDS)
         usual = statistics.median(restart(node, members + 1) for _ in range(3))
         print(f"{members:,} members: a restart takes {usual:.1f} s", flush=True)

@@ -40,7 +40,10 @@ package struct HTTPKeySetFetcher: KeySetFetcher {
         // the name again, unchecked.
         guard let url = WebAddress(text)?.encodedText, let host = URL(string: url)?.host
         else { throw HTTPClientError.invalidURL }
-        let clients = addresses.map { makeClient(resolving: host, to: $0, among: addresses.count) }
+        // The last address gets all the time that is left.
+        let clients = addresses.map {
+            makeClient(resolving: host, to: $0, among: $0 == addresses.last ? 1 : addresses.count)
+        }
         defer { for client in clients { client.shutdown { _ in } } }
         // The client's own deadline wouldn't cover the body.
         return try await withThrowingTaskGroup(of: [UInt8].self) { group in

@@ -138,8 +138,8 @@ class Guide(Stage):
             do("activate")
             game.line("The time to beat is 0:")
             for number in range(12):
-                self.submit("harbour", f"rival{number}", number)
-            game.line("10 rival9 0:00.009 | *13 [b]Møna")
+                self.submit("harbour", f"rival{number}", number + 1)
+            game.line("10 rival9 0:00.010 | *13 [b]Møna")
             do("hide")
             eventually(is_unwatched)
             game.end()

@@ -121,7 +121,7 @@ class Guide(Stage):
 
         def is_unwatched() -> bool:
             # The proxy notices that a client has left when it has something for it.
-            self.submit("harbour", os.urandom(8).hex(), 0)
+            self.submit("harbour", os.urandom(8).hex(), 1)
             return not any(seen.is_open for seen in self.proxy.seen)
 
         self.proxy.otherwise = lambda _: "drop"

@@ -16,7 +16,7 @@ package final class Shard {
     let limits: RankForest.Limits
 
     /// By number. Use `sortedNumbers` for a stable order.
-    var leaderboards: [UInt32: Residency] = [:]
+    var leaderboards: [UInt32: Residency] = [:] { didSet { lastShelf = nil } }
     var numbers = LeaderboardIndex()
     var nextNumber: UInt32 = 1
     var requests: RequestTable
@@ -76,6 +76,8 @@ package final class Shard {
     var lastTarget: (id: [UInt8], project: String, leaderboard: Leaderboard)?
     /// The same for queries, and for commands with a key.
     var lastAsked: Leaderboard?
+    /// The same for commands on values.
+    var lastShelf: Leaderboard?
 
     package init(id: ShardID, settings: ShardSettings = ShardSettings(), limits: RankForest.Limits = .full) {
         self.id = id

@@ -10,6 +10,9 @@ package protocol SortedSetService: Sendable {
     /// Changes when keys get other places. Those found before are then refused, or still right.
     var placesVersion: UInt64 { get }
 
+    /// The places, if the hash of a key alone decides among them. Nil if a key may be in another region.
+    var localPlaces: ShardPlaces? { get }
+
     /// Runs `body` in one step on the shard at a place, with everything about `keys` in memory. Returns when what it
     /// changed and read is durable.
     ///
@@ -55,6 +58,7 @@ package protocol SortedSetService: Sendable {
 extension SortedSetService {
     package var routing: (any ShardRouting)? { nil }
     package var placesVersion: UInt64 { 0 }
+    package var localPlaces: ShardPlaces? { nil }
 
     package func keys(
         of project: String, from place: KeyPlace, countMax: Int

@@ -8,6 +8,7 @@ package import ShardEngine
 extension RoutedService: ShardRouting {
     package func place(of key: LeaderboardKey) -> ShardPlace { node.place(of: key) }
     package var placesVersion: UInt64 { node.placesVersion }
+    package var localPlaces: ShardPlaces? { node.places }
 
     package func perform<Value: Sendable>(
         at place: ShardPlace, loading keys: [LeaderboardKey], changing: Bool,

@@ -6,6 +6,7 @@ package import ShardModel
 extension Node {
     /// The newest that this node has heard of.
     package var places: ShardPlaces { environment.table.places }
+    package var localPlaces: ShardPlaces? { places }
     package var homes: MovedHomes { environment.homes }
     /// Whether all nodes of the cluster can read the records of a move.
     package var mayMove: Bool { environment.ownership?.forms.mayBeNew ?? false }

@@ -121,7 +121,7 @@ struct AppendQueue {
 
     /// Call when the group is durable. Returns the appends that were waiting for its shards and are now refused.
     mutating func complete(_ group: GroupBuffer, at position: UInt64) -> [DecidedAppend] {
-        segments.extend(from: position, to: position + UInt64(group.byteCount))
+        segments.extend(from: position, to: position + UInt64(group.byteCount), checksum: group.checksum)
         for append in group.appends {
             tails[append.shard] = ShardTail(
                 position: LogPosition(position + UInt64(append.offset)), number: append.number, epoch: append.epoch,

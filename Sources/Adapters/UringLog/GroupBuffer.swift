@@ -20,6 +20,8 @@ struct GroupedAppend {
     private var storage: UnsafeMutableRawBufferPointer
     private(set) var bodyByteCount = 0
     private(set) var appends: [GroupedAppend] = []
+    /// The checksum of the records, once the group is sealed.
+    private(set) var checksum: UInt32 = 0
 
     init() { unsafe storage = Self.allocate(64 << 10) }
 
@@ -42,13 +44,14 @@ struct GroupedAppend {
     }
 
     /// Writes the header in front of the records. The bytes stay valid until the next `add` or `removeAll`.
-    func seal(at position: UInt64, kind: GroupHeader.Kind, seed: UInt32) -> UnsafeRawBufferPointer {
+    func seal(at position: UInt64, seed: UInt32) -> UnsafeRawBufferPointer {
         let bytes = unsafe UnsafeMutableRawBufferPointer(rebasing: storage[..<byteCount])
         let body = unsafe UnsafeRawBufferPointer(rebasing: bytes[GroupHeader.byteCount...])
         // One group is in flight at a time, so everything below this one is durable.
         let header = unsafe GroupHeader(
             position: position, durableEnd: position, bodyByteCount: bodyByteCount, recordCount: appends.count,
-            bodyChecksum: GroupHeader.bodyChecksum(body, seed: seed), kind: kind)
+            bodyChecksum: GroupHeader.bodyChecksum(body, seed: seed), kind: .records)
+        checksum = header.bodyChecksum
         unsafe header.encode(into: bytes, seed: seed)
         return UnsafeRawBufferPointer(bytes)
     }

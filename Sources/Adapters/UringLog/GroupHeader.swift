@@ -7,7 +7,7 @@ internal import CIntrinsics
 //   8  u64  position of this header
 //  16  u64  durable end: everything below this position was durable when the group was made
 //  24  u32  length of the records, a multiple of 8
-//  28  u32  number of records
+//  28  u32  number of records; in an end, the log's digest (`LogDigest`) or 0
 //  32  u32  CRC32C of the records, seeded the same
 //  36  u32  kind: 1 records, 2 end of a run
 
@@ -44,6 +44,21 @@ struct GroupHeader: Hashable {
 
     var byteCount: Int { Self.byteCount + bodyByteCount }
     var end: UInt64 { position + UInt64(byteCount) }
+
+    /// The group that closes a log. It has no body.
+    static func closing(at position: UInt64, _ digest: LogDigest, seed: UInt32) -> GroupHeader {
+        GroupHeader(
+            position: position, durableEnd: position, bodyByteCount: 0, recordCount: digest.stored, bodyChecksum: seed,
+            kind: .end)
+    }
+
+    /// Writes a group without a body.
+    func write(to file: any LogFile, of segment: SegmentHeader) throws(SystemError) {
+        let bytes = UnsafeMutableRawBufferPointer.allocate(byteCount: Self.byteCount, alignment: 8)
+        defer { unsafe bytes.deallocate() }
+        unsafe encode(into: bytes, seed: segment.groupSeed)
+        try unsafe file.writeAll(UnsafeRawBufferPointer(bytes), at: segment.offset(of: position))
+    }
 
     func encode(into bytes: UnsafeMutableRawBufferPointer, seed: UInt32) {
         unsafe bytes.store(Self.magic, at: 0)

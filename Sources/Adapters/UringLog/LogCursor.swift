@@ -59,14 +59,13 @@ final class LogCursor: @unchecked Sendable {
     func batch() throws(ReadError) -> [LogEntry] {
         let countMin = 256
         let byteCountMin = 1 << 20
-        var entries: [LogEntry] = []
+        var entries = EntryBatch()
         var byteCount = 0
         while entries.count < countMin, byteCount < byteCountMin {
             let isFound = try unsafe visitGroup { position, bytes in
                 byteCount += bytes.count
                 do throws(LogRecord.DecodingError) {
-                    let (record, _, hash) = try unsafe LogRecord.decode(bytes)
-                    entries.append(LogEntry(position: position, record: record, hash: hash))
+                    try unsafe entries.add(bytes, at: position)
                     return nil
                 } catch {
                     return "no valid record: \(error)"
@@ -74,7 +73,7 @@ final class LogCursor: @unchecked Sendable {
             }
             if !isFound { break }
         }
-        return entries
+        return entries.finish()
     }
 
     // MARK: Segments

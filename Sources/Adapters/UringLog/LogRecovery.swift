@@ -47,7 +47,11 @@ struct LogRecovery {
         if let version = unknownVersion { throw version }
         try stopAtDamage()
         do throws(SystemError) {
-            try join(try scan(threads: threads))
+            if let scans = try scanUnchanged(threads: threads) {
+                try join(scans)
+            } else {
+                try join(try scan(headers.indices, threads: threads, hashesAll: true))
+            }
         } catch {
             throw LogOpenError(error)
         }
@@ -131,19 +135,30 @@ struct LogRecovery {
             logID: identity?.logID ?? 0, number: number, firstPosition: 0, fileByteCount: byteCount, openCount: 0,
             isRecycled: false)
         let reader = SegmentReader(file, header)
+        let isAllZeros = try reader.isBlank(from: SegmentHeader.byteCount)
         // The header is synced before the first group is written, so groups without a header mean damage.
-        if try reader.hasGroupHeader() { damage(name, 0, nil, "has groups, but its header is blank") }
-        let end = try reader.endOfContent(from: SegmentHeader.byteCount)
-        blanks.append(
-            Blank(number: number, fileByteCount: byteCount, isAllZeros: end == SegmentHeader.byteCount))
+        if !isAllZeros, try reader.hasGroupHeader() { damage(name, 0, nil, "has groups, but its header is blank") }
+        blanks.append(Blank(number: number, fileByteCount: byteCount, isAllZeros: isAllZeros))
     }
 
     // MARK: Contents
 
-    private func scan(threads: Int) throws(SystemError) -> [SegmentScan] {
+    /// Scans a log without hashing every record. Nil unless it was closed, and its groups are the same as then.
+    private func scanUnchanged(threads: Int) throws(SystemError) -> [SegmentScan]? {
+        guard !continuesAfterDamage, let last = try scan(headers.indices.suffix(1), threads: 1, hashesAll: false).first,
+            last.closingDigest != 0
+        else { return nil }
+        let scans = try scan(headers.indices.dropLast(), threads: threads, hashesAll: false) + [last]
+        return LogDigest(scans.map(\.digest)).stored == last.closingDigest ? scans : nil
+    }
+
+    private func scan(_ segments: Range<Int>, threads: Int, hashesAll: Bool) throws(SystemError) -> [SegmentScan] {
         let headers = headers
         let results = Monitor(
-            (next: 0, scans: [Result<SegmentScan, SystemError>?](repeating: nil, count: headers.count)))
+            (
+                next: segments.lowerBound,
+                scans: [Result<SegmentScan, SystemError>?](repeating: nil, count: headers.count)
+            ))
         let (fileSystem, directory, guards, continues) = (fileSystem, directory, guards, continuesAfterDamage)
         @Sendable func work() {
             while true {
@@ -151,22 +166,23 @@ struct LogRecovery {
                     defer { results.next += 1 }
                     return results.next
                 }
-                guard task < headers.count else { return }
+                guard task < segments.upperBound else { return }
                 let header = headers[task]
                 let limit = task + 1 < headers.count ? headers[task + 1].firstPosition : nil
                 let result = Result { () throws(SystemError) in
                     let file = try fileSystem.open(directory + "/" + SegmentHeader.fileName(header.number), .read)
                     return try SegmentScan(
-                        file, header, limit: limit, guards: guards, continuesAfterDamage: continues)
+                        file, header, limit: limit, guards: guards, hashesAll: hashesAll,
+                        continuesAfterDamage: continues)
                 }
                 results.withLock { $0.scans[task] = result }
             }
         }
-        let helpers = (1..<max(1, min(threads, headers.count))).map { _ in LogThread(name: "log-verify", work) }
+        let helpers = (1..<max(1, min(threads, segments.count))).map { _ in LogThread(name: "log-verify", work) }
         work()
         for helper in helpers { helper.join() }
         var scans: [SegmentScan] = []
-        for result in results.withLock({ $0.scans }) { scans.append(try result!.get()) }
+        for result in results.withLock({ $0.scans[segments] }) { scans.append(try result!.get()) }
         return scans
     }
 
@@ -191,7 +207,9 @@ struct LogRecovery {
         if isFirst, scan.header.number == 1, scan.header.firstPosition != 0 {
             damage(name, 0, scan.header.firstPosition, "the first segment does not begin at position 0")
         }
-        index.begin(scan.header, landmarks: scan.landmarks, end: scan.header.position(at: scan.endOffset))
+        index.begin(
+            scan.header, landmarks: scan.landmarks, digest: scan.digest, end: scan.header.position(at: scan.endOffset))
+        if scan.hashesAll { summary.hashedRecords += scan.records }
         summary.records += scan.records
         summary.byteCount += scan.byteCount
         for (number, run) in scan.runs.enumerated() {

@@ -87,7 +87,7 @@ final class LogWriter {
         }
         let position = end
         do throws(TransferError) {
-            let bytes = unsafe group.seal(at: position, kind: .records, seed: target.header.groupSeed)
+            let bytes = unsafe group.seal(at: position, seed: target.header.groupSeed)
             try unsafe transfer.begin(bytes, to: target.file, at: target.header.offset(of: position))
             announce()
             try transfer.finish()
@@ -185,10 +185,9 @@ final class LogWriter {
             upcoming?.file.close()
         }
         guard isOpenEnded, let active, queue.withLock({ $0.failure }) == nil else { return }
-        let group = GroupBuffer()
-        let bytes = unsafe group.seal(at: end, kind: .end, seed: active.header.groupSeed)
+        let closing = GroupHeader.closing(at: end, queue.withLock { $0.segments.digest }, seed: active.header.groupSeed)
         do throws(SystemError) {
-            try unsafe active.file.writeAll(bytes, at: active.header.offset(of: end))
+            try closing.write(to: active.file, of: active.header)
             try active.file.syncData()
         } catch {
             notice(.failed("could not mark the log as closed: \(error)"))

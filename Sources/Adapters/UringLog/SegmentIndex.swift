@@ -5,6 +5,7 @@ struct SegmentIndex {
         /// Positions of groups, ascending, about one every 64 KiB, so that readers needn't start at the beginning of
         /// the segment.
         var landmarks: [UInt64] = []
+        var digest = LogDigest()
 
         var file: String { SegmentHeader.fileName(header.number) }
     }
@@ -18,6 +19,7 @@ struct SegmentIndex {
 
     /// The oldest position that can be read.
     var firstPosition: UInt64 { segments.first?.header.firstPosition ?? 0 }
+    var digest: LogDigest { LogDigest(segments.map(\.digest)) }
 
     mutating func begin(_ header: SegmentHeader) {
         segments.append(Segment(header: header))
@@ -25,14 +27,15 @@ struct SegmentIndex {
     }
 
     /// Adds a segment that existed when the log was opened.
-    mutating func begin(_ header: SegmentHeader, landmarks: [UInt64], end: UInt64) {
-        segments.append(Segment(header: header, landmarks: landmarks))
+    mutating func begin(_ header: SegmentHeader, landmarks: [UInt64], digest: LogDigest, end: UInt64) {
+        segments.append(Segment(header: header, landmarks: landmarks, digest: digest))
         durableEnd = end
     }
 
     /// Adds a durable group.
-    mutating func extend(from position: UInt64, to end: UInt64) {
+    mutating func extend(from position: UInt64, to end: UInt64, checksum: UInt32) {
         let last = segments.count - 1
+        segments[last].digest.add(groupAt: position, checksum: checksum)
         if position >= (segments[last].landmarks.last ?? segments[last].header.firstPosition) + Self.landmarkDistance {
             segments[last].landmarks.append(position)
         }

@@ -24,7 +24,7 @@ internal import Glibc
     private var windowOffset = 0
     private var windowByteCount = 0
 
-    init(_ file: any LogFile, _ header: SegmentHeader, windowByteCount: Int = 1 << 20, isVerified: Bool = true) {
+    init(_ file: any LogFile, _ header: SegmentHeader, windowByteCount: Int = 256 << 10, isVerified: Bool = true) {
         self.file = file
         self.header = header
         self.isVerified = isVerified
@@ -71,7 +71,7 @@ internal import Glibc
             let last = bytes.count - GroupHeader.byteCount
             var step = 0
             while step <= last {
-                if unsafe bytes.hasBlankBlock(at: step) {
+                if unsafe bytes.hasBlockWithoutMagic(at: step) {
                     unsafe step += UnsafeRawBufferPointer.blockByteCount
                     continue
                 }
@@ -84,6 +84,16 @@ internal import Glibc
             offset += step
         }
         return nil
+    }
+
+    /// Whether there are only zeros from `offset` on.
+    func isBlank(from offset: Int) throws(SystemError) -> Bool {
+        var offset = offset
+        while let bytes = unsafe try longestRun(at: offset), let start = bytes.baseAddress {
+            guard unsafe bytes[0] == 0, unsafe memcmp(start, start + 1, bytes.count - 1) == 0 else { return false }
+            offset += bytes.count
+        }
+        return true
     }
 
     /// The end of the last non-zero word from `offset` on, or `offset` if there is none.
@@ -137,6 +147,18 @@ internal import Glibc
 
 extension UnsafeRawBufferPointer {
     fileprivate static let blockByteCount = 4096
+
+    /// Whether a block begins here in which no group can start. The loop has no branch, so that it's vectorised.
+    fileprivate func hasBlockWithoutMagic(at offset: Int) -> Bool {
+        guard offset % 512 == 0, unsafe count - offset >= Self.blockByteCount else { return false }
+        let start = unsafe baseAddress! + offset
+        var matches: UInt32 = 0
+        for index in unsafe 0..<Self.blockByteCount / 4 {
+            let word = unsafe start.loadUnaligned(fromByteOffset: index &* 4, as: UInt32.self)
+            matches &+= word == GroupHeader.magic.littleEndian ? 1 : 0
+        }
+        return matches == 0
+    }
 
     /// Whether a block of zeros begins here. Lets scans skip the unused part of a segment quickly.
     fileprivate func hasBlankBlock(at offset: Int) -> Bool {

@@ -8,9 +8,15 @@ struct SegmentScan {
         let first: RecordLink
         let firstOffset: Int
         var tail: ShardTail
+        var tailByteCount: Int
     }
 
     let header: SegmentHeader
+    /// If false, only each shard's last record is hashed, and the scan counts only if the log's digest matches.
+    let hashesAll: Bool
+    private(set) var digest = LogDigest()
+    /// The digest that the log was closed with, or 0.
+    private(set) var closingDigest = 0
     private(set) var runs: [ShardRun?] = []
     private(set) var landmarks: [UInt64] = []
     private(set) var records = 0
@@ -27,9 +33,10 @@ struct SegmentScan {
     /// Stops at the first damage, unless `continuesAfterDamage`.
     init(
         _ file: any LogFile, _ header: SegmentHeader, limit: UInt64?, guards: TestingGuards,
-        continuesAfterDamage: Bool
+        hashesAll: Bool, continuesAfterDamage: Bool
     ) throws(SystemError) {
         self.header = header
+        self.hashesAll = hashesAll
         let reader = SegmentReader(file, header, isVerified: guards.verifies)
         var offset = SegmentHeader.byteCount
         while damages.isEmpty || continuesAfterDamage {
@@ -37,6 +44,7 @@ struct SegmentScan {
             if let group = try reader.group(at: offset), group.header.end <= limit ?? .max {
                 if group.header.kind == .end, limit == nil {
                     isClosed = true
+                    closingDigest = group.header.recordCount
                     if let later = try evidence(reader, from: offset + group.header.byteCount, against: offset) {
                         damage(at: offset, "a group follows at byte \(later) where the log was closed")
                     }
@@ -60,6 +68,20 @@ struct SegmentScan {
                 tornByteCount = try extentOfTornTail(reader, at: offset)
                 break
             }
+        }
+        if !hashesAll { try hashTails(in: file) }
+    }
+
+    private mutating func hashTails(in file: any LogFile) throws(SystemError) {
+        for case (let shard, let run?) in runs.enumerated() {
+            let offset = header.offset(of: run.tail.position.value)
+            let buffer = UnsafeMutableRawBufferPointer.allocate(byteCount: run.tailByteCount, alignment: 8)
+            defer { unsafe buffer.deallocate() }
+            let record = try unsafe UnsafeRawBufferPointer(rebasing: buffer[..<file.readAll(into: buffer, at: offset)])
+            guard (try? unsafe LogRecord.validate(record)) == run.tailByteCount else {
+                return damage(at: offset, "the record changed while it was read")
+            }
+            runs[shard]!.tail.hash = unsafe RecordLink(record).previousHash.extended(by: record)
         }
     }
 
@@ -85,6 +107,7 @@ struct SegmentScan {
         lastGroupOffset = group.offset
         byteCount += group.header.byteCount
         let position = group.header.position
+        digest.add(groupAt: position, checksum: group.header.bodyChecksum)
         if position >= (landmarks.last ?? header.firstPosition) + SegmentIndex.landmarkDistance {
             landmarks.append(position)
         }
@@ -94,7 +117,7 @@ struct SegmentScan {
             return unsafe add(record, at: recordOffset, guards: guards)
         }
         if let problem { damage(at: problem.offset, problem.text) }
-        if count != group.header.recordCount, problem == nil {
+        if count != group.header.recordCount, group.header.kind == .records, problem == nil {
             damage(at: group.offset, "\(count) records in a group of \(group.header.recordCount)")
         }
         records += count
@@ -107,12 +130,14 @@ struct SegmentScan {
         if shard >= runs.count { runs.append(contentsOf: repeatElement(nil, count: shard + 1 - runs.count)) }
         let tail = unsafe ShardTail(
             position: LogPosition(header.position(at: offset)), number: link.number, epoch: link.epoch,
-            hash: link.previousHash.extended(by: record))
-        guard let previous = runs[shard]?.tail else {
-            runs[shard] = ShardRun(first: link, firstOffset: offset, tail: tail)
+            hash: hashesAll ? link.previousHash.extended(by: record) : .zero)
+        guard var previous = runs[shard]?.tail else {
+            runs[shard] = ShardRun(first: link, firstOffset: offset, tail: tail, tailByteCount: record.count)
             return nil
         }
         runs[shard]!.tail = tail
+        runs[shard]!.tailByteCount = record.count
+        if !hashesAll { previous.hash = link.previousHash }
         return guards.verifies ? link.problem(following: previous) : nil
     }
 

@@ -91,6 +91,8 @@ package enum LogNotice: Sendable, Hashable, CustomStringConvertible {
 package struct RecoverySummary: Sendable, Hashable {
     package internal(set) var segments = 0
     package internal(set) var records = 0
+    /// The records whose hash chain was computed again: none if the log was closed and hasn't changed since.
+    package internal(set) var hashedRecords = 0
     /// Bytes of valid groups.
     package internal(set) var byteCount = 0
     /// Bytes of the torn tail. In a reused file, as far as they can be distinguished from earlier content.

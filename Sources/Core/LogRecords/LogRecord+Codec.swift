@@ -80,19 +80,24 @@ extension LogRecord {
         _ bytes: UnsafeRawBufferPointer
     ) throws(DecodingError) -> (record: LogRecord, byteCount: Int, hash: ChainHash) {
         let byteCount = try validate(bytes)
+        let record = try LogRecord(validated: bytes)
+        let hash = record.previousHash.extended(by: UnsafeRawBufferPointer(rebasing: bytes[..<byteCount]))
+        return (record, byteCount, hash)
+    }
+
+    /// Decodes a record that `validate` has accepted.
+    package init(validated bytes: UnsafeRawBufferPointer) throws(DecodingError) {
         func load<T: FixedWidthInteger>(_ offset: Int, as type: T.Type) -> T {
             T(littleEndian: bytes.loadUnaligned(fromByteOffset: offset, as: type))
         }
         guard let kind = Kind(rawValue: bytes[9]) else { throw .unknownKind(bytes[9]) }
         let payloadCount = Int(load(12, as: UInt32.self))
-        let record = LogRecord(
+        self.init(
             kind: kind, shard: ShardID(load(10, as: UInt16.self)), epoch: load(16, as: UInt64.self),
             node: load(24, as: UInt64.self), incarnation: load(32, as: UInt64.self),
             number: load(40, as: UInt64.self),
             previousHash: ChainHash(low: load(48, as: UInt64.self), high: load(56, as: UInt64.self)),
-            payload: Array(bytes[headerByteCount..<headerByteCount + payloadCount]))
-        let hash = record.previousHash.extended(by: UnsafeRawBufferPointer(rebasing: bytes[..<byteCount]))
-        return (record, byteCount, hash)
+            payload: Array(UnsafeRawBufferPointer(rebasing: bytes[Self.headerByteCount...].prefix(payloadCount))))
     }
 
     /// Checks length, checksum and version of the record at the start of `bytes` without building it. Returns its

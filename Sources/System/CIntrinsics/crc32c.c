@@ -39,15 +39,49 @@ uint32_t intrinsic_crc32c_portable(uint32_t seed, const void *bytes, size_t coun
 }
 
 #if defined(__x86_64__)
+// The instruction takes three cycles, and one can start in each cycle. Long inputs therefore run as three lanes.
+enum { lane_bytes = 256 };
+
+// For each byte of a checksum: its effect after a lane of zeros. Checksums are linear, so this joins the lanes.
+static uint32_t after_lane[4][256];
+static pthread_once_t after_lane_once = PTHREAD_ONCE_INIT;
+
+__attribute__((target("sse4.2")))
+static void make_after_lane(void) {
+    for (int place = 0; place < 4; place++)
+        for (uint32_t byte = 0; byte < 256; byte++) {
+            uint64_t crc = byte << (8 * place);
+            for (int i = 0; i < lane_bytes; i += 8) crc = __builtin_ia32_crc32di(crc, 0);
+            after_lane[place][byte] = (uint32_t)crc;
+        }
+}
+
+static inline uint64_t skip_lane(uint64_t crc) {
+    return after_lane[0][crc & 0xFF] ^ after_lane[1][(crc >> 8) & 0xFF] ^ after_lane[2][(crc >> 16) & 0xFF]
+        ^ after_lane[3][(crc >> 24) & 0xFF];
+}
+
+static inline uint64_t word_at(const uint8_t *p) {
+    uint64_t word;
+    memcpy(&word, p, 8);
+    return word;
+}
+
 __attribute__((target("sse4.2")))
 static uint32_t crc32c_sse42(uint32_t seed, const void *bytes, size_t count) {
     const uint8_t *p = bytes;
     uint64_t crc = (uint32_t)~seed;
-    for (; count >= 8; p += 8, count -= 8) {
-        uint64_t word;
-        memcpy(&word, p, 8);
-        crc = __builtin_ia32_crc32di(crc, word);
+    if (count >= 3 * lane_bytes) pthread_once(&after_lane_once, make_after_lane);
+    for (; count >= 3 * lane_bytes; p += 3 * lane_bytes, count -= 3 * lane_bytes) {
+        uint64_t second = 0, third = 0;
+        for (int i = 0; i < lane_bytes; i += 8) {
+            crc = __builtin_ia32_crc32di(crc, word_at(p + i));
+            second = __builtin_ia32_crc32di(second, word_at(p + lane_bytes + i));
+            third = __builtin_ia32_crc32di(third, word_at(p + 2 * lane_bytes + i));
+        }
+        crc = skip_lane(skip_lane(crc) ^ second) ^ third;
     }
+    for (; count >= 8; p += 8, count -= 8) crc = __builtin_ia32_crc32di(crc, word_at(p));
     uint32_t tail = (uint32_t)crc;
     for (; count > 0; p++, count--) tail = __builtin_ia32_crc32qi(tail, *p);
     return ~tail;

@@ -1,4 +1,4 @@
-// What Swift has no word for: cache prefetch, the processor's CRC32C instruction, and questions to the allocator.
+// What Swift has no word for: cache prefetch, vector masks, the processor's CRC32C instruction, and questions to the allocator.
 #ifndef LAUREL_CINTRINSICS_H
 #define LAUREL_CINTRINSICS_H
 
@@ -8,6 +8,15 @@
 /// Asks the processor to bring the cache line at `address` near, without waiting for it. Any address is allowed.
 static inline __attribute__((always_inline)) void intrinsic_prefetch(const void *address) {
     __builtin_prefetch(address, 0, 3);
+}
+
+/// A bit for each of 16 cells whose bits under `mask` equal `value`.
+static inline __attribute__((always_inline)) uint32_t intrinsic_matches16(const uint32_t *cells, uint32_t mask, uint32_t value) {
+    typedef uint32_t lanes __attribute__((ext_vector_type(16)));
+    typedef _Bool flags __attribute__((ext_vector_type(16)));
+    lanes loaded;
+    __builtin_memcpy(&loaded, cells, sizeof loaded);
+    return __builtin_bit_cast(uint16_t, __builtin_convertvector((loaded & mask) == value, flags));
 }
 
 /// CRC32C (Castagnoli, reflected, as in RFC 3720) of `count` bytes, continuing from `seed` (0 to start).

@@ -14,7 +14,8 @@ struct LogLayoutTests {
         "4c5552454c4c4f47010000009a5826faefcdab896745230101000000000000000000000000000000"
         + "002000000000000001000000000000000000000000000000"
     private let group = "4c475250279800c70000000000000000000000000000000048000000010000002d9e52b901000000"
-    private let end = "4c475250cc1ffeef700000000000000070000000000000000000000000000000a6bca2e302000000"
+    private let end = "4c4752506175cfec70000000000000007000000000000000000000003eb75620a6bca2e302000000"
+    private let endWithoutDigest = "4c475250cc1ffeef700000000000000070000000000000000000000000000000a6bca2e302000000"
 
     @Test("a log of one record, closed")
     func golden() async throws {
@@ -32,6 +33,12 @@ struct LogLayoutTests {
         #expect(Array(file[4136..<4208]) == record.bytes)
         #expect(Array(file[4208..<4248]) == bytes(end))
         #expect(file[4248...].allSatisfy { $0 == 0 } && file.count == 8192)
+
+        var files = disk.files
+        files["/log/00000001.log"]!.replaceSubrange(4208..<4248, with: bytes(endWithoutDigest))
+        let older = try LogScenario().open(SimulatedDisk(files: files))
+        #expect(older.recovery.wasClosed && older.recovery.hashedRecords == 1)
+        await older.close()
     }
 
     private func bytes(_ hexadecimal: String) -> [UInt8] {

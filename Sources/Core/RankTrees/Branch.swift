@@ -69,7 +69,9 @@ struct Branch {
         unsafe index(of: child, in: children, capacity: capacity)
     }
     /// Entries beneath the children before `place`.
-    @inline(__always) func entries(before place: Int) -> Int { unsafe sum(ofFirst: place, in: counts) }
+    @inline(__always) func entries(before place: Int) -> Int {
+        unsafe sum(ofFirst: place, in: counts, capacity: capacity)
+    }
     /// Entries beneath this node.
     @inline(__always) var entries: Int { entries(before: count) }
 

@@ -43,6 +43,12 @@ struct ChunkedMemory: ~Copyable {
     /// Address of an element below `capacity`.
     @inline(__always)
     func address(of element: Int) -> UnsafeMutableRawPointer {
+        unsafe address(of: element, stride: stride, shift: shift)
+    }
+
+    /// The same for callers whose sizes are constants, which saves two loads and a multiplication.
+    @inline(__always)
+    func address(of element: Int, stride: Int, shift: Int) -> UnsafeMutableRawPointer {
         unsafe chunks.unsafelyUnwrapped[element &>> shift] + (element & ~(-1 &<< shift)) &* stride
     }
 

@@ -58,22 +58,29 @@ extension MemberTable {
     }
 
     /// Adds a slot to the index, which grows by a segment if necessary.
+    @inline(__always)
     mutating func place(_ slot: UInt32, hash: UInt64) {
-        while !index.insert(slot, hash: hash) {
-            let slots = index.slots(inSegmentOf: hash)
-            index.grow(at: hash, slots: slots, hashes: hashes(of: slots))
-        }
+        while !index.insert(slot, hash: hash) { growIndex(at: hash) }
     }
 
-    /// The name hashes of many slots.
+    @inline(never)
+    private mutating func growIndex(at hash: UInt64) {
+        let slots = index.slots(inSegmentOf: hash)
+        index.grow(at: hash, slots: slots, hashes: hashes(of: slots))
+    }
+
+    /// The name hashes of many slots. Each step fetches an offset and a name for later steps while it hashes.
     private func hashes(of slots: [UInt32]) -> [UInt64] {
-        let ahead = Self.groupSize
-        for slot in slots { unsafe intrinsic_prefetch(offsets.address(of: Int(slot))) }
-        return slots.indices.map { place in
-            if place + ahead < slots.count {
-                unsafe intrinsic_prefetch(names.address(of: offset(of: slots[place + ahead])))
+        let ahead = 16
+        return unsafe [UInt64](unsafeUninitializedCapacity: slots.count) { hashes, initialized in
+            for place in slots.indices {
+                if place &+ 2 * ahead < slots.count {
+                    unsafe intrinsic_prefetch(offsets.address(of: Int(slots[place &+ 2 * ahead])))
+                    unsafe intrinsic_prefetch(names.address(of: offset(of: slots[place &+ ahead])))
+                }
+                unsafe hashes[place] = hash(of: name(of: slots[place]))
             }
-            return hash(ofName: slots[place])
+            initialized = slots.count
         }
     }
 }

@@ -19,10 +19,9 @@ package struct RestoredHashes: ~Copyable {
     /// Reads the name hashes of slots. False if one of them has no name.
     package func read(_ slots: UnsafeBufferPointer<UInt32>, into target: UnsafeMutableBufferPointer<UInt64>) -> Bool {
         precondition(target.count >= slots.count)
-        for place in slots.indices where unsafe Int(slots[place]) < slotCapacity {
-            unsafe intrinsic_prefetch(hashes + Int(slots[place]))
-        }
+        let ahead = 32
         for place in slots.indices {
+            if place &+ ahead < slots.count { unsafe intrinsic_prefetch(hashes + Int(slots[place &+ ahead])) }
             guard let hash = unsafe hash(of: slots[place]) else { return false }
             unsafe target[place] = hash
         }
@@ -75,6 +74,12 @@ extension MemberTable {
         var slot = first
         var position = 0
         while position < bytes.count {
+            if !isWide, slot < end {
+                let run = unsafe restoreRun(
+                    UnsafeRawBufferPointer(rebasing: bytes[position...]), to: slot..<end, &hashes)
+                (slot, position) = (slot + run.count, position + run.byteCount)
+                if position == bytes.count { break }
+            }
             guard slot < first + Self.chunkSlots,
                 let (place, next) = unsafe FrozenNames.name(at: position, in: bytes, isWide: isWide)
             else { return nil }
@@ -100,93 +105,31 @@ extension MemberTable {
         return slot - first
     }
 
+    /// Restores as many names as the arena takes at once. The offsets of a chunk of slots are contiguous.
+    @inline(never)
+    private mutating func restoreRun(
+        _ bytes: UnsafeRawBufferPointer, to slots: Range<Int>, _ hashes: inout RestoredHashes
+    ) -> (count: Int, byteCount: Int) {
+        let offsets = unsafe offsets.address(of: slots.lowerBound).assumingMemoryBound(to: UInt32.self)
+        let seed = seed
+        let run = unsafe names.appendRun(bytes, countMax: slots.count) { index, offset, name, length in
+            unsafe offsets[index] = offset
+            hashes.set(unsafe NameHash.hash(name, count: length, seed: seed), of: slots.lowerBound &+ index)
+        }
+        count += run.count
+        return run
+    }
+
     /// Ends a restore: names can be looked up from now on. Nothing counts as changed since the last snapshot. O(n).
     package mutating func finishRestore(hashes: borrowing RestoredHashes) {
         precondition(slotCapacity == hashes.slotCapacity, "chunks are missing")
         index.prepare(for: count, slotsBelow: slotCapacity)
-        var batch = HashBatch(capacity: min(count, HashBatch.capacityMax))
-        for slot in 0..<UInt32(slotCapacity) {
-            guard let hash = hashes.hash(of: slot) else { continue }
-            batch.add(slot, hash: hash)
-            if batch.isFull { placeAll(&batch) }
-        }
-        placeAll(&batch)
-        snapshot.markAllClean()
-    }
-
-    private mutating func placeAll(_ batch: inout HashBatch) {
-        batch.sort()
         // Enough time for the memory to arrive.
-        let ahead = 32
-        for place in 0..<batch.count {
-            if place + ahead < batch.count { index.prefetch(hash: batch[place + ahead].hash) }
-            let (slot, hash) = batch[place]
-            self.place(slot, hash: hash)
+        let ahead: UInt32 = 24
+        for slot in 0..<UInt32(slotCapacity) {
+            if let later = hashes.hash(of: slot &+ ahead) { index.prefetch(hash: later) }
+            if let hash = hashes.hash(of: slot) { place(slot, hash: hash) }
         }
-        batch.removeAll()
-    }
-}
-
-/// Slots with their hashes, roughly sorted by index segment. Consecutive insertions then touch only a few hundred
-/// pages, whose addresses fit in the TLB.
-@safe
-private struct HashBatch: ~Copyable {
-    typealias Item = (slot: UInt32, hash: UInt64)
-    static let capacityMax = 1 << 19
-    private static let buckets = 256
-
-    private let capacity: Int
-    private let unsorted: UnsafeMutablePointer<Item>
-    private let sorted: UnsafeMutablePointer<Item>
-    /// Number of items in each bucket.
-    private var counts = [Int](repeating: 0, count: buckets)
-    private(set) var count = 0
-
-    init(capacity: Int) {
-        self.capacity = capacity
-        unsafe unsorted = .allocate(capacity: capacity)
-        unsafe sorted = .allocate(capacity: capacity)
-    }
-
-    deinit {
-        unsafe unsorted.deallocate()
-        unsafe sorted.deallocate()
-    }
-
-    var isFull: Bool { count == capacity }
-
-    /// An item in sorted order.
-    @inline(__always)
-    subscript(place: Int) -> Item { unsafe sorted[place] }
-
-    @inline(__always)
-    private func bucket(of hash: UInt64) -> Int { Int(truncatingIfNeeded: hash &>> 56) }
-
-    @inline(__always)
-    mutating func add(_ slot: UInt32, hash: UInt64) {
-        precondition(count < capacity)
-        unsafe unsorted[count] = (slot, hash)
-        count += 1
-        counts[bucket(of: hash)] += 1
-    }
-
-    mutating func sort() {
-        var next = counts
-        var sum = 0
-        for bucket in next.indices {
-            next[bucket] = sum
-            sum += counts[bucket]
-        }
-        for place in 0..<count {
-            let item = unsafe unsorted[place]
-            let bucket = bucket(of: item.hash)
-            unsafe sorted[next[bucket]] = item
-            next[bucket] += 1
-        }
-    }
-
-    mutating func removeAll() {
-        count = 0
-        for bucket in counts.indices { counts[bucket] = 0 }
+        snapshot.markAllClean()
     }
 }

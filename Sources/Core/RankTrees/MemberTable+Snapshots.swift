@@ -59,19 +59,26 @@ extension MemberTable {
         // If the chunk has grown since the snapshot began, it ends with slots without names, which `restore` accepts.
         let slots = UInt32(first)..<UInt32(min(first + Self.chunkSlots, slotCapacity))
         let isWide = hasUnusualNames && slots.contains { contains($0) && !(1...255 ~= (unsafe name(of: $0).count)) }
-        var bytes: [UInt8] = []
-        bytes.reserveCapacity(Self.chunkSlots * 16)
-        for slot in slots {
-            let hasName = contains(slot)
-            let name = unsafe hasName ? name(of: slot) : UnsafeRawBufferPointer(start: nil, count: 0)
-            if isWide {
-                for shift in [0, 8, 16] {
-                    bytes.append(UInt8(truncatingIfNeeded: (hasName ? name.count + 1 : 0) >> shift))
+        let lengthBytes = isWide ? 3 : 1
+        let byteCount = slots.reduce(0) { unsafe $0 &+ lengthBytes &+ (contains($1) ? name(of: $1).count : 0) }
+        let bytes = unsafe [UInt8](unsafeUninitializedCapacity: byteCount) { bytes, initialized in
+            var end = 0
+            for slot in slots {
+                let hasName = contains(slot)
+                let name = unsafe hasName ? name(of: slot) : UnsafeRawBufferPointer(start: nil, count: 0)
+                let length = isWide && hasName ? name.count &+ 1 : name.count
+                unsafe bytes[end] = UInt8(truncatingIfNeeded: length)
+                if isWide {
+                    unsafe bytes[end + 1] = UInt8(truncatingIfNeeded: length >> 8)
+                    unsafe bytes[end + 2] = UInt8(truncatingIfNeeded: length >> 16)
                 }
-            } else {
-                bytes.append(UInt8(name.count))
+                end &+= lengthBytes
+                if let start = name.baseAddress {
+                    unsafe NameArena.copy(start, to: bytes.baseAddress! + end, count: name.count)
+                }
+                end &+= name.count
             }
-            unsafe bytes.append(contentsOf: name)
+            initialized = end
         }
         return FrozenNames(chunk: chunk, bytes: bytes, isWide: isWide, slotCount: slots.count)
     }
@@ -165,6 +172,7 @@ struct ChunkSnapshotState {
 
     /// Marks a chunk as changed. True if it must be set aside first.
     mutating func willChange(_ chunk: Int) -> Bool {
+        if chunks[chunk] == .dirty { return false }
         let isPending = chunks[chunk].contains(.pending)
         chunks[chunk].remove(.pending)
         chunks[chunk].insert(.dirty)

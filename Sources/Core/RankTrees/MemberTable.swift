@@ -148,7 +148,11 @@ extension MemberTable {
     private mutating func takeSlot() -> UInt32 {
         guard firstFree != FreeLink.end else {
             let slot = UInt32(slotCapacity)
-            extend(to: slotCapacity + 1)
+            if slotCapacity < offsets.capacity, slotCapacity % Self.chunkSlots != 0 {
+                slotCapacity += 1
+            } else {
+                extend(to: slotCapacity + 1)
+            }
             willChange(slot)
             return slot
         }

@@ -10,6 +10,7 @@ struct NameArena: ~Copyable {
     typealias Offset = UInt32
 
     static let unitBytes = 4
+    private static let unitShift = 2
     static let nameBytesMax = 1 << 16
     private static let offsetsMax = 1 << 31
 
@@ -50,7 +51,7 @@ struct NameArena: ~Copyable {
 
     @inline(__always)
     private func size(ofName count: Int) -> Int {
-        (count + (1...255 ~= count ? 1 : 4) + Self.unitBytes - 1) & ~(Self.unitBytes - 1)
+        (count &+ (1...255 ~= count ? 1 : 4) &+ (Self.unitBytes - 1)) & ~(Self.unitBytes - 1)
     }
 
     /// The address of a name's length byte.
@@ -71,12 +72,18 @@ struct NameArena: ~Copyable {
     }
 
     /// Precondition: the name fits into a chunk.
+    @inline(__always)
     mutating func append(_ name: UnsafeRawBufferPointer) -> Offset {
         let size = size(ofName: name.count)
-        if tail < 0 || (unsafe chunks[tail].used) + size > chunkBytes { openChunk() }
-        while unsafe chunks[tail].used + size > chunks[tail].capacity { growTail() }
-        let used = unsafe chunks[tail].used
-        let address = unsafe chunks[tail].base + used
+        if unsafe tail < 0 || chunks[tail].used &+ size > chunks[tail].capacity { makeRoom(for: size) }
+        let chunk = unsafe chunks + tail
+        let used = unsafe chunk.pointee.used
+        let address = unsafe chunk.pointee.base + used
+        let offset = Offset(truncatingIfNeeded: tail &<< chunkShift &+ used &>> Self.unitShift)
+        unsafe chunk.pointee.used &+= size
+        unsafe chunk.pointee.live &+= size
+        usedBytes &+= size
+        liveBytes &+= size
         if _fastPath(1...255 ~= name.count) {
             unsafe address.storeBytes(of: UInt8(name.count), as: UInt8.self)
             unsafe Self.copy(name.baseAddress!, to: address + 1, count: name.count)
@@ -85,16 +92,49 @@ struct NameArena: ~Copyable {
             unsafe UnsafeMutableRawBufferPointer(start: address + 4, count: name.count).copyMemory(from: name)
             hasUnusualNames = true
         }
-        unsafe chunks[tail].used += size
-        unsafe chunks[tail].live += size
-        usedBytes += size
-        liveBytes += size
-        return Offset(tail << chunkShift + used / Self.unitBytes)
+        return offset
+    }
+
+    /// Appends names that each follow a length byte, and tells `body` the number, offset and bytes of each. Stops at a zero
+    /// length, and shortly before the end of `bytes` or of the last chunk, because it copies whole vectors.
+    @inline(__always)
+    mutating func appendRun(
+        _ bytes: UnsafeRawBufferPointer, countMax: Int, _ body: (Int, Offset, UnsafeRawPointer, _ length: Int) -> Void
+    ) -> (count: Int, byteCount: Int) {
+        typealias Vector = SIMD16<UInt8>
+        guard tail >= 0, let source = bytes.baseAddress else { return (0, 0) }
+        let (chunk, firstOffset, recordBytesMax) = unsafe (chunks[tail], tail << chunkShift, 256)
+        let (lastRead, lastUsed) = (bytes.count - recordBytesMax, chunk.capacity - recordBytesMax)
+        var (count, read, used) = (0, 0, chunk.used)
+        while count < countMax, read <= lastRead, used <= lastUsed {
+            let length = unsafe Int(source.load(fromByteOffset: read, as: UInt8.self))
+            if length == 0 { break }
+            var copied = 0
+            repeat {
+                unsafe (chunk.base + (used &+ copied)).copyMemory(
+                    from: source + (read &+ copied), byteCount: Vector.scalarCount)
+                copied &+= Vector.scalarCount
+            } while copied <= length
+            unsafe body(
+                count, Offset(truncatingIfNeeded: firstOffset &+ used &>> Self.unitShift), source + (read &+ 1), length)
+            (count, read, used) = (count &+ 1, read &+ 1 &+ length, used &+ size(ofName: length))
+        }
+        unsafe chunks[tail].used = used
+        unsafe chunks[tail].live += used - chunk.used
+        usedBytes += used - chunk.used
+        liveBytes += used - chunk.used
+        return (count, read)
+    }
+
+    @inline(never)
+    private mutating func makeRoom(for size: Int) {
+        if tail < 0 || (unsafe chunks[tail].used) + size > chunkBytes { openChunk() }
+        while unsafe chunks[tail].used + size > chunks[tail].capacity { growTail() }
     }
 
     /// Copies a name. Most are short, and two overlapping loads and stores are faster than a call.
     @inline(__always)
-    private static func copy(_ source: UnsafeRawPointer, to target: UnsafeMutableRawPointer, count: Int) {
+    static func copy(_ source: UnsafeRawPointer, to target: UnsafeMutableRawPointer, count: Int) {
         guard 8...16 ~= count else { return unsafe target.copyMemory(from: source, byteCount: count) }
         let first = unsafe source.loadUnaligned(as: UInt64.self)
         let last = unsafe source.loadUnaligned(fromByteOffset: count &- 8, as: UInt64.self)

@@ -26,7 +26,7 @@ struct NodePool<Layout: NodeLayout>: ~Copyable {
 
     @inline(__always)
     subscript(node: UInt32) -> UnsafeMutableRawPointer {
-        unsafe memory.address(of: Int(truncatingIfNeeded: node))
+        unsafe memory.address(of: Int(truncatingIfNeeded: node), stride: Layout.stride, shift: Layout.chunkShift)
     }
 
     /// Returns a node with unspecified contents. O(1), except when the pool grows.

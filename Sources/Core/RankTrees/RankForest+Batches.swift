@@ -63,25 +63,31 @@ extension RankForest {
     /// Prefetches everything that a few dozen changes will read. Call it right before applying them.
     package func prefetch(changes: UnsafeBufferPointer<Change>) {
         unsafe withUnsafeTemporaryAllocation(of: UInt32.self, capacity: changes.count) { twigs in
-            for index in changes.indices {
-                let change = unsafe changes[index]
-                leafOf.prefetch(change.slot)
-                unsafe twigs[index] = twigNode(for: change.key, in: change.tree)
-                if unsafe twigs[index] != none { unsafe twig(twigs[index]).prefetch() }
-            }
-            for index in changes.indices {
-                let change = unsafe changes[index]
-                let node = leafOf.leaf(of: change.slot)
-                if node != none { leaf(node).prefetchAll() }
-                guard unsafe twigs[index] != none else { continue }
-                let twig = unsafe twig(twigs[index])
-                leaf(twig.child(at: twig.lastChild(startingUpTo: change.key))).prefetchAll()
+            // Leaves lag behind twigs, so that the search for later twigs runs while their lines arrive.
+            let lag = 4
+            for step in 0..<changes.count + lag {
+                if step < changes.count {
+                    let change = unsafe changes[step]
+                    leafOf.prefetch(change.slot)
+                    unsafe twigs[step] = twigNode(for: change.key, in: change.tree)
+                    if unsafe twigs[step] != none { unsafe twig(twigs[step]).prefetch() }
+                }
+                if step >= lag { unsafe prefetchLeaves(of: changes[step - lag], beneath: twigs[step - lag]) }
             }
             for index in changes.indices {
                 let node = unsafe leafOf.leaf(of: changes[index].slot)
                 if node != none { twig(leaf(node).twig).prefetchCounts() }
             }
         }
+    }
+
+    @inline(__always)
+    private func prefetchLeaves(of change: Change, beneath twigNode: UInt32) {
+        let node = leafOf.leaf(of: change.slot)
+        if node != none { leaf(node).prefetchAll() }
+        guard twigNode != none else { return }
+        let twig = twig(twigNode)
+        leaf(twig.child(at: twig.lastChild(startingUpTo: change.key))).prefetchAll()
     }
 
     /// The twig that a key belongs to. Inner nodes are few and stay in the cache, so they need no prefetch.

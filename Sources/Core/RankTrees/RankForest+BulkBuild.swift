@@ -71,14 +71,9 @@ extension RankForest {
     private func lastEntry(in tree: UInt32) -> Entry? { entry(at: count(in: tree) - 1, in: tree) }
 
     private func requireOrder(of keys: UnsafeBufferPointer<UInt64>, behind last: UInt64) {
-        var previous = last
-        var isSorted = true
-        for index in keys.indices {
-            let key = unsafe keys[index]
-            isSorted = isSorted && previous <= key
-            previous = key
-        }
-        precondition(isSorted, "keys must be in ascending order")
+        var disorders = unsafe keys[0] < last ? 1 : 0
+        for index in 1..<keys.count { disorders &+= unsafe keys[index] < keys[index &- 1] ? 1 : 0 }
+        precondition(disorders == 0, "keys must be in ascending order")
     }
 
     private mutating func reserve(_ slots: UnsafeBufferPointer<UInt32>) {
@@ -86,7 +81,7 @@ extension RankForest {
         for index in slots.indices { greatest = max(greatest, unsafe slots[index]) }
         precondition(greatest != none, "the greatest slot number is reserved")
         leafOf.reserve(greatest)
-        for index in slots.indices { leafOf.prefetch(unsafe slots[index]) }
+        for index in slots.indices.prefix(Self.groupSize) { leafOf.prefetch(unsafe slots[index]) }
     }
 
     private mutating func fill(
@@ -103,6 +98,7 @@ extension RankForest {
             leaf.makeEmpty(in: twigNode)
             unsafe leaf.fill(keys: keys + start, slots: slots + start, count: entries)
             for index in start..<(start + entries) {
+                if index &+ Self.groupSize < count { leafOf.prefetch(unsafe slots[index &+ Self.groupSize]) }
                 let slot = unsafe slots[index]
                 guard leafOf[slot] == none else { throw OccupiedSlot(slot: slot) }
                 leafOf[slot] = node

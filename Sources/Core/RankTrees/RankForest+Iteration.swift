@@ -51,3 +51,23 @@ extension RankForest {
         forEachDescending(in: tree, at: 0..<count(in: tree), body)
     }
 }
+
+extension RankForest {
+    /// Copies the entries at these indices, which must exist. O(log n + entries).
+    package func copyEntries(
+        at indices: Range<Int>, in tree: UInt32, keys: UnsafeMutableBufferPointer<UInt64>,
+        slots: UnsafeMutableBufferPointer<UInt32>
+    ) {
+        precondition(indices.upperBound <= count(in: tree) && indices.count <= min(keys.count, slots.count))
+        if indices.isEmpty { return }
+        var (node, place) = select(indices.lowerBound, in: trees[Int(tree)])
+        var copied = 0
+        while copied < indices.count {
+            let leaf = leaf(node)
+            let count = min(leaf.count - place, indices.count - copied)
+            unsafe (keys.baseAddress! + copied).initialize(from: leaf.keys + place, count: count)
+            unsafe (slots.baseAddress! + copied).initialize(from: leaf.slots + place, count: count)
+            (node, place, copied) = (leaf.next, 0, copied + count)
+        }
+    }
+}

@@ -5,6 +5,7 @@ extension RankForest {
     mutating func spread(_ window: Range<Int>, of twigNode: UInt32, over leafCount: Int) {
         willChange(twig: twigNode)
         let twig = twig(twigNode)
+        for place in window { leaf(twig.child(at: place)).prefetchAll() }
         let entries = window.reduce(0) { $0 + twig.entryCount(at: $1) }
         unsafe withUnsafeTemporaryAllocation(of: UInt64.self, capacity: entries) { keys in
             unsafe withUnsafeTemporaryAllocation(of: UInt32.self, capacity: entries) { slots in
@@ -27,24 +28,24 @@ extension RankForest {
             entries += leaf.count
         }
         if leafCount > window.count { addEmptyLeaf(to: twigNode, at: window.upperBound) }
+        let (share, extra) = entries.quotientAndRemainder(dividingBy: leafCount)
         var oldStart = 0
         var start = 0
         for offset in 0..<leafCount {
             let place = window.lowerBound + offset
-            let count = entries / leafCount + (offset < entries % leafCount ? 1 : 0)
+            let count = share + (offset < extra ? 1 : 0)
             let node = twig.child(at: place)
             let leaf = leaf(node)
             let old = oldStart..<(oldStart + leaf.count)
             let new = start..<(start + count)
+            // Only entries from another leaf change in the index: each is likely a cache miss.
+            let fromLeft = new.lowerBound..<max(new.lowerBound, min(new.upperBound, old.lowerBound))
+            let fromRight = max(new.lowerBound, min(new.upperBound, old.upperBound))..<new.upperBound
+            for entry in fromLeft { unsafe leafOf.prefetch(slots[entry]) }
+            for entry in fromRight { unsafe leafOf.prefetch(slots[entry]) }
             unsafe leaf.fill(keys: keys + start, slots: slots + start, count: count)
-            // Only for entries from another leaf: each of these writes is likely a cache miss.
-            for entry in new.lowerBound..<max(new.lowerBound, min(new.upperBound, old.lowerBound)) {
-                unsafe leafOf[slots[entry]] = node
-            }
-            for entry in max(new.lowerBound, min(new.upperBound, max(old.upperBound, old.lowerBound)))..<new.upperBound
-            {
-                unsafe leafOf[slots[entry]] = node
-            }
+            for entry in fromLeft { unsafe leafOf[slots[entry]] = node }
+            for entry in fromRight { unsafe leafOf[slots[entry]] = node }
             twig.setCount(count, at: place)
             unsafe twig.setFirst(key: keys[start], slot: slots[start], at: place)
             oldStart = old.upperBound

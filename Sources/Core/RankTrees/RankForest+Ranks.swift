@@ -121,28 +121,31 @@ extension RankForest {
     private func childPlace(
         of key: UInt64, in branch: Branch, by rule: TieRule, precedes: (UInt32) -> Bool
     ) -> Int {
-        switch rule {
-        case .afterEqual: return branch.lastChild(startingUpTo: key)
-        case .beforeEqual: return branch.lastChild(startingBelow: key)
-        case .ordered:
-            // Children that start with the key form a run. The new entry belongs beneath the last one whose first entry
-            // precedes it.
-            let below = branch.lastChild(startingBelow: key)
-            let upTo = branch.lastChild(startingUpTo: key)
-            let run = (branch.firstKey(at: below) == key ? below : below + 1)..<(upTo + 1)
-            guard run.lowerBound < run.upperBound else { return below }
-            return max(partitionPoint(of: run) { !precedes(branch.firstSlot(at: $0)) } - 1, 0)
-        }
+        if rule == .beforeEqual { return branch.lastChild(startingBelow: key) }
+        let upTo = branch.lastChild(startingUpTo: key)
+        if rule == .afterEqual || branch.firstKey(at: upTo) != key { return upTo }
+        return tiedChildPlace(of: key, in: branch, upTo: upTo, precedes: precedes)
+    }
+
+    /// Children that start with the key form a run. The new entry belongs beneath the last one whose first entry precedes it.
+    @inline(never)
+    private func tiedChildPlace(of key: UInt64, in branch: Branch, upTo: Int, precedes: (UInt32) -> Bool) -> Int {
+        let below = branch.lastChild(startingBelow: key)
+        let run = (branch.firstKey(at: below) == key ? below : below + 1)..<(upTo + 1)
+        return max(partitionPoint(of: run) { !precedes(branch.firstSlot(at: $0)) } - 1, 0)
     }
 
     @inline(__always)
     private func leafOffset(of key: UInt64, in leaf: Leaf, by rule: TieRule, precedes: (UInt32) -> Bool) -> Int {
-        switch rule {
-        case .afterEqual: return leaf.countUpTo(key)
-        case .beforeEqual: return leaf.countBelow(key)
-        case .ordered:
-            return partitionPoint(of: leaf.countBelow(key)..<leaf.countUpTo(key)) { !precedes(leaf.slot(at: $0)) }
-        }
+        if rule == .beforeEqual { return leaf.countBelow(key) }
+        let upTo = leaf.countUpTo(key)
+        if rule == .afterEqual || upTo == 0 || leaf.key(at: upTo &- 1) != key { return upTo }
+        return tiedLeafOffset(of: key, in: leaf, upTo: upTo, precedes: precedes)
+    }
+
+    @inline(never)
+    private func tiedLeafOffset(of key: UInt64, in leaf: Leaf, upTo: Int, precedes: (UInt32) -> Bool) -> Int {
+        partitionPoint(of: leaf.countBelow(key)..<upTo) { !precedes(leaf.slot(at: $0)) }
     }
 
     /// Adds `delta` to all counts above a leaf.

@@ -136,6 +136,7 @@ extension RankForest {
         let twig = twig(node)
         var content = FrozenTwig.Content(twig: node, tree: tree(ofTwig: node), capacity: limits.twigEntries)
         for place in 0..<twig.count {
+            if place + 1 < twig.count { self.leaf(twig.child(at: place + 1)).prefetchAll() }
             let leaf = leaf(twig.child(at: place))
             unsafe content.append(keys: leaf.keys, slots: leaf.slots, count: leaf.count)
         }

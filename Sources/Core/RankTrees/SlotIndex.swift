@@ -3,13 +3,15 @@ import CIntrinsics
 /// The leaf of every slot. Because of it, the rank of a slot needs no search by key.
 @safe
 struct SlotIndex: ~Copyable {
-    private var memory = ChunkedMemory(stride: 4, chunkShift: 19, fill: 0xFF)
+    private static let chunkShift = 19
+    private var memory = ChunkedMemory(stride: 4, chunkShift: chunkShift, fill: 0xFF)
 
     var memoryBytes: Int { memory.capacity * 4 }
     var capacity: Int { memory.capacity }
 
     @inline(__always) private func cell(_ slot: UInt32) -> UnsafeMutablePointer<UInt32> {
-        unsafe memory.address(of: Int(truncatingIfNeeded: slot)).assumingMemoryBound(to: UInt32.self)
+        unsafe memory.address(of: Int(truncatingIfNeeded: slot), stride: 4, shift: Self.chunkShift).assumingMemoryBound(
+            to: UInt32.self)
     }
 
     /// The leaf of a slot below `capacity`, or `none`.

@@ -1,3 +1,5 @@
+import CIntrinsics
+
 extension SlotTable {
     /// A part of the table: lines of cells. Each cell has a slot in its lower bits, and bits of the hash above it.
     @safe
@@ -50,55 +52,73 @@ extension SlotTable {
         func address(ofLine line: Int) -> UnsafePointer<UInt32> { unsafe UnsafePointer(base + line &* Self.lineCells) }
 
         @inline(__always)
-        func cells(ofLine line: Int) -> SIMD16<UInt32> {
-            unsafe UnsafeRawPointer(address(ofLine: line)).load(as: SIMD16<UInt32>.self)
+        subscript(line: Int, lane: Int) -> UInt32 {
+            get { unsafe base[line &* Self.lineCells &+ lane] }
+            nonmutating set { unsafe base[line &* Self.lineCells &+ lane] = newValue }
         }
 
-        func set(_ cell: UInt32, line: Int, lane: Int) { unsafe base[line * Self.lineCells + lane] = cell }
+        /// A bit for each lane of a line whose bits under `mask` equal `cell`.
+        @inline(__always)
+        func lanes(ofLine line: Int, with cell: UInt32, mask: UInt32 = .max) -> UInt32 {
+            unsafe intrinsic_matches16(address(ofLine: line), mask, cell)
+        }
 
         /// A bit for each lane that may contain the slot of a hash. May include empty cells and tombstones.
         @inline(__always)
-        func candidates(in cells: SIMD16<UInt32>, for hash: UInt64) -> UInt32 {
-            ((cells & SIMD16<UInt32>(repeating: ~slotMask)) .== SIMD16<UInt32>(repeating: cell(0, hash: hash))).bits
+        func candidates(inLine line: Int, for hash: UInt64) -> UInt32 {
+            lanes(ofLine: line, with: cell(0, hash: hash), mask: ~slotMask)
         }
 
         @inline(__always)
-        static func hasEmpty(_ cells: SIMD16<UInt32>) -> Bool { (cells .== SIMD16<UInt32>(repeating: empty)).bits != 0 }
+        func hasEmpty(inLine line: Int) -> Bool { lanes(ofLine: line, with: Self.empty) != 0 }
+
+        /// Fills a new segment. Counting the cells of each line is faster than searching a line that was just written.
+        mutating func fill(slots: ArraySlice<UInt32>, hashes: ArraySlice<UInt64>) {
+            precondition(used == 0 && slots.count <= Int(lines) * Self.lineCellsMax, "the new segment is too small")
+            used = UInt32(slots.count)
+            let segment = self
+            unsafe withUnsafeTemporaryAllocation(of: UInt8.self, capacity: Int(lines)) { counts in
+                unsafe counts.initialize(repeating: 0)
+                for (slot, hash) in zip(slots, hashes) {
+                    var line = segment.firstLine(of: hash)
+                    while unsafe counts[line] == UInt8(Self.lineCells) { line = segment.line(after: line) }
+                    let lane = unsafe counts[line]
+                    segment[line, Int(lane)] = segment.cell(slot, hash: hash)
+                    unsafe counts[line] = lane &+ 1
+                }
+            }
+        }
 
         /// Makes room in the cells for higher slots, at the expense of hash bits.
         mutating func widen(for slot: UInt32) {
             let mask = slotMask
             let wider = UInt8(32 - (slot + 2).leadingZeroBitCount)
+            let shift = UInt32(wider - slotBits)
+            let base = unsafe base
             for index in 0..<(Int(lines) * Self.lineCells) {
                 let cell = unsafe base[index]
-                guard cell < Self.tombstone else { continue }
-                unsafe base[index] = ((cell >> UInt32(slotBits)) &<< UInt32(wider)) | (cell & mask)
+                unsafe base[index] = cell < Self.tombstone ? (cell & ~mask) &<< shift | cell & mask : cell
             }
             slotBits = wider
         }
 
         func slots() -> [UInt32] {
             let mask = slotMask
-            var slots: [UInt32] = []
-            slots.reserveCapacity(Int(used))
-            for index in 0..<(Int(lines) * Self.lineCells) {
-                let cell = unsafe base[index]
-                if cell < Self.tombstone { slots.append(cell & mask) }
+            let cells = unsafe UnsafeBufferPointer(start: base, count: Int(lines) * Self.lineCells)
+            return unsafe [UInt32](unsafeUninitializedCapacity: cells.count) { slots, initialized in
+                var count = 0
+                // Without a branch, which would be mispredicted once in every line.
+                for index in cells.indices {
+                    let cell = unsafe cells[index]
+                    unsafe slots[count] = cell & mask
+                    count &+= cell < Self.tombstone ? 1 : 0
+                }
+                initialized = count
             }
-            return slots
         }
 
         func usedCells() -> Int {
             (0..<(Int(lines) * Self.lineCells)).count { unsafe base[$0] != Self.empty }
         }
-    }
-}
-
-extension SIMDMask<SIMD16<Int32>> {
-    /// A bit for each lane.
-    @inline(__always)
-    var bits: UInt32 {
-        let powers = SIMD16<UInt32>(1, 2, 4, 8, 16, 32, 64, 128, 256, 512, 1024, 2048, 4096, 8192, 16384, 32768)
-        return SIMD16<UInt32>.zero.replacing(with: powers, where: self).wrappedSum()
     }
 }

@@ -57,26 +57,29 @@ package struct SlotTable: ~Copyable {
         let segment = segment(of: hash)
         var line = segment.firstLine(of: hash)
         while true {
-            let cells = segment.cells(ofLine: line)
-            var candidates = segment.candidates(in: cells, for: hash)
+            var candidates = segment.candidates(inLine: line, for: hash)
             while candidates != 0 {
-                let cell = cells[candidates.trailingZeroBitCount]
+                let cell = segment[line, candidates.trailingZeroBitCount]
                 if cell < Segment.tombstone && isMatch(cell & segment.slotMask) { return cell & segment.slotMask }
                 candidates &= candidates &- 1
             }
-            if Segment.hasEmpty(cells) { return nil }
+            if segment.hasEmpty(inLine: line) { return nil }
             line = segment.line(after: line)
         }
     }
 
-    /// The first slot in the hash's first line that is likely the right one; `none` if there is none.
+    /// The first slot in the hash's first line that is likely the right one; `none` if there is none. Prefetches
+    /// the next line if a search will need it.
     @inline(__always)
     func guess(hash: UInt64) -> UInt32 {
         let segment = segment(of: hash)
-        let cells = segment.cells(ofLine: segment.firstLine(of: hash))
-        let candidates = segment.candidates(in: cells, for: hash)
-        guard candidates != 0 else { return none }
-        let cell = cells[candidates.trailingZeroBitCount]
+        let line = segment.firstLine(of: hash)
+        let candidates = segment.candidates(inLine: line, for: hash)
+        guard candidates != 0 else {
+            unsafe intrinsic_prefetch(segment.address(ofLine: line &+ (segment.hasEmpty(inLine: line) ? 0 : 1)))
+            return none
+        }
+        let cell = segment[line, candidates.trailingZeroBitCount]
         return cell < Segment.tombstone ? cell & segment.slotMask : none
     }
 
@@ -89,6 +92,7 @@ package struct SlotTable: ~Copyable {
     // MARK: Changing
 
     /// Adds a slot if its segment has room. Otherwise returns false: call `grow` and try again.
+    @inline(__always)
     package mutating func insert(_ slot: UInt32, hash: UInt64) -> Bool {
         let number = number(of: hash)
         if unsafe slot > segments[number].slotMask &- 2 { unsafe segments[number].widen(for: slot) }
@@ -96,12 +100,11 @@ package struct SlotTable: ~Copyable {
         guard Int(segment.used) < Int(segment.lines) * Segment.lineCellsMax else { return false }
         var line = segment.firstLine(of: hash)
         while true {
-            let cells = segment.cells(ofLine: line)
-            let free = (cells .>= SIMD16<UInt32>(repeating: Segment.tombstone)).bits
+            let free = segment.lanes(ofLine: line, with: Segment.tombstone, mask: Segment.tombstone)
             if free != 0 {
                 let lane = free.trailingZeroBitCount
-                if cells[lane] == Segment.empty { unsafe segments[number].used += 1 }
-                segment.set(segment.cell(slot, hash: hash), line: line, lane: lane)
+                if segment[line, lane] == Segment.empty { unsafe segments[number].used = segment.used &+ 1 }
+                segment[line, lane] = segment.cell(slot, hash: hash)
                 return true
             }
             line = segment.line(after: line)
@@ -114,12 +117,11 @@ package struct SlotTable: ~Copyable {
         let cell = segment.cell(slot, hash: hash)
         var line = segment.firstLine(of: hash)
         while true {
-            let cells = segment.cells(ofLine: line)
-            let place = (cells .== SIMD16<UInt32>(repeating: cell)).bits
+            let place = segment.lanes(ofLine: line, with: cell)
             // No search continues past a line with an empty cell, so the line can get another one.
-            let isPassed = !Segment.hasEmpty(cells)
+            let isPassed = !segment.hasEmpty(inLine: line)
             if place != 0 {
-                segment.set(isPassed ? Segment.tombstone : Segment.empty, line: line, lane: place.trailingZeroBitCount)
+                segment[line, place.trailingZeroBitCount] = isPassed ? Segment.tombstone : Segment.empty
                 if !isPassed { unsafe segments[number].used -= 1 }
                 return
             }
@@ -138,18 +140,24 @@ package struct SlotTable: ~Copyable {
         old.free()
         lineCount -= Int(old.lines)
         let lines = linesNeeded(for: slots.count)
-        let upper = hashes.count { ($0 >> UInt64(63 - old.depth)) & 1 == 1 }
+        let bit = UInt64(63 - old.depth)
+        let upper = lines <= linesMax ? 0 : hashes.reduce(0) { $0 &+ Int(($1 &>> bit) & 1) }
+        let lower = hashes.count - upper
         // If the hashes are so similar that a split wouldn't help, the segment exceeds the maximum size instead.
-        if lines <= linesMax || min(upper, hashes.count - upper) < hashes.count / 8 || old.depth == 31 {
+        if lines <= linesMax || min(upper, lower) < hashes.count / 8 || old.depth == 31 {
             unsafe segments[number] = makeSegment(lines: lines, depth: old.depth, slotBits: old.slotBits)
-        } else {
-            split(
-                number, depth: old.depth, slotBits: old.slotBits, lower: hashes.count - upper, upper: upper)
+            return unsafe segments[number].fill(slots: slots[...], hashes: hashes[...])
         }
+        split(number, depth: old.depth, slotBits: old.slotBits, lower: lower, upper: upper)
+        var (sortedSlots, sortedHashes, nextLower, nextUpper) = (slots, hashes, 0, lower)
         for (slot, hash) in zip(slots, hashes) {
-            let isPlaced = insert(slot, hash: hash)
-            precondition(isPlaced, "the new segment is too small")
+            let side = Int((hash &>> bit) & 1)
+            let place = nextLower &+ side &* (nextUpper &- nextLower)
+            (sortedSlots[place], sortedHashes[place]) = (slot, hash)
+            (nextLower, nextUpper) = (nextLower &+ 1 &- side, nextUpper &+ side)
         }
+        unsafe segments[number].fill(slots: sortedSlots[..<lower], hashes: sortedHashes[..<lower])
+        unsafe segments[segmentCount - 1].fill(slots: sortedSlots[lower...], hashes: sortedHashes[lower...])
     }
 
     /// Number of lines for these slots and a quarter more.

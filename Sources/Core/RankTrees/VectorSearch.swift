@@ -52,14 +52,15 @@ func index(of value: UInt32, in cells: UnsafePointer<UInt32>, capacity: Int) -> 
     return Int(found.wrappedSum())
 }
 
-/// The sum of the first `count` cells. Reads whole vectors of 8, so the array must be readable up to the next multiple.
+/// The sum of the first `count` cells. Reads all `capacity` cells, a multiple of 8: stopping at `count` would be a
+/// mispredicted branch.
 @inline(__always)
-func sum(ofFirst count: Int, in cells: UnsafePointer<UInt32>) -> Int {
+func sum(ofFirst count: Int, in cells: UnsafePointer<UInt32>, capacity: Int) -> Int {
     var total = SIMD8<UInt32>.zero
     var places = SIMD8<UInt32>(0, 1, 2, 3, 4, 5, 6, 7)
     let end = SIMD8<UInt32>(repeating: UInt32(truncatingIfNeeded: count))
     var block = 0
-    while block < count {
+    while block < capacity {
         let lanes = unsafe UnsafeRawPointer(cells + block).loadUnaligned(as: SIMD8<UInt32>.self)
         total &+= SIMD8<UInt32>.zero.replacing(with: lanes, where: places .< end)
         places &+= 8

@@ -15,8 +15,12 @@ final class BoardRestoration {
     private let stored: LeaderboardManifest.StoredBoard
     /// Number of values for each dimension.
     private let valueCounts: [Int]
-    /// By slot, until checked. The columns are then written in slot order, which is several times faster.
+    /// By slot, until checked. The columns are then written in slot order, which is several times faster. Empty for a
+    /// board without times, which is checked in rank order.
     private let entries: RestoredEntries
+    /// A board without times may have older chunks with times.
+    private var formerTimes = PagedColumn<Int64>(absent: 0)
+    private let slotsMax: Int
     private var lastKey: UInt64 = 0
     private var slotCount = 0
     private var nextUnchecked = 0
@@ -28,7 +32,8 @@ final class BoardRestoration {
         self.board = board
         self.stored = stored
         valueCounts = (0..<board.rules.dimensionCount).map { board.members.valueCount(dimension: $0) }
-        entries = RestoredEntries(count: board.isAllTime ? members : stored.entryCount)
+        slotsMax = board.isAllTime ? members : stored.entryCount
+        entries = RestoredEntries(count: board.rules.keepsTimes ? slotsMax : 0)
     }
 
     // MARK: First step
@@ -52,13 +57,7 @@ final class BoardRestoration {
         let count = chunk.count
         try withUnsafeTemporaryAllocation(of: UInt64.self, capacity: count) { keys throws(ByteReader.Problem) in
             try withUnsafeTemporaryAllocation(of: UInt32.self, capacity: count) { slots throws(ByteReader.Problem) in
-                var last = lastKey
-                for index in 0..<count {
-                    keys[index] = chunk.key(index)
-                    guard keys[index] >= last else { throw .invalid("entries out of order") }
-                    last = keys[index]
-                }
-                lastKey = last
+                try readKeys(keys, of: chunk)
                 try makeSlots(UnsafeMutableBufferPointer(rebasing: slots[..<count]), of: chunk)
                 let (keys, slots) = (UnsafeBufferPointer(keys), UnsafeBufferPointer(slots))
                 do throws(OccupiedSlot) {
@@ -66,7 +65,7 @@ final class BoardRestoration {
                 } catch {
                     throw .invalid("two entries of a member")
                 }
-                keepEntries(chunk, keys, slots)
+                if board.rules.keepsTimes { keepEntries(chunk, keys, slots) } else { keepFormerTimes(chunk, slots) }
                 addFurther(chunk, slots)
                 try addSlices(chunk, keys, slots)
                 try addMetadata(&chunk, slots)
@@ -74,11 +73,22 @@ final class BoardRestoration {
         }
     }
 
+    /// Its loops have no branches, so that they are vectorised.
+    private func readKeys(_ keys: UnsafeMutableBufferPointer<UInt64>, of chunk: borrowing EntryChunk.View)
+        throws(ByteReader.Problem)
+    {
+        UnsafeMutableRawBufferPointer(keys).copyMemory(from: chunk.keys)
+        var disorders = keys[0] < lastKey ? 1 : 0
+        for index in 1..<keys.count { disorders &+= keys[index] < keys[index &- 1] ? 1 : 0 }
+        guard disorders == 0 else { throw .invalid("entries out of order") }
+        lastKey = keys[keys.count - 1]
+    }
+
     private func makeSlots(
         _ slots: UnsafeMutableBufferPointer<UInt32>, of chunk: borrowing EntryChunk.View
     ) throws(ByteReader.Problem) {
         guard board.isAllTime else {
-            guard slotCount + chunk.count <= entries.count else { throw .invalid("more entries than announced") }
+            guard slotCount + chunk.count <= slotsMax else { throw .invalid("more entries than announced") }
             for index in slots.indices {
                 let (slot, member) = (UInt32(slotCount + index), chunk.member(index))
                 guard board.slotOfMember[Int(member)] == .max else { throw .invalid("two entries of a member") }
@@ -90,10 +100,17 @@ final class BoardRestoration {
             board.slotCount = UInt32(slotCount)
             return
         }
-        for index in slots.indices {
-            slots[index] = chunk.member(index)
-            guard Int(slots[index]) < entries.count else { throw .invalid("entry of no member") }
-        }
+        UnsafeMutableRawBufferPointer(slots).copyMemory(from: chunk.members)
+        var greatest: UInt32 = 0
+        for index in slots.indices { greatest = max(greatest, slots[index]) }
+        guard Int(greatest) < slotsMax else { throw .invalid("entry of no member") }
+    }
+
+    private func keepFormerTimes(_ chunk: borrowing EntryChunk.View, _ slots: UnsafeBufferPointer<UInt32>) {
+        var bits: Int64 = 0
+        for index in slots.indices { bits |= chunk.time(index) }
+        if bits == 0 { return }
+        for index in slots.indices { formerTimes[Int(slots[index])] = chunk.time(index) }
     }
 
     private func keepEntries(
@@ -151,14 +168,14 @@ final class BoardRestoration {
 
     /// Checks about `slotsMax` more slots. True when all are done.
     func check(slotsMax: Int = .max, _ names: borrowing some NameHashes & ~Copyable) throws(LoadError) -> Bool {
-        let end = nextUnchecked + min(slotsMax, entries.count - nextUnchecked)
+        let total = board.rules.keepsTimes ? entries.count : board.count
+        let end = nextUnchecked + min(slotsMax, total - nextUnchecked)
         while nextUnchecked < end {
-            let block = nextUnchecked..<min(nextUnchecked + PagedColumn<Int64>.pageCount, entries.count)
-            try check(block, names)
+            let block = nextUnchecked..<min(nextUnchecked + PagedColumn<Int64>.pageCount, total)
+            if board.rules.keepsTimes { try check(block, names) } else { try check(ranks: block, names) }
             nextUnchecked = block.upperBound
         }
-        guard nextUnchecked == entries.count else { return false }
-        // A board without times may have older chunks with times.
+        guard nextUnchecked == total else { return false }
         guard board.count == stored.entryCount, storedContent == stored.content || board.content == stored.content
         else {
             throw .contentDiffers("\(board.window ?? "all-time") \(board.season.id)")
@@ -176,8 +193,32 @@ final class BoardRestoration {
                 guard names.read(UnsafeBufferPointer(rebasing: members[..<count]), into: hashes) else {
                     throw .contentDiffers("entry of no member, \(board.window ?? "all-time") \(board.season.id)")
                 }
-                addContent(of: UnsafeBufferPointer(rebasing: slots[..<count]), UnsafeBufferPointer(hashes))
+                let sum = content(of: UnsafeBufferPointer(rebasing: slots[..<count]), hashes) {
+                    entries[Int(slots[$0])]
+                }
+                storedContent += sum
+                board.content += sum
                 setTimes(block)
+            }
+        }
+    }
+
+    private func check(ranks: Range<Int>, _ names: borrowing some NameHashes & ~Copyable) throws(LoadError) {
+        try withUnsafeTemporaryAllocation(of: UInt64.self, capacity: 2 * ranks.count) { words throws(LoadError) in
+            try withUnsafeTemporaryAllocation(of: UInt32.self, capacity: ranks.count) { slots throws(LoadError) in
+                let keys = UnsafeMutableBufferPointer(rebasing: words[..<ranks.count])
+                let hashes = UnsafeMutableBufferPointer(rebasing: words[ranks.count...])
+                board.ranking.forest.copyEntries(at: ranks, in: 0, keys: keys, slots: slots)
+                let members = board.isAllTime ? Array(slots) : slots.map(board.member)
+                guard members.withUnsafeBufferPointer({ names.read($0, into: hashes) }) else {
+                    throw .contentDiffers("entry of no member, \(board.window ?? "all-time") \(board.season.id)")
+                }
+                let timeless = content(of: UnsafeBufferPointer(slots), hashes) { (keys[$0], 0) }
+                board.content += timeless
+                storedContent +=
+                    formerTimes.memoryBytes == 0
+                    ? timeless
+                    : content(of: UnsafeBufferPointer(slots), hashes) { (keys[$0], formerTimes[Int(slots[$0])]) }
             }
         }
     }
@@ -197,27 +238,24 @@ final class BoardRestoration {
         return count
     }
 
-    private func addContent(of slots: UnsafeBufferPointer<UInt32>, _ nameHashes: UnsafeBufferPointer<UInt64>) {
-        var (content, timeless) = (ContentHash.zero, ContentHash.zero)
-        let (isPlain, keepsTimes) = (board.entriesArePlain, board.rules.keepsTimes)
-        defer {
-            storedContent += content
-            board.content += keepsTimes ? content : timeless
-        }
+    @inline(__always)
+    private func content(
+        of slots: UnsafeBufferPointer<UInt32>, _ nameHashes: UnsafeMutableBufferPointer<UInt64>,
+        entry: (_ place: Int) -> RestoredEntries.Entry
+    ) -> ContentHash {
+        var content = ContentHash.zero
+        let isPlain = board.entriesArePlain
         for place in slots.indices {
-            let entry = entries[Int(slots[place])]
+            let (key, time) = entry(place)
             content +=
                 isPlain
-                ? Board.hash(nameHash: nameHashes[place], key: entry.key, time: entry.time)
-                : board.hash(of: slots[place], nameHash: nameHashes[place], key: entry.key, time: entry.time)
-            if !keepsTimes {
-                timeless += board.hash(of: slots[place], nameHash: nameHashes[place], key: entry.key, time: 0)
-            }
+                ? Board.hash(nameHash: nameHashes[place], key: key, time: time)
+                : board.hash(of: slots[place], nameHash: nameHashes[place], key: key, time: time)
         }
+        return content
     }
 
     private func setTimes(_ block: Range<Int>) {
-        guard board.rules.keepsTimes else { return }
         withUnsafeTemporaryAllocation(of: Int64.self, capacity: block.count) { times in
             for slot in block {
                 // Slots without entries may have any value.

@@ -32,13 +32,31 @@ enum EntryChunk {
         for column in 1..<max(columns, 1) {
             for place in 0..<count { writer.write(board.further[board.furtherIndex(twig.slot(at: place), column)]) }
         }
-        for place in 0..<count { writer.write(board.updatedAt[Int(twig.slot(at: place))]) }
-        for place in 0..<count { writer.write(board.member(of: twig.slot(at: place))) }
+        writeTimes(of: twig.slots, board, to: &writer)
+        if board.isAllTime {
+            writer.write(bytes: UnsafeRawBufferPointer(twig.slots))
+        } else {
+            for slot in twig.slots { writer.write(board.memberOfSlot[Int(slot)]) }
+        }
         for slice in board.slices {
             for place in 0..<count { writer.write(slice.forest.tree(of: twig.slot(at: place)) ?? 0) }
         }
         writeMetadata(of: twig, board, to: &writer)
         return writer.bytes
+    }
+
+    private static let noTimes = [Int64](repeating: 0, count: RankForest.twigEntriesMax)
+
+    private static func writeTimes(of slots: UnsafeBufferPointer<UInt32>, _ board: Board, to writer: inout ByteWriter) {
+        guard board.updatedAt.memoryBytes > 0 else {
+            return noTimes[..<slots.count].withUnsafeBytes { writer.write(bytes: $0) }
+        }
+        // Enough time for the memory to arrive.
+        let ahead = 24
+        for place in slots.indices {
+            if place + ahead < slots.count { board.updatedAt.prefetch(Int(slots[place + ahead])) }
+            writer.write(board.updatedAt[Int(slots[place])])
+        }
     }
 
     private static func writeMetadata(of twig: borrowing FrozenTwig, _ board: Board, to writer: inout ByteWriter) {
@@ -92,7 +110,7 @@ enum EntryChunk {
             UInt64(littleEndian: keys.loadUnaligned(fromByteOffset: index * 8, as: UInt64.self))
         }
         @inline(__always) func time(_ index: Int) -> Int64 {
-            Int64(littleEndian: times.loadUnaligned(fromByteOffset: index * 8, as: Int64.self))
+            Int64(littleEndian: times.loadUnaligned(fromByteOffset: index &* 8, as: Int64.self))
         }
         @inline(__always) func member(_ index: Int) -> UInt32 {
             UInt32(littleEndian: members.loadUnaligned(fromByteOffset: index * 4, as: UInt32.self))

@@ -62,6 +62,7 @@ enum MemberChunk {
             throw .invalid("member chunk")
         }
         let first = UInt32(chunk * MemberTable.chunkSlots)
+        guard members.dimensionCount > 0 || version == layoutVersion else { return }
         for member in first..<(first + UInt32(slots)) {
             for dimension in 0..<members.dimensionCount {
                 let value: UInt32 = try reader.read()

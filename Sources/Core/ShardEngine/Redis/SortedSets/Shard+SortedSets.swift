@@ -61,10 +61,21 @@ extension Shard {
         let bits = target.bits(of: score)
         let outcome = enter(member, known: known, bits: bits, into: leaderboard)
         guard let outcome else { return .unchanged }
-        begin(.setEntry, in: &record)
-        SetEntryOperation(leaderboard: leaderboard.number, member: member, bits: bits).write(to: &record.writer)
-        record.writer.writeVarint(UInt64(outcome.newRank))
+        log(SetEntryOperation(leaderboard: leaderboard.number, member: member, bits: bits), outcome, &record)
         return outcome.oldRank == nil ? .added : .changed
+    }
+
+    @inline(__always)
+    func log(_ operation: SetEntryOperation, _ outcome: RankForest.Outcome, _ record: inout RecordBuilder) {
+        begin(.setEntry, in: &record)
+        operation.write(to: &record.writer)
+        record.writer.writeVarint(UInt64(outcome.newRank))
+    }
+
+    func noteChanges(ofEntries count: Int, in leaderboard: Leaderboard) {
+        leaderboard.account?.counters.setEntriesChanged &+= numericCast(count)
+        leaderboard.changeCount += UInt64(count - 1)
+        changed(leaderboard)
     }
 
     /// Sets the score of a member in a plain set, live or in a replay. Nil if the score is the same.
@@ -81,10 +92,7 @@ extension Shard {
         } else {
             outcome = enterWithDetours(slot, bits: bits, into: board)
         }
-        if outcome != nil {
-            leaderboard.account?.counters.setEntriesChanged &+= 1
-            changed(leaderboard)
-        }
+        if outcome != nil { noteChanges(ofEntries: 1, in: leaderboard) }
         return outcome
     }
 

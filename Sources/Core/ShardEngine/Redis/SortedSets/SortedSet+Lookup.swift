@@ -29,11 +29,14 @@ extension SortedSet {
         }
         withUnsafeTemporaryAllocation(of: RankForest.Change.self, capacity: lookups.count) { changes in
             withUnsafeTemporaryAllocation(of: UInt32.self, capacity: lookups.count) { read in
+                let (column, newSlot) = (leaderboard.rules.first, newSlot)
                 var (changeCount, readCount) = (0, 0)
                 for index in lookups.indices {
                     if let score = lookups[index].newScore {
                         let slot = slots[index] == Self.noSlot ? newSlot : slots[index]
-                        changes[changeCount] = RankForest.Change(slot: slot, tree: 0, key: key(of: score))
+                        // Exact for a plain set, and good enough for a prefetch otherwise.
+                        let key = column.type == .decimal ? column.key(ofBits: bits(of: score)) : 0
+                        changes[changeCount] = RankForest.Change(slot: slot, tree: 0, key: key)
                         changeCount += 1
                     } else if slots[index] != Self.noSlot {
                         read[readCount] = slots[index]
@@ -51,9 +54,4 @@ extension SortedSet {
 
     /// The slot that a new member will get. It has no entry.
     private var newSlot: UInt32 { UInt32(leaderboard.members.table.slotCapacity) }
-
-    /// Exact for a plain set, and good enough for a prefetch otherwise.
-    private func key(of score: Double) -> UInt64 {
-        leaderboard.rules.first.type == .decimal ? leaderboard.rules.first.key(ofBits: bits(of: score)) : 0
-    }
 }

@@ -62,6 +62,29 @@ struct RelaxedDurabilityTests {
         }
     }
 
+    @Test("commands that come during an append are gathered as well")
+    func gatheringBehindAppend() async throws {
+        let place = place(delay: .seconds(3600))
+        place.configuration.relaxedBytesMax = 1000
+        try await place.run { node async throws in
+            place.log.step()
+            #expect(await node.start(.enterMany(20)).end() == nil)
+            // The claim, then the first two records.
+            await place.log.arrival()
+            place.log.decide()
+            await place.log.arrival()
+            #expect(await node.start(.enter("ann")).end() == nil)
+            place.log.decide()
+            await place.log.arrival()
+            #expect(await node.start(.enter("bob")).end() == nil)
+            place.log.run()
+            try await until { try await place.recordCount() > 2 }
+            try await node.catchUp()
+            #expect(await node.start(.enter("cid")).end() == nil)
+        }
+        #expect(try await place.entries().map(\.record.kind) == [.claim, .data, .data, .data])
+    }
+
     @Test("once too much waits for the log answers wait as well, and no more when it has caught up")
     func limit() async throws {
         let place = place()

@@ -2,12 +2,6 @@ internal import CommitLogs
 internal import Leaderboards
 internal import LogRecords
 
-struct AppendRequest {
-    let record: EncodedRecord
-    let expected: LogPosition?
-    let completion: AppendCompletion
-}
-
 /// An append with its result. The caller must be told outside the lock.
 struct DecidedAppend {
     let completion: AppendCompletion
@@ -36,25 +30,27 @@ struct AppendQueue {
     private(set) var segments: SegmentIndex
     /// Three buffers in all: one fills, one is written, and the callers of one are being told.
     private var spares = [GroupBuffer(), GroupBuffer()]
-    /// Checked and holding their shard, but `filling` was full.
-    private var waitingForRoom: [AppendRequest] = []
+    /// Checked and holding their shard, but `filling` was full. See `accept` for the room.
+    private var waitingForRoom: [(request: LogAppend, room: Int)] = []
     /// Not checked yet: another append holds the shard.
-    private var waitingForShard: [ShardID: [AppendRequest]] = [:]
+    private var waitingForShard: [ShardID: [LogAppend]] = [:]
     private var isHeld = [Bool](repeating: false, count: 1 << 16)
     private let recordByteCountMax: Int
     private let groupBodyByteCountMax: Int
+    private let togetherByteCountMax: Int
 
     init(tails: ShardTails, segments: SegmentIndex, options: SegmentedLogOptions) {
         self.tails = tails
         self.segments = segments
         recordByteCountMax = options.recordByteCountMax
         groupBodyByteCountMax = options.groupBodyByteCountMax
+        togetherByteCountMax = options.segmentBodyByteCountMax
     }
 
     // MARK: Appending
 
     /// Accepts a request, or returns why not.
-    mutating func enqueue(_ request: AppendRequest) -> AppendError? {
+    mutating func enqueue(_ request: LogAppend) -> AppendError? {
         guard phase == .open else { return .closed }
         if let failure { return .failed(failure) }
         let shard = request.record.shard
@@ -65,18 +61,43 @@ struct AppendQueue {
         return admit(request)
     }
 
-    private mutating func admit(_ request: AppendRequest) -> AppendError? {
+    /// Accepts all requests for one group, or returns why none is accepted.
+    mutating func enqueue(together requests: [LogAppend]) -> AppendError? {
+        guard phase == .open else { return .closed }
+        if let failure { return .failed(failure) }
+        let byteCount = requests.reduce(0) { $0 + $1.record.bytes.count }
+        guard byteCount <= togetherByteCountMax else {
+            return .invalid("the records have \(byteCount) bytes together; the limit is \(togetherByteCountMax)")
+        }
+        for (index, request) in requests.enumerated() {
+            guard let error = hold(for: request) else { continue }
+            for earlier in requests[..<index] { isHeld[Int(earlier.record.shard.number)] = false }
+            return error
+        }
+        for (index, request) in requests.enumerated() { accept(request, room: index == 0 ? byteCount : 0) }
+        return nil
+    }
+
+    private mutating func admit(_ request: LogAppend) -> AppendError? {
+        if let error = hold(for: request) { return error }
+        accept(request, room: request.record.bytes.count)
+        return nil
+    }
+
+    /// Checks a request and holds its shard, or returns why not.
+    private mutating func hold(for request: LogAppend) -> AppendError? {
         let shard = request.record.shard
+        if isHeld[Int(shard.number)] { return .invalid("shard \(shard) has an append in flight") }
         let tail = tails[shard]
         guard request.expected == tail?.position else { return .conflict(last: tail?.position) }
         if let problem = problem(of: request.record, following: tail) { return .invalid(problem) }
         isHeld[Int(shard.number)] = true
-        if waitingForRoom.isEmpty, hasRoom(for: request.record) {
-            place(request)
-        } else {
-            waitingForRoom.append(request)
-        }
         return nil
+    }
+
+    /// - Parameter room: bytes that must be free in the group; 0 if the request joins the group of the one before
+    private mutating func accept(_ request: LogAppend, room: Int) {
+        if waitingForRoom.isEmpty, hasRoom(room) { place(request) } else { waitingForRoom.append((request, room)) }
     }
 
     private func problem(of record: EncodedRecord, following tail: ShardTail?) -> String? {
@@ -94,11 +115,11 @@ struct AppendQueue {
         return link.problem(following: tail)
     }
 
-    private func hasRoom(for record: EncodedRecord) -> Bool {
-        filling.isEmpty || filling.bodyByteCount + record.bytes.count <= groupBodyByteCountMax
+    private func hasRoom(_ byteCount: Int) -> Bool {
+        byteCount == 0 || filling.isEmpty || filling.bodyByteCount + byteCount <= groupBodyByteCountMax
     }
 
-    private mutating func place(_ request: AppendRequest) {
+    private mutating func place(_ request: LogAppend) {
         let link = unsafe request.record.bytes.withUnsafeBytes { unsafe RecordLink($0) }
         filling.add(request.record, link: link, completion: request.completion)
     }
@@ -111,8 +132,8 @@ struct AppendQueue {
         let group = filling
         filling = empty
         var placed = 0
-        while placed < waitingForRoom.count, hasRoom(for: waitingForRoom[placed].record) {
-            place(waitingForRoom[placed])
+        while placed < waitingForRoom.count, hasRoom(waitingForRoom[placed].room) {
+            place(waitingForRoom[placed].request)
             placed += 1
         }
         waitingForRoom.removeFirst(placed)
@@ -143,7 +164,7 @@ struct AppendQueue {
     mutating func fail(_ reason: String) -> [DecidedAppend] {
         guard failure == nil else { return [] }
         failure = reason
-        var waiting = filling.appends.map(\.completion) + waitingForRoom.map(\.completion)
+        var waiting = filling.appends.map(\.completion) + waitingForRoom.map(\.request.completion)
         for shard in waitingForShard.keys.sorted() { waiting += waitingForShard[shard]!.map(\.completion) }
         filling.removeAll()
         waitingForRoom = []

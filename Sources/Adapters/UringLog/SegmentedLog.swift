@@ -19,6 +19,7 @@ package final class SegmentedLog: CallableLog {
     package let recovery: RecoverySummary
     /// How often the directory was opened, including this time. Only increases.
     package let openCount: UInt64
+    package let togetherByteCountMax: Int
 
     let fileSystem: any LogFileSystem
     let directory: String
@@ -69,6 +70,7 @@ package final class SegmentedLog: CallableLog {
         fileSystem = opening.fileSystem
         directory = opening.directory
         segmentByteCount = options.segmentByteCount
+        togetherByteCountMax = options.segmentBodyByteCountMax
         recovery = opened.summary
         openCount = opened.identity.openCount
         self.lock = lock
@@ -107,13 +109,36 @@ package final class SegmentedLog: CallableLog {
     package func enqueue(
         _ record: EncodedRecord, after expected: LogPosition?, completion: @escaping AppendCompletion
     ) {
-        let (refusal, isFirst) = queue.withLock { queue in
-            let wasEmpty = queue.filling.isEmpty
-            let refusal = queue.enqueue(AppendRequest(record: record, expected: expected, completion: completion))
-            return (refusal, wasEmpty && !queue.filling.isEmpty)
+        let append = LogAppend(record: record, expected: expected, completion: completion)
+        if let refusal = fillQueue({ $0.enqueue(append) }) { completion(.failure(refusal)) }
+    }
+
+    package func enqueue(each appends: [LogAppend]) {
+        var refused: [DecidedAppend] = []
+        fillQueue { queue in
+            for append in appends {
+                guard let refusal = queue.enqueue(append) else { continue }
+                refused.append(DecidedAppend(completion: append.completion, result: .failure(refusal)))
+            }
         }
-        if let refusal { return completion(.failure(refusal)) }
+        for append in refused { append.announce() }
+    }
+
+    /// The records join one group, which is valid or torn as a whole.
+    package func enqueue(together appends: [LogAppend]) {
+        guard let refusal = fillQueue({ $0.enqueue(together: appends) }) else { return }
+        for append in appends { append.completion(.failure(refusal)) }
+    }
+
+    /// Calls `body` under the lock, and wakes the writer if that has begun a group.
+    private func fillQueue<Value>(_ body: (inout AppendQueue) -> Value) -> Value {
+        let (value, isFirst) = queue.withLock { queue in
+            let wasEmpty = queue.filling.isEmpty
+            let value = body(&queue)
+            return (value, wasEmpty && !queue.filling.isEmpty)
+        }
         if isFirst { queue.signal() }
+        return value
     }
 
     // MARK: State

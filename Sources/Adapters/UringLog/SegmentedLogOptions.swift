@@ -30,7 +30,7 @@ package struct SegmentedLogOptions: Sendable {
     package init() {}
 
     // Every segment has room for the group that marks the log as closed.
-    private var segmentBodyByteCountMax: Int {
+    var segmentBodyByteCountMax: Int {
         segmentByteCount - SegmentHeader.byteCount - 2 * GroupHeader.byteCount
     }
 

@@ -30,8 +30,10 @@ final class RingConnection: ChannelDuplexHandler, @unchecked Sendable {
     private var isInputOver = false
     /// How much to receive at once.
     private(set) var receivedByteCountMax = 2 << 10
-    private var start = 0
-    private var input = ByteBuffer()
+    /// What was received and not delivered: a part of the ring's input.
+    private var input = 0..<0
+    /// Memory for short input. Handlers may keep it until they have answered, so connections don't share it.
+    private var shortInput: ByteBuffer?
 
     /// What was written and not flushed.
     private var written: (bytes: ByteBuffer, promise: EventLoopPromise<Void>?)?
@@ -47,6 +49,8 @@ final class RingConnection: ChannelDuplexHandler, @unchecked Sendable {
     /// Longer answers are sent from where they are.
     private static let copiedByteCountMax = 16 << 10
     private static let receivedByteCountMaxMax = 128 << 10
+    /// Multiplied by thousands of connections.
+    private static let shortByteCountMax = 2 << 10
 
     init(_ ring: SocketRing, connectionCountMin: Int) {
         self.ring = ring
@@ -114,16 +118,15 @@ final class RingConnection: ChannelDuplexHandler, @unchecked Sendable {
     }
 
     func beginReceiving(at start: Int) {
-        self.start = start
+        input = start..<start
         // What arrives from now on is announced again.
         isReadable = false
     }
 
-    func received(_ count: Int, of input: UnsafeRawBufferPointer, error: CInt) {
+    func received(_ count: Int, error: CInt) {
         if count == 0 { isInputOver = isInputOver || error != -EAGAIN }
         guard count > 0 else { return }
-        self.input = ring.newBuffer()
-        unsafe self.input.writeBytes(UnsafeRawBufferPointer(rebasing: input[start..<start + count]))
+        input = input.lowerBound..<input.lowerBound + count
         if count == receivedByteCountMax {
             // There may be more, which isn't announced.
             isReadable = true
@@ -134,15 +137,17 @@ final class RingConnection: ChannelDuplexHandler, @unchecked Sendable {
     }
 
     /// Passes on what has arrived, as NIO does after a read.
-    func deliver() {
+    func deliver(from received: UnsafeRawBufferPointer) {
         isReceiving = false
         guard let context else { return }
-        guard input.readableBytes > 0 else { return receiveIfReady() }
+        guard !input.isEmpty else { return receiveIfReady() }
         isReadWanted = false
-        var bytes = input
-        input = ByteBuffer()
-        context.fireChannelRead(wrapInboundOut(bytes))
-        ring.reuse(&bytes)
+        let isShort = input.count <= Self.shortByteCountMax
+        var bytes = (isShort ? shortInput.take() : ring.takeBuffer()) ?? ByteBuffer()
+        bytes.clear()
+        unsafe bytes.writeBytes(UnsafeRawBufferPointer(rebasing: received[input]))
+        context.fireChannelRead(Self.wrapInboundOut(bytes))
+        if isShort { shortInput = bytes } else { ring.reuse(&bytes) }
         context.fireChannelReadComplete()
         if !isReadWanted, self.context != nil { context.channel.read() }
     }

@@ -32,6 +32,7 @@ internal import Synchronization
     private var arrived: [RingConnection] = []
     private let input: UnsafeMutableRawBufferPointer
     private var inputCount = 0
+    private var receivingCount = 0
 
     /// What is about to be sent.
     private let output: UnsafeMutableRawBufferPointer
@@ -46,7 +47,9 @@ internal import Synchronization
     private var isPrepared = false
     /// Rounds since the event loop looked at its other descriptors.
     private var roundCount = 0
-    private var spareBuffers: [ByteBuffer] = []
+    /// Memory for long input, which connections share.
+    private var spareBuffer: ByteBuffer?
+    private var spareList: [RingConnection] = []
 
     /// Connections beyond this many are left to NIO.
     private static let connectionCountMax = 16_384
@@ -198,10 +201,8 @@ internal import Synchronization
         guard isOpen else { return }
         isInRound = true
         takeResults()
-        if roundCount < Self.roundCountMax {
-            let connections = readable
-            readable.removeAll(keepingCapacity: true)
-            for connection in connections { prepareToReceive(connection) }
+        if roundCount < Self.roundCountMax, !readable.isEmpty {
+            drain(exchange(&readable, with: takeSpareList())) { prepareToReceive($0) }
         }
         if isPrepared { enter() }
         deliver()
@@ -218,15 +219,15 @@ internal import Synchronization
             ring, place.index, place.generation, input.baseAddress! + inputCount, UInt32(count))
         connection.beginReceiving(at: inputCount)
         inputCount += count
+        receivingCount += 1
         isPrepared = true
     }
 
     private func deliver() {
-        inputCount = 0
-        guard !arrived.isEmpty else { return }
-        let connections = arrived
-        arrived.removeAll(keepingCapacity: true)
-        for connection in connections { connection.deliver() }
+        while !arrived.isEmpty {
+            drain(exchange(&arrived, with: takeSpareList())) { unsafe $0.deliver(from: UnsafeRawBufferPointer(input)) }
+        }
+        if receivingCount == 0 { inputCount = 0 }
     }
 
     private func enter() {
@@ -242,9 +243,7 @@ internal import Synchronization
         outputCount = 0
         if !endedPlaces.isEmpty { freeEndedPlaces() }
         guard !sent.isEmpty else { return }
-        let connections = sent
-        sent.removeAll(keepingCapacity: true)
-        for connection in connections { connection.sendRest() }
+        drain(exchange(&sent, with: takeSpareList())) { $0.sendRest() }
     }
 
     private func freeEndedPlaces() {
@@ -265,8 +264,9 @@ internal import Synchronization
             case UInt32(URING_READABLE):
                 connection?.becameReadable(isWatched: event.goes_on != 0, error: event.result < 0)
             case UInt32(URING_RECEIVED):
+                receivingCount -= 1
                 guard let connection else { continue }
-                unsafe connection.received(count, of: UnsafeRawBufferPointer(input), error: min(0, event.result))
+                connection.received(count, error: min(0, event.result))
                 arrived.append(connection)
             default:
                 sendingCount -= 1
@@ -279,12 +279,21 @@ internal import Synchronization
 
     // MARK: Memory
 
-    func newBuffer() -> ByteBuffer { spareBuffers.popLast() ?? ByteBuffer() }
+    func takeBuffer() -> ByteBuffer? { spareBuffer.take() }
 
-    /// Keeps a buffer's memory for the next connection, unless somebody still uses it.
+    /// Keeps a buffer's memory for the next connection, unless a handler still uses it.
     func reuse(_ buffer: inout ByteBuffer) {
-        if spareBuffers.count < 64, buffer.modifyIfUniquelyOwned({ $0.clear() }) != nil { spareBuffers.append(buffer) }
-        buffer = ByteBuffer()
+        if buffer.modifyIfUniquelyOwned({ $0.clear() }) != nil { spareBuffer = buffer }
+    }
+
+    private func takeSpareList() -> [RingConnection] { exchange(&spareList, with: []) }
+
+    /// Visits the connections of a list, and keeps its memory.
+    @inline(__always)
+    private func drain(_ list: consuming [RingConnection], _ visit: (RingConnection) -> Void) {
+        for index in 0..<list.count { visit(list[index]) }
+        list.removeAll(keepingCapacity: true)
+        spareList = list
     }
 }
 

@@ -45,11 +45,19 @@ extension LogRecord {
     package static func encodedByteCount(payload count: Int) -> Int { (headerByteCount + count + 7) & ~7 }
 
     /// Precondition: the payload is at most `payloadByteCountMax` long.
-    package func encoded() -> EncodedRecord {
+    package func encoded() -> EncodedRecord { payload.withUnsafeBytes { encoded(withPayload: $0, reusing: []) } }
+
+    /// Encodes the record with another payload than its own, in the memory of `buffer`.
+    package func encoded(withPayload payload: UnsafeRawBufferPointer, reusing buffer: consuming [UInt8]) -> EncodedRecord {
         precondition(payload.count <= Self.payloadByteCountMax, "a record's payload is bounded by its writer")
         let length = Self.encodedByteCount(payload: payload.count)
-        let bytes = [UInt8](unsafeUninitializedCapacity: length) { buffer, initialized in
-            let raw = UnsafeMutableRawBufferPointer(buffer)
+        var bytes = consume buffer
+        if bytes.count < length {
+            bytes.append(contentsOf: repeatElement(0, count: length - bytes.count))
+        } else {
+            bytes.removeLast(bytes.count - length)
+        }
+        bytes.withUnsafeMutableBytes { raw in
             func store<T: FixedWidthInteger>(_ value: T, _ offset: Int) {
                 raw.storeBytes(of: value.littleEndian, toByteOffset: offset, as: T.self)
             }
@@ -64,12 +72,9 @@ extension LogRecord {
             store(number, 40)
             store(previousHash.low, 48)
             store(previousHash.high, 56)
-            payload.withUnsafeBytes { source in
-                UnsafeMutableRawBufferPointer(rebasing: raw[Self.headerByteCount...]).copyMemory(from: source)
-            }
+            UnsafeMutableRawBufferPointer(rebasing: raw[Self.headerByteCount...]).copyMemory(from: payload)
             for index in (Self.headerByteCount + payload.count)..<length { raw[index] = 0 }
             store(intrinsic_crc32c(UInt32(length), raw.baseAddress! + 8, length - 8), 4)
-            initialized = length
         }
         let hash = bytes.withUnsafeBytes { previousHash.extended(by: $0) }
         return EncodedRecord(shard: shard, number: number, bytes: bytes, hash: hash)

@@ -24,6 +24,9 @@ struct CommitQueue: ~Copyable {
     private(set) var waiters: [Waiter] = []
     /// Nil if the open record has no commands.
     private var record: RecordBuilder?
+    private var spareWaiters: [Waiter] = []
+
+    private static let keptWaiterCount = 512
 
     init(behind tail: ShardTail) { self.tail = tail }
 
@@ -87,15 +90,28 @@ struct CommitQueue: ~Copyable {
     /// Removes the answers that wait for a record up to `number`, to be given by the caller: an answer may bring the
     /// next command.
     mutating func takeWaiters(upTo number: UInt64) -> [Waiter] {
+        var due = exchange(&spareWaiters, with: [])
         // A reader may come after a writer and yet wait for an earlier record.
-        guard waiters.allSatisfy({ $0.number <= number }) else {
-            let due = waiters.filter { $0.number <= number }
-            waiters.removeAll { $0.number <= number }
-            return due
+        var dueCount = 0
+        for index in waiters.indices where waiters[index].number <= number { dueCount += 1 }
+        if dueCount == waiters.count { return exchange(&waiters, with: due) }
+        var keptCount = 0
+        for index in waiters.indices {
+            if waiters[index].number <= number {
+                due.append(waiters[index])
+            } else {
+                waiters.swapAt(keptCount, index)
+                keptCount += 1
+            }
         }
-        let due = waiters
-        waiters.removeAll(keepingCapacity: true)
+        waiters.removeLast(dueCount)
         return due
+    }
+
+    /// Keeps the memory of a list that `takeWaiters` returned.
+    mutating func reuse(_ answered: consuming [Waiter]) {
+        spareWaiters = consume answered
+        spareWaiters.removeAll(keepingCapacity: spareWaiters.count <= Self.keptWaiterCount)
     }
 
     mutating func remove(_ reader: ImpatientReader) {
@@ -110,7 +126,8 @@ extension CommitQueue {
         let recipient: Recipient
 
         enum Recipient {
-            case task(CheckedContinuation<Result<LogPosition, ServiceError>, Never>)
+            // Indirect, or the size of a waiter would be known only at run time, which makes every copy a call.
+            indirect case task(CheckedContinuation<Result<LogPosition, ServiceError>, Never>)
             case reader(ImpatientReader)
             case work(any ShardWork)
             case waitingWork(any WaitingWork)

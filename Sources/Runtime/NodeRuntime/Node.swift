@@ -20,6 +20,8 @@ package final class Node: Service, Sendable {
     package var clock: any NodeClock { environment.clock }
     let eventLoops: any EventLoopGroup
     private let state = Mutex(State())
+    /// Whether `state` is ready. Every request asks.
+    private let isReady = Atomic(false)
     private let failure: AsyncStream<String>
     private let background = BackgroundTasks()
     let cluster: NodeCluster?
@@ -101,10 +103,8 @@ package final class Node: Service, Sendable {
         let keeper = cluster.map { ShardKeeper($0, shards: shards, environment: environment, feed: feed?.inbox) }
         let housekeeping = Housekeeping(environment: environment, feed: feed)
         await housekeeping.countHoldings()
-        state.withLock {
-            $0.keeper = keeper
-            $0.readiness = .ready
-        }
+        state.withLock { $0.keeper = keeper }
+        setReadiness(.ready)
         try await withThrowingTaskGroup(of: Void.self) { group in
             for shard in shards { group.addTask { await shard.run() } }
             // Work of shards that must wait and has no task of its own.
@@ -181,7 +181,10 @@ package final class Node: Service, Sendable {
     }
 
     private func setReadiness(_ readiness: Readiness) {
-        state.withLock { $0.readiness = readiness }
+        state.withLock { state in
+            state.readiness = readiness
+            isReady.store(readiness == .ready, ordering: .releasing)
+        }
     }
 
     /// Lets this node ask others for checkpoints.
@@ -222,6 +225,7 @@ package final class Node: Service, Sendable {
     }
 
     func shard(at place: ShardPlace) throws(ServiceError) -> ShardActor {
+        if isReady.load(ordering: .acquiring), let shard = environment.table.actor(at: place.index) { return shard }
         let shards = try shards()
         // Another node may have heard of a division first.
         guard place.index < shards.count else { throw .unavailable("there is no shard \(place.index)", retryAfter: 5) }

@@ -1,55 +1,66 @@
 internal import CommitLogs
 internal import Leaderboards
-internal import NIOCore
+internal import LogRecords
 
-/// Appends records by calls to the log while `run` sleeps, which switches threads less often than its task would. Only
-/// a standalone node's log can be called.
-extension ShardActor {
+/// Appends records through the event loop's `Committer` while `run` sleeps, which switches threads less often than its
+/// task would. Only a standalone node's log can be called.
+extension ShardActor: @preconcurrency CommittingShard {
     /// Whether the log can be called for the next record. Everything unusual is left to `run`.
-    private var mayCallLog: Bool {
-        callableLog != nil && tail.isClaimed && state.isSteady && damagedGeneration == nil
-            && failedAppend == nil
+    var mayCallLog: Bool {
+        guard case .none = failedAppend else { return false }
+        return isLogCallable && tail.isClaimed && state.isSteady && damagedGeneration == nil
     }
 
-    /// Makes sure that the open record is appended soon, or lets `run` look at what else has changed.
+    /// Whether no client waits for the open record. It then grows, so that the log has less to do for each command.
+    private var mayGather: Bool {
+        environment.configuration.durability == .relaxed && state.isSteady && checkpointStart == nil
+            && commits.openByteCount < environment.configuration.relaxedBytesMax / 4
+    }
+
+    /// Makes sure that the open record is appended, or lets `run` look at what else has changed.
+    func wake() {
+        guard idle != nil else { return }
+        guard mayGather else { return continueAppending() }
+        if isGathering { return }
+        isGathering = true
+        committer.gather(self, for: environment.configuration.relaxedDelay)
+    }
+
+    func endGathering() {
+        isGathering = false
+        continueAppending()
+    }
+
     func continueAppending() {
-        guard idle != nil, recordOnItsWay == nil, !isCallScheduled else { return }
+        guard !isCalling, idle != nil else { return }
         guard mayCallLog else { return endSleep() }
-        isCallScheduled = true
-        // After everything that is ready, so that one sync serves all of it.
-        eventLoop.execute { [self] in
-            assumeIsolated { actor in
-                actor.isCallScheduled = false
-                actor.appendByCall()
-            }
-        }
+        isCalling = true
+        committer.appendSoon(self)
     }
 
-    private func appendByCall() {
-        // An answer may have brought a command that asked for this, while the next record was already begun.
-        guard recordOnItsWay == nil else { return }
-        guard mayCallLog else { return endSleep() }
-        guard let log = callableLog, let record = sealRecord() else { return startCheckpointIfWanted() }
+    func beginAppend() -> LogAppend? {
+        guard mayCallLog, let record = sealRecord() else {
+            isCalling = false
+            if mayCallLog { startCheckpointIfWanted() } else { endSleep() }
+            return nil
+        }
         recordOnItsWay = record
-        log.enqueue(record.encoded, after: tail.position) { [self] result in
-            eventLoop.execute { self.assumeIsolated { $0.appendEnded(result) } }
-        }
+        return LogAppend(record: record.encoded, expected: tail.position) { self.committer.post($0, to: self) }
     }
 
-    private func appendEnded(_ result: Result<LogPosition, AppendError>) {
+    func appendEnded(_ result: Result<LogPosition, AppendError>) {
         guard let record = recordOnItsWay.take() else { return }
         switch result {
         case .success(let position):
             advance(by: record.encoded, epoch: tail.epoch, at: position)
             settle(record)
+            committer.memory.keep(buffer: record.encoded.bytes)
         case .failure(let error): failedAppend = error
         }
-        appendByCall()
+        isCalling = false
+        let isRecordDue = commits.hasRecord && !(isGathering && mayGather && commits.waiters.isEmpty)
+        if isRecordDue || checkpointStart != nil || !mayCallLog { continueAppending() }
     }
 
-    private func endSleep() {
-        guard let idle else { return }
-        self.idle = nil
-        idle.resume()
-    }
+    private func endSleep() { idle.take()?.resume() }
 }

@@ -9,7 +9,7 @@ internal import Telemetry
 
 extension ShardActor {
     /// Appends records as they fill, one at a time, until the shard stops or fails. While nothing else is to be done, it
-    /// sleeps and the log is called (`appendByCall`).
+    /// sleeps and the `Committer` calls the log.
     func run() async {
         while await hasWork() {
             if let error = failedAppend.take() {
@@ -19,6 +19,13 @@ extension ShardActor {
             }
             if !commits.hasRecord, let damaged = damagedGeneration {
                 await reload(before: damaged)
+                continue
+            }
+            if mayCallLog {
+                await withUnsafeContinuation { continuation in
+                    idle = continuation
+                    continueAppending()
+                }
                 continue
             }
             do {
@@ -48,7 +55,7 @@ extension ShardActor {
             if state.isHandingOver { return true }
             switch state.admission {
             case .stopping, .failed: return false
-            case .serving, .refusingWrites: await withCheckedContinuation { idle = $0 }
+            case .serving, .refusingWrites: await withUnsafeContinuation { idle = $0 }
             }
         }
         if state.failure != nil {
@@ -76,9 +83,11 @@ extension ShardActor {
 
     /// Makes a record of the operations that all nodes which may follow the shard can read.
     func makeRecord() -> RecordBuilder {
-        shard.mayUseNewOperations = environment.ownership?.forms.mayBeNew ?? true
-        shard.areNodesCurrent = environment.ownership?.forms.areNodesCurrent ?? true
-        return shard.makeRecord(at: environment.clock.now())
+        let (shard, now) = (shard, environment.clock.now())
+        shard.mayUseNewOperations = !isShared || environment.ownership?.forms.mayBeNew == true
+        shard.areNodesCurrent = !isShared || environment.ownership?.forms.areNodesCurrent == true
+        guard let spare = committer.memory.takeBuilder() else { return shard.makeRecord(at: now) }
+        return shard.makeRecord(at: now, reusing: spare)
     }
 
     /// Appends a record without commands, if no other is open. It renews the lease, and brings the shard's last record
@@ -108,8 +117,9 @@ extension ShardActor {
         shard.recordInTheMaking = commits.open
         let isLease = builder.isEmpty
         keeping.isAppendingLease = isLease
-        let encoded = encode(
-            kind: isLease ? .lease : .data, epoch: tail.epoch, payload: isLease ? [] : builder.payload)
+        let record = nextRecord(kind: isLease ? .lease : .data, epoch: tail.epoch, payload: [])
+        let encoded = isLease ? record.encoded() : builder.encoded(as: record, reusing: committer.memory.takeBuffer())
+        committer.memory.keep(builder)
         shard.noteSealedRecord(encoded.number)
         // At this point, memory equals the log with this record.
         let startsCheckpoint = checkpointStart != nil
@@ -128,11 +138,14 @@ extension ShardActor {
     }
 
     func encode(kind: LogRecord.Kind, epoch: UInt64, payload: [UInt8]) -> EncodedRecord {
+        nextRecord(kind: kind, epoch: epoch, payload: payload).encoded()
+    }
+
+    private func nextRecord(kind: LogRecord.Kind, epoch: UInt64, payload: [UInt8]) -> LogRecord {
         LogRecord(
             kind: kind, shard: id, epoch: epoch, node: environment.configuration.node,
             incarnation: environment.configuration.incarnation, number: tail.number + 1, previousHash: tail.hash,
-            payload: payload
-        ).encoded()
+            payload: payload)
     }
 
     func append(_ encoded: EncodedRecord, epoch: UInt64) async throws(AppendError) {
@@ -157,7 +170,9 @@ extension ShardActor {
 
     /// Gives the answers that wait for a record up to this one.
     func answerWaiters(upTo record: UInt64, _ result: Result<LogPosition, ServiceError>) {
-        for waiter in commits.takeWaiters(upTo: record) { waiter.answer(result) }
+        let due = commits.takeWaiters(upTo: record)
+        for waiter in due { waiter.answer(result) }
+        commits.reuse(consume due)
     }
 
     private func recover(from error: AppendError) async {

@@ -4,22 +4,27 @@ import NodeCalls
 import ShardEngine
 
 // Work is called without a task (docs/decisions/0009): `enqueue`, then the project's turn (`arrive`), then `attempt`.
-extension ShardActor {
+// The conformance checks at run time that its caller is on the event loop. `assumeIsolated` would allocate twice.
+extension ShardActor: @preconcurrency WorkReceiver {
     /// Runs work, immediately if the caller is on the shard's event loop and nothing must be waited for. Work of one
     /// project runs in the order in which it was passed on.
     nonisolated func enqueue(_ work: any ShardWork, at place: ShardPlace) {
-        if eventLoop.inEventLoop { return assumeIsolated { $0.arrive(work, at: place) } }
-        Courier.send(to: eventLoop) { self.assumeIsolated { $0.arrive(work, at: place) } }
+        let receiver: any WorkReceiver = self
+        if eventLoop.inEventLoop { return receiver.arrive(work, at: place) }
+        Courier.send(work, at: place, to: receiver, on: eventLoop)
     }
 
     /// Runs work whose turn has come. If it must wait for the disk, a reload or a hold, it is attempted again later.
     func attempt(_ work: any ShardWork, at place: ShardPlace) {
-        // Memory is being reloaded. Writes are refused until then.
-        if state.isReloading, !work.isChanging { return attempt(work, at: place, after: []) }
-        if attemptFromMemory(work, at: place) { return }
-        if takesFreshReads, !work.isChanging, !work.isForOwner { return confirm(.work(work, place)) }
+        let isChanging = work.isChanging
+        if !isChanging {
+            // Memory is being reloaded. Writes are refused until then.
+            if state.isReloading { return attempt(work, at: place, after: []) }
+            if work.ageMax != nil, attemptFromMemory(work, at: place) { return }
+            if takesFreshReads, !work.isForOwner { return confirm(.work(work, place)) }
+        }
         do throws(ServiceError) {
-            if work.isChanging { try admitWrite() } else { try admitReadNow() }
+            if isChanging { try admitWrite() } else { try admitReadNow() }
             try expect(place) { work.touches($0) }
         } catch {
             return work.finish(.failure(error))
@@ -46,7 +51,9 @@ extension ShardActor {
     /// Runs work that only reads one leaderboard. Returns the record that the answer depends on.
     private func look(_ work: any ShardWork, at key: LeaderboardKey) -> UInt64 {
         read(work)
-        return fresh(lastChange(of: key))
+        // Where everything is durable, so is the leaderboard's last change.
+        let record = commits.newest <= commits.durable ? commits.durable : lastChange(of: key)
+        return isShared ? fresh(record) : record
     }
 
     /// Runs work that changes nothing.
@@ -54,6 +61,7 @@ extension ShardActor {
         var record = makeRecord()
         work.run(ShardStep(shard: shard, seed: nextSeed(), waiting: nil), into: &record)
         precondition(record.isEmpty)
+        committer.memory.keep(record)
     }
 
     /// Waits in a background task of the node.

@@ -15,13 +15,13 @@ internal import Synchronization
 /// A shard at work: it takes commands one at a time, lets the log make them durable, and then answers.
 ///
 /// The shard runs on an event loop. A command is evaluated and applied in memory in one step without suspension, and
-/// joins the open record (`CommitQueue`). That record is appended, by `run` or by `appendByCall`, while the next one
+/// joins the open record (`CommitQueue`). That record is appended, by `run` or by the `Committer`, while the next one
 /// fills, so that one sync serves all commands that came in the meantime. No answer is given before the record that it
 /// depends on is durable, unless durability is relaxed.
 actor ShardActor {
     nonisolated let id: ShardID
     nonisolated let eventLoop: any EventLoop
-    nonisolated var unownedExecutor: UnownedSerialExecutor { eventLoop.executor.asUnownedSerialExecutor() }
+    nonisolated let unownedExecutor: UnownedSerialExecutor
 
     let environment: ShardEnvironment
     var shard: Shard
@@ -64,16 +64,19 @@ actor ShardActor {
     /// Blocked clients, which wait for entries.
     let waiting = WaitingList()
     /// Wakes `run` when it waits for something to do.
-    var idle: CheckedContinuation<Void, Never>?
-    /// Whether `run` is going to be woken; more commands are collected until then.
-    private var isWakeScheduled = false
+    var idle: UnsafeContinuation<Void, Never>?
+    nonisolated let committer: Committer
     /// The log, if it can be called and belongs to this node alone.
-    let callableLog: (any CallableLog)?
-    /// The record that `appendByCall` is appending.
+    nonisolated let callableLog: (any CallableLog)?
+    let isLogCallable: Bool
+    /// Whether the committer is going to call `endGathering`.
+    var isGathering = false
+    /// Whether the committer is about to append a record, or is appending one. `run` sleeps meanwhile.
+    var isCalling = false
+    /// The record that the committer is appending.
     var recordOnItsWay: SealedRecord?
     /// Why that failed, for `run` to deal with.
     var failedAppend: AppendError?
-    var isCallScheduled = false
     private var seeds: SplitMix64
     var loading: [MissingPiece: [CheckedContinuation<Void, Never>]] = [:]
     /// How many requests wait for transactions, by leaderboard.
@@ -102,7 +105,10 @@ actor ShardActor {
         self.environment = environment
         isShared = environment.ownership != nil
         freshReads = FreshReads(heat: ReadHeat(threshold: environment.configuration.hotReads))
-        callableLog = environment.ownership == nil ? environment.log as? any CallableLog : nil
+        unownedExecutor = eventLoop.executor.asUnownedSerialExecutor()
+        committer = environment.committers[eventLoop]
+        callableLog = isShared ? nil : environment.log as? any CallableLog
+        isLogCallable = callableLog != nil
         seeds = SplitMix64(seed: environment.clock.randomNumber())
         turns = FairQueue(environment.configuration.turns)
         shard = recovered.shard
@@ -153,31 +159,14 @@ actor ShardActor {
         return commits.openByteCount < environment.configuration.relaxedBytesMax
     }
 
-    func wake() {
-        guard idle != nil else { return }
-        let configuration = environment.configuration
-        guard configuration.durability == .relaxed, state.isSteady, checkpointStart == nil,
-            commits.openByteCount < configuration.relaxedBytesMax / 4
-        else { return continueAppending() }
-        if isWakeScheduled { return }
-        isWakeScheduled = true
-        // No client waits for the record: let it grow, so that the log has less to do for each command.
-        eventLoop.scheduleTask(in: TimeAmount(configuration.relaxedDelay)) { [self] in
-            assumeIsolated { actor in
-                actor.isWakeScheduled = false
-                actor.continueAppending()
-            }
-        }
-    }
-
     /// Throws if the shard can't take a write now.
     func admitWrite(evenIfFrozen: Bool = false) throws(ServiceError) {
         resumeWrites()
         if let error = state.reloading { throw error }
         if role != .owner || state.tenure == .draining { throw moved }
         if state.isFrozen, !evenIfFrozen { throw .moved(to: nil) }
-        if isLogFull { throw .noSpace }
-        if isLogSilent { throw silence }
+        if isShared, isLogFull { throw .noSpace }
+        if isShared, isLogSilent { throw silence }
         switch state.admission {
         case .serving: break
         case .refusingWrites: throw .noSpace
@@ -239,9 +228,9 @@ actor ShardActor {
         body(&builder)
         if !waiting.isEmpty { waiting.serve(shard, into: &builder) }
         // A refused command may depend on one that is still on its way, such as the one that made its leaderboard.
-        guard !builder.isEmpty || !useLease() else {
+        guard !builder.isEmpty || (isShared && !useLease()) else {
             // An open record without commands is a lease. Others wait for it.
-            if wasOpen { commits.put(builder) }
+            if wasOpen { commits.put(builder) } else { committer.memory.keep(builder) }
             if waiting.hasServed { answerServed(after: commits.open - 1) }
             return commits.open - 1
         }
@@ -257,6 +246,7 @@ struct ShardEnvironment: Sendable {
     let configuration: NodeConfiguration
     let table: ShardTable
     let homes = MovedHomes()
+    let committers = PerEventLoop { Committer(on: $0) }
     let replays = RunningReplays()
     let shipping = ShippingHold()
     let overdue = Overdue<OverduePromise>()

@@ -21,6 +21,7 @@ final class ShardTable: Sendable {
     }
 
     var all: [ShardActor] { state.withLock { $0.actors } }
+    func actor(at index: Int) -> ShardActor? { state.withLock { index < $0.actors.count ? $0.actors[index] : nil } }
     var version: UInt64 { layoutNumber.load(ordering: .acquiring) }
     var layout: ShardLayout { ShardLayout(number: version)! }
     var places: ShardPlaces { ShardPlaces(layout, configuredCount: configuredCount) }

@@ -113,6 +113,24 @@ final class SteppedLog: CallableLog {
         }
     }
 
+    var togetherByteCountMax: Int { LogRecord.byteCountMax }
+
+    /// A test decides the first append, and the others share its fate.
+    func enqueue(together appends: [LogAppend]) {
+        guard let first = appends.first else { return }
+        Task {
+            do throws(AppendError) {
+                var positions = [try await append(first.record, after: first.expected)]
+                for next in appends.dropFirst() {
+                    positions.append(try await base.append(next.record, after: next.expected))
+                }
+                for (append, position) in zip(appends, positions) { append.completion(.success(position)) }
+            } catch {
+                for append in appends { append.completion(.failure(error)) }
+            }
+        }
+    }
+
     func lastPositions() async -> [ShardID: LogPosition] {
         if let last = state.withLock({ $0.last }) { return last }
         return await base.lastPositions()

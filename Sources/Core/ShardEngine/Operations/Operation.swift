@@ -1,5 +1,5 @@
 package import Leaderboards
-import LogRecords
+package import LogRecords
 import ShardModel
 
 // The payload of a data record, little-endian:
@@ -107,9 +107,14 @@ package struct RecordBuilder: ~Copyable {
     var cause = EventCause.absent
 
     package init(time: Timestamp, room: RecordRoom = RecordRoom()) {
+        self.init(time: time, room: room, reusing: ByteWriter(capacity: 512))
+    }
+
+    fileprivate init(time: Timestamp, room: RecordRoom, reusing memory: consuming ByteWriter) {
         self.time = time
         self.room = room
-        writer = ByteWriter(capacity: 512)
+        writer = memory
+        writer.truncate(to: 0)
         PayloadHeader(time: time).write(to: &writer)
         headerByteCount = writer.count
     }
@@ -120,9 +125,24 @@ package struct RecordBuilder: ~Copyable {
     /// Whether another command might not fit.
     package var isFull: Bool { writer.count > room.fullByteCount }
     package var payload: [UInt8] { writer.bytes }
+    /// The size of its memory in bytes.
+    package var capacity: Int { writer.capacity }
+
+    /// Encodes `record` with these operations as its payload, in the memory of `buffer`.
+    package func encoded(as record: LogRecord, reusing buffer: consuming [UInt8]) -> EncodedRecord {
+        var memory = consume buffer
+        return writer.withBytes { record.encoded(withPayload: $0, reusing: exchange(&memory, with: [])) }
+    }
 
     mutating func begin(_ tag: OperationTag) {
         operationCount += 1
         writer.write(tag.rawValue)
+    }
+}
+
+extension Shard {
+    /// Like `makeRecord(at:)`, in the memory of a record that is no longer needed.
+    package func makeRecord(at now: Timestamp, reusing record: consuming RecordBuilder) -> RecordBuilder {
+        RecordBuilder(time: max(now, time), room: settings.records, reusing: record.writer)
     }
 }

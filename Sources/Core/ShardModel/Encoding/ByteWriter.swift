@@ -3,7 +3,7 @@
 /// Capacity doubles, so that a record of thousands of operations costs a handful of allocations.
 @usableFromInline package struct ByteWriter: ~Copyable {
     @usableFromInline var storage: UnsafeMutableRawPointer
-    @usableFromInline var capacity: Int
+    @usableFromInline package internal(set) var capacity: Int
     @usableFromInline package var count = 0
 
     @inlinable package init(capacity: Int = 256) {

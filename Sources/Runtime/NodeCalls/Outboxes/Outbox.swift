@@ -18,6 +18,8 @@ package final class Outbox: @unchecked Sendable {
     /// Answers are sent at once when as much as this has been collected.
     private let byteCountMax: Int
     private var senders: [any OutboxSender] = []
+    /// Takes the place of `senders` while those send, which may add others.
+    private var spare: [any OutboxSender] = []
     private var byteCount = 0
     private var isScheduled = false
 
@@ -41,9 +43,10 @@ package final class Outbox: @unchecked Sendable {
     }
 
     private func send() {
-        let senders = senders
-        self.senders.removeAll(keepingCapacity: true)
+        var due = exchange(&senders, with: exchange(&spare, with: []))
         byteCount = 0
-        for sender in senders { sender.sendOutput() }
+        for sender in due { sender.sendOutput() }
+        due.removeAll(keepingCapacity: true)
+        spare = due
     }
 }

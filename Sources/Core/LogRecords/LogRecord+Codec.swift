@@ -48,7 +48,9 @@ extension LogRecord {
     package func encoded() -> EncodedRecord { payload.withUnsafeBytes { encoded(withPayload: $0, reusing: []) } }
 
     /// Encodes the record with another payload than its own, in the memory of `buffer`.
-    package func encoded(withPayload payload: UnsafeRawBufferPointer, reusing buffer: consuming [UInt8]) -> EncodedRecord {
+    package func encoded(withPayload payload: UnsafeRawBufferPointer, reusing buffer: consuming [UInt8])
+        -> EncodedRecord
+    {
         precondition(payload.count <= Self.payloadByteCountMax, "a record's payload is bounded by its writer")
         let length = Self.encodedByteCount(payload: payload.count)
         var bytes = consume buffer

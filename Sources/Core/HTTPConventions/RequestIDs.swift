@@ -4,18 +4,21 @@ import Synchronization
 /// Gives each request an id, by which its answer is found in the logs: the client's own if it sent one in
 /// `X-Request-Id`.
 package final class RequestIDs: Sendable {
-    /// Six characters that tell this run of the service from others.
-    private let run: [UInt8]
+    /// Its lowest 30 bits tell this run of the service from others.
+    private let run: UInt64
     private let count = Atomic<UInt64>(0)
 
     package init(using generator: inout some RandomNumberGenerator) {
-        run = (0..<6).map { _ in letters.randomElement(using: &generator)! }
+        run = generator.next()
     }
 
-    /// The client's id is taken if it has 1 to 64 of the characters A-Z a-z 0-9 _ - . :
+    /// Whether a client's id is taken: it has 1 to 64 of the characters A-Z a-z 0-9 _ - . :
+    package static func accepts(_ id: UnsafeRawBufferPointer) -> Bool {
+        (1...64).contains(id.count) && id.allSatisfy(isIDByte)
+    }
+
     package func id(for headers: HTTPFields) -> String {
-        if headers.contains(.requestID), let id = headers[.requestID], (1...64).contains(id.utf8.count),
-            id.utf8.allSatisfy(isIDByte)
+        if headers.contains(.requestID), var id = headers[.requestID], id.withUTF8({ Self.accepts(UnsafeRawBufferPointer($0)) })
         {
             return id
         }
@@ -26,13 +29,13 @@ package final class RequestIDs: Sendable {
     package func next() -> String {
         let number = count.wrappingAdd(1, ordering: .relaxed).newValue
         return String(unsafeUninitializedCapacity: 15) { buffer in
-            for index in 0..<6 { buffer[index] = run[index] }
-            for index in 6..<15 { buffer[index] = letters[Int(number >> UInt64(5 * (14 - index)) & 31)] }
+            for index in 0..<6 { buffer[index] = letter(run >> UInt64(5 * index)) }
+            for index in 6..<15 { buffer[index] = letter(number >> UInt64(5 * (14 - index))) }
             return 15
         }
     }
 
-    private func isIDByte(_ byte: UInt8) -> Bool {
+    private static func isIDByte(_ byte: UInt8) -> Bool {
         switch byte {
         case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
             UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "_"), UInt8(ascii: "-"), UInt8(ascii: "."),
@@ -43,7 +46,10 @@ package final class RequestIDs: Sendable {
     }
 }
 
-private let letters = Array("0123456789abcdefghjkmnpqrstvwxyz".utf8)
+/// The character for the lowest five bits.
+private func letter(_ bits: UInt64) -> UInt8 {
+    ("0123456789abcdefghjkmnpqrstvwxyz" as StaticString).utf8Start[Int(bits & 31)]
+}
 
 extension HTTPField.Name {
     package static let requestID = Self("X-Request-Id")!

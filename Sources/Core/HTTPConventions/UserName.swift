@@ -79,12 +79,13 @@ package enum UserName {
 
 extension JSONWriter {
     /// A user's name, whatever its bytes.
-    package mutating func user(_ name: ArraySlice<UInt8>) {
-        name.withUnsafeBytes { name in
-            if UserName.isPlain(name) { return string(name) }
-            string(UserName.encoded(name)[...])
-        }
+    package mutating func user(_ name: UnsafeRawBufferPointer) {
+        if stringIfPlain(name) { return }
+        if UserName.isPlain(name) { return string(name) }
+        string(UserName.encoded(name)[...])
     }
+
+    package mutating func user(_ name: ArraySlice<UInt8>) { name.withUnsafeBytes { user($0) } }
 }
 
 /// Whether well-formed UTF-8 contains a control character: U+0000–001F, U+007F, U+0080–009F.

@@ -35,7 +35,15 @@ package struct JSONWriter: ~Copyable {
     /// The same as a string.
     package var text: String { String(decoding: written, as: UTF8.self) }
 
-    private var written: UnsafeRawBufferPointer { UnsafeRawBufferPointer(rebasing: storage[..<count]) }
+    /// The same without a copy, valid until the writer changes.
+    @inlinable
+    package var written: UnsafeRawBufferPointer { UnsafeRawBufferPointer(rebasing: storage[..<count]) }
+
+    /// Begins another document in the same memory, unless that has grown beyond `byteCount`.
+    package mutating func removeAll(keepingAtMost byteCount: Int) {
+        (count, needsComma) = (0, false)
+        if storage.count > byteCount { self = JSONWriter() }
+    }
 }
 
 // Bytes.
@@ -43,8 +51,8 @@ extension JSONWriter {
     /// Memory for `byteCount` more bytes.
     @inlinable @inline(__always)
     mutating func room(_ byteCount: Int) -> UnsafeMutableRawPointer {
-        if storage.count - count < byteCount { grow(byteCount) }
-        return storage.baseAddress! + count
+        if storage.count &- count < byteCount { grow(byteCount) }
+        return storage.baseAddress.unsafelyUnwrapped + count
     }
 
     @inline(never) @usableFromInline
@@ -100,10 +108,15 @@ extension JSONWriter {
     /// A member's name, which must need no escapes. A value follows.
     @inlinable @inline(__always)
     package mutating func name(_ name: StaticString) {
-        element()
-        raw("\"")
-        raw(name)
-        raw("\":")
+        let (length, start) = (name.utf8CodeUnitCount, needsComma ? 1 : 0)
+        let target = room(length + 4)
+        // The quote overwrites a comma that isn't needed.
+        target.storeBytes(of: UInt8(ascii: ","), as: UInt8.self)
+        (target + start).storeBytes(of: UInt8(ascii: "\""), as: UInt8.self)
+        (target + start + 1).copyMemory(from: name.utf8Start, byteCount: length)
+        (target + start + 1 + length).storeBytes(of: UInt8(ascii: "\""), as: UInt8.self)
+        (target + start + 2 + length).storeBytes(of: UInt8(ascii: ":"), as: UInt8.self)
+        count &+= start &+ length &+ 3
         needsComma = false
     }
 
@@ -144,7 +157,7 @@ extension JSONWriter {
     @usableFromInline
     package mutating func boolean(_ value: Bool) {
         element()
-        raw(value ? "true" : "false")
+        if value { raw("true") } else { raw("false") }
     }
 
     @usableFromInline
@@ -169,7 +182,7 @@ extension JSONWriter {
         if value.isInfinite {
             // Java, C# and Protocol Buffers read these strings as numbers, and so does Number("…") of JavaScript.
             raw(value < 0 ? "\"-Infinity\"" : "\"Infinity\"")
-        } else {
+        } else if !shortDecimal(value) {
             var text = value.description
             text.withUTF8 { raw(UnsafeRawBufferPointer($0)) }
         }
@@ -206,6 +219,7 @@ extension JSONWriter {
 
     /// - Parameter text: well-formed UTF-8
     package mutating func string(_ text: UnsafeRawBufferPointer) {
+        if stringIfPlain(text) { return }
         element()
         raw("\"")
         escaped(text)
@@ -214,6 +228,20 @@ extension JSONWriter {
 
     /// - Parameter text: well-formed UTF-8
     package mutating func string(_ text: ArraySlice<UInt8>) { text.withUnsafeBytes { string($0) } }
+
+    /// Writes a string if it is ASCII and needs no escapes. Returns whether it did.
+    package mutating func stringIfPlain(_ text: UnsafeRawBufferPointer) -> Bool {
+        var scanner = JSONScanner(text)
+        // A byte order mark is part of the string.
+        scanner.offset = 0
+        scanner.skipPlain()
+        guard scanner.offset == text.count else { return false }
+        string(byteCountMax: text.count) { target in
+            target.copyMemory(from: text)
+            return text.count
+        }
+        return true
+    }
 
     /// A string that needs no escapes.
     ///
@@ -248,6 +276,22 @@ extension JSONWriter {
             rest /= 10
         }
         count += length
+    }
+
+    /// Writes a number with at most four decimals, as most scores are. Returns false for others.
+    ///
+    /// No two texts of at most 15 digits read as the same double, so this one is the shortest.
+    private mutating func shortDecimal(_ value: Double) -> Bool {
+        let scaled = (value.magnitude * 10_000).rounded(.toNearestOrEven)
+        guard scaled >= 10, scaled < 1e15, scaled / 10_000 == value.magnitude else { return false }
+        digits(UInt64(scaled) / 10_000, isNegative: value < 0)
+        raw(".")
+        var rest = UInt64(scaled) % 10_000
+        repeat {
+            raw(UInt8(ascii: "0") + UInt8(rest / 1000))
+            rest = rest % 1000 * 10
+        } while rest > 0
+        return true
     }
 
     /// Escapes only what RFC 8259 demands: quotes, backslashes and control characters.

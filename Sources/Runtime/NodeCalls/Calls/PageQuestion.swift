@@ -27,13 +27,7 @@ package struct PageQuestion: LeaderboardQuestion, Hashable {
         self.options = options
     }
 
-    /// Rows that are written side by side take much less than as many commands.
-    package var cost: Int {
-        switch request {
-        case .from(_, let limit): 1 + limit / 32
-        case .around(_, let radius): 1 + radius / 16
-        }
-    }
+    package var cost: Int { request.cost }
 
     package func answer(from shard: Shard, at now: Timestamp) throws(Refusal) -> Page {
         try shard.page(key, board, request, seenBy: viewer, metadata: options.metadata, now: now)
@@ -67,6 +61,16 @@ package struct PageQuestion: LeaderboardQuestion, Hashable {
             request = .from(offset: try reader.readCount(), limit: try reader.readCount())
             viewer = try reader.readArray()
         default: throw .invalid("page")
+        }
+    }
+}
+
+extension PageRequest {
+    /// Rows that are written side by side take much less than as many commands.
+    package var cost: Int {
+        switch self {
+        case .from(_, let limit): 1 + limit / 32
+        case .around(_, let radius): 1 + radius / 16
         }
     }
 }

@@ -18,7 +18,8 @@ package final class RequestIDs: Sendable {
     }
 
     package func id(for headers: HTTPFields) -> String {
-        if headers.contains(.requestID), var id = headers[.requestID], id.withUTF8({ Self.accepts(UnsafeRawBufferPointer($0)) })
+        if headers.contains(.requestID), var id = headers[.requestID],
+            id.withUTF8({ Self.accepts(UnsafeRawBufferPointer($0)) })
         {
             return id
         }

@@ -21,13 +21,18 @@ package final class CommandBatch: @unchecked Sendable {
     @unsafe package func withContents<Result>(
         _ body: (UnsafeRawBufferPointer, BatchContents) throws -> Result
     ) rethrows -> Result {
-        try unsafe buffer.withUnsafeReadableBytes { bytes in
-            try unsafe arguments.withUnsafeBufferPointer { arguments in
-                try unsafe argumentEnds.withUnsafeBufferPointer { ends in
-                    try unsafe body(bytes, BatchContents(arguments: arguments, ends: ends))
-                }
-            }
-        }
+        defer { withExtendedLifetime(self) {} }
+        return try unsafe body(bytes, contents)
+    }
+
+    /// The bytes of all commands. Valid until the batch changes.
+    @unsafe package var bytes: UnsafeRawBufferPointer { unsafe buffer.withUnsafeReadableBytes { unsafe $0 } }
+
+    /// The places of their arguments. Valid until the batch changes.
+    @unsafe package var contents: BatchContents {
+        unsafe BatchContents(
+            arguments: arguments.withUnsafeBufferPointer { unsafe $0 },
+            ends: argumentEnds.withUnsafeBufferPointer { unsafe $0 })
     }
 
     package subscript(index: Int) -> CommandArguments {
@@ -37,6 +42,7 @@ package final class CommandBatch: @unchecked Sendable {
 
     /// Releases the commands and their buffer.
     package func removeAll(keepingCapacity: Bool = false) {
+        if isEmpty, keepingCapacity, arguments.capacity <= Self.keptCapacityMax { return }
         buffer = ByteBuffer()
         let keepsCapacity = keepingCapacity && arguments.capacity <= Self.keptCapacityMax
         arguments.removeAll(keepingCapacity: keepsCapacity)
@@ -63,10 +69,10 @@ extension CommandBatch {
     }
 }
 
-/// The places of the commands' arguments in the buffer. Valid only during the call that provides it.
-@unsafe package struct BatchContents {
-    let arguments: UnsafeBufferPointer<ArgumentRange>
-    let ends: UnsafeBufferPointer<Int>
+/// The places of the commands' arguments in the buffer.
+@unsafe @usableFromInline package struct BatchContents {
+    @usableFromInline let arguments: UnsafeBufferPointer<ArgumentRange>
+    @usableFromInline let ends: UnsafeBufferPointer<Int>
 
     /// The bytes of a short command that was sent as an array of bulk strings, from the first byte to the end of the
     /// last line. Nil if it may have been sent in another form.
@@ -102,7 +108,7 @@ extension CommandBatch {
     }
 
     /// The arguments of one command.
-    @inline(__always)
+    @inlinable @inline(__always)
     package subscript(index: Int) -> UnsafeBufferPointer<ArgumentRange> {
         let start = unsafe index == 0 ? 0 : ends[index - 1]
         return unsafe UnsafeBufferPointer(rebasing: arguments[start..<ends[index]])
@@ -110,17 +116,17 @@ extension CommandBatch {
 }
 
 /// The place of an argument in bytes. Half the size of a `Range<Int>`.
-package struct ArgumentRange: Sendable, Hashable {
-    package let start: UInt32
-    package let count: UInt32
+@usableFromInline package struct ArgumentRange: Sendable, Hashable {
+    @usableFromInline package let start: UInt32
+    @usableFromInline package let count: UInt32
 
-    package init(start: Int, count: Int) {
+    @inlinable package init(start: Int, count: Int) {
         self.start = UInt32(start)
         self.count = UInt32(count)
     }
 
-    package static let none = ArgumentRange(start: 0, count: 0)
+    @inlinable package static var none: ArgumentRange { ArgumentRange(start: 0, count: 0) }
 
-    @inline(__always)
+    @inlinable @inline(__always)
     package var range: Range<Int> { Int(start)..<(Int(start) + Int(count)) }
 }

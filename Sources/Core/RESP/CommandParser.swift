@@ -29,6 +29,7 @@ package struct CommandParser: Sendable {
     package mutating func next(into batch: CommandBatch) throws(ProtocolError) -> Bool {
         batch.removeAll(keepingCapacity: true)
         if let failure { throw failure }
+        if received.bytes.readableBytes == 0 { return false }
         let first = received.bytes.readerIndex
         defer {
             batch.refer(to: received.bytes, from: first)
@@ -38,7 +39,7 @@ package struct CommandParser: Sendable {
         do {
             while true {
                 takeWholeCommands(into: batch, countMax: countMax, first: first)
-                guard batch.count < countMax, try scanCommand() else { break }
+                guard batch.count < countMax, received.bytes.readableBytes > 0, try scanCommand() else { break }
                 finishCommand(of: batch, first: first)
             }
         } catch {

@@ -37,7 +37,7 @@ private let powersOfTen: InlineArray<20, UInt64> = [
 
 /// Writes a decimal integer to the start of `bytes`, which must have room for 20.
 /// - Returns: the number of bytes written
-@unsafe func writeInteger(_ value: Int64, to bytes: UnsafeMutableRawBufferPointer) -> Int {
+@unsafe package func writeInteger(_ value: Int64, to bytes: UnsafeMutableRawBufferPointer) -> Int {
     let end = decimalDigitCount(value.magnitude) + (value < 0 ? 1 : 0)
     precondition(bytes.count >= end)
     unsafe bytes[0] = UInt8(ascii: "-")

@@ -1,6 +1,31 @@
 internal import NIOCore
 
 extension ReplyWriter {
+    package mutating func bulk(_ bytes: UnsafeRawBufferPointer) {
+        unsafe bulks(count: 1, byteCountMax: bytes.count) { unsafe bytes }
+    }
+
+    /// Writes `count` bulk strings, which `next` returns.
+    ///
+    /// - Parameter byteCountMax: at least the sum of their lengths
+    @inline(__always)
+    package mutating func bulks(count: Int, byteCountMax: Int, _ next: () -> UnsafeRawBufferPointer) {
+        let frameByteCount = 5 + decimalDigitCount(UInt64(byteCountMax))
+        unsafe buffer.writeWithUnsafeMutableBytes(minimumWritableBytes: byteCountMax + count * frameByteCount) {
+            memory in
+            var (writer, left) = unsafe (EntryWriter(memory), byteCountMax)
+            for _ in 0..<count {
+                let bytes = unsafe next()
+                left -= bytes.count
+                precondition(left >= 0)
+                unsafe writer.header(UInt8(ascii: "$"), bytes.count)
+                unsafe writer.bytes(bytes)
+                unsafe writer.endLine()
+            }
+            return writer.count
+        }
+    }
+
     /// Writes a member, and its score if given, as elements of an array. Optimized, because replies can have thousands.
     ///
     /// - Parameter isNested: write them as an array of their own
@@ -31,10 +56,19 @@ extension ReplyWriter {
         unsafe UnsafeMutableRawBufferPointer(rebasing: memory[count...])
     }
 
+    @inline(__always)
     @unsafe mutating func header(_ mark: UInt8, _ value: Int) {
         unsafe memory[count] = mark
         count += 1
-        count += unsafe writeInteger(Int64(value), to: rest)
+        if value < 100 {
+            let (tens, ones) = UInt8(truncatingIfNeeded: value).quotientAndRemainder(dividingBy: 10)
+            unsafe memory[count] = UInt8(ascii: "0") &+ tens
+            count += tens > 0 ? 1 : 0
+            unsafe memory[count] = UInt8(ascii: "0") &+ ones
+            count += 1
+        } else {
+            count += unsafe writeInteger(Int64(value), to: rest)
+        }
         unsafe endLine()
     }
 

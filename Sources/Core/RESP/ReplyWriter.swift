@@ -26,6 +26,8 @@ package struct ReplyWriter: Sendable {
     /// A short text. CR and LF become spaces, because they would end it.
     package mutating func simpleString(_ text: String) { line("+", text.utf8) }
 
+    package mutating func ok() { buffer.writeStaticString("+OK\r\n") }
+
     /// `text` starts with the code, as in `ERR no such board`. CR and LF become spaces.
     package mutating func error(_ text: String) {
         errorCount += 1
@@ -57,12 +59,6 @@ package struct ReplyWriter: Sendable {
     package mutating func bulk(_ bytes: ByteBuffer) {
         header("$", Int64(bytes.readableBytes))
         buffer.writeImmutableBuffer(bytes)
-        endLine()
-    }
-
-    package mutating func bulk(_ bytes: UnsafeRawBufferPointer) {
-        header("$", Int64(bytes.count))
-        unsafe buffer.writeBytes(bytes)
         endLine()
     }
 

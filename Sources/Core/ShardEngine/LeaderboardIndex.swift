@@ -45,9 +45,23 @@ struct LeaderboardIndex: ~Copyable {
         }
     }
 
+    /// The same for the UTF-8 of a key's id.
+    func number(of id: UnsafeRawBufferPointer, project: String) -> UInt32? {
+        slot(of: id, project: project).flatMap { entries[Int($0)]?.number }
+    }
+
     private func slot(of key: LeaderboardKey) -> UInt32? {
-        let entries = entries
-        return table.find(hash: key.tableHash) { entries[Int($0)]?.key == key }
+        var id = key.id
+        return id.withUTF8 { slot(of: UnsafeRawBufferPointer($0), project: key.project) }
+    }
+
+    private func slot(of id: UnsafeRawBufferPointer, project: String) -> UInt32? {
+        table.find(hash: KeyHash.of(id, project: project)) { slot in
+            guard var other = entries[Int(slot)]?.key.id, entries[Int(slot)]?.key.project == project else {
+                return false
+            }
+            return other.withUTF8 { id.hasBytes(of: UnsafeRawBufferPointer($0)) }
+        }
     }
 
     private mutating func insert(_ key: LeaderboardKey, _ number: UInt32) {
@@ -125,10 +139,8 @@ struct LeaderboardIndex: ~Copyable {
 }
 
 extension LeaderboardKey {
-    /// Different in each process, so that clients can't create collisions. Never stored or shown.
     fileprivate var tableHash: UInt64 {
-        var hasher = Hasher()
-        hasher.combine(self)
-        return UInt64(bitPattern: Int64(hasher.finalize()))
+        var id = id
+        return id.withUTF8 { KeyHash.of(UnsafeRawBufferPointer($0), project: project) }
     }
 }

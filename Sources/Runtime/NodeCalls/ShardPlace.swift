@@ -36,6 +36,9 @@ package struct ShardPlaces: Hashable, Sendable {
 
     package func place(of key: LeaderboardKey) -> ShardPlace { place(ofShard: layout.shard(of: key))! }
 
+    /// - Parameter hash: as `ShardMap` computes it
+    package func place(ofHash hash: UInt64) -> ShardPlace { place(ofShard: layout.shard(ofHash: hash))! }
+
     /// Together they have every key once.
     package var all: [ShardPlace] { (0..<layout.to).compactMap(place(ofShard:)) }
 

@@ -11,7 +11,7 @@ import Synchronization
 /// Sendable because everything is called on one event loop; only properties that tasks read are locked.
 final class HandShards: SortedSetService, @unchecked Sendable {
     let shards: [Shard]
-    let now = Timestamp(seconds: 1_800_000_000)
+    var now = Timestamp(seconds: 1_800_000_000)
     /// Work that was handed over and hasn't run yet.
     private(set) var waiting: [(work: any ShardWork, place: ShardPlace)] = []
     private(set) var handedOverCount = 0
@@ -50,6 +50,8 @@ final class HandShards: SortedSetService, @unchecked Sendable {
     func place(of key: LeaderboardKey) -> ShardPlace {
         ShardPlace(index: ShardMap.place(of: key, among: shards.count))
     }
+
+    var localPlaces: ShardPlaces? { ShardPlaces(ShardLayout(shards.count), configuredCount: shards.count) }
 
     func enqueue(_ work: any ShardWork, at place: ShardPlace) {
         handedOverCount += 1

@@ -1,5 +1,6 @@
 import Leaderboards
 import NIOCore
+import RESP
 import TestSupport
 import Testing
 
@@ -75,6 +76,32 @@ struct KeyCacheTests {
             #expect(reference(cache, bytes)?.key.name == bytes)
             #expect(isRight(reference(cache, Array("a".utf8)), "a"))
         }
+    }
+
+    @Test("A value's key has the same place by its bytes, whichever project was asked about before")
+    func placesOfValues() {
+        var random = SplitMix64(seed: 1)
+        let cache = KeyCache(service: shards)
+        for _ in 0..<2000 {
+            let id = (0..<random.below(9)).map { _ in random.pick(["{", "}", "a", "player:0123456789"]) }.joined()
+            let project = random.pick(["p", "q", "p~redis", "q~redis"])
+            let place = Array(id.utf8).withUnsafeBytes { cache.place(of: $0, project: project) }
+            #expect(place == shards.place(of: LeaderboardKey(project: project, id: id)), "\(project) \(id)")
+        }
+    }
+
+    @Test("Spare parts are limited in number, and keep no commands")
+    func spareParts() {
+        var spare = SpareParts()
+        let place = shards.place(of: LeaderboardKey(project: "p", id: "a"))
+        for _ in 0...SpareParts.countMax {
+            let part = ShardPart(at: place, project: "p", CommandBatch(), replies: ReplyWriter(), replyByteCountMax: 64)
+            part.add(answer: ByteBuffer(string: "+OK\r\n"))
+            spare.put(part)
+        }
+        let parts = Array(AnyIterator { spare.take() })
+        #expect(parts.count == SpareParts.countMax)
+        #expect(parts.allSatisfy { $0.batch == nil && $0.commands.isEmpty })
     }
 
     @Test("Direct and other commands reply the same error to an invalid key")

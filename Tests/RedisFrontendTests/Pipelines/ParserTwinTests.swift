@@ -16,7 +16,7 @@ struct ParserTwinTests {
         [ProtocolVersion.v2, .v3])
     func twin(seed: UInt64, version: ProtocolVersion) {
         var random = SplitMix64(seed: seed)
-        let (direct, full) = (Twin(version, isDirect: true), Twin(version, isDirect: false))
+        let (direct, full) = (TwinShard(version, isDirect: true), TwinShard(version, isDirect: false))
         for _ in 0..<40 {
             let commands = (0..<(1 + random.below(80))).map { _ in randomCommand(&random) }
             let replies = (direct.replies(to: commands), full.replies(to: commands))
@@ -61,65 +61,5 @@ struct ParserTwinTests {
             command[0] = String(command[0].map { random.chance(2) ? Character($0.lowercased()) : $0 })
         }
         return command
-    }
-}
-
-/// A shard that runs its commands in one of the two ways.
-private final class Twin {
-    let shards = HandShards()
-    var shard: Shard { shards.shards[0] }
-    var payloads: [[UInt8]] { shards.payloads[0] }
-    private(set) var directCount = 0
-    private let version: ProtocolVersion
-    private let isDirect: Bool
-    private let cache: KeyCache
-
-    init(_ version: ProtocolVersion, isDirect: Bool) {
-        self.version = version
-        self.isDirect = isDirect
-        cache = KeyCache(service: shards)
-        createLeaderboards(on: shards.shards[0], at: shards.now)
-    }
-
-    /// Runs commands as one part of a pipeline.
-    func replies(to commands: [[String]]) -> String {
-        var parser = CommandParser()
-        let batch = CommandBatch()
-        parser.append(ByteBuffer(bytes: commands.flatMap(multibulk)))
-        let isWhole = try? parser.next(into: batch)
-        #expect(isWhole == true && batch.count == commands.count)
-        let part = ShardPart(
-            at: ShardPlace(index: 0), project: "p", batch, replies: ReplyWriter(version: version),
-            replyByteCountMax: 256 << 20)
-        batch.withContents { bytes, contents in
-            for index in commands.indices { add(index, of: batch, contents[index], bytes, to: part) }
-        }
-        shards.enqueue(part, at: part.place)
-        var output = ByteBuffer()
-        part.takeAllReplies(into: &output)
-        return String(buffer: output)
-    }
-
-    private func add(
-        _ index: Int, of batch: CommandBatch, _ ranges: UnsafeBufferPointer<ArgumentRange>,
-        _ bytes: UnsafeRawBufferPointer, to part: ShardPart
-    ) {
-        if isDirect, let (command, key) = PipelineCommand.parse(ranges, in: bytes),
-            let reference = cache.reference(UnsafeRawBufferPointer(rebasing: bytes[key.range]), project: "p")
-        {
-            directCount += 1
-            return part.add(command, reference)
-        }
-        do throws(CommandError) {
-            part.add(try PreparedCommand(Arguments(batch[index]), project: "p"))
-        } catch {
-            var writer = ReplyWriter(version: version)
-            writer.error(error)
-            part.add(answer: writer.buffer)
-        }
-    }
-
-    private func multibulk(_ command: [String]) -> [UInt8] {
-        Array("*\(command.count)\r\n".utf8) + command.flatMap { Array("$\($0.utf8.count)\r\n\($0)\r\n".utf8) }
     }
 }

@@ -35,6 +35,33 @@ struct NotesTests {
         #expect(again.content != notes.content)
     }
 
+    @Test("Searches work in many books, in huge pages, and among keys that start alike", arguments: [0, 6, 9])
+    func searches(commonByteCount: Int) {
+        var (chance, notes, twin) = (SplitMix64(seed: 1), Notes(), [[UInt8]: [UInt8]]())
+        let keys = (0..<4000).map { _ in
+            [UInt8](repeating: 0, count: commonByteCount)
+                + (0..<chance.next() % 12).map { _ in UInt8(chance.next() % 4 * 85) }
+        }
+        for step in 0..<12_000 {
+            let key = keys[Int(chance.next() % 4000)]
+            #expect(notes[key] == twin[key], "step \(step)")
+            let count = step % 300 == 1 ? 62_000 + chance.next() % 6000 : chance.next() % (step % 3 == 0 ? 4000 : 40)
+            let value = step % 5 == 0 ? nil : [UInt8](repeating: UInt8(step % 256), count: Int(count))
+            (notes[key], twin[key]) = (value, value)
+        }
+        #expect(notes.pageCount > 256)
+        var restored = Notes()
+        for page in notes.pages { restored.restore(page.bytes, serial: 1) }
+        #expect(restored.content == notes.content)
+        let sorted = twin.sorted { $0.key.lexicographicallyPrecedes($1.key) }
+        #expect(restored.values(withPrefix: []) == sorted.map(\.value))
+        for (key, value) in sorted {
+            #expect(restored[key] == value)
+            notes[key] = nil
+        }
+        #expect(notes.isEmpty && notes.byteCount == 0 && notes.pageCount == 0)
+    }
+
     @Test("A checkpoint takes only the pages that have changed")
     func changedPages() {
         var (notes, serial) = (Notes(), UInt64(1))

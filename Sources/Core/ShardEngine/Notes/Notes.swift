@@ -6,11 +6,39 @@ import ShardModel
 /// Invariant: no book and no page is empty, and keys ascend through all of them.
 struct Notes {
     typealias Bytes = UnsafeRawBufferPointer
-    private typealias Spot = (book: Int, page: Int)
+    fileprivate typealias Spot = (book: Int, page: Int)
+
+    /// Where a key's note is, or would go. Valid until the notes change.
+    struct Location {
+        fileprivate let spot: Spot
+        fileprivate let place: Range<Int>
+        let value: Bytes?
+    }
+
+    private struct Book {
+        var pages: [NotePage]
+        /// Those of the pages, close together for the search.
+        var leads: [UInt64]
+        /// That of the first page.
+        var lead: UInt64
+
+        init(_ pages: [NotePage]) { (self.pages, leads, lead) = (pages, pages.map(\.lead), pages[0].lead) }
+
+        mutating func replace(_ range: Range<Int>, with new: [NotePage]) {
+            // Grows in small steps: an array would double.
+            if case let count = pages.count - range.count + new.count, count > pages.capacity {
+                pages.reserveCapacity(count + count / 8)
+                leads.reserveCapacity(count + count / 8)
+            }
+            pages.replaceSubrange(range, with: new)
+            leads.replaceSubrange(range, with: new.lazy.map { $0.lead })
+            lead = leads.first ?? 0
+        }
+    }
 
     private static let bookPageCountMax = 256
 
-    private var books: [[NotePage]] = []
+    private var books: [Book] = []
     private(set) var pageCount = 0
     private(set) var byteCount = 0
     private(set) var content = ContentHash.zero
@@ -21,41 +49,55 @@ struct Notes {
     subscript(key: [UInt8]) -> [UInt8]? {
         get { read(key) { Array($0) } }
         set {
-            if isEmpty { (books, pageCount) = ([[NotePage([])]], 1) }
-            var writer = ByteWriter(capacity: key.count + (newValue?.count ?? 0) + 16)
-            if let newValue {
-                writer.writeRun(key)
-                writer.writeRun(newValue)
+            key.withUnsafeBytes { key in
+                guard let newValue else { return set(key, to: nil) }
+                newValue.withUnsafeBytes { set(key, to: $0) }
             }
-            let spot = key.withUnsafeBytes(spot(of:))
-            let place = key.withUnsafeBytes { books[spot.book][spot.page].place(of: $0) }
-            replace(place, at: spot, with: writer.bytes)
         }
     }
 
     /// Calls `body` with the value of a key, without a copy. Nil if there is none.
     func read<Result>(_ key: [UInt8], _ body: (Bytes) -> Result?) -> Result? {
-        var result: Result?
-        forEach(from: key) { found, value in
-            if found.elementsEqual(key) { result = body(value) }
-            return false
+        withExtendedLifetime(books) { key.withUnsafeBytes(value(of:)).flatMap(body) }
+    }
+
+    /// Valid until the notes change.
+    func value(of key: Bytes) -> Bytes? { locate(key).value }
+
+    func locate(_ key: Bytes) -> Location {
+        if isEmpty { return Location(spot: (0, 0), place: 0..<0, value: nil) }
+        let lead = NotePage.lead(of: key)
+        let book = Self.last(of: books.count) {
+            books[$0].lead != lead ? books[$0].lead > lead : books[$0].pages[0].begins(after: key)
         }
-        return result
+        let leads = books[book].leads.withUnsafeBufferPointer { $0 }
+        let page = Self.last(of: leads.count) {
+            leads[$0] != lead ? leads[$0] > lead : books[book].pages[$0].begins(after: key)
+        }
+        let (place, value) = books[book].pages[page].find(key, lead: lead)
+        return Location(spot: (book, page), place: place, value: value)
+    }
+
+    mutating func set(_ key: Bytes, to value: Bytes?) { set(key, to: value, at: locate(key)) }
+
+    /// Writes a note, or removes it. Precondition: neither key nor value points into a page.
+    mutating func set(_ key: Bytes, to value: Bytes?, at location: Location) {
+        if value == nil, location.value == nil { return }
+        if isEmpty { (books, pageCount) = ([Book([NotePage([])])], 1) }
+        let (book, page) = location.spot
+        let growth = books[book].pages[page].set(key, to: value, at: location.place, content: &content)
+        byteCount += growth
+        if growth != 0 { balance(at: location.spot) }
     }
 
     /// Calls `body` for the notes from a key on, in order, until it returns false.
     func forEach(from first: [UInt8], _ body: (_ key: Bytes, _ value: Bytes) -> Bool) {
         if isEmpty { return }
-        first.withUnsafeBytes { first in
-            var (spot, hasBegun) = (Optional(spot(of: first)), false)
-            while let here = spot {
-                let goesOn = books[here.book][here.page].forEach { key, value, _ in
-                    if !hasBegun, NotePage.precedes(key, first) { return true }
-                    hasBegun = true
-                    return body(key, value)
-                }
-                spot = goesOn ? self.spot(after: here) : nil
-            }
+        let location = first.withUnsafeBytes(locate)
+        var (spot, start) = (Optional(location.spot), location.place.lowerBound)
+        while let here = spot {
+            let goesOn = books[here.book].pages[here.page].forEach(from: start) { key, value, _ in body(key, value) }
+            (spot, start) = (goesOn ? self.spot(after: here) : nil, 0)
         }
     }
 
@@ -72,14 +114,16 @@ struct Notes {
     /// A page at a time.
     mutating func removeAll(withPrefix prefix: [UInt8]) {
         while let first = firstKey(from: prefix), first.starts(with: prefix) {
-            let spot = first.withUnsafeBytes(spot(of:))
+            let spot = first.withUnsafeBytes(locate).spot
             var range: Range<Int>?
-            books[spot.book][spot.page].forEach { key, _, place in
+            books[spot.book].pages[spot.page].forEach { key, _, place in
                 if key.starts(with: prefix) { range = (range?.lowerBound ?? place.lowerBound)..<place.upperBound }
                 return true
             }
             guard let range else { return }
-            replace(range, at: spot, with: [])
+            books[spot.book].pages[spot.page].removeNotes(in: range, content: &content)
+            byteCount -= range.count
+            balance(at: spot)
         }
     }
 
@@ -94,57 +138,55 @@ struct Notes {
 
     // MARK: Pages
 
-    /// The last page that begins with a key up to this one, or the first.
-    private func spot(of key: Bytes) -> Spot {
-        func last(of count: Int, isAfter: (Int) -> Bool) -> Int {
-            var (low, high) = (0, count - 1)
-            while low < high {
-                let middle = (low + high + 1) / 2
-                if isAfter(middle) { high = middle - 1 } else { low = middle }
-            }
-            return low
+    /// The last index that isn't after what is searched, or the first.
+    @inline(__always)
+    private static func last(of count: Int, isAfter: (Int) -> Bool) -> Int {
+        var (low, high) = (0, count - 1)
+        while low < high {
+            let middle = (low &+ high &+ 1) >> 1
+            if isAfter(middle) { high = middle &- 1 } else { low = middle }
         }
-        let book = last(of: books.count) { books[$0][0].begins(after: key) }
-        return books[book].withUnsafeBufferPointer { pages in
-            (book, last(of: pages.count) { pages[$0].begins(after: key) })
-        }
+        return low
     }
 
     private func spot(after spot: Spot) -> Spot? {
-        if spot.page + 1 < books[spot.book].count { return (spot.book, spot.page + 1) }
+        if spot.page + 1 < books[spot.book].pages.count { return (spot.book, spot.page + 1) }
         return spot.book + 1 < books.count ? (spot.book + 1, 0) : nil
     }
 
-    private mutating func replace(_ range: Range<Int>, at spot: Spot, with new: [UInt8]) {
+    /// Removes, splits or joins a page whose length has changed, and takes note of its lead.
+    private mutating func balance(at spot: Spot) {
         let (book, page) = spot
-        content -= books[book][page].hash(of: range)
-        books[book][page].replace(range, with: new)
-        content += books[book][page].hash(of: range.lowerBound..<range.lowerBound + new.count)
-        byteCount += new.count - range.count
-
-        let (before, length) = (books[book].count, books[book][page].bytes.count)
+        let (length, half) = (books[book].pages[page].bytes.count, NotePage.byteCountMax / 2)
         if length == 0 {
-            books[book].remove(at: page)
-        } else if let halves = books[book][page].halves {
-            books[book].replaceSubrange(page...page, with: halves)
-        } else if page > 0, length + books[book][page - 1].bytes.count < NotePage.byteCountMax / 2 {
-            let joined = NotePage(books[book][page - 1].bytes + books[book][page].bytes)
-            books[book].replaceSubrange((page - 1)...page, with: [joined])
+            replace(page..<page + 1, of: book, with: [])
+        } else if length > NotePage.byteCountMax, let halves = books[book].pages[page].halves {
+            replace(page..<page + 1, of: book, with: halves)
+        } else if page > 0, length < half, length + books[book].pages[page - 1].bytes.count < half {
+            let joined = NotePage(books[book].pages[page - 1].bytes + books[book].pages[page].bytes)
+            replace(page - 1..<page + 1, of: book, with: [joined])
+        } else if case let lead = books[book].pages[page].lead, lead != books[book].leads[page] {
+            books[book].leads[page] = lead
+            if page == 0 { books[book].lead = lead }
         }
-        let count = books[book].count
-        pageCount += count - before
-        if count == 0 {
+    }
+
+    private mutating func replace(_ range: Range<Int>, of book: Int, with new: [NotePage]) {
+        books[book].replace(range, with: new)
+        pageCount += new.count - range.count
+        let pages = books[book].pages
+        if pages.isEmpty {
             books.remove(at: book)
-        } else if count > Self.bookPageCountMax {
-            let pages = books[book]
-            books.replaceSubrange(book...book, with: [Array(pages[..<(count / 2)]), Array(pages[(count / 2)...])])
+        } else if pages.count > Self.bookPageCountMax {
+            let middle = pages.count / 2
+            books.replaceSubrange(book...book, with: [Book(Array(pages[..<middle])), Book(Array(pages[middle...]))])
         }
     }
 }
 
 // Checkpoints.
 extension Notes {
-    var pages: some Sequence<NotePage> { books.joined() }
+    var pages: some Sequence<NotePage> { books.lazy.flatMap { $0.pages } }
     var serials: [UInt64] { pages.map(\.serial) }
 
     /// Gives new serials to the pages that aren't among the stored chunks, and returns them.
@@ -153,9 +195,9 @@ extension Notes {
         let stored = Set(stored)
         var changed: [(serial: UInt64, bytes: [UInt8])] = []
         for book in books.indices {
-            for page in books[book].indices where !stored.contains(books[book][page].serial) {
-                books[book][page].serial = nextSerial
-                changed.append((nextSerial, books[book][page].bytes))
+            for page in books[book].pages.indices where !stored.contains(books[book].pages[page].serial) {
+                books[book].pages[page].serial = nextSerial
+                changed.append((nextSerial, books[book].pages[page].bytes))
                 nextSerial += 1
             }
         }
@@ -165,8 +207,11 @@ extension Notes {
     /// Adds the next stored page. The caller compares `content` after the last one.
     mutating func restore(_ bytes: [UInt8], serial: UInt64) {
         let page = NotePage(bytes, serial: serial)
-        if books.last?.count ?? .max >= Self.bookPageCountMax / 2 { books.append([]) }
-        books[books.count - 1].append(page)
+        if let count = books.last?.pages.count, count < Self.bookPageCountMax / 2 {
+            books[books.count - 1].replace(count..<count, with: [page])
+        } else {
+            books.append(Book([page]))
+        }
         pageCount += 1
         byteCount += bytes.count
         content += page.hash(of: bytes.indices)

@@ -26,6 +26,26 @@ struct ValueOperation {
     let shelf: UInt32
     let id: String
     let change: ValueChange
+
+    enum Tag: UInt8 {
+        case remove = 0, setString = 1, patch = 2, putFields = 3, removeFields = 4, setDeadline = 5, rename = 6
+    }
+
+    /// Passes over an operation, the common ones without a copy.
+    static func skip(in reader: inout ByteReader) throws(ByteReader.Problem) {
+        var ahead = reader
+        _ = try (ahead.readVarint(), ahead.readRun())
+        switch Tag(rawValue: try ahead.read()) {
+        case .setString: _ = try ahead.readRun()
+        case .putFields:
+            _ = try ahead.read(UInt8.self)
+            for _ in try ahead.readIndices() { _ = try (ahead.readRun(), ahead.readRun()) }
+        default:
+            ahead = reader
+            _ = try ValueOperation(from: &ahead)
+        }
+        reader = ahead
+    }
 }
 
 extension ValueOperation: ByteCoded {
@@ -33,27 +53,27 @@ extension ValueOperation: ByteCoded {
         writer.writeVarint(UInt64(shelf))
         writer.writeRun(id)
         switch change {
-        case .remove: writer.write(UInt8(0))
+        case .remove: writer.write(Tag.remove.rawValue)
         case .setString(let bytes):
-            writer.write(UInt8(1))
+            writer.write(Tag.setString.rawValue)
             writer.writeRun(bytes)
         case .patch(let offset, let bytes):
-            writer.write(UInt8(2))
+            writer.write(Tag.patch.rawValue)
             writer.writeCount(offset)
             writer.writeRun(bytes)
         case .putFields(let kind, let fields):
-            writer.write(UInt8(3))
+            writer.write(Tag.putFields.rawValue)
             writer.write(kind.rawValue)
             fields.write(to: &writer)
         case .removeFields(let names):
-            writer.write(UInt8(4))
+            writer.write(Tag.removeFields.rawValue)
             writer.writeCount(names.count)
             for name in names { writer.writeRun(name) }
         case .setDeadline(let deadline):
-            writer.write(UInt8(5))
+            writer.write(Tag.setDeadline.rawValue)
             writer.writeOptional(deadline)
         case .rename(let id):
-            writer.write(UInt8(6))
+            writer.write(Tag.rename.rawValue)
             writer.writeRun(id)
         }
     }
@@ -61,20 +81,20 @@ extension ValueOperation: ByteCoded {
     init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         shelf = UInt32(truncatingIfNeeded: try reader.readVarint())
         id = try reader.readString()
-        switch try reader.read(UInt8.self) {
-        case 0: change = .remove
-        case 1: change = .setString(try reader.readArray())
-        case 2: change = .patch(offset: try reader.readCount(atMost: 1 << 24), try reader.readArray())
-        case 3:
+        switch Tag(rawValue: try reader.read()) {
+        case .remove: change = .remove
+        case .setString: change = .setString(try reader.readArray())
+        case .patch: change = .patch(offset: try reader.readCount(atMost: 1 << 24), try reader.readArray())
+        case .putFields:
             guard let kind = ValueKind(rawValue: try reader.read()), kind != .string else { throw .invalid("kind") }
             change = .putFields(kind, try reader.readValue())
-        case 4:
+        case .removeFields:
             var names: [[UInt8]] = []
             for _ in try reader.readIndices() { names.append(try reader.readArray()) }
             change = .removeFields(names)
-        case 5: change = .setDeadline(try reader.readOptionalTime())
-        case 6: change = .rename(to: try reader.readString())
-        default: throw .invalid("change of a value")
+        case .setDeadline: change = .setDeadline(try reader.readOptionalTime())
+        case .rename: change = .rename(to: try reader.readString())
+        case nil: throw .invalid("change of a value")
         }
     }
 }

@@ -38,15 +38,17 @@ package struct ShardLayout: Hashable, Comparable, Sendable {
     package static func < (one: ShardLayout, other: ShardLayout) -> Bool { one.number < other.number }
 
     /// The shard that has a key.
-    package func shard(of key: LeaderboardKey) -> Int {
-        let child = ShardMap.place(of: key, among: to)
-        return child % from < dividedCount ? child : child % from
+    package func shard(of key: LeaderboardKey) -> Int { shard(ofHash: ShardMap.hash(of: key)) }
+
+    package func shard(ofHash hash: UInt64) -> Int {
+        let child = Int(hash % UInt64(to))
+        return !isDividing || child % from < dividedCount ? child : child % from
     }
 
     /// A shard has the keys whose hashes leave its number when divided by this. Nil if it has none yet.
     package func modulus(of shard: Int) -> Int? {
         guard shard < to else { return nil }
-        return shard % from < dividedCount ? to : shard < from ? from : nil
+        return !isDividing || shard % from < dividedCount ? to : shard < from ? from : nil
     }
 
     package func children(of shard: Int) -> [Int] { Array(stride(from: shard + from, to: to, by: from)) }

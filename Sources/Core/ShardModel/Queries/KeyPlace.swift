@@ -49,8 +49,13 @@ extension LeaderboardKey {
     /// The position of a key in a scan. It must never change, because clients use it as a cursor. Never 0, which ends a
     /// scan, and limited to 53 bits, which every client can store.
     package var scanPlace: UInt64 {
+        var id = id
+        return id.withUTF8 { Self.scanPlace(of: UnsafeRawBufferPointer($0)) }
+    }
+
+    package static func scanPlace(of id: UnsafeRawBufferPointer) -> UInt64 {
         // FNV-1a, by Fowler, Noll and Vo.
-        let hash = id.utf8.reduce(0xCBF2_9CE4_8422_2325) { ($0 ^ UInt64($1)) &* 0x0000_0100_0000_01B3 }
+        let hash = id.reduce(0xCBF2_9CE4_8422_2325) { ($0 ^ UInt64($1)) &* 0x0000_0100_0000_01B3 }
         return (hash ^ hash >> 32) & (1 << 53 - 1) | 1
     }
 }

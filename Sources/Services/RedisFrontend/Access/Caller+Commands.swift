@@ -28,21 +28,25 @@ extension Caller {
 
     /// Direct commands that can run without a check of each.
     var directRights: DirectRights {
-        guard isUnrestricted else { return DirectRights(reads: false, writes: false) }
+        guard isUnrestricted else { return .none }
         return DirectRights(
-            reads: scopes.contains(.read), writes: scopes.contains(.write) && !mustSign && !areScoresRationed)
+            reads: scopes.contains(.read), writes: scopes.contains(.write) && !mustSign && !areScoresRationed,
+            replaces: scopes.contains(.admin))
     }
 }
 
 struct DirectRights {
     var reads: Bool
     var writes: Bool
+    var replaces = false
 
-    var any: Bool { reads || writes }
+    var any: Bool { reads || writes || replaces }
 
     static let none = DirectRights(reads: false, writes: false)
 
-    func allow(_ command: PipelineCommand) -> Bool { command.isDirectWrite ? writes : reads }
+    func allow(_ command: PipelineCommand) -> Bool {
+        command.verb.needsAdmin ? replaces : command.isDirectWrite ? writes : reads
+    }
 }
 
 extension CommandError {

@@ -72,7 +72,7 @@ extension CommandRunner {
             case .rank: rank(member, isReversed: command.isReversed, in: set, known: known)
             case .range: try range(command, of: set)
             case .count: reply.integer(set?.count ?? 0)
-            case .prepared, .answered: preconditionFailure("not a direct command")
+            case .value, .prepared, .answered: preconditionFailure("not a direct command on a sorted set")
             }
         } catch {
             reply.error(error)

@@ -49,10 +49,15 @@ extension CommandsRequest {
         // The sender may not have heard of a division. It sends the commands for other shards again.
         batch.withContents { bytes, contents in
             for index in batch.indices {
-                if let (command, key) = PipelineCommand.parse(contents[index], in: bytes),
-                    let reference = keys.reference(
-                        UnsafeRawBufferPointer(rebasing: bytes[key.range]), project: project)
-                {
+                var direct = PipelineCommand.parse(contents[index], in: bytes)
+                direct?.command.index = Int32(index)
+                if let (command, key) = direct, command.kind == .value {
+                    note(keys.place(of: bytes[key], project: project))
+                    if isScattered { break }
+                    part.add(command, nil)
+                    continue
+                }
+                if let (command, key) = direct, let reference = keys.reference(bytes[key], project: project) {
                     note(reference.place)
                     if isScattered { break }
                     // Consecutive commands on the same key run together.

@@ -1,6 +1,7 @@
 internal import NIOCore
 import NodeCalls
 internal import RESP
+internal import ShardEngine
 internal import Synchronization
 internal import Telemetry
 
@@ -11,7 +12,7 @@ internal import Telemetry
 ///
 /// A connection has one run at a time and reuses one object for all of them: with a single command per run, allocations
 /// would be a significant part of its cost.
-final class CommandRun: @unchecked Sendable {
+final class CommandRun: Deliverable, @unchecked Sendable {
     private var project = ""
     private var version = ProtocolVersion.v2
     private var ageMax: Duration?
@@ -19,7 +20,11 @@ final class CommandRun: @unchecked Sendable {
     private let replyByteCountMax: Int
     private let forwarder: CommandForwarder?
     private var parts: [ShardPart] = []
+    /// Those of the parts.
+    private var places: [ShardPlace] = []
     private var spare: ShardPart?
+    /// Has lent all parts but the first.
+    private var lender: KeyCache?
     /// With several parts: the part of each command in order, and the number of commands whose replies were taken.
     private var order: [Int32] = []
     private var takenCount = 0
@@ -54,12 +59,15 @@ final class CommandRun: @unchecked Sendable {
     /// Releases everything except a little memory for the next run.
     func end() {
         connection = nil
-        if let part = parts.first {
+        if let lender = lender.take() {
+            while parts.count > 1 { lender.spareParts.put(parts.removeLast()) }
+            order.removeAll(keepingCapacity: order.capacity <= 256)
+        }
+        if let part = parts.popLast() {
             part.reset()
             spare = part
-            parts.removeAll(keepingCapacity: true)
+            places.removeAll(keepingCapacity: places.capacity <= 64)
         }
-        if !order.isEmpty { order = [] }
         (takenCount, current) = (0, 0)
         lastKey = UnsafeRawBufferPointer(start: nil, count: 0)
     }
@@ -74,7 +82,13 @@ final class CommandRun: @unchecked Sendable {
     func add(_ command: PipelineCommand, at index: Int, key: UnsafeRawBufferPointer, _ cache: KeyCache) -> Bool {
         var command = command
         command.index = Int32(truncatingIfNeeded: index)
-        if key.count == lastKey.count, key.count > 0, key.elementsEqual(lastKey) {
+        if command.kind == .value {
+            guard let part = part(at: cache.place(of: key, project: project), cache) else { return false }
+            lastKey = UnsafeRawBufferPointer(start: nil, count: 0)
+            add(to: part).add(command, nil)
+            return true
+        }
+        if key.count > 0, key.hasBytes(of: lastKey) {
             add(to: current).add(command, nil)
             return true
         }
@@ -104,27 +118,29 @@ final class CommandRun: @unchecked Sendable {
     }
 
     private func part(at place: ShardPlace, _ cache: KeyCache) -> Int? {
-        if let part = parts.firstIndex(where: { $0.place == place }) { return part }
+        if let part = places.firstIndex(where: { $0.index == place.index && $0 == place }) { return part }
         // A key with two places would be in two parts, and its commands could overtake each other.
         if !parts.isEmpty, cache.isStale { return nil }
         if parts.count == 1 {
-            order = Array(repeating: 0, count: parts[0].commands.count)
+            lender = cache
+            order += repeatElement(0, count: parts[0].commands.count)
             parts[0].keepsEnds = true
         }
-        let part = makePart(at: place)
+        let part = makePart(at: place, cache)
         part.ageMax = ageMax
         part.keepsEnds = !parts.isEmpty
         parts.append(part)
+        places.append(place)
         return parts.count - 1
     }
 
-    private func makePart(at place: ShardPlace) -> ShardPart {
-        guard let part = spare else {
+    private func makePart(at place: ShardPlace, _ cache: KeyCache) -> ShardPart {
+        guard let part = parts.isEmpty ? spare.take() : cache.spareParts.take() else {
             return ShardPart(
                 at: place, project: project, batch, replies: ReplyWriter(version: version),
                 replyByteCountMax: replyByteCountMax, forwarder)
         }
-        spare = nil
+        if part.batch == nil { part.batch = batch }
         part.prepare(at: place, project: project, version: version)
         return part
     }
@@ -152,11 +168,12 @@ final class CommandRun: @unchecked Sendable {
     /// Called by a part, on any event loop.
     func finished() {
         guard pendingCount.subtract(1, ordering: .acquiringAndReleasing).newValue == 0, let eventLoop else { return }
-        if eventLoop.inEventLoop { return roundEnded() }
-        Courier.send(to: eventLoop) { self.roundEnded() }
+        if eventLoop.inEventLoop { return deliver() }
+        Courier.send(self, to: eventLoop)
     }
 
-    private func roundEnded() { connection?.roundEnded() }
+    /// Ends the round, on the connection's event loop.
+    func deliver() { connection?.roundEnded() }
 
     var isDone: Bool { parts.count == 1 ? parts[0].isDone : takenCount == order.count }
 

@@ -2,15 +2,19 @@ internal import Leaderboards
 internal import NIOCore
 import NodeCalls
 internal import RESP
+internal import ShardEngine
+internal import ShardModel
 
 /// A key with its shard.
 final class KeyReference: Sendable {
     let key: LeaderboardKey
     let place: ShardPlace
+    fileprivate let name: [UInt8]
 
     init(_ key: LeaderboardKey, at place: ShardPlace) {
         self.key = key
         self.place = place
+        name = key.name
     }
 }
 
@@ -20,27 +24,30 @@ final class KeyReference: Sendable {
 /// Used on its event loop only, hence `@unchecked Sendable`. Remembers as many keys as it has slots.
 final class KeyCache: @unchecked Sendable {
     private let service: any SortedSetService
-    private var slots: [Slot?]
+    private var slots: [KeyReference?]
     /// That of the places in the slots.
     private var version: UInt64
-
-    private struct Slot {
-        let project: String
-        let bytes: [UInt8]
-        let reference: KeyReference
-    }
+    private var places: ShardPlaces?
+    /// The project that was asked about last, and the place of all its keys if they lie together.
+    private var lastProject: String?
+    private var commonPlace: ShardPlace?
+    /// Shared by the event loop's runs.
+    var spareParts = SpareParts()
 
     /// - Parameter slotCount: a power of two
     init(service: any SortedSetService, slotCount: Int = 4096) {
         self.service = service
         version = service.placesVersion
+        places = service.localPlaces
         slots = Array(repeating: nil, count: slotCount)
     }
 
     /// Forgets all keys if they may have other places now.
     func refresh() {
         let current = service.placesVersion
-        if current != version { (version, slots) = (current, Array(repeating: nil, count: slots.count)) }
+        if current == version { return }
+        (version, places, lastProject) = (current, service.localPlaces, nil)
+        slots = Array(repeating: nil, count: slots.count)
     }
 
     /// Whether keys may have got other places since the last `refresh`.
@@ -49,20 +56,25 @@ final class KeyCache: @unchecked Sendable {
     /// Nil if the key is too long.
     func reference(_ bytes: UnsafeRawBufferPointer, project: String) -> KeyReference? {
         guard bytes.count <= PreparedCommand.keyByteCountMax else { return nil }
-        let index = slot(of: bytes)
-        if let slot = slots[index], slot.bytes.count == bytes.count, bytes.elementsEqual(slot.bytes),
-            slot.project == project
+        let index = Int(truncatingIfNeeded: KeyHash.of(bytes)) & (slots.count - 1)
+        if let known = slots[index], known.name.withUnsafeBytes({ bytes.hasBytes(of: $0) }),
+            known.key.project == project
         {
-            return slot.reference
+            return known
         }
         let key = LeaderboardKey(project: project, name: bytes)
         let reference = KeyReference(key, at: service.place(of: key))
-        slots[index] = Slot(project: project, bytes: Array(bytes), reference: reference)
+        slots[index] = reference
         return reference
     }
 
-    private func slot(of bytes: UnsafeRawBufferPointer) -> Int {
-        // FNV mixes the last bytes poorly, and keys often differ only in those.
-        Int(truncatingIfNeeded: (bytes.fnv1a &* 0x9E37_79B9_7F4A_7C15) >> 40) & (slots.count - 1)
+    /// The place of a key in ASCII. It isn't remembered, because values have too many keys.
+    func place(of id: UnsafeRawBufferPointer, project: String) -> ShardPlace {
+        guard let places else { return service.place(of: LeaderboardKey(project: project, name: id)) }
+        if project != lastProject {
+            let key = LeaderboardKey(project: project, id: "")
+            (lastProject, commonPlace) = (project, key.liesTogether ? places.place(of: key) : nil)
+        }
+        return commonPlace ?? places.place(ofHash: ShardMap.hash(of: id, project: project))
     }
 }

@@ -6,10 +6,12 @@ extension PipelineCommand {
     static func parse(
         _ arguments: UnsafeBufferPointer<ArgumentRange>, in bytes: UnsafeRawBufferPointer
     ) -> (command: PipelineCommand, key: ArgumentRange)? {
-        guard 2...5 ~= arguments.count, let command = parse(name: bytes[arguments[0].range], arguments, bytes) else {
+        guard arguments.count >= 2, case let name = bytes[arguments[0].range], let first = name.first else {
             return nil
         }
-        return (command, arguments[1])
+        let command =
+            first | 0x20 == UInt8(ascii: "z") ? parse(name: name, arguments, bytes) : parseValue(arguments, bytes)
+        return command.map { ($0, arguments[1]) }
     }
 
     private static func parse(
@@ -70,17 +72,22 @@ extension PipelineCommand {
 }
 
 extension UnsafeRawBufferPointer {
+    @inline(__always)
+    subscript(argument: ArgumentRange) -> UnsafeRawBufferPointer {
+        UnsafeRawBufferPointer(rebasing: self[argument.range])
+    }
+
     fileprivate func double(_ range: ArgumentRange) -> Double? {
         parseDouble(Span<UInt8>(_unsafeBytes: UnsafeRawBufferPointer(rebasing: self[range.range])))
     }
 
-    fileprivate func integer(_ range: ArgumentRange) -> Int? {
+    func integer(_ range: ArgumentRange) -> Int? {
         parseInteger(Span<UInt8>(_unsafeBytes: UnsafeRawBufferPointer(rebasing: self[range.range]))).map { Int($0) }
     }
 
     /// The first letters in lower case, as one number. Other bytes give numbers that match no word.
     @inline(__always)
-    fileprivate func letters(_ count: Int) -> UInt64 {
+    func letters(_ count: Int) -> UInt64 {
         var word: UInt64 = 0
         for index in 0..<count { word = word << 8 | UInt64(self[index] | 0x20) }
         return word

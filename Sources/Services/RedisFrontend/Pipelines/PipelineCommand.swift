@@ -9,7 +9,8 @@ struct PipelineCommand {
     /// From the highest entry down.
     var isReversed = false
     var withScores = false
-    /// Index of the key among those of the run; direct commands only.
+    var verb = ValueVerb.get
+    /// Index of the key among those of the run; direct commands on sorted sets only.
     var key: Int32 = -1
     /// Index of the prepared command or known reply; for a direct command, its index in the batch.
     var index: Int32 = -1
@@ -29,6 +30,8 @@ struct PipelineCommand {
         /// A range by rank.
         case range
         case count
+        /// A common command on a string, a hash or a set; see `verb`.
+        case value
         /// Any other command whose keys are in one shard.
         case prepared
         /// Answered before the run began.
@@ -36,6 +39,13 @@ struct PipelineCommand {
     }
 
     init(_ kind: Kind) { self.kind = kind }
+
+    init(_ verb: ValueVerb, operand: Int = 0, cost: Int) {
+        (kind, self.verb, first, last) = (.value, verb, operand, cost)
+    }
+
+    /// For a value: the increment, or the lifetime in milliseconds, where 0 stands for none.
+    var operand: Int { first }
 
     static func prepared(_ index: Int) -> PipelineCommand {
         var command = PipelineCommand(.prepared)
@@ -51,7 +61,7 @@ struct PipelineCommand {
 
     /// Approximate cost in commands. Adjacent rows cost much less than as many commands.
     var cost: Int {
-        guard kind == .range else { return 1 }
+        guard kind == .range else { return kind == .value ? last : 1 }
         let rows = (first < 0) == (last < 0) ? last - first : 1024
         return 1 + min(max(rows, 0), 1 << 15) / 32
     }
@@ -64,7 +74,7 @@ struct PipelineCommand {
     }
 
     /// Whether the command may change something. For a prepared command, ask that instead.
-    var isDirectWrite: Bool { kind == .add || kind == .increment }
+    var isDirectWrite: Bool { kind == .add || kind == .increment || (kind == .value && verb.isWrite) }
     var isDirect: Bool { kind.rawValue < Kind.prepared.rawValue }
     /// Concerns one member, whose entry is looked up in advance.
     var hasMember: Bool { kind.rawValue <= Kind.rank.rawValue }

@@ -11,9 +11,9 @@ internal import ShardEngine
 final class ShardPart: ShardWork, @unchecked Sendable {
     private(set) var place: ShardPlace
     private(set) var project: String
-    /// Contains the bytes of the direct commands.
-    private let batch: CommandBatch
-    /// The keys of the direct commands.
+    /// Contains the bytes of the direct commands. Nil while the part is among the `SpareParts`.
+    var batch: CommandBatch!
+    /// The keys of the direct commands on sorted sets.
     private var keys = KeyTable()
     private(set) var commands: [PipelineCommand] = []
     private var prepared: [PreparedCommand] = []
@@ -30,7 +30,11 @@ final class ShardPart: ShardWork, @unchecked Sendable {
     private var ends: [Int] = []
     /// Whether replies are taken one by one.
     var keepsEnds = false
+    /// Whether all commands run in one round, however large the replies or the record get.
+    var isAtomic = false
     private var replies: ReplyWriter
+    /// Stands in while a runner has the replies. Kept, because all threads count references to one empty buffer.
+    private var placeholder: ReplyWriter?
     /// Notified when a round has ended.
     var run: CommandRun?
 
@@ -65,22 +69,27 @@ final class ShardPart: ShardWork, @unchecked Sendable {
 
     /// Releases everything except a little memory for the next run.
     func reset() {
-        keys.removeAll()
+        if lastKey >= 0 { keys.removeAll() }
         commands.removeAll(keepingCapacity: commands.capacity <= Self.keptCommandCount)
-        if replies.buffer.capacity > Self.keptReplyByteCount {
-            replies.buffer = ByteBuffer()
-        } else {
-            replies.buffer.clear()
-        }
-        if !ends.isEmpty { ends = [] }
+        clearReplies()
         if !prepared.isEmpty { prepared = [] }
         if !answered.isEmpty { answered = [] }
         lastKey = -1
-        (isChanging, keepsEnds) = (false, false)
+        (isChanging, keepsEnds, isAtomic) = (false, false, false)
         filledCost = 0
         (takenCount, doneCount) = (0, 0)
         replies.errorCount = 0
         hasFailed = false
+    }
+
+    private func clearReplies() {
+        if replies.buffer.capacity > Self.keptReplyByteCount {
+            replies.buffer = ByteBuffer()
+        } else if replies.buffer.writerIndex > 0 {
+            replies.buffer.moveReaderIndex(to: 0)
+            replies.buffer.moveWriterIndex(to: 0)
+        }
+        if !ends.isEmpty { ends.removeAll(keepingCapacity: ends.capacity <= Self.keptCommandCount) }
     }
 
     /// Number of errors written here. If the results of a round were lost, its errors count again as the errors that
@@ -97,13 +106,14 @@ final class ShardPart: ShardWork, @unchecked Sendable {
 
     // MARK: Filling
 
-    /// If `reference` is nil, the key is that of the previous command.
+    /// If `reference` is nil, the key is that of the previous command on a sorted set. A command on a value needs no
+    /// reference, but its index in the batch.
     func add(_ command: PipelineCommand, _ reference: KeyReference?) {
         if command.isDirectWrite { isChanging = true }
         filledCost += command.cost
         if let reference { lastKey = keys.add(reference) }
         var command = command
-        command.key = lastKey
+        if command.kind != .value { command.key = lastKey }
         commands.append(command)
     }
 
@@ -125,8 +135,17 @@ final class ShardPart: ShardWork, @unchecked Sendable {
     var cost: Int { max(1, doneCount == 0 ? filledCost : commands.count - doneCount) }
 
     func touches(_ isMeant: (LeaderboardKey) -> Bool) -> Bool {
-        rest.contains { $0.isDirect && isMeant(keys[$0.key].key) }
+        rest.contains { $0.isDirect && isMeant(key(of: $0)) }
             || prepared.contains { $0.keys.contains(where: isMeant) }
+    }
+
+    private func key(of command: PipelineCommand) -> LeaderboardKey {
+        guard command.kind == .value else { return keys[command.key].key }
+        return LeaderboardKey(project: project, id: String(decoding: id(ofValue: command), as: UTF8.self))
+    }
+
+    private func id(ofValue command: PipelineCommand) -> UnsafeRawBufferPointer {
+        batch.bytes[batch.contents[Int(command.index)][1]]
     }
 
     func missing(in shard: Shard) -> [MissingPiece] {
@@ -134,7 +153,9 @@ final class ShardPart: ShardWork, @unchecked Sendable {
         var missing: [MissingPiece] = []
         var last: Int32 = -1
         for command in commands[doneCount...] {
-            if command.isDirect {
+            if command.kind == .value {
+                missing += shard.missing(for: id(ofValue: command), of: project, withParts: command.isDirectWrite)
+            } else if command.isDirect {
                 guard command.key != last else { continue }
                 last = command.key
                 missing += shard.missing(for: keys[command.key].key, withParts: false)
@@ -147,36 +168,72 @@ final class ShardPart: ShardWork, @unchecked Sendable {
     }
 
     func run(_ step: ShardStep, into record: inout RecordBuilder) {
-        var runner = CommandRunner(
-            step.shard, at: record.time, project: project, seed: step.seed, replies: replies,
-            replyByteCountMax: replyByteCountMax)
-        // The runner holds the only reference to the buffer, so it's modified in place.
-        replies.buffer = ByteBuffer()
-        batch.withContents { bytes, _ in
-            let first = doneCount
-            // When the record is full, the remaining commands wait for another round.
-            while doneCount < commands.count, runner.reply.buffer.readableBytes < Self.roundByteCount,
-                doneCount == first || !record.isFull
-            {
-                if commands[doneCount].isDirect {
-                    // Blocked clients are served between any two commands.
-                    runDirectCommands(countMax: step.hasBlockedClients ? 1 : Int.max, in: bytes, &runner, &record)
-                } else {
-                    runOther(commands[doneCount], &runner, &record)
-                    doneCount += 1
-                    if keepsEnds { ends.append(runner.reply.buffer.writerIndex) }
-                }
-                if step.hasBlockedClients { step.commandEnded(&record) }
-            }
+        let first = doneCount
+        while mayContinue(replies.buffer.readableBytes, record, since: first) {
+            if commands[doneCount].kind == .value, runValues(step.shard, &record, since: first) { continue }
+            runUpToValue(step, &record, since: first)
         }
-        replies = runner.reply
+    }
+
+    /// When the record is full, the remaining commands wait for another round.
+    @inline(__always)
+    private func mayContinue(_ replyByteCount: Int, _ record: borrowing RecordBuilder, since first: Int) -> Bool {
+        if isDone || isAtomic { return !isDone }
+        guard replyByteCount < Self.roundByteCount else { return false }
+        if doneCount == first { return true }
+        return !record.isFull
+    }
+
+    /// Runs consecutive direct commands on values. False if the next one has declined.
+    private func runValues(_ shard: Shard, _ record: inout RecordBuilder, since first: Int) -> Bool {
+        guard let shelf = OpenShelf(of: project, in: shard, at: record.time) else { return false }
+        let (bytes, contents) = (batch.bytes, batch.contents)
+        repeat {
+            let next = commands[doneCount]
+            let command = DirectValueCommand(
+                verb: next.verb, operand: next.operand, arguments: contents[Int(next.index)], bytes: bytes,
+                replyByteCountMax: replyByteCountMax)
+            guard command.run(on: shelf, &replies, &record) else { return false }
+            doneCount += 1
+            if keepsEnds { ends.append(replies.buffer.writerIndex) }
+        } while mayContinue(replies.buffer.readableBytes, record, since: first) && commands[doneCount].kind == .value
+        return true
+    }
+
+    /// Runs the next command, and those up to a direct command on a value.
+    private func runUpToValue(_ step: ShardStep, _ record: inout RecordBuilder, since first: Int) {
+        var runner = CommandRunner(
+            step.shard, at: record.time, project: project, seed: step.seed,
+            replies: placeholder.take() ?? ReplyWriter(),
+            replyByteCountMax: replyByteCountMax)
+        swap(&runner.reply, &replies)
+        repeat {
+            if commands[doneCount].key >= 0 {
+                // Blocked clients are served between any two commands.
+                runDirectCommands(countMax: step.hasBlockedClients ? 1 : Int.max, in: batch.bytes, &runner, &record)
+            } else {
+                runOther(commands[doneCount], &runner, &record)
+                doneCount += 1
+                if keepsEnds { ends.append(runner.reply.buffer.writerIndex) }
+            }
+            if step.hasBlockedClients { step.commandEnded(&record) }
+        } while mayContinue(runner.reply.buffer.readableBytes, record, since: first)
+            && commands[doneCount].kind != .value
+        swap(&runner.reply, &replies)
+        placeholder = runner.reply
     }
 
     private func runOther(_ command: PipelineCommand, _ runner: inout CommandRunner, _ record: inout RecordBuilder) {
-        if command.kind == .answered {
-            runner.reply.buffer.writeImmutableBuffer(answered[Int(command.index)])
-        } else {
-            runner.run(prepared[Int(command.index)].command, &record)
+        let index = Int(command.index)
+        switch command.kind {
+        case .answered: runner.reply.buffer.writeImmutableBuffer(answered[index])
+        case .prepared: runner.run(prepared[index].command, &record)
+        default:
+            do throws(CommandError) {
+                runner.run(try PreparedCommand(Arguments(batch[index]), project: project).command, &record)
+            } catch {
+                runner.reply.error(error)
+            }
         }
     }
 
@@ -196,7 +253,7 @@ final class ShardPart: ShardWork, @unchecked Sendable {
             ) { reply in
                 doneCount += 1
                 if keepsEnds { ends.append(reply.writerIndex) }
-                return reply.readableBytes < Self.roundByteCount
+                return isAtomic || reply.readableBytes < Self.roundByteCount
             }
         }
     }
@@ -304,13 +361,10 @@ final class ShardPart: ShardWork, @unchecked Sendable {
     func takeReply(into output: inout ByteBuffer) -> Bool {
         guard takenCount < doneCount else { return false }
         let place = ends.count - (doneCount - takenCount)
-        var reply = replies.buffer.readSlice(length: ends[place] - replies.buffer.readerIndex)!
-        output.writeBuffer(&reply)
+        let count = ends[place] - replies.buffer.readerIndex
+        replies.buffer.readWithUnsafeReadableBytes { output.writeBytes(UnsafeRawBufferPointer(rebasing: $0[..<count])) }
         takenCount += 1
-        if isTaken {
-            ends = []
-            replies.buffer = ByteBuffer()
-        }
+        if isTaken { clearReplies() }
         return true
     }
 }

@@ -57,10 +57,25 @@ extension Notes {
 
     private mutating func replace(_ old: ValueHead?, by new: ValueHead?, of id: String, _ listsDeadlines: Bool) {
         self[ValueNote.head(of: id)] = new?.encoded
-        if (old == nil) != (new == nil), !LeaderboardKey.isHidden(id) { totals.keyCount += new == nil ? -1 : 1 }
+        if (old == nil) != (new == nil), !LeaderboardKey.isHidden(id) {
+            changeTotals { $0.keyCount += new == nil ? -1 : 1 }
+        }
         guard listsDeadlines, old?.deadline != new?.deadline else { return }
-        if let deadline = old?.deadline { self[ValueNote.deadline(deadline, of: id)] = nil }
-        if let deadline = new?.deadline { self[ValueNote.deadline(deadline, of: id)] = [] }
+        var id = id
+        id.withUTF8 { moveDeadline(of: Bytes($0), from: old?.deadline, to: new?.deadline) }
+    }
+
+    /// Updates the list of deadlines.
+    mutating func moveDeadline(of id: Bytes, from old: Timestamp?, to new: Timestamp?) {
+        if let old { set(deadline: old, of: id, to: nil) }
+        if let new { set(deadline: new, of: id, to: Bytes(start: nil, count: 0)) }
+    }
+
+    private mutating func set(deadline: Timestamp, of id: Bytes, to value: Bytes?) {
+        FixedWriter.with(capacity: id.count + 9) { key in
+            ValueNote.write(deadline: deadline, of: id, to: &key)
+            set(key.bytes, to: value)
+        }
     }
 
     // MARK: Fields
@@ -75,7 +90,7 @@ extension Notes {
             if (place == nil && count >= ValueHead.packedCountMax) || head.packed.count > ValueHead.packedByteCountMax {
                 rest = (head.packedFields + rest)[...]
                 (head.large, head.packed) = ((totals.nextNumber, 0), [])
-                totals.nextNumber += 1
+                changeTotals { $0.nextNumber += 1 }
             }
         }
         guard var large = head.large else { return head }
@@ -104,38 +119,46 @@ extension Notes {
     }
 
     private var totals: (keyCount: Int, nextNumber: UInt64) {
-        get {
-            read(ValueNote.totals) { bytes in
-                var reader = ByteReader(bytes)
-                return try? (reader.readCount(), reader.readVarint())
-            } ?? (0, 0)
+        ValueNote.totals.withUnsafeBytes { Self.totals(in: value(of: $0)) }
+    }
+
+    @inline(__always)
+    mutating func changeTotals(_ change: (inout (keyCount: Int, nextNumber: UInt64)) -> Void) {
+        withUnsafeBytes(of: ValueNote.totals[0]) { key in
+            let location = locate(key)
+            var totals = Self.totals(in: location.value)
+            change(&totals)
+            FixedWriter.with(capacity: 20) { note in
+                note.writeVarint(UInt64(clamping: totals.keyCount))
+                note.writeVarint(totals.nextNumber)
+                set(key, to: note.bytes, at: location)
+            }
         }
-        set {
-            var writer = ByteWriter(capacity: 16)
-            writer.writeCount(newValue.keyCount)
-            writer.writeVarint(newValue.nextNumber)
-            self[ValueNote.totals] = writer.bytes
-        }
+    }
+
+    private static func totals(in note: Bytes?) -> (keyCount: Int, nextNumber: UInt64) {
+        guard var reader = note.map(ByteReader.init) else { return (0, 0) }
+        return (try? (reader.readCount(), reader.readVarint())) ?? (0, 0)
     }
 }
 
 extension ValueHead {
     /// The place of a packed field, and how many are before it.
     fileprivate func find(_ name: [UInt8]) -> (place: Range<Int>?, count: Int) {
-        var (found, count) = (Range<Int>?.none, 0)
-        NotePage(packed).forEach { other, _, place in
-            if other.count == name.count, other.elementsEqual(name) { found = place } else { count += 1 }
-            return found == nil
-        }
-        return (found, count)
+        let found = packed.withUnsafeBytes { name.withUnsafeBytes(Runs($0).find) }
+        return (found.place.isEmpty ? nil : found.place, found.index)
     }
 
     fileprivate var packedFields: [ValueField] {
         var fields: [ValueField] = []
-        NotePage(packed).forEach { name, value, _ in
-            fields.append(ValueField(Array(name), Array(value)))
-            return true
-        }
+        forEachPacked { fields.append(ValueField(Array($0), Array($1))) }
         return fields
+    }
+
+    func forEachPacked(_ body: (_ name: Notes.Bytes, _ value: Notes.Bytes) -> Void) {
+        packed.withUnsafeBytes { packed in
+            var runs = Runs(packed)
+            while let name = runs.next(), let value = runs.next() { body(name, value) }
+        }
     }
 }

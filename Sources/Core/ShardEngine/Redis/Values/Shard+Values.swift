@@ -44,7 +44,7 @@ extension Shard {
     }
 
     /// Nil while it is only on disk.
-    func shelf(of key: LeaderboardKey) -> Leaderboard? { ownShelf(of: key) ?? residentShelf(key.shelf) }
+    func shelf(of key: LeaderboardKey) -> Leaderboard? { ownShelf(of: key) ?? shelf(ofProject: key.project) }
 
     /// The project's shelf. Creates it if necessary.
     func makeShelf(of project: String, seed: UInt64, into record: inout RecordBuilder) -> Leaderboard {
@@ -100,7 +100,8 @@ extension Shard {
     // MARK: Expiry
 
     func removeValueIfExpired(_ key: LeaderboardKey, into record: inout RecordBuilder) {
-        guard let shelf = residentShelf(key.shelf), shelf.nextExpiry ?? .never <= record.time, key.purpose != .intent,
+        guard let shelf = shelf(ofProject: key.project), shelf.nextExpiry ?? .never <= record.time,
+            key.purpose != .intent,
             shelf.members.notes.head(of: key.id)?.deadline ?? .never <= record.time
         else { return }
         carryOut(ValueOperation(shelf: shelf.number, id: key.id, change: .remove), into: &record)

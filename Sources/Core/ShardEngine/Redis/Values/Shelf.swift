@@ -13,11 +13,22 @@ extension LeaderboardDefinition {
 // The keys on a shelf. Precondition: `missingShelf` returns nothing.
 extension Shard {
     package func missingShelf(of project: String) -> [MissingPiece] {
-        hasStored ? missingWhole(LeaderboardKey(project: project, id: "").shelf).map { [$0] } ?? [] : []
+        guard hasStored, shelf(ofProject: project) == nil else { return [] }
+        return missingWhole(LeaderboardKey(project: project, id: "").shelf).map { [$0] } ?? []
     }
 
-    private func shelf(ofProject project: String) -> Leaderboard? {
-        residentShelf(LeaderboardKey(project: project, id: "").shelf)
+    /// As `missing(for:withParts:)`, for the UTF-8 of a key's id.
+    package func missing(for id: UnsafeRawBufferPointer, of project: String, withParts: Bool) -> [MissingPiece] {
+        guard numbers.number(of: id, project: project) != nil else { return missingShelf(of: project) }
+        return missing(
+            for: LeaderboardKey(project: project, id: String(decoding: id, as: UTF8.self)), withParts: withParts)
+    }
+
+    @inline(__always)
+    func shelf(ofProject project: String) -> Leaderboard? {
+        if let lastShelf, lastShelf.key.project == project { return lastShelf }
+        lastShelf = residentShelf(LeaderboardKey(project: project, id: LeaderboardKey.shelfID))
+        return lastShelf
     }
 
     /// As `keys(of:from:countMax:at:)`, in the order of a scan.

@@ -25,12 +25,7 @@ package struct StoredValue {
     /// The value of a field. O(log n).
     package subscript(name: [UInt8]) -> [UInt8]? {
         if let large = head.large { return shelf.members.notes[ValueNote.field(name, of: large.number)] }
-        var found: [UInt8]?
-        NotePage(head.packed).forEach { other, value, _ in
-            if other.elementsEqual(name) { found = Array(value) }
-            return found == nil
-        }
-        return found
+        return head.packed.withUnsafeBytes { name.withUnsafeBytes(Runs($0).find).value.map { Array($0) } }
     }
 
     package var fields: [ValueField] {
@@ -48,10 +43,7 @@ package struct StoredValue {
     /// the end. A field that is there during a whole scan is returned once.
     package func scan(from cursor: UInt32, countMax: Int, _ body: (_ name: Bytes, _ value: Bytes) -> Void) -> UInt32? {
         guard let large = head.large else {
-            NotePage(head.packed).forEach { name, value, _ in
-                body(name, value)
-                return true
-            }
+            head.forEachPacked(body)
             return nil
         }
         let prefix = ValueNote.fields(of: large.number)

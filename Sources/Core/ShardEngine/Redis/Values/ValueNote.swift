@@ -62,12 +62,30 @@ enum ValueNote {
 
     /// Fields lie in the order of a hash, so that a number can be the cursor of a scan.
     static func field(_ name: [UInt8], of number: UInt64) -> [UInt8] {
-        let place = UInt32(truncatingIfNeeded: ContentHasher(seed: checksum(of: name)).finalize().low)
-        return fields(of: number, from: place) + name
+        FixedWriter.with(capacity: name.count + 16) { key in
+            name.withUnsafeBytes { write(field: $0, of: number, to: &key) }
+            return Array(key.bytes)
+        }
     }
 
-    static func deadline(_ time: Timestamp, of id: String) -> [UInt8] {
-        deadlines + bytes(of: UInt64(clamping: time.milliseconds), count: 8) + id.utf8
+    static func write(field name: Notes.Bytes, of number: UInt64, to key: inout FixedWriter) {
+        key.write(UInt8(ascii: "e"))
+        key.writeVarint(number)
+        key.write(UInt32(truncatingIfNeeded: ContentHasher(seed: checksum(ofBuffer: name)).finalize().low).byteSwapped)
+        key.write(bytes: name)
+    }
+
+    /// For a visible key.
+    @inline(__always)
+    static func write(headOf id: Notes.Bytes, to key: inout FixedWriter) {
+        key.write((UInt64(UInt8(ascii: "k")) << 56 | LeaderboardKey.scanPlace(of: id)).byteSwapped)
+        key.write(bytes: id)
+    }
+
+    static func write(deadline: Timestamp, of id: Notes.Bytes, to key: inout FixedWriter) {
+        key.write(UInt8(ascii: "x"))
+        key.write(UInt64(clamping: deadline.milliseconds).byteSwapped)
+        key.write(bytes: id)
     }
 
     static func deadline(in key: some Collection<UInt8>) -> (time: Timestamp, id: String) {
@@ -103,6 +121,33 @@ struct ValueHead {
     init(_ kind: ValueKind) { self.kind = kind }
 
     init?(_ bytes: UnsafeRawBufferPointer) {
+        guard let view = ValueView(bytes) else { return nil }
+        (kind, deadline, large, packed) = (view.kind, view.deadline, view.large, Array(view.packed))
+    }
+
+    var encoded: [UInt8] {
+        packed.withUnsafeBytes { packed in
+            ValueView(kind, deadline: deadline, large: large, packed: packed).withNote { Array($0.bytes) }
+        }
+    }
+}
+
+/// A `ValueHead` that doesn't own its bytes.
+struct ValueView {
+    var kind: ValueKind
+    var deadline: Timestamp?
+    var large: (number: UInt64, count: Int)?
+    var packed: Notes.Bytes
+
+    init(
+        _ kind: ValueKind, deadline: Timestamp? = nil, large: (number: UInt64, count: Int)? = nil,
+        packed: Notes.Bytes = Notes.Bytes(start: nil, count: 0)
+    ) {
+        (self.kind, self.deadline, self.large, self.packed) = (kind, deadline, large, packed)
+    }
+
+    @inline(__always)
+    init?(_ bytes: Notes.Bytes) {
         var reader = ByteReader(bytes)
         do throws(ByteReader.Problem) {
             let flags: UInt8 = try reader.read()
@@ -110,21 +155,24 @@ struct ValueHead {
             self.kind = kind
             if flags & 128 != 0 { deadline = try reader.readTime() }
             if flags & 64 != 0 { large = (try reader.readVarint(), try reader.readCount()) }
-            packed = Array(bytes[reader.offset...])
+            packed = Notes.Bytes(rebasing: bytes[reader.offset...])
         } catch {
             return nil
         }
     }
 
-    var encoded: [UInt8] {
-        var writer = ByteWriter(capacity: packed.count + 32)
-        writer.write(kind.rawValue | (large == nil ? 0 : 64) | (deadline == nil ? 0 : 128))
-        if let deadline { writer.write(deadline.milliseconds) }
-        if let large {
-            writer.writeVarint(large.number)
-            writer.writeCount(large.count)
+    /// Lends a writer that has the encoded note, and room for more bytes.
+    @inline(__always)
+    func withNote<Result>(room: Int = 0, _ body: (inout FixedWriter) -> Result) -> Result {
+        FixedWriter.with(capacity: packed.count + room + 32) { note in
+            note.write(kind.rawValue | (large == nil ? 0 : 64) | (deadline == nil ? 0 : 128))
+            if let deadline { note.write(deadline.milliseconds) }
+            if let large {
+                note.writeVarint(large.number)
+                note.writeVarint(UInt64(clamping: large.count))
+            }
+            note.write(bytes: packed)
+            return body(&note)
         }
-        writer.write(bytes: packed)
-        return writer.bytes
     }
 }

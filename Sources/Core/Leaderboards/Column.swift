@@ -1,14 +1,14 @@
 /// One component of a score: its type, its order, and how to combine a new value with the existing one.
-package struct Column: Hashable, Sendable {
+@usableFromInline package struct Column: Hashable, Sendable {
     /// Type of the values. Raw values are stored, so never reuse one.
-    package enum ValueType: UInt8, Sendable, CaseIterable {
+    @usableFromInline package enum ValueType: UInt8, Sendable, CaseIterable {
         /// A signed 64-bit integer.
         case integer = 0
         /// A finite IEEE 754 double. -0 is stored as 0.
         case decimal = 1
     }
 
-    package enum Order: UInt8, Sendable, CaseIterable {
+    @usableFromInline package enum Order: UInt8, Sendable, CaseIterable {
         /// The lowest value leads, as with lap times.
         case ascending = 0
         /// The highest value leads, as with points.
@@ -32,8 +32,8 @@ package struct Column: Hashable, Sendable {
     }
 
     package var name: String
-    package var type: ValueType
-    package var order: Order
+    @usableFromInline package var type: ValueType
+    @usableFromInline package var order: Order
     package var `operator`: Operator
     /// The range of values that a submission may have.
     package var minimum: Value?
@@ -57,7 +57,7 @@ package struct Column: Hashable, Sendable {
     package static let decimalsMax = 9
 
     /// A value of one column.
-    package enum Value: Hashable, Sendable {
+    @usableFromInline package enum Value: Hashable, Sendable {
         case integer(Int64)
         case decimal(Double)
 
@@ -91,13 +91,13 @@ extension Column {
     }
 
     /// Maps bits to a key so that a lower key is a better value. Reversible, so the key alone is stored.
-    package func key(ofBits bits: UInt64) -> UInt64 {
+    @inlinable package func key(ofBits bits: UInt64) -> UInt64 {
         let magnitude = magnitude(ofBits: bits)
         return order == .ascending ? magnitude : ~magnitude
     }
 
     /// Maps bits to an unsigned integer with the same order as the values, whatever the column's order.
-    package func magnitude(ofBits bits: UInt64) -> UInt64 {
+    @inlinable package func magnitude(ofBits bits: UInt64) -> UInt64 {
         let sign: UInt64 = 1 << 63
         return switch type {
         case .integer: bits ^ sign
@@ -105,7 +105,7 @@ extension Column {
         }
     }
 
-    package func bits(ofKey key: UInt64) -> UInt64 {
+    @inlinable package func bits(ofKey key: UInt64) -> UInt64 {
         let sign: UInt64 = 1 << 63
         let ascending = order == .ascending ? key : ~key
         return switch type {

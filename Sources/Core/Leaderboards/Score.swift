@@ -1,26 +1,26 @@
 /// The values of all columns of a leaderboard, up to five, stored inline as raw bits.
-package struct Score: Sendable {
-    package static let columnCountMax = 5
+@usableFromInline package struct Score: Sendable {
+    @inlinable package static var columnCountMax: Int { 5 }
 
-    package private(set) var count = 0
+    @usableFromInline package var count = 0
     /// Bit *i* is set if column *i* is a double.
-    private var decimals: UInt8 = 0
+    @usableFromInline var decimals: UInt8 = 0
     /// Zero from `count` on.
-    private var lanes = InlineArray<5, UInt64>(repeating: 0)
+    @usableFromInline var lanes = InlineArray<5, UInt64>(repeating: 0)
 
-    package init() {}
+    @inlinable package init() {}
 
     package init(_ values: [Column.Value]) {
         for value in values { append(value) }
     }
 
     /// The raw bits of a column.
-    package subscript(index: Int) -> UInt64 {
+    @inlinable package subscript(index: Int) -> UInt64 {
         get { lanes[index] }
         set { lanes[index] = newValue }
     }
 
-    package mutating func append(_ value: Column.Value) {
+    @inlinable package mutating func append(_ value: Column.Value) {
         switch value {
         case .integer(let integer): append(bits: UInt64(bitPattern: integer), type: .integer)
         case .decimal(let decimal): append(bits: decimal.bitPattern, type: .decimal)
@@ -28,27 +28,27 @@ package struct Score: Sendable {
     }
 
     /// Precondition: there are fewer than five columns.
-    package mutating func append(bits: UInt64, type: Column.ValueType) {
+    @inlinable package mutating func append(bits: UInt64, type: Column.ValueType) {
         precondition(count < Self.columnCountMax)
         lanes[count] = bits
-        if type == .decimal { decimals |= 1 << UInt8(count) }
+        if type == .decimal { decimals |= 1 &<< count }
         count += 1
     }
 
-    package func value(_ index: Int) -> Column.Value {
-        decimals & 1 << UInt8(index) == 0
+    @inlinable package func value(_ index: Int) -> Column.Value {
+        decimals & 1 &<< index == 0
             ? .integer(Int64(bitPattern: lanes[index])) : .decimal(Double(bitPattern: lanes[index]))
     }
 }
 
 extension Score: Hashable {
-    package static func == (left: Score, right: Score) -> Bool {
+    @inlinable package static func == (left: Score, right: Score) -> Bool {
         if left.count != right.count || left.decimals != right.decimals { return false }
         for index in 0..<left.count where left.lanes[index] != right.lanes[index] { return false }
         return true
     }
 
-    package func hash(into hasher: inout Hasher) {
+    @usableFromInline package func hash(into hasher: inout Hasher) {
         hasher.combine(decimals)
         for index in 0..<count { hasher.combine(lanes[index]) }
     }

@@ -9,53 +9,43 @@ import ShardModel
 struct Lookahead {
     private static let groupSize = 32
 
-    private let batch: SubmissionBatch
-    private let bytes: UnsafeRawBufferPointer
-    private let project: String
-    private let time: Timestamp
+    let bytes: UnsafeRawBufferPointer
     private var group = 0..<0
-    private var slots: [UInt32] = []
+    private var slots = InlineArray<32, UInt32>(repeating: MemberTable.noSlot)
 
-    init(_ batch: SubmissionBatch, in bytes: UnsafeRawBufferPointer, project: String, at time: Timestamp) {
-        self.batch = batch
-        self.bytes = bytes
-        self.project = project
-        self.time = time
-    }
+    init(in bytes: UnsafeRawBufferPointer) { self.bytes = bytes }
 
-    /// The slot of a submission's user, if the look-up found one.
-    mutating func slot(of index: Int, in shard: Shard) -> UInt32? {
-        if !group.contains(index) { lookUpGroup(from: index, in: shard) }
+    /// The slot of a submission's user in its leaderboard, if the look-up found one.
+    mutating func slot(of index: Int, among submissions: [Submission], in leaderboard: Leaderboard) -> UInt32? {
+        if !group.contains(index) { lookUpGroup(from: index, among: submissions, in: leaderboard) }
         let slot = slots[index - group.lowerBound]
         // An unknown user may have been added since then, so the submission looks again.
         return slot == MemberTable.noSlot ? nil : slot
     }
 
     /// Looks up consecutive submissions to the same leaderboard.
-    private mutating func lookUpGroup(from first: Int, in shard: Shard) {
-        let submissions = batch.submissions
+    private mutating func lookUpGroup(from first: Int, among submissions: [Submission], in leaderboard: Leaderboard) {
         let target = submissions[first].leaderboard
         var end = first + 1
         while end < submissions.count, end - first < Self.groupSize,
-            submissions[end].leaderboard == target || bytes[submissions[end].leaderboard].elementsEqual(bytes[target])
+            submissions[end].leaderboard == target || bytes[submissions[end].leaderboard].hasBytes(of: bytes[target])
         {
             end += 1
         }
         group = first..<end
-        slots = [UInt32](repeating: MemberTable.noSlot, count: group.count)
-        guard group.count > 1,
-            let leaderboard = try? shard.target(bytes[target], project: project, at: time)
-        else { return }
+        slots[0] = MemberTable.noSlot
+        guard group.count > 1 else { return }
         let column = leaderboard.rules.first
         withUnsafeTemporaryAllocation(of: Range<Int>.self, capacity: group.count) { names in
             for index in group {
                 let user = submissions[index].user
                 names[index - first] = Int(user.offset)..<(Int(user.offset) + Int(user.count))
             }
-            slots.withUnsafeMutableBufferPointer { slots in
+            withUnsafeTemporaryAllocation(of: UInt32.self, capacity: group.count) { found in
                 leaderboard.prefetch(
                     bytes, names: UnsafeBufferPointer(names),
-                    scores: { column.bits(of: submissions[first + $0].score) }, into: slots)
+                    scores: { column.bits(of: submissions[first + $0].score) }, into: found)
+                for place in found.indices { slots[place] = found[place] }
             }
         }
     }

@@ -38,6 +38,8 @@ struct RequestTable: ~Copyable {
     private var table = SlotTable()
     /// Number of outcomes that were replaced by a later one with the same key.
     private var voidCount = 0
+    /// A Bloom filter, sized for the few keys that stay here when the archive takes over.
+    private var filter = InlineArray<32, UInt64>(repeating: 0)
 
     init(horizon: Duration, countMax: Int) {
         self.horizon = horizon
@@ -48,6 +50,20 @@ struct RequestTable: ~Copyable {
 
     var memoryBytes: Int {
         blocks.reduce(table.memoryBytes + places.capacity * 16 + freeSlots.capacity * 4) { $0 + $1.capacity }
+    }
+
+    /// False if no project has this key.
+    func mayHave(_ key: UnsafeRawBufferPointer) -> Bool {
+        guard count > 0 else { return false }
+        let (word, bits) = Self.filterBits(of: key)
+        return filter[word] & bits == bits
+    }
+
+    private static func filterBits(of key: UnsafeRawBufferPointer) -> (word: Int, bits: UInt64) {
+        let (hash, one) = (checksum(ofBuffer: key), UInt64(1))
+        var bits: UInt64 = 0
+        for part: UInt64 in 1...4 { bits |= one &<< (hash &>> (6 * part)) }
+        return (Int(hash & 31), bits)
     }
 
     /// Nil after the horizon, even if the outcome hasn't been removed yet.
@@ -153,6 +169,9 @@ struct RequestTable: ~Copyable {
     }
 
     private mutating func add(_ answer: Answer, for key: [UInt8], hash: UInt64, at time: Timestamp) {
+        // A zero ends the project's name.
+        let (word, bits) = key.drop { $0 != 0 }.dropFirst().withUnsafeBytes { Self.filterBits(of: $0) }
+        filter[word] |= bits
         let slot = freeSlots.popLast() ?? UInt32(places.count)
         let byteCount = Record.headerByteCount + key.count + answer.outcome.count
         if blocks.last.map({ !$0.admits(byteCount) }) ?? true { blocks.append(AnswerBlock()) }

@@ -120,7 +120,7 @@ extension Shard {
         leaderboard.join(account)
         leaderboards[operation.leaderboard] = .resident(leaderboard)
         numbers[key] = operation.leaderboard
-        (lastTarget, lastAsked) = (nil, nil)
+        recent.removeAll()
         changed(leaderboard)
     }
 
@@ -160,7 +160,7 @@ extension Shard {
             account.holdings.leaderboards -= 1
         }
         if !residency.key.isTrashed { account.count(LeaderboardSize(), insteadOf: size) }
-        (lastTarget, lastAsked) = (nil, nil)
+        recent.removeAll()
         isDirty = true
     }
 

@@ -48,7 +48,7 @@ extension Shard {
             evictionCount += 1
             usage.roster.leave(leaderboard)
         }
-        (lastTarget, lastAsked) = (nil, nil)
+        recent.removeAll()
         return freed
     }
 

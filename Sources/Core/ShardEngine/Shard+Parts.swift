@@ -11,6 +11,7 @@ extension Shard {
     func submitToParts(
         _ operation: SubmissionOperation, of whole: Leaderboard, into record: inout RecordBuilder
     ) throws(Refusal) {
+        var outcome = SubmissionOutcome(status: .unchanged)
         for part in whole.parts(of: operation.attributes) {
             let leaderboard = try resident(part, of: whole, into: &record)
             takeDueSnapshots(of: leaderboard, into: &record)
@@ -20,7 +21,7 @@ extension Shard {
             copy.version = leaderboard.definition.version
             copy.attributes = UnsafeRawBufferPointer(start: nil, count: 0)
             copy.requestKey = UnsafeRawBufferPointer(start: nil, count: 0)
-            _ = try enter(copy, into: leaderboard, &record)
+            try enter(copy, into: leaderboard, outcome: &outcome, &record)
             if let member = whole.members.table.find(operation.user), whole.members.isHiddenHere(member) {
                 copyMarks(whole.members.localMarks(of: member), of: operation.user, to: leaderboard, into: &record)
             }

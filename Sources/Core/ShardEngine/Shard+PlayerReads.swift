@@ -13,13 +13,8 @@ extension Shard {
         _ query: () throws(Refusal) -> Answer
     ) throws(Refusal) -> Answer {
         let whole = try resident(key, at: max(now, time))
-        var shown: [(board: Board, member: UInt32)] = []
-        for leaderboard in [whole] + (partNumber(of: selector, in: whole).map { [residentLeaderboard($0)] } ?? []) {
-            guard let member = leaderboard.hiddenMember(named: player) else { continue }
-            for board in [leaderboard.allTime] + leaderboard.seasons.compactMap(\.board) {
-                shown.append((board, member))
-            }
-        }
+        var shown = whole.boards(hiding: player)
+        if let part = partNumber(of: selector, in: whole) { shown += residentLeaderboard(part).boards(hiding: player) }
         for (board, member) in shown { board.setHidden(false, member) }
         isReadByPlayer = true
         defer {
@@ -37,6 +32,11 @@ extension Shard {
 }
 
 extension Leaderboard {
+    fileprivate func boards(hiding user: [UInt8]) -> [(board: Board, member: UInt32)] {
+        guard let member = hiddenMember(named: user) else { return [] }
+        return ([allTime] + seasons.compactMap(\.board)).map { ($0, member) }
+    }
+
     fileprivate func hiddenMember(named user: [UInt8]) -> UInt32? {
         guard members.hasMarks, let member = user.withUnsafeBytes({ members.table.find($0) }) else { return nil }
         return members.isHidden(member) ? member : nil

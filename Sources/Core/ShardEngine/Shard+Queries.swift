@@ -16,6 +16,16 @@ extension Shard {
         _ key: LeaderboardKey, _ selector: BoardSelector, _ request: PageRequest, seenBy viewer: [UInt8]? = nil,
         metadata: Bool, now: Timestamp
     ) throws(Refusal) -> Page {
+        var page = Page()
+        try fill(&page, key, selector, request, seenBy: viewer, metadata: metadata, now: now)
+        return page
+    }
+
+    /// Like `page`, but overwrites an earlier page, whose rows it reuses.
+    package func fill(
+        _ page: inout Page, _ key: LeaderboardKey, _ selector: BoardSelector, _ request: PageRequest,
+        seenBy viewer: [UInt8]? = nil, metadata: Bool, now: Timestamp
+    ) throws(Refusal) {
         let leaderboard = try resident(key, at: max(now, time))
         leaderboard.lastUse = max(now, time)
         var view = try view(of: leaderboard, selector, now: now)
@@ -34,13 +44,13 @@ extension Shard {
             view.show(user)
             range = max(0, index - radius)..<min(view.total, index + radius + 1)
         }
-        var page = Page(
-            entries: [], offset: range.lowerBound, total: view.total, season: view.season?.id,
-            nextReset: view.season?.end, columns: leaderboard.definition.columns.map(\.name))
-        page.isOverByTestClock = isOverByTestClock(view.season, of: key, now: now)
-        page.entries = view.entries(range, metadata: metadata)
+        (page.offset, page.total) = (range.lowerBound, view.total)
+        (page.season, page.nextReset) = (view.season?.id, view.season?.end)
+        page.columns = leaderboard.form.columnNames
+        let hasTestClock = leaderboard.form.definition.clockOffsetMilliseconds != 0
+        page.isOverByTestClock = hasTestClock ? isOverByTestClock(view.season, of: key, now: now) : nil
+        view.fill(&page.entries, range, metadata: metadata)
         leaderboard.addDisplay(to: &page.entries)
-        return page
     }
 
     /// The entries of some users; nil for users without one, and for hidden ones.
@@ -63,17 +73,17 @@ extension Shard {
     func view(
         of whole: Leaderboard, _ selector: BoardSelector, now: Timestamp
     ) throws(Refusal) -> BoardView {
-        if selector == BoardSelector() {
+        if selector.isDefault {
             return BoardView(board: whole.allTime, season: nil, sharesRanks: whole.form.definition.sharesRanks)
         }
         let now = whole.time(at: now)
         var view = try view(of: whole, in: whole, selector, now: now)
         guard let dimension = selector.dimension else { return view }
-        guard let index = whole.definition.dimensions.firstIndex(of: dimension) else { throw .unknownDimension }
-        if whole.definition.isCohort(dimension), selector.window != whole.definition.cohortWindow {
+        guard let index = whole.form.definition.dimensions.firstIndex(of: dimension) else { throw .unknownDimension }
+        if whole.form.definition.isCohort(dimension), selector.window != whole.form.definition.cohortWindow {
             throw .unknownWindow
         }
-        if whole.definition.runDimensions.contains(dimension) {
+        if whole.form.definition.runDimensions.contains(dimension) {
             let part = partNumber(of: selector, in: whole).map(residentLeaderboard)
             return try self.view(of: whole, in: part, whole.naming(selector, now: now), now: now)
         }
@@ -91,7 +101,7 @@ extension Shard {
             if selector.season != nil { throw .unknownSeason }
             return BoardView(board: owner?.allTime, season: nil, sharesRanks: sharesRanks)
         }
-        guard whole.definition.windows.contains(where: { $0.name == window }) else { throw .unknownWindow }
+        guard whole.form.windowNames.contains(window) else { throw .unknownWindow }
         if whole.showsAllTime(window), try whole.isRunning(selector, now: now) {
             return BoardView(
                 board: owner?.allTime, season: try whole.season(of: selector, now: now), sharesRanks: sharesRanks)
@@ -150,27 +160,53 @@ struct BoardView {
     func index(of slot: UInt32) -> Int? { board.flatMap { ranking(in: $0).index(of: slot) } }
 
     static func entry(_ slot: UInt32, rank: Rank, _ metadata: Bool, in board: Board) -> Entry {
-        var entry = Entry(
-            rank: rank, user: board.members.name(of: board.member(of: slot)), score: board.score(of: slot),
-            updatedAt: board.updateTime(of: slot), metadata: metadata ? board.metadata(of: slot) : nil)
-        entry.attachmentByteCount = board.attachmentLink(at: slot)?.byteCount
+        var entry = Entry.blank
+        board.fill(&entry, slot, key: board.ranking.forest.key(of: slot)!, rank: rank, metadata: metadata)
         return entry
     }
 
     func entries(_ range: Range<Int>, metadata: Bool) -> [Entry] {
-        guard let board, !range.isEmpty else { return [] }
+        var entries: [Entry] = []
+        fill(&entries, range, metadata: metadata)
+        return entries
+    }
+
+    func fill(_ entries: inout [Entry], _ range: Range<Int>, metadata: Bool) {
+        guard let board, !range.isEmpty else { return entries.removeAll(keepingCapacity: true) }
         var rows = EntryRows(ranking: ranking(in: board), board: board, sharesRanks: sharesRanks, metadata: metadata)
-        rows.entries.reserveCapacity(range.count)
-        guard let guest else {
-            rows.add(range, in: tree)
-            return rows.entries
+        if entries.count < range.count { entries.reserveCapacity(range.count) }
+        if let guest {
+            rows.add(range.clamped(to: 0..<guest.index), in: tree, to: &entries)
+            if range.contains(guest.index) {
+                let rank = rows.ranking.rank(of: guest.slot, in: board)
+                rows.add(guest.slot, key: board.ranking.forest.key(of: guest.slot)!, rank: rank, to: &entries)
+            }
+            rows.guest = guest.slot
+            let rest = max(range.lowerBound - 1, guest.index)..<max(range.upperBound - 1, guest.index)
+            rows.add(rest, in: tree, to: &entries)
+        } else {
+            rows.add(range, in: tree, to: &entries)
         }
-        rows.add(range.clamped(to: 0..<guest.index), in: tree)
-        if range.contains(guest.index) { rows.add(guest.slot, rank: rows.ranking.rank(of: guest.slot, in: board)) }
-        rows.guest = guest.slot
-        let rest = max(range.lowerBound - 1, guest.index)..<max(range.upperBound - 1, guest.index)
-        rows.add(rest, in: tree)
-        return rows.entries
+        if entries.count > rows.count { entries.removeSubrange(rows.count...) }
+    }
+}
+
+extension Entry {
+    fileprivate static var blank: Entry {
+        Entry(rank: Rank(0), user: [], score: Score(), updatedAt: nil, metadata: nil)
+    }
+}
+
+extension Board {
+    /// Overwrites every field of a row.
+    fileprivate func fill(_ entry: inout Entry, _ slot: UInt32, key: UInt64, rank: Rank, metadata hasMetadata: Bool) {
+        entry.rank = rank
+        entry.updatedAt = updateTime(of: slot)
+        members.copyName(of: member(of: slot), to: &entry.user)
+        entry.score = score(of: slot, key: key)
+        (entry.name, entry.display) = (nil, nil)
+        entry.metadata = hasMetadata ? metadata(of: slot) : nil
+        entry.attachmentByteCount = members.attachments == nil ? nil : attachmentLink(at: slot)?.byteCount
     }
 }
 
@@ -197,8 +233,8 @@ private struct EntryRows {
     let metadata: Bool
     /// A hidden member whose entry is in front of the next ones, and counts for their ranks.
     var guest: UInt32?
-    var entries: [Entry] = []
-    private var lastSlot: UInt32?
+    private(set) var count = 0
+    private var last: (slot: UInt32, rank: Rank)?
 
     init(ranking: Ranking, board: Board, sharesRanks: Bool, metadata: Bool) {
         self.ranking = ranking
@@ -207,17 +243,20 @@ private struct EntryRows {
         self.metadata = metadata
     }
 
-    mutating func add(_ slot: UInt32, rank: Rank) {
-        entries.append(BoardView.entry(slot, rank: rank, metadata, in: board))
-        lastSlot = slot
+    mutating func add(_ slot: UInt32, key: UInt64, rank: Rank, to entries: inout [Entry]) {
+        if count == entries.count { entries.append(.blank) }
+        board.fill(&entries[count], slot, key: key, rank: rank, metadata: metadata)
+        count += 1
+        last = (slot, rank)
     }
 
     /// Adds the visible entries with these indices.
-    mutating func add(_ range: Range<Int>, in tree: UInt32) {
+    mutating func add(_ range: Range<Int>, in tree: UInt32, to entries: inout [Entry]) {
         guard !range.isEmpty else { return }
         var index = range.lowerBound + (guest == nil ? 0 : 1)
         ranking.forEach(in: tree, at: range) { entry in
-            add(entry.slot, rank: sharesRanks ? sharedRank(of: entry.slot) : Rank(index: index))
+            let rank = sharesRanks ? sharedRank(of: entry.slot) : Rank(index: index)
+            add(entry.slot, key: entry.key, rank: rank, to: &entries)
             index += 1
             return true
         }
@@ -225,7 +264,7 @@ private struct EntryRows {
 
     private func sharedRank(of slot: UInt32) -> Rank {
         // An entry equal to the previous one has the same rank.
-        if let lastSlot, let last = entries.last, haveSameScore(lastSlot, slot) { return last.rank }
+        if let last, haveSameScore(last.slot, slot) { return last.rank }
         let rank = ranking.rank(of: slot, in: board)
         guard let guest, !haveSameScore(guest, slot) else { return rank }
         // The guest takes a rank of its own, unless a visible entry has that already.

@@ -73,7 +73,7 @@ extension Shard {
         case .withdraw:
             let operation = try WithdrawalOperation(from: &reader) { number throws(ReplayError) in
                 try self.require(number, load)
-                return self.residentLeaderboard(number).definition.columns.map(\.type)
+                return self.residentLeaderboard(number).form.columnTypes
             }
             try require(operation.leaderboard, load)
             guard apply(operation) else { throw ReplayError.outcomeDiffers("withdrawal of a member") }
@@ -220,26 +220,24 @@ extension Shard {
     private func replaySubmission(from reader: inout ByteReader, goesByTime: Bool, _ load: Load) throws {
         var operation = try SubmissionOperation(from: &reader) { number throws(ReplayError) in
             try self.require(number, load)
-            return self.residentLeaderboard(number).definition.columns.map(\.type)
+            return self.residentLeaderboard(number).form.columnTypes
         }
         let leaderboard = residentLeaderboard(operation.leaderboard)
-        guard leaderboard.definition.version == operation.version else {
+        guard leaderboard.form.definition.version == operation.version else {
             throw ReplayError.outOfOrder("definition version \(operation.version)")
         }
         guard leaderboard.isOrderedByTime == goesByTime else {
             throw ReplayError.outOfOrder("submission of another form to \(leaderboard.key)")
         }
         operation.goesByTime = goesByTime
-        var writer = ByteWriter(capacity: 128)
+        spareWriter.truncate(to: 0)
         do {
-            _ = try apply(operation, project: leaderboard.key.project, at: time) {
-                write($0, of: operation, in: leaderboard, to: &writer)
-            }
+            try apply(operation, to: leaderboard, at: time, outcome: &spareOutcome, &spareWriter)
         } catch {
             throw ReplayError.outcomeDiffers("refused: \(error)")
         }
-        let recorded = try reader.readBytes(writer.count)
-        guard writer.withBytes({ $0.elementsEqual(recorded) }) else {
+        let recorded = try reader.readBytes(spareWriter.count)
+        guard spareWriter.withBytes({ $0.hasBytes(of: recorded) }) else {
             throw ReplayError.outcomeDiffers("submission to \(leaderboard.key)")
         }
     }

@@ -62,11 +62,11 @@ extension Shard {
         guard let number = known.leaderboard, case .resident(let leaderboard)? = leaderboards[number],
             !leaderboard.isTrashed
         else { return nil }
-        let current = leaderboard.definition.windows.map(\.name)
+        let current = leaderboard.form.windowNames
         let names = known.windows ?? current
         let outcome = known.outcome.withUnsafeBytes { bytes -> SubmissionOutcome? in
             var reader = ByteReader(bytes)
-            return try? SubmissionOutcome(from: &reader, types: leaderboard.definition.columns.map(\.type)) {
+            return try? SubmissionOutcome(from: &reader, types: leaderboard.form.columnTypes) {
                 $0 < names.count ? names[$0] : ""
             }
         }
@@ -85,11 +85,7 @@ extension Shard {
         _ requestKey: [UInt8], sentAgo age: Duration, isOverriding: Bool = false, to key: LeaderboardKey, now: Timestamp
     ) throws(Refusal) -> Bool {
         let leaderboard = try resident(key, at: now)
-        let definition = leaderboard.definition
-        guard
-            isOverriding || definition.contest.tournament != nil
-                || definition.columns.contains(where: { $0.operator == .sum || $0.operator == .count })
-        else { return true }
+        guard isOverriding || leaderboard.form.isTournament || leaderboard.form.hasSums else { return true }
         let sent = try knownRequest(requestKey, in: leaderboard, at: now)?.time ?? now.advanced(by: .zero - age)
         // The margin is for the request's way here, and for the submission that follows this question.
         let earliest = sent.advanced(by: .seconds(-2))
@@ -111,12 +107,13 @@ extension Shard {
     /// Distinguishes different submissions that were sent with the same key by mistake.
     func fingerprint(of submission: Submission, in bytes: UnsafeRawBufferPointer) -> UInt64 {
         var hasher = ContentHasher(seed: 0)
-        for slice in [submission.leaderboard, submission.user, submission.metadata, submission.attributes] {
-            hasher.combine(checksum(of: Array(bytes[slice])))
-        }
+        hasher.combine(checksum(ofBuffer: bytes[submission.leaderboard]))
+        hasher.combine(checksum(ofBuffer: bytes[submission.user]))
+        hasher.combine(checksum(ofBuffer: bytes[submission.metadata]))
+        hasher.combine(checksum(ofBuffer: bytes[submission.attributes]))
         for index in 0..<submission.score.count { hasher.combine(submission.score[index]) }
         hasher.combine(UInt64(bitPattern: submission.at?.milliseconds ?? .min))
-        if !submission.terms.isEmpty { hasher.combine(checksum(of: Array(bytes[submission.terms]))) }
+        if !submission.terms.isEmpty { hasher.combine(checksum(ofBuffer: bytes[submission.terms])) }
         if !submission.attachment.isEmpty { hasher.combine(checksum(ofBuffer: bytes[submission.attachment])) }
         return hasher.finalize().low
     }

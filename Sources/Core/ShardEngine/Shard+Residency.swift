@@ -15,6 +15,10 @@ package enum MissingPiece: Hashable, Sendable {
 
 extension Shard {
     /// The pieces to load for a batch of submissions.
+    package func missing(for batch: SubmissionBatch, project: String) -> [MissingPiece] {
+        missing(for: batch, at: 0..<batch.count, project: project)
+    }
+
     package func missing(for batch: SubmissionBatch, at indices: some Collection<Int>, project: String)
         -> [MissingPiece]
     {
@@ -50,6 +54,8 @@ extension Shard {
         for index in indices {
             let slice = batch.submissions[index].leaderboard
             let attributes = batch.submissions[index].attributes
+            let known = batch.bytes.withUnsafeBytes { recent.find($0[slice], project: project) }
+            if let known, !known.form.hasParts { continue }
             if !attributes.isEmpty {
                 let key = LeaderboardKey(project: project, id: batch.string(slice))
                 let parts = missingParts(of: key, for: Array(batch.text(attributes)))
@@ -90,23 +96,13 @@ extension Shard {
 
     /// The pieces to load for a query.
     package func missing(for key: LeaderboardKey, _ selector: BoardSelector, now: Timestamp) -> [MissingPiece] {
-        guard let number = numbers[key] else { return [] }
-        switch leaderboards[number] {
+        if !hasStored, selector.window == nil { return [] }
+        guard let whole = inMemory(key) else { return missingWhole(key).map { [$0] } ?? [] }
+        let now = whole.time(at: now)
+        guard let part = partNumber(of: selector, in: whole) else { return whole.missingSeason(selector, now: now) }
+        switch leaderboards[part] {
+        case .resident(let resident): return resident.missingSeason(whole.naming(selector, now: now), now: now)
         case .stored(let stored): return [.leaderboard(stored)]
-        case .resident(let whole):
-            var (leaderboard, selector) = (whole, selector)
-            if let part = partNumber(of: selector, in: whole) {
-                guard case .resident(let resident)? = leaderboards[part] else {
-                    if case .stored(let stored)? = leaderboards[part] { return [.leaderboard(stored)] }
-                    return []
-                }
-                (leaderboard, selector) = (resident, whole.naming(selector, now: whole.time(at: now)))
-            }
-            guard selector.window != nil, let index = try? leaderboard.index(of: selector, now: whole.time(at: now)),
-                leaderboard.seasons[index].board == nil
-            else { return [] }
-            let slot = leaderboard.seasons[index]
-            return [.season(leaderboard: leaderboard.number, window: slot.window, season: slot.season.id)]
         case nil: return []
         }
     }
@@ -121,4 +117,11 @@ extension Shard {
 
     /// Whether any leaderboard is only on disk.
     package var hasStored: Bool { storedCount > 0 }
+}
+
+extension Leaderboard {
+    fileprivate func missingSeason(_ selector: BoardSelector, now: Timestamp) -> [MissingPiece] {
+        guard let index = try? index(of: selector, now: now), seasons[index].board == nil else { return [] }
+        return [.season(leaderboard: number, window: seasons[index].window, season: seasons[index].season.id)]
+    }
 }

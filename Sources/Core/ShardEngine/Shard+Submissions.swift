@@ -12,13 +12,39 @@ extension Shard {
         enter(batch, at: indices, project: project, upload: upload, into: &record)
     }
 
+    /// Enters a whole batch. Overwrites `outcomes` in place, so that a caller who keeps them allocates nothing.
+    package func submit(
+        _ batch: SubmissionBatch, project: String, outcomes: inout [SubmissionOutcome], into record: inout RecordBuilder
+    ) {
+        if outcomes.count > batch.count { outcomes.removeSubrange(batch.count...) }
+        while outcomes.count < batch.count { outcomes.append(SubmissionOutcome(status: .unchanged)) }
+        batch.bytes.withUnsafeBytes { bytes in
+            var lookahead = Lookahead(in: bytes)
+            for index in 0..<batch.count {
+                enter(index, of: batch, project: project, &lookahead, outcome: &outcomes[index], into: &record)
+            }
+        }
+    }
+
+    /// Enters a score that has nothing but a user and a value. The outcome is in `spareOutcome`.
+    func submit(
+        _ value: Column.Value, of user: UnsafeRawBufferPointer, known: UInt32? = nil, to leaderboard: Leaderboard,
+        into record: inout RecordBuilder
+    ) throws(Refusal) {
+        var submission = Submission()
+        submission.user = Submission.Slice(count: user.count)
+        submission.score.append(value)
+        try submit(
+            submission, in: user, to: leaderboard, offlineSecondsMax: nil, known: known, .usual,
+            outcome: &spareOutcome, into: &record)
+    }
+
     /// Like `submit`. Only this function is generic, so that the compiler specializes it for each type of indices.
     func enter(
         _ batch: SubmissionBatch, at indices: some Collection<Int>, project: String, upload: String?,
         into record: inout RecordBuilder
     ) -> [SubmissionOutcome] {
-        var outcomes: [SubmissionOutcome] = []
-        outcomes.reserveCapacity(indices.count)
+        var outcomes = Array(repeating: SubmissionOutcome(status: .refused(.alreadyUploaded)), count: indices.count)
         var uploadName: String?
         var covered: UInt64 = 0
         if let upload {
@@ -29,25 +55,13 @@ extension Shard {
         }
         var lastLine = covered
         batch.bytes.withUnsafeBytes { bytes in
-            var lookahead = Lookahead(batch, in: bytes, project: project, at: record.time)
-            for index in indices {
-                let submission = batch.submissions[index]
+            var lookahead = Lookahead(in: bytes)
+            for (place, index) in indices.enumerated() {
                 if uploadName != nil {
-                    guard submission.line > covered else {
-                        outcomes.append(SubmissionOutcome(status: .refused(.alreadyUploaded)))
-                        continue
-                    }
-                    lastLine = max(lastLine, submission.line)
+                    guard batch.submissions[index].line > covered else { continue }
+                    lastLine = max(lastLine, batch.submissions[index].line)
                 }
-                do throws(Refusal) {
-                    let known = lookahead.slot(of: index, in: self)
-                    outcomes.append(
-                        try submit(
-                            submission, in: bytes, project: project, offlineSecondsMax: batch.offlineSecondsMax,
-                            known: known, into: &record))
-                } catch {
-                    outcomes.append(SubmissionOutcome(status: .refused(error)))
-                }
+                enter(index, of: batch, project: project, &lookahead, outcome: &outcomes[place], into: &record)
             }
         }
         if let uploadName, lastLine > covered {
@@ -57,6 +71,22 @@ extension Shard {
             apply(operation)
         }
         return outcomes
+    }
+
+    private func enter(
+        _ index: Int, of batch: SubmissionBatch, project: String, _ lookahead: inout Lookahead,
+        outcome: inout SubmissionOutcome, into record: inout RecordBuilder
+    ) {
+        let (submission, bytes) = (batch.submissions[index], lookahead.bytes)
+        do throws(Refusal) {
+            let leaderboard = try target(bytes[submission.leaderboard], project: project, at: record.time)
+            let known = batch.count > 1 ? lookahead.slot(of: index, among: batch.submissions, in: leaderboard) : nil
+            try submit(
+                submission, in: bytes, to: leaderboard, offlineSecondsMax: batch.offlineSecondsMax, known: known,
+                .usual, outcome: &outcome, into: &record)
+        } catch {
+            outcome = SubmissionOutcome(status: .refused(error))
+        }
     }
 
     /// How far a submission goes, and what may stop it.
@@ -74,40 +104,32 @@ extension Shard {
 
     func submit(
         _ submission: Submission, in bytes: UnsafeRawBufferPointer, project: String, offlineSecondsMax: Int?,
-        known: UInt32? = nil,
         _ passage: Passage = .usual, into record: inout RecordBuilder
     ) throws(Refusal) -> SubmissionOutcome {
-        let leaderboard = try target(bytes[submission.leaderboard], project: project, at: record.time)
+        var outcome = SubmissionOutcome(status: .unchanged)
+        try submit(
+            submission, in: bytes, to: try target(bytes[submission.leaderboard], project: project, at: record.time),
+            offlineSecondsMax: offlineSecondsMax, known: nil, passage, outcome: &outcome, into: &record)
+        return outcome
+    }
+
+    private func submit(
+        _ submission: Submission, in bytes: UnsafeRawBufferPointer, to leaderboard: Leaderboard,
+        offlineSecondsMax: Int?, known: UInt32?, _ passage: Passage, outcome: inout SubmissionOutcome,
+        into record: inout RecordBuilder
+    ) throws(Refusal) {
         // No member can have such a name. Services check this first, with better error messages.
         guard 1...LeaderboardDefinition.userByteCountMax ~= Int(submission.user.count) else { throw .unknownUser }
         let now = leaderboard.time(at: record.time)
         // First, because a retry must succeed even if the definition would refuse the score by now.
-        let fingerprint = submission.requestKey.isEmpty ? 0 : fingerprint(of: submission, in: bytes)
-        var isKeyReused = false
-        var requestKey = bytes[submission.requestKey]
-        var ownKey: UnsafeMutableRawBufferPointer?
-        defer { ownKey?.deallocate() }
-        if offlineSecondsMax != nil, !requestKey.isEmpty {
-            let scoped = PlayerScope.key(requestKey, of: bytes[submission.user])
-            let copy = UnsafeMutableRawBufferPointer.allocate(byteCount: scoped.count, alignment: 1)
-            copy.copyBytes(from: scoped)
-            ownKey = copy
-            // Older nodes remember a player's keys among the project's, so a retry may be known in either form.
-            var otherKey = UnsafeRawBufferPointer(copy)
-            if usesCurrentLog { swap(&requestKey, &otherKey) }
-            if passage.isChecked, let earlier = try knownRequest(otherKey, in: leaderboard, at: record.time),
-                earlier.fingerprint == fingerprint, let outcome = try outcome(of: earlier)
-            {
-                return outcome
-            }
+        var key: SubmittedKey?
+        if !submission.requestKey.isEmpty {
+            key = try requestKey(
+                of: submission, in: bytes, isFromPlayer: offlineSecondsMax != nil, to: leaderboard, passage,
+                at: record.time, earlier: &outcome)
+            if key?.use == .retry { return }
         }
-        if !submission.requestKey.isEmpty, passage.isChecked,
-            let earlier = try knownRequest(requestKey, in: leaderboard, at: record.time)
-        {
-            isKeyReused = earlier.fingerprint != fingerprint
-            if !isKeyReused, let outcome = try outcome(of: earlier) { return outcome }
-        }
-        if let at = submission.at, at > now.advanced(by: settings.futureTolerance), passage.isChecked {
+        if let at = submission.at, at > now, at > now.advanced(by: settings.futureTolerance), passage.isChecked {
             throw .timeInFuture
         }
         var score = submission.score
@@ -131,28 +153,22 @@ extension Shard {
         operation.terms = bytes[submission.terms]
         operation.attachmentByteCount = Int(submission.attachment.count)
         if !operation.attributes.isEmpty { try check(operation.attributes, leaderboard) }
-        if isKeyReused { throw .requestKeyReused }
-        if !submission.requestKey.isEmpty {
-            if let ownKey, usesCurrentLog, PlayerScope.sharesWithServer(operation.user),
-                isUnused(bytes[submission.requestKey], in: leaderboard, at: record.time)
-            {
-                ownKey[PlayerScope.separatorIndex] = PlayerScope.sharingSeparator
-            }
-            operation.requestKey = requestKey
-            operation.fingerprint = fingerprint
+        if let key {
+            if key.use == .reuse { throw .requestKeyReused }
+            (operation.requestKey, operation.fingerprint) = (key.logged, key.fingerprint)
         }
         if mayHaveNotes, submission.at != nil, passage.isChecked, leaderboard.isStruck(operation) {
             throw .objection(.scoreStruck)
         }
         guard let offlineSecondsMax, operation.at < now, usesCurrentLog, !leaderboard.isPlainSet else {
-            return try submit(&operation, to: leaderboard, known: known, passage, into: &record)
+            return try submit(&operation, to: leaderboard, known: known, passage, outcome: &outcome, into: &record)
         }
         let late = leaderboard.limitTime(of: &operation, toSecondsAgo: offlineSecondsMax, now: now)
         return try late.withUnsafeBytes { late in
             var operation = operation
             operation.lateSeasons = late
             return Result { () throws(Refusal) in
-                try submit(&operation, to: leaderboard, known: known, passage, into: &record)
+                try submit(&operation, to: leaderboard, known: known, passage, outcome: &outcome, into: &record)
             }
         }.get()
     }
@@ -161,15 +177,19 @@ extension Shard {
     @inline(__always)
     private func submit(
         _ operation: inout SubmissionOperation, to leaderboard: Leaderboard, known: UInt32?, _ passage: Passage,
-        into record: inout RecordBuilder
-    ) throws(Refusal) -> SubmissionOutcome {
+        outcome: inout SubmissionOutcome, into record: inout RecordBuilder
+    ) throws(Refusal) {
         if passage.isChecked { try requireLeave(for: operation, in: leaderboard, at: record.time) }
-        if passage == .trial { return try rehearse(operation, in: leaderboard, at: leaderboard.time(at: record.time)) }
+        if passage == .trial {
+            outcome = try rehearse(operation, in: leaderboard, at: leaderboard.time(at: record.time))
+            return
+        }
         if !operation.requestKey.isEmpty { prepareArchive(into: &record) }
         if leaderboard.form.isTournament, !leaderboard.isPart, passage != .promised {
-            return try play(operation, in: leaderboard, into: &record)
+            try play(operation, in: leaderboard, outcome: &outcome, into: &record)
+        } else {
+            try admit(&operation, to: leaderboard, known: known, outcome: &outcome, into: &record)
         }
-        return try admit(&operation, to: leaderboard, known: known, into: &record)
     }
 
     /// Throws unless transactions, terms and limits allow a submission.
@@ -185,7 +205,7 @@ extension Shard {
             try defined(leaderboard.key, at: now).checkTerms(of: operation)
         }
         if !leaderboard.isPart { try requireBudget(for: operation, in: leaderboard) }
-        if !leaderboard.form.definition.runDimensions.isEmpty { try requireParts(for: operation, of: leaderboard) }
+        if leaderboard.form.hasParts { try requireParts(for: operation, of: leaderboard) }
     }
 
     /// Throws what `play` or `admit` would.
@@ -204,57 +224,44 @@ extension Shard {
     /// Opens the seasons of a submission that is allowed, and enters it everywhere.
     func admit(
         _ operation: inout SubmissionOperation, to leaderboard: Leaderboard, known: UInt32? = nil,
-        into record: inout RecordBuilder
-    ) throws(Refusal) -> SubmissionOutcome {
-        let hasParts = !leaderboard.form.definition.runDimensions.isEmpty
+        outcome: inout SubmissionOutcome, into record: inout RecordBuilder
+    ) throws(Refusal) {
+        let hasParts = leaderboard.form.hasParts
         if mayUseNewOperations, !leaderboard.isOrderedByTime, !leaderboard.isPlainSet {
             orderByTime(leaderboard, into: &record)
         }
         if hasParts { closeDueSeasons(of: leaderboard, at: operation.at, into: &record) }
-        takeDueSnapshots(of: leaderboard, into: &record)
+        if leaderboard.form.hasSnapshots { takeDueSnapshots(of: leaderboard, into: &record) }
         operation.goesByTime = leaderboard.isOrderedByTime
         if !leaderboard.form.definition.windows.isEmpty, leaderboard.openSeasons(at: operation.at) == nil {
             try openSeasons(for: operation, leaderboard, into: &record)
         }
         if !operation.attributes.isEmpty { try changeGroups(before: operation, in: leaderboard, into: &record) }
-        let outcome: SubmissionOutcome
         if mayHaveNotes, !leaderboard.isPart, let checker = leaderboard.members.reviews?.checker {
-            outcome = try enter(operation, checkedBy: checker, into: leaderboard, known: known, &record)
+            try enter(operation, checkedBy: checker, into: leaderboard, known: known, outcome: &outcome, &record)
         } else {
-            outcome = try enter(operation, into: leaderboard, known: known, &record)
+            try enter(operation, into: leaderboard, known: known, outcome: &outcome, &record)
         }
         if outcome.losesLead { announceLeaders(after: outcome, in: leaderboard, &record) }
         if hasParts { try submitToParts(operation, of: leaderboard, into: &record) }
         if leaderboard.draft != nil { enterIntoDraft(operation, outcome, of: leaderboard, into: &record) }
-        return outcome
     }
 
     /// Applies a submission whose seasons are open, and logs it.
     func enter(
         _ operation: SubmissionOperation, into leaderboard: Leaderboard, known: UInt32? = nil,
-        _ record: inout RecordBuilder
-    ) throws(Refusal) -> SubmissionOutcome {
+        outcome: inout SubmissionOutcome, _ record: inout RecordBuilder
+    ) throws(Refusal) {
         let start = record.byteCount
         record.begin(operation.tag)
         operation.write(to: &record.writer)
         do {
-            return try apply(operation, project: leaderboard.key.project, known: known, at: record.time) { outcome in
-                write(outcome, of: operation, in: leaderboard, to: &record.writer)
-            }
+            try apply(operation, to: leaderboard, known: known, at: record.time, outcome: &outcome, &record.writer)
         } catch {
             record.writer.truncate(to: start)
             record.operationCount -= 1
             throw .score(error)
         }
-    }
-
-    /// Logs what follows a submission in its record.
-    func write(
-        _ outcome: SubmissionOutcome, of operation: SubmissionOperation, in leaderboard: Leaderboard,
-        to writer: inout ByteWriter
-    ) {
-        outcome.write(to: &writer, windows: leaderboard.form.definition.windows)
-        if operation.goesByTime { leaderboard.writeValues(of: operation.user, to: &writer) }
     }
 
     func orderByTime(_ leaderboard: Leaderboard, into record: inout RecordBuilder) {
@@ -286,51 +293,38 @@ extension Shard {
         for (window, season) in missing { open(season, of: window, in: leaderboard, into: &record) }
     }
 
-    /// Applies a submission, live or replayed. `write` gets the outcome, to log it or to compare it.
+    /// Applies a submission, live or replayed. Writes what follows it in its record, to log or to compare that.
     ///
     /// Nothing changes if it throws.
     func apply(
-        _ operation: SubmissionOperation, project: String, known: UInt32? = nil, at recordTime: Timestamp,
-        _ write: (SubmissionOutcome) -> Void
-    ) throws(ScoreError) -> SubmissionOutcome {
-        let leaderboard = residentLeaderboard(operation.leaderboard)
-        let outcome = try leaderboard.apply(operation, known: known)
+        _ operation: SubmissionOperation, to leaderboard: Leaderboard, known: UInt32? = nil, at recordTime: Timestamp,
+        outcome: inout SubmissionOutcome, _ writer: inout ByteWriter
+    ) throws(ScoreError) {
+        try leaderboard.apply(operation, known: known, outcome: &outcome)
         advanceTime(to: recordTime)
         leaderboard.noteScore(of: operation.user, at: time)
         if leaderboard.isPart {
             // The run was already counted for the whole.
-        } else if outcome.status == .accepted {
+        } else if outcome.isAccepted {
             leaderboard.account?.counters.scoresAccepted &+= 1
         } else {
             leaderboard.account?.counters.scoresUnchanged &+= 1
         }
         changed(leaderboard)
-        write(outcome)
+        let start = writer.count
+        outcome.write(to: &writer, windowNames: leaderboard.form.windowNames)
+        if !operation.requestKey.isEmpty {
+            writer.withBytes {
+                remember(UnsafeRawBufferPointer(rebasing: $0[start...]), of: operation, in: leaderboard)
+            }
+        }
+        if operation.goesByTime { leaderboard.writeValues(of: operation.user, to: &writer) }
         if !scoreWatches.isEmpty { addToWatches(operation, outcome, of: leaderboard) }
-        if !operation.requestKey.isEmpty { remember(outcome, of: operation, in: leaderboard, project: project) }
-        return outcome
     }
 
     func apply(_ operation: UploadOperation) {
         uploads.advance(operation.upload, to: operation.line, at: time)
         isDirty = true
-    }
-
-    // MARK: Resolving
-
-    func target(
-        _ id: UnsafeRawBufferPointer, project: String, at now: Timestamp
-    ) throws(Refusal) -> Leaderboard {
-        if let lastTarget, lastTarget.id.count == id.count, lastTarget.id.elementsEqual(id),
-            lastTarget.project == project
-        {
-            if lastTarget.leaderboard.isExpired(at: now) { throw .unknownLeaderboard }
-            return lastTarget.leaderboard
-        }
-        let key = LeaderboardKey(project: project, id: String(decoding: id, as: UTF8.self))
-        let leaderboard = try resident(key, at: now)
-        lastTarget = (Array(id), project, leaderboard)
-        return leaderboard
     }
 
     private func check(_ attributes: UnsafeRawBufferPointer, _ leaderboard: Leaderboard) throws(Refusal) {

@@ -72,12 +72,13 @@ package final class Shard {
     var retiredByLast: [StoredPiece] = []
     /// Pieces of leaderboards that were deleted since the last checkpoint.
     var pendingRetirements: [StoredPiece] = []
-    /// The leaderboard of the last submission. The next one often goes to the same.
-    var lastTarget: (id: [UInt8], project: String, leaderboard: Leaderboard)?
-    /// The same for queries, and for commands with a key.
-    var lastAsked: Leaderboard?
-    /// The same for commands on values.
+    var recent = RecentLeaderboards()
+    /// The shelf of the last command on values.
     var lastShelf: Leaderboard?
+    var digester = RequestDigester()
+    /// Reused for submissions whose outcome doesn't leave the shard.
+    var spareOutcome = SubmissionOutcome(status: .unchanged)
+    var spareWriter = ByteWriter(capacity: 16)
 
     package init(id: ShardID, settings: ShardSettings = ShardSettings(), limits: RankForest.Limits = .full) {
         self.id = id
@@ -123,16 +124,29 @@ package final class Shard {
     /// Precondition: the leaderboard is loaded, if it exists.
     func resident(_ key: LeaderboardKey, at now: Timestamp) throws(Refusal) -> Leaderboard {
         let leaderboard: Leaderboard
-        if let lastAsked, lastAsked.key == key {
-            leaderboard = lastAsked
+        if let known = recent.find(key) {
+            leaderboard = known
         } else {
             guard let number = numbers[key] else { throw .unknownLeaderboard }
             leaderboard = residentLeaderboard(number)
             if leaderboard.isShelf || leaderboard.isTrashed { throw .unknownLeaderboard }
             if leaderboard.isPart, key.isRoster { throw .unknownLeaderboard }
-            lastAsked = leaderboard
+            recent.add(leaderboard)
         }
         if leaderboard.isExpired(at: now) { throw .unknownLeaderboard }
+        return leaderboard
+    }
+
+    /// Like `resident`, for an id in a request's bytes.
+    func target(_ id: UnsafeRawBufferPointer, project: String, at now: Timestamp) throws(Refusal) -> Leaderboard {
+        if let known = recent.find(id, project: project), !known.isExpired(at: now) { return known }
+        return try resident(LeaderboardKey(project: project, id: String(decoding: id, as: UTF8.self)), at: now)
+    }
+
+    /// Nil if there is none, or if it is only on disk.
+    func inMemory(_ key: LeaderboardKey) -> Leaderboard? {
+        if let known = recent.find(key) { return known }
+        guard let number = numbers[key], case .resident(let leaderboard)? = leaderboards[number] else { return nil }
         return leaderboard
     }
 
@@ -156,8 +170,7 @@ package final class Shard {
 
     /// The record that must be durable before the current contents of `key` can be shown.
     package func lastChange(of key: LeaderboardKey) -> UInt64 {
-        guard let number = numbers[key], case .resident(let leaderboard)? = leaderboards[number] else { return 0 }
-        return leaderboard.lastChange
+        inMemory(key)?.lastChange ?? 0
     }
 }
 

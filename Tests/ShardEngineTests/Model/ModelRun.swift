@@ -247,7 +247,8 @@ struct ModelRun {
         }
         let actual: Result<Twin.Answered, Refusal>
         do {
-            let page = try shard.page(key, selector, request, metadata: metadata, now: now)
+            try shard.fill(&harness.page, key, selector, request, metadata: metadata, now: now)
+            let page = harness.page
             actual = .success(
                 Twin.Answered(
                     entries: page.entries, offset: page.offset, total: page.total, season: page.season,

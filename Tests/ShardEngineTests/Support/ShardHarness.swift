@@ -19,6 +19,9 @@ final class ShardHarness {
     private var record: RecordBuilder?
     /// Stored separately: reading through an optional of a noncopyable type, `record?.time`, may read freed memory.
     private var timeInTheMaking: Timestamp?
+    /// Reused as a gateway does, so that every test would notice a leftover of an earlier answer.
+    private var outcomes: [SubmissionOutcome] = []
+    var page = Page()
     private(set) var generation: UInt64 = 0
     /// Whether the shard may write operations that version 1 can't read.
     var mayUseNewOperations: Bool { didSet { shard.mayUseNewOperations = mayUseNewOperations } }
@@ -61,7 +64,12 @@ final class ShardHarness {
             try load(missing)
         }
         return try command { shard, record in
-            shard.submit(batch, at: Array(batch.submissions.indices), project: project, upload: upload, into: &record)
+            if upload == nil {
+                shard.submit(batch, project: project, outcomes: &outcomes, into: &record)
+                return outcomes
+            }
+            return shard.submit(
+                batch, at: Array(batch.submissions.indices), project: project, upload: upload, into: &record)
         }.get()
     }
 

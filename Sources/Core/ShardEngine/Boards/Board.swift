@@ -11,6 +11,7 @@ import ShardModel
 final class Board {
     /// Nil for all-time.
     let window: String?
+    let isAllTime: Bool
     /// A board of a draft doesn't count towards the leaderboard's size.
     var isDraft: Bool
     private(set) var season: Season
@@ -45,6 +46,7 @@ final class Board {
     init(window: String?, season: Season, closesAt: Timestamp, rules: BoardRules, members: Members) {
         isDraft = window?.isDraftWindow == true
         self.window = isDraft ? window.flatMap { $0 == Draft.allTime.window ? nil : $0.otherSide } : window
+        isAllTime = self.window == nil
         self.season = season
         self.closesAt = closesAt
         self.rules = rules
@@ -56,7 +58,6 @@ final class Board {
     /// Its season has ended early.
     func end(_ season: Season, closesAt: Timestamp) { (self.season, self.closesAt) = (season, closesAt) }
 
-    var isAllTime: Bool { window == nil }
     var count: Int { ranking.forest.count(in: 0) }
 
     var metadataByteCount: Int { metadataBytes - 64 * metadata.count }
@@ -75,9 +76,12 @@ final class Board {
 
     func member(of slot: UInt32) -> UInt32 { isAllTime ? slot : memberOfSlot[Int(slot)] }
 
-    func score(of slot: UInt32) -> Score {
+    func score(of slot: UInt32) -> Score { score(of: slot, key: ranking.forest.key(of: slot)!) }
+
+    @inline(__always)
+    func score(of slot: UInt32, key: UInt64) -> Score {
         var score = Score()
-        score.append(bits: rules.first.bits(ofKey: ranking.forest.key(of: slot)!), type: rules.first.type)
+        score.append(bits: rules.first.bits(ofKey: key), type: rules.first.type)
         for index in 1..<max(rules.columns.count, 1) {
             score.append(bits: further[furtherIndex(slot, index)], type: rules.columns[index].type)
         }
@@ -121,6 +125,7 @@ final class Board {
     /// Adds an entry for a member, or changes its score. `values` are the member's dimension values.
     func enter(_ member: UInt32, _ content: Content, values: borrowing [UInt32]) -> Placed {
         let key = rules.first.key(ofBits: content.score[0])
+        let nameHash = members.nameHash(of: member)
         let placed: Placed
         // If no entry has a later time, the order of arrival is also the order of times.
         let comparesTimes =
@@ -128,7 +133,8 @@ final class Board {
             && (content.isSameScore || content.at.milliseconds < latestTime)
         let place = comparesTimes ? Ranking.Place.byTime : .byRule
         if let existing = slot(of: member) {
-            self.content -= hash(of: existing)
+            let oldKey = ranking.forest.key(of: existing)!
+            self.content -= hash(of: existing, nameHash: nameHash, key: oldKey, time: updatedAt[Int(existing)])
             // A checkpoint in progress may still need the old entry, so it is set aside before any change.
             ranking.forest.touch(existing)
             drain()
@@ -138,8 +144,8 @@ final class Board {
             writeFurther(content.score, to: slot)
             if comparesTimes { updatedAt[Int(slot)] = content.at.milliseconds }
             let index = ranking.insert(slot, key: key, tree: 0, place, in: self)
-            for (index, slice) in slices.enumerated() where values[index] != 0 {
-                slice.insert(slot, key: key, tree: values[index], place, in: self)
+            for index in slices.indices where values[index] != 0 {
+                slices[index].insert(slot, key: key, tree: values[index], place, in: self)
             }
             placed = Placed(slot: slot, rank: placesAreRanks ? Rank(index: index) : rank(of: slot))
             countRow()
@@ -148,11 +154,11 @@ final class Board {
             updatedAt[Int(placed.slot)] = content.at.milliseconds
             latestTime = max(latestTime, content.at.milliseconds)
         }
-        if let metadata = content.metadata {
+        if let metadata = content.metadata, !metadata.isEmpty || !self.metadata.isEmpty {
             members.size.storedBytes += setMetadata(metadata.isEmpty ? nil : Array(metadata), of: placed.slot)
         }
         if members.attachments != nil { updateAttachment(at: placed.slot, isKept: content.metadata == nil) }
-        self.content += hash(of: placed.slot)
+        self.content += hash(of: placed.slot, nameHash: nameHash, key: key, time: updatedAt[Int(placed.slot)])
         drain()
         if placesAreRanks {
             noteChange(at: placed.rank.number - 1)
@@ -198,7 +204,7 @@ final class Board {
 
     private func move(_ slot: UInt32, key: UInt64, _ score: Score) -> Placed {
         if let placement = rules.placement, placesAreRanks {
-            moveInSlices(slot, key: key, placement)
+            if !slices.isEmpty { moveInSlices(slot, key: key, placement) }
             let move = ranking.forest.update(slot, key: key, placing: placement)!
             return Placed(slot: slot, rank: Rank(index: move.newRank), previousRank: Rank(index: move.oldRank))
         }

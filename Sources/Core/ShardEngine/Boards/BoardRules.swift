@@ -3,7 +3,7 @@ import ShardModel
 import RankTrees
 
 /// Everything that determines the order of a board. Never changes for a board.
-struct BoardRules {
+final class BoardRules: Sendable {
     let columns: [Column]
     let tie: TieRule
     let dimensionCount: Int

@@ -10,6 +10,9 @@ extension Leaderboard {
     func limitTime(of operation: inout SubmissionOperation, toSecondsAgo seconds: Int, now: Timestamp) -> [UInt8] {
         let claimed = operation.at
         operation.at = max(claimed, now.advanced(by: .seconds(-seconds)))
+        if claimed == operation.at, let open = openSeasons(at: claimed), open.allSatisfy({ isLive($0, now: now) }) {
+            return []
+        }
         let late = lateSeasons(claimed: claimed, granted: operation.at) { isLive($0, of: $1, now: now) }
         return claimed == operation.at ? late : late + Submission.deviceTime(claimed)
     }
@@ -36,7 +39,11 @@ extension Leaderboard {
         guard let index = index(ofSeasonAt: season.start, window: window.name) else {
             return !window.isFinal(season, at: now)
         }
-        return now < seasons[index].closesAt && !isBackfill(seasons[index])
+        return isLive(index, now: now)
+    }
+
+    private func isLive(_ index: Int, now: Timestamp) -> Bool {
+        now < seasonSlots[index].closesAt && !(hasNotes && isBackfill(seasonSlots[index]))
     }
 }
 

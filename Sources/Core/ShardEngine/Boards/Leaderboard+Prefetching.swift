@@ -12,9 +12,8 @@ extension Leaderboard {
         if let pace = members.reviews?.checker?.pace { for slot in slots { pace.prefetch(slot) } }
         guard form.windowNames.isEmpty, form.rules.dimensionCount == 0 else {
             allTime.prefetch(UnsafeBufferPointer(slots), scores)
-            for index in members.openSeasons?.indices ?? [] {
-                seasonSlots[index].board?.prefetch(UnsafeBufferPointer(slots), scores)
-            }
+            guard let open = members.openSeasons else { return }
+            for index in open { seasonSlots[index].board?.prefetch(UnsafeBufferPointer(slots), scores) }
             return
         }
         let column = rules.first

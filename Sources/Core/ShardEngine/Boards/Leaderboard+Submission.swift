@@ -7,164 +7,142 @@ extension Leaderboard {
     /// none if a sum overflows.
     ///
     /// The seasons must have been opened. Those that are already sealed don't change, and the outcome says so.
-    /// - Parameter known: the member's slot, if it was looked up before
-    func apply(_ operation: SubmissionOperation, known: UInt32?) throws(ScoreError) -> SubmissionOutcome {
-        let member = known ?? members.table.find(operation.user)
-        let allTime = allTime
-        let plan = try plan(operation, for: member, in: allTime)
-        if form.definition.windows.isEmpty, form.definition.dimensions.isEmpty {
-            return enter(plan, operation, member ?? addMember(named: operation.user), intoAllTime: allTime)
+    /// - Parameters:
+    ///   - known: the member's slot, if it was looked up before
+    ///   - outcome: overwritten, so that its memory is reused
+    func apply(_ operation: SubmissionOperation, known: UInt32?, outcome: inout SubmissionOutcome) throws(ScoreError) {
+        let (form, members, allTime) = (form, members, allTime)
+        let found = known ?? members.table.find(operation.user)
+        let hasWindows = !form.windowNames.isEmpty
+        let plan = try form.plan(operation, for: found, in: allTime)
+        var isAccepted = plan.change.isAccepted
+        // Nothing may change before an overflow is ruled out.
+        if hasWindows, let found, form.hasSums || !operation.terms.isEmpty || !operation.attributes.isEmpty {
+            isAccepted = try accepts(operation, of: found)
         }
-        let seasons = try seasonPlans(operation, for: member)
-        let isAccepted = plan.change.isAccepted || seasons.contains { $0.isAccepted }
-        let known = member ?? addMember(named: operation.user)
-        if !form.definition.runDimensions.isEmpty { noteRunValues(operation.attributes) }
+        let member = found ?? addMember(named: operation.user)
+        if form.hasParts { noteRunValues(operation.attributes) }
         // In older records every run changed the member's dimensions, even if it wasn't accepted.
-        if isAccepted || !operation.goesByTime { applyAttributes(of: operation, to: known) }
-        var outcome = enter(plan, operation, known, intoAllTime: allTime)
-        outcome.windows.reserveCapacity(seasons.count)
-        for season in seasons {
-            switch season {
-            case .open(let board, let plan): outcome.windows.append(enter(plan, operation, known, intoSeason: board))
-            case .late(let window, let id): outcome.windows.append(.late(for: id, of: window, score: operation.score))
+        if isAccepted || !operation.goesByTime { applyAttributes(of: operation, to: member) }
+        outcome.status = plan.change.isAccepted ? .accepted : .unchanged
+        outcome.isReplay = false
+        outcome.isHidden = members.hasMarks && members.isHidden(member)
+        outcome.score = plan.change.state.score
+        outcome.previousScore = plan.old
+        (outcome.rank, outcome.previousRank) = enter(plan, operation, member, into: allTime)
+        var count = 0
+        if hasWindows {
+            try forEachSeason(of: operation) { season throws(ScoreError) in
+                if count == outcome.windows.count { outcome.windows.append(.late(for: "", of: "", score: Score())) }
+                switch season {
+                case .open(let board):
+                    let plan = try form.plan(operation, for: found, in: board)
+                    enter(plan, operation, member, intoSeason: board, &outcome.windows[count])
+                case .late(let window, let id):
+                    outcome.windows[count] = .late(for: id, of: window, score: operation.score)
+                }
+                count += 1
             }
         }
-        return outcome
+        if outcome.windows.count > count { outcome.windows.removeSubrange(count...) }
     }
 
     /// Throws the same errors as `apply`.
     func check(_ operation: SubmissionOperation) throws(ScoreError) {
-        guard let member = members.table.find(operation.user) else { return }
-        _ = try plan(operation, for: member, in: allTime)
-        _ = try seasonPlans(operation, for: member)
+        if let member = members.table.find(operation.user) { _ = try accepts(operation, of: member) }
     }
 
     /// Whether `apply` would change an entry.
     func accepts(_ operation: SubmissionOperation, of member: UInt32) throws(ScoreError) -> Bool {
-        let plan = try plan(operation, for: member, in: allTime)
-        let seasons = try seasonPlans(operation, for: member)
-        return plan.change.isAccepted || seasons.contains { $0.isAccepted }
+        var isAccepted = false
+        try forEachPlan(operation, for: member) { _, plan in if plan.change.isAccepted { isAccepted = true } }
+        return isAccepted
     }
 
     /// Whether a submission enters a ranking in which the member has no entry, or a worse first column than `value`.
     func improves(_ operation: SubmissionOperation, with value: Double, of member: UInt32?) throws(ScoreError) -> Bool {
         guard let member else { return true }
-        var plans = [try plan(operation, for: member, in: allTime)]
-        for case .open(_, let plan) in try seasonPlans(operation, for: member) { plans.append(plan) }
-        return plans.contains { plan in
-            guard let old = plan.old?.value(0).double else { return true }
-            return rules.first.order == .ascending ? value < old : value > old
+        var isGain = false
+        try forEachPlan(operation, for: member) { _, plan in
+            let old = plan.old?.value(0).double
+            if old.map({ rules.first.order == .ascending ? value < $0 : value > $0 }) ?? true { isGain = true }
         }
+        return isGain
     }
 
     /// The boards whose entry would take the score's metadata, without seasons that have yet to be opened.
     func boardsTakingMetadata(from operation: SubmissionOperation, of member: UInt32) throws(ScoreError) -> [Board] {
-        let first = SeasonPlan.open(allTime, try plan(operation, for: member, in: allTime))
         var boards: [Board] = []
-        for case .open(let board, let plan) in try [first] + seasonPlans(operation, for: member)
-        where plan.change.isAccepted && plan.change.takesMetadata { boards.append(board) }
+        try forEachPlan(operation, for: member) { board, plan in
+            if plan.change.isAccepted && plan.change.takesMetadata { boards.append(board) }
+        }
         return boards
     }
 
-    /// The effect of a submission on one board.
-    private struct Plan {
-        let old: Score?
-        let change: EntryChange
+    private func forEachPlan(
+        _ operation: SubmissionOperation, for member: UInt32, _ body: (Board, Plan) -> Void
+    ) throws(ScoreError) {
+        let (form, allTime) = (form, allTime)
+        body(allTime, try form.plan(operation, for: member, in: allTime))
+        try forEachSeason(of: operation) { season throws(ScoreError) in
+            if case .open(let board) = season { body(board, try form.plan(operation, for: member, in: board)) }
+        }
     }
 
-    private enum SeasonPlan {
-        case open(Board, Plan)
+    private enum ScoredSeason {
+        case open(Board)
         case late(window: String, season: String)
+    }
 
-        var isAccepted: Bool {
-            if case .open(_, let plan) = self { return plan.change.isAccepted }
-            return false
+    @inline(__always)
+    private func forEachSeason(
+        of operation: SubmissionOperation, _ body: (ScoredSeason) throws(ScoreError) -> Void
+    ) throws(ScoreError) {
+        let open = operation.lateSeasons.isEmpty ? openSeasons(at: operation.at) : nil
+        for window in form.windowNames.indices {
+            let season: ScoredSeason? =
+                if let open {
+                    seasonSlots[open[window]].board.map { .open($0) }
+                } else {
+                    scoredSeason(of: operation, inWindow: window)
+                }
+            if let season { try body(season) }
         }
     }
 
-    private func plan(
-        _ operation: SubmissionOperation, for member: UInt32?, in board: Board
-    ) throws(ScoreError) -> Plan {
-        guard let slot = member.flatMap({ board.slot(of: $0) }) else {
-            return Plan(old: nil, change: try form.definition.combine(operation.score, at: operation.at, with: nil))
-        }
-        let old = board.score(of: slot)
-        if !operation.terms.isEmpty, let other = SubmissionTerms(checked: operation.terms).override {
-            let current = EntryState(score: old, at: board.updateTime(of: slot) ?? operation.at)
-            return Plan(
-                old: old,
-                change: try form.definition.combine(operation.score, at: operation.at, with: current, by: other))
-        }
-        guard operation.goesByTime, let at = board.updateTime(of: slot) else {
-            let new = try form.definition.combine(operation.score, with: old)
-            let change = EntryChange(
-                EntryState(score: new, at: operation.at), isAccepted: new != old, takesMetadata: true)
-            return Plan(old: old, change: change)
-        }
-        let change = try form.definition.combine(
-            operation.score, at: operation.at, with: EntryState(score: old, at: at))
-        return Plan(old: old, change: change)
+    private func scoredSeason(of operation: SubmissionOperation, inWindow place: Int) -> ScoredSeason? {
+        guard form.definition.windows[place].snapshotsKept == nil else { return nil }
+        let window = form.windowNames[place]
+        if let season = operation.lateSeason(of: window) { return .late(window: window, season: season) }
+        guard let index = index(ofSeasonAt: operation.at, window: window) else { return nil }
+        if let board = seasons[index].board, !seasons[index].isClosed { return .open(board) }
+        return operation.goesByTime ? .late(window: window, season: seasons[index].season.id) : nil
     }
 
-    private func seasonPlans(
-        _ operation: SubmissionOperation, for member: UInt32?
-    ) throws(ScoreError) -> [SeasonPlan] {
-        var plans: [SeasonPlan] = []
-        if operation.lateSeasons.isEmpty, let indices = openSeasons(at: operation.at) {
-            plans.reserveCapacity(indices.count)
-            for index in indices {
-                guard let board = seasonSlots[index].board else { continue }
-                plans.append(.open(board, try plan(operation, for: member, in: board)))
-            }
-            return plans
-        }
-        for window in definition.windows where window.snapshotsKept == nil {
-            if let season = operation.lateSeason(of: window.name) {
-                plans.append(.late(window: window.name, season: season))
-                continue
-            }
-            guard let index = index(ofSeasonAt: operation.at, window: window.name) else { continue }
-            if let board = seasons[index].board, !seasons[index].isClosed {
-                plans.append(.open(board, try plan(operation, for: member, in: board)))
-            } else if operation.goesByTime {
-                plans.append(.late(window: window.name, season: seasons[index].season.id))
-            }
-        }
-        return plans
-    }
-
+    @inline(__always)
     private func enter(
-        _ plan: Plan, _ operation: SubmissionOperation, _ member: UInt32, intoAllTime board: Board
-    ) -> SubmissionOutcome {
-        var outcome = SubmissionOutcome(status: plan.change.isAccepted ? .accepted : .unchanged)
-        if members.hasMarks { outcome.isHidden = members.isHidden(member) }
-        outcome.score = plan.change.state.score
-        outcome.previousScore = plan.old
+        _ plan: Plan, _ operation: SubmissionOperation, _ member: UInt32, intoSeason board: Board,
+        _ outcome: inout WindowOutcome
+    ) {
         (outcome.rank, outcome.previousRank) = enter(plan, operation, member, into: board)
-        return outcome
-    }
-
-    private func enter(
-        _ plan: Plan, _ operation: SubmissionOperation, _ member: UInt32, intoSeason board: Board
-    ) -> WindowOutcome {
-        let (rank, previousRank) = enter(plan, operation, member, into: board)
-        return WindowOutcome(
-            window: board.window!, season: board.season.id, accepted: plan.change.isAccepted,
-            score: plan.change.state.score, rank: rank, previousRank: previousRank)
+        outcome.accepted = plan.change.isAccepted
+        outcome.score = plan.change.state.score
+        outcome.window = board.window!
+        outcome.season = board.season.id
     }
 
     private func enter(
         _ plan: Plan, _ operation: SubmissionOperation, _ member: UInt32, into board: Board
     ) -> (rank: Rank?, previousRank: Rank?) {
         guard plan.change.isAccepted else {
-            let rank = board.slot(of: member).map(board.rank(of:))
+            let rank = plan.slot.map { board.rank(of: $0) }
             return (rank, rank)
         }
         let standing = plan.change.state
         let content = Board.Content(
             score: standing.score, at: standing.at, metadata: plan.change.takesMetadata ? operation.metadata : nil,
             isOrderedByTime: operation.goesByTime, isSameScore: plan.old == standing.score)
-        let placed = board.enter(member, content, values: plan.old == nil ? values(of: member) : [])
+        let placed = board.enter(member, content, values: plan.slot == nil ? values(of: member) : [])
         return (placed.rank, placed.previousRank)
     }
 
@@ -206,30 +184,6 @@ extension Leaderboard {
             }
         }
     }
-
-    /// The indices of the seasons at an instant, if every window has an open one, as is usual. They are the same for many
-    /// scores in a row.
-    func openSeasons(at instant: Timestamp) -> [Int]? {
-        let members = members
-        if let known = members.openSeasons, known.times.contains(instant) { return known.indices }
-        if form.hasSnapshots { return nil }
-        var found = (times: Timestamp(milliseconds: .min)..<Timestamp.never, indices: [Int]())
-        for window in form.windowNames {
-            guard let index = index(ofSeasonAt: instant, window: window), !seasonSlots[index].isClosed else {
-                return nil
-            }
-            let season = seasonSlots[index].season
-            // Seasons overlap only if the rules of a time zone have changed. The later one counts then.
-            let isOverlapped = seasonSlots[(index + 1)...].contains {
-                $0.window == window && $0.season.start < season.end ?? .never && season.start < $0.season.end ?? .never
-            }
-            if isOverlapped { return nil }
-            found.times = found.times.clamped(to: season.start..<(season.end ?? .never))
-            found.indices.append(index)
-        }
-        members.openSeasons = found
-        return found.indices
-    }
 }
 
 extension Leaderboard {
@@ -240,6 +194,37 @@ extension Leaderboard {
         for dimension in form.definition.dimensions.indices {
             writer.writeRun(member.map { members.valueName(of: $0, dimension: dimension) } ?? [])
         }
+    }
+}
+
+/// The effect of a submission on one board.
+private struct Plan {
+    /// Nil, like `old`, if the member has no entry yet.
+    var slot: UInt32?
+    var old: Score?
+    let change: EntryChange
+}
+
+extension LeaderboardForm {
+    fileprivate func plan(
+        _ operation: SubmissionOperation, for member: UInt32?, in board: Board
+    ) throws(ScoreError) -> Plan {
+        let (score, at) = (operation.score, operation.at)
+        guard let member, let slot = board.slot(of: member) else {
+            return Plan(change: try definition.combine(score, at: at, with: nil))
+        }
+        let time = board.updateTime(of: slot)
+        let current = EntryState(score: board.score(of: slot), at: time ?? at)
+        let change: EntryChange
+        if !operation.terms.isEmpty, let other = SubmissionTerms(checked: operation.terms).override {
+            change = try definition.combine(score, at: at, with: current, by: other)
+        } else if operation.goesByTime, time != nil {
+            change = try definition.combine(score, at: at, with: current)
+        } else {
+            let new = try definition.combine(score, with: current.score)
+            change = EntryChange(EntryState(score: new, at: at), isAccepted: new != current.score, takesMetadata: true)
+        }
+        return Plan(slot: slot, old: current.score, change: change)
     }
 }
 

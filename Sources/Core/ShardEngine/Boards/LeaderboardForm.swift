@@ -12,6 +12,11 @@ final class LeaderboardForm {
     let expires: Bool
     let isTournament: Bool
     let windowNames: [String]
+    let columnNames: [String]
+    let columnTypes: [Column.ValueType]
+    /// Whether a column adds up, and so may overflow.
+    let hasSums: Bool
+    let hasParts: Bool
 
     init(_ definition: LeaderboardDefinition, limits: RankForest.Limits) {
         self.definition = definition
@@ -19,6 +24,10 @@ final class LeaderboardForm {
         hasSnapshots = definition.windows.contains { $0.snapshotsKept != nil }
         isTournament = definition.contest.tournament != nil
         windowNames = definition.windows.map(\.name)
+        columnNames = definition.columns.map(\.name)
+        columnTypes = definition.columns.map(\.type)
+        hasSums = definition.columns.contains { $0.operator == .sum || $0.operator == .count }
+        hasParts = !definition.runDimensions.isEmpty
         expires = definition.expiry.idleDays != nil
     }
 }

@@ -38,7 +38,7 @@ final class Members {
     /// Nil unless this node has changed the notes of a roster.
     var renames: RenameJournal?
     /// The last result of `Leaderboard.openSeasons`, until seasons or windows change.
-    var openSeasons: (times: Range<Timestamp>, indices: [Int])?
+    var openSeasons: OpenSeasons?
     /// During a checkpoint: the chunks written so far, with their serials.
     var snapshot: MemberSnapshot?
 
@@ -61,6 +61,12 @@ final class Members {
     }
 
     func name(of member: UInt32) -> [UInt8] { table.withName(of: member) { Array($0) } }
+
+    /// Overwrites `name`, and reuses its memory.
+    func copyName(of member: UInt32, to name: inout [UInt8]) {
+        precondition(table.contains(member), "the slot has no name")
+        name.overwrite(with: table.name(of: member))
+    }
 
     func isName(of left: UInt32, before right: UInt32) -> Bool {
         table.withName(of: left) { leftName in

@@ -40,19 +40,21 @@ extension Shard {
     }
 
     /// Enters a score as an attempt, in the player's cohort.
-    func play(_ operation: SubmissionOperation, in leaderboard: Leaderboard, into record: inout RecordBuilder)
-        throws(Refusal) -> SubmissionOutcome
-    {
+    func play(
+        _ operation: SubmissionOperation, in leaderboard: Leaderboard, outcome: inout SubmissionOutcome,
+        into record: inout RecordBuilder
+    ) throws(Refusal) {
         let round = try Round(of: leaderboard, at: leaderboard.time(at: record.time))
         let seating = try round.seat(for: operation)
-        let outcome = try attributes(operation.attributes, inCohort: seating.seat.cohort).withUnsafeBytes {
+        try attributes(operation.attributes, inCohort: seating.seat.cohort).withUnsafeBytes {
             attributes in
             var operation = operation
             operation.attributes = attributes
-            return Result { () throws(Refusal) in try admit(&operation, to: leaderboard, into: &record) }
+            return Result { () throws(Refusal) in
+                try admit(&operation, to: leaderboard, outcome: &outcome, into: &record)
+            }
         }.get()
         store(seating, of: Array(operation.user), in: round, &record)
-        return outcome
     }
 
     private func round(of key: LeaderboardKey, at now: Timestamp) throws(Refusal) -> Round {

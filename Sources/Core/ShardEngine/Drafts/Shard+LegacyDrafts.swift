@@ -50,7 +50,7 @@ extension Shard {
         draft.takeNotes(of: leaderboard)
         draft.scheduleClosings(grace: .zero)
         leaderboard.scheduleClosings(grace: Self.draftGrace)
-        (lastTarget, lastAsked) = (nil, nil)
+        recent.removeAll()
         changed(leaderboard)
         changed(draft)
         return true

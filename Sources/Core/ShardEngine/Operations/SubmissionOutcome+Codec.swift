@@ -15,8 +15,12 @@ import ShardModel
 //             8 bytes for each column: the season's score after
 //             varint  rank after, varint rank before
 extension SubmissionOutcome {
-    func write(to writer: inout ByteWriter, windows names: [WindowDefinition]) {
-        writer.write(UInt8((status == .accepted ? 1 : 0) | (isHidden ? 2 : 0)))
+    func write(to writer: inout ByteWriter, windows: [WindowDefinition]) {
+        write(to: &writer, windowNames: windows.map(\.name))
+    }
+
+    func write(to writer: inout ByteWriter, windowNames names: [String]) {
+        writer.write(UInt8((isAccepted ? 1 : 0) | (isHidden ? 2 : 0)))
         writer.write(UInt8(score.count))
         for index in 0..<score.count { writer.write(score[index]) }
         writer.write(UInt8(previousScore == nil ? 0 : 1))
@@ -26,14 +30,14 @@ extension SubmissionOutcome {
         writer.writeVarint(UInt64(rank?.number ?? 0))
         writer.writeVarint(UInt64(previousRank?.number ?? 0))
         writer.write(UInt8(windows.count))
-        for (place, window) in windows.enumerated() {
-            let isInPlace = place < names.count && names[place].name == window.window
-            writer.write(UInt8(isInPlace ? place : names.firstIndex { $0.name == window.window } ?? 255))
-            writer.writeRun(window.season)
-            writer.write(UInt8(window.accepted ? 1 : 0))
-            for index in 0..<score.count { writer.write(window.score[index]) }
-            writer.writeVarint(UInt64(window.rank?.number ?? 0))
-            writer.writeVarint(UInt64(window.previousRank?.number ?? 0))
+        for place in windows.indices {
+            let isInPlace = place < names.count && names[place] == windows[place].window
+            writer.write(UInt8(isInPlace ? place : names.firstIndex(of: windows[place].window) ?? 255))
+            writer.writeRun(windows[place].season)
+            writer.write(UInt8(windows[place].accepted ? 1 : 0))
+            for index in 0..<score.count { writer.write(windows[place].score[index]) }
+            writer.writeVarint(UInt64(windows[place].rank?.number ?? 0))
+            writer.writeVarint(UInt64(windows[place].previousRank?.number ?? 0))
         }
     }
 

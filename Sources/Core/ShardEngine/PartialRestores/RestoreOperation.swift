@@ -96,7 +96,7 @@ extension Shard {
         let keys = Set(operation.keys)
         let arrived = parcel.boards.leaderboards.filter { operation.announced != 0 || keys.contains($0.key) }
         for leaderboard in arrived { admit(leaderboard, as: nextNumber) }
-        (lastTarget, lastAsked) = (nil, nil)
+        recent.removeAll()
         for var request in parcel.boards.parcel.requests where operation.announced != 0 {
             guard request.answer.time.advanced(by: settings.requestHorizon) > time else { continue }
             request.answer.leaderboard = operation.announced

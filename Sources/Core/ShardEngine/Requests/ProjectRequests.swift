@@ -22,12 +22,14 @@ final class ProjectRequests {
         var index: RequestIndex?
         var serial: UInt64 = 0
         var isStored = false
+        /// The `scopeBit`s that its keys may have. Not stored.
+        var scopes = UInt8.max
     }
 
     /// How long an evicted page stays readable, for retries whose age was checked just before.
     static let evictionGrace = Duration.seconds(60)
     /// A page expires with its newest key, so this bounds how long its oldest one outlives the horizon.
-    private static let pageSpanMax = Duration.seconds(60 * 60)
+    private static let pageMillisecondsMax: Int64 = 3_600_000
 
     let horizon: Duration
     var open = RequestPage()
@@ -36,7 +38,7 @@ final class ProjectRequests {
     var firstPage = 0
     /// By number: sealed pages that the store doesn't have yet.
     var unstored: [Int: RequestPage] = [:]
-    var runs: [Run] = [] { didSet { probedGroup = nil } }
+    var runs: [Run] = [] { didSet { absentGroups = .init(repeating: nil) } }
     /// How many of the first pages were evicted.
     var evictedCount = 0
     /// The size of the other sealed pages.
@@ -45,8 +47,8 @@ final class ProjectRequests {
     var incompleteUntil = Timestamp(milliseconds: .min)
     /// Leaderboards whose keys arrived before them. A division must pass those keys on too.
     var expectedIDs: Set<String> = []
-    private var probedGroup: ChainHash?
-    private var probed: [RequestIndex.Entry] = []
+    /// For each scope, the last group that no run had.
+    private var absentGroups = InlineArray<2, ChainHash?>(repeating: nil)
 
     init(horizon: Duration) { self.horizon = horizon }
 
@@ -59,30 +61,56 @@ final class ProjectRequests {
 
     /// The numbers of the sealed pages that may have a key. Nil if an index isn't in memory.
     func candidates(for digest: RequestDigest) -> [Int]? {
-        if probedGroup != digest.group {
-            var found: [RequestIndex.Entry] = []
-            for run in runs {
-                guard let index = run.index else { return nil }
-                index.forEach(near: digest.groupHash) { found.append(($0.hash, run.pages.lowerBound + $0.page)) }
+        guard mayHaveSealed(digest) else { return [] }
+        var found: [Int] = []
+        for run in runs where run.scopes & digest.scopeBit != 0 {
+            guard let index = run.index else { return nil }
+            index.forEach(near: digest.groupHash) {
+                let page = run.pages.lowerBound + $0.page
+                if digest.matches($0.hash), pages.indices.contains(page - firstPage) { found.append(page) }
             }
-            (probedGroup, probed) = (digest.group, found)
         }
-        return probed.compactMap {
-            digest.matches($0.hash) && pages.indices.contains($0.page - firstPage) ? $0.page : nil
-        }
+        return found
     }
 
-    func append(_ receipt: RequestPage.Receipt, byteCountMax: Int, retiring retired: inout [StoredPiece]) {
+    /// False if no page has the key, as is usual.
+    func mayHave(_ key: KeyDigests) -> Bool {
+        mayHaveSealed(key) || open.mayHave(key.sent) || key.scoped.map { open.mayHave($0) } == true
+    }
+
+    func mayHaveSealed(_ key: KeyDigests) -> Bool {
+        mayHaveSealed(key.sent) || key.scoped.map { mayHaveSealed($0) } == true
+    }
+
+    private func mayHaveSealed(_ digest: RequestDigest) -> Bool {
+        let scope = digest.isScoped ? 1 : 0
+        if absentGroups[scope] == digest.group { return false }
+        var isNear = false
+        for place in runs.indices where runs[place].scopes & digest.scopeBit != 0 {
+            if runs[place].index?.forEach(near: digest.groupHash, { _ in isNear = true }) == nil { return true }
+        }
+        if !isNear { absentGroups[scope] = digest.group }
+        return isNear
+    }
+
+    /// Returns whether the receipt starts a page. Only then can `nextExpiry` become earlier.
+    func append(
+        _ receipt: RequestPage.Receipt, outcome: UnsafeRawBufferPointer, byteCountMax: Int,
+        retiring retired: inout [StoredPiece]
+    ) -> Bool {
         // Small pages keep a quiet project's memory low, and large ones a busy project's list short.
         let pageByteCount = min(max(byteCount / 64, 8 << 10), 128 << 10)
         if !open.isEmpty, !open.continues(receipt.digest, at: receipt.time),
-            open.byteCount >= pageByteCount || open.oldest.advanced(by: Self.pageSpanMax) <= receipt.time
+            open.byteCount >= pageByteCount
+                || open.oldest.milliseconds + Self.pageMillisecondsMax <= receipt.time.milliseconds
         {
             add(open, checksum: open.checksum, retiring: &retired)
             open = RequestPage()
             evict(beyond: byteCountMax, at: receipt.time)
         }
-        open.append(receipt)
+        let isFirst = open.isEmpty
+        open.append(receipt, outcome: outcome)
+        return isFirst
     }
 
     /// Adds a sealed page. Runs merge like the digits of a binary counter.
@@ -92,15 +120,16 @@ final class ProjectRequests {
             SealedPage(checksum: checksum, byteCount: page.byteCount, expiresAt: page.newest.advanced(by: horizon)))
         unstored[number] = page
         byteCount += page.byteCount
-        var index = RequestIndex(hashes: page.hashes)
+        var (index, scopes) = (RequestIndex(hashes: page.hashes), page.scopes)
         while let older = runs.last?.index, older.pageCount <= index.pageCount,
             older.count + index.count <= RequestIndex.countMax,
             older.pageCount + index.pageCount <= RequestIndex.pageCountMax
         {
             index = RequestIndex(merging: older, index)
+            scopes |= runs[runs.count - 1].scopes
             retired += StoredPiece.requests([runs.removeLast().serial])
         }
-        runs.append(Run(pages: (number + 1 - index.pageCount)..<(number + 1), index: index))
+        runs.append(Run(pages: (number + 1 - index.pageCount)..<(number + 1), index: index, scopes: scopes))
     }
 
     private func evict(beyond byteCountMax: Int, at now: Timestamp) {

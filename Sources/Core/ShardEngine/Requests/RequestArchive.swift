@@ -21,14 +21,14 @@ final class RequestArchive {
     let identity = Identity()
     /// The limit for each project. While it is 0, new keys go to the `RequestTable`.
     var byteCountMax = 0
-    var projects: [String: ProjectRequests] = [:]
+    var projects: [String: ProjectRequests] = [:] { didSet { lastRequests = nil } }
+    /// The last result of the subscript.
+    private var lastRequests: ProjectRequests?
+    private var lastProject = ""
     /// Nothing expires before this.
     var nextExpiry = Timestamp.never
-    var digester = RequestDigester()
     /// The results of the last few reads from disk.
     var fetched: [RequestLookup.Target: [RequestPage.Receipt]] = [:]
-    /// Saves building it for each score.
-    var lastOrigin: RequestPage.Origin?
 
     var isInUse: Bool { byteCountMax > 0 || !projects.isEmpty }
     var sorted: [(key: String, value: ProjectRequests)] { projects.sorted { $0.key < $1.key } }
@@ -39,9 +39,15 @@ final class RequestArchive {
         return projects.values.reduce(cache) { $0 + $1.memoryBytes }
     }
 
+    subscript(project: String) -> ProjectRequests? {
+        if let lastRequests, lastProject == project { return lastRequests }
+        (lastProject, lastRequests) = (project, projects[project])
+        return lastRequests
+    }
+
     /// Adds the project if it has no keys yet.
     func requests(of project: String, horizon: Duration) -> ProjectRequests {
-        if let known = projects[project] { return known }
+        if let known = self[project] { return known }
         let added = ProjectRequests(horizon: horizon)
         projects[project] = added
         return added

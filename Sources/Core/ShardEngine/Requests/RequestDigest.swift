@@ -1,4 +1,5 @@
 internal import LogRecords
+import ShardModel
 
 /// A request key as the archive stores it.
 ///
@@ -12,6 +13,11 @@ struct RequestDigest {
 
     let group: ChainHash
     let element: UInt8
+    /// Whether the key is only a player's, not their project's.
+    var isScoped = false
+
+    /// One of two bits, for the sets of scopes that pages and runs have.
+    var scopeBit: UInt8 { isScoped ? 2 : 1 }
 
     /// Indexes several elements that were stored together.
     var groupHash: UInt64 { group.low >> (64 - Self.hashBitCount) }
@@ -21,19 +27,55 @@ struct RequestDigest {
     func matches(_ hash: UInt64) -> Bool { hash == groupHash || hash == ownHash }
 }
 
-/// Computes digests, and caches the last group's.
-struct RequestDigester {
-    private var stem: [UInt8] = []
+/// The digests under which the receipt of a key may be.
+///
+/// A player's key that the project shares has one receipt, under `sent` and with the player's tag.
+struct KeyDigests {
+    /// Of the key as the client sent it.
+    let sent: RequestDigest
+    /// Nil unless the key has a player's scope.
+    var scoped: RequestDigest?
+    /// Identifies that player. 0 without one.
+    var player: UInt64 = 0
+}
+
+/// Computes scopes and digests. It keeps the last ones, because a submission needs them several times.
+struct RequestDigester: ~Copyable {
+    private var stem = ScratchBytes()
     private var groupNumber = UInt64.max
     private var group = ChainHash.zero
+    private var user = ScratchBytes()
+    private var scoped = ScratchBytes()
+
+    /// The same as `PlayerScope.key`. Valid until the next call.
+    mutating func scope(_ key: UnsafeRawBufferPointer, of user: UnsafeRawBufferPointer) -> UnsafeMutableRawBufferPointer
+    {
+        let start = PlayerScope.separatorIndex + 1
+        let scoped = scoped.resize(to: start + key.count)
+        if self.user.replace(with: user) || user.isEmpty { PlayerScope.writePrefix(of: user, to: scoped) }
+        scoped[start - 1] = PlayerScope.separator
+        UnsafeMutableRawBufferPointer(rebasing: scoped[start...]).copyMemory(from: key)
+        return scoped
+    }
+
+    /// - Parameter separator: what follows a player's scope
+    mutating func digests(of key: UnsafeRawBufferPointer, separator: UInt8 = PlayerScope.separator) -> KeyDigests {
+        let start = PlayerScope.separatorIndex + 1
+        guard key.count >= start, key[start - 1] == separator else { return KeyDigests(sent: digest(of: key)) }
+        let sent = digest(of: UnsafeRawBufferPointer(rebasing: key[start...]))
+        // The scope is a digest already, so its bits only need to be spread.
+        let scope = ContentHasher.hash(of: UnsafeRawBufferPointer(rebasing: key[..<(start - 1)]))
+        let group = ChainHash(low: sent.group.low ^ scope.low, high: sent.group.high ^ scope.high)
+        return KeyDigests(
+            sent: sent, scoped: RequestDigest(group: group, element: sent.element, isScoped: true),
+            player: max(scope.high, 1))
+    }
 
     mutating func digest(of key: UnsafeRawBufferPointer) -> RequestDigest {
         let suffix = Self.suffix(of: key)
         let stem = UnsafeRawBufferPointer(rebasing: key[..<(suffix?.start ?? key.count)])
         let number = suffix.map { UInt64(1 + $0.index / RequestDigest.groupSize) } ?? 0
-        if number != groupNumber || !self.stem.elementsEqual(stem) {
-            self.stem.removeAll(keepingCapacity: true)
-            self.stem.append(contentsOf: stem)
+        if self.stem.replace(with: stem) || number != groupNumber {
             groupNumber = number
             group = ChainHash(low: number, high: 0).extended(by: stem)
         }

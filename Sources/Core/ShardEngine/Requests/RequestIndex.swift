@@ -61,11 +61,18 @@ struct RequestIndex: Sendable {
     private var bucketCount: Int { 1 << (RequestDigest.hashBitCount - Int(bucketShift)) }
 
     /// Calls `body` with the entries that may belong to a group or one of its elements.
+    @inline(__always)
     func forEach(near groupHash: UInt64, _ body: (Entry) -> Void) {
         let bucket = Int(groupHash &>> bucketShift)
-        for place in Int(starts[bucket])..<Int(starts[bucket + 1]) {
-            let entry = entry(at: place, in: bucket)
-            if (entry.hash ^ groupHash) >> RequestDigest.elementBitCount == 0 { body(entry) }
+        let (start, end) = (Int(starts[bucket]), Int(starts[bucket + 1]))
+        let sought = groupHash >> RequestDigest.elementBitCount
+        func prefix(at place: Int) -> UInt64 { entry(at: place, in: bucket).hash >> RequestDigest.elementBitCount }
+        // Hashes are uniform, so this is only a few entries off.
+        var place = start + Int(((groupHash & (1 &<< bucketShift - 1)) &* UInt64(end - start)) &>> bucketShift)
+        while place > start, prefix(at: place - 1) >= sought { place -= 1 }
+        while place < end, prefix(at: place) <= sought {
+            if prefix(at: place) == sought { body(entry(at: place, in: bucket)) }
+            place += 1
         }
     }
 

@@ -29,37 +29,32 @@ extension Shard {
 
     /// The pieces to load for a question about a request key.
     package func missing(forRequestKey key: [UInt8], project: String) -> [MissingPiece] {
-        key.withUnsafeBytes { missing(forRequestKeys: CollectionOfOne($0), project: project) }
+        key.isEmpty ? [] : missing([key.withUnsafeBytes { digester.digests(of: $0) }], project: project)
     }
 
     func missingRequests(for batch: SubmissionBatch, at indices: some Collection<Int>, project: String)
         -> [MissingPiece]
     {
-        guard indices.contains(where: { !batch.submissions[$0].requestKey.isEmpty }) else { return [] }
-        if batch.isFromPlayer {
-            // Both forms of each key in one lookup, because a second one might evict the first.
-            var keys = SubmissionBatch()
-            var slices: [Submission.Slice] = []
-            for submission in indices.map({ batch.submissions[$0] }) {
-                slices.append(keys.append(batch.text(submission.requestKey)))
-                slices.append(keys.append(batch.storedKey(of: submission)))
-            }
-            return keys.bytes.withUnsafeBytes { bytes in
-                missing(forRequestKeys: slices.map { bytes[$0] }, project: project)
+        guard indices.contains(where: { !batch.submissions[$0].requestKey.isEmpty }), let archived = archive[project]
+        else { return [] }
+        var keys: [KeyDigests] = []
+        batch.bytes.withUnsafeBytes { bytes in
+            for index in indices where !batch.submissions[index].requestKey.isEmpty {
+                var key = bytes[batch.submissions[index].requestKey]
+                if batch.isFromPlayer { key = .init(digester.scope(key, of: bytes[batch.submissions[index].user])) }
+                let digests = digester.digests(of: key)
+                if archived.mayHaveSealed(digests) { keys.append(digests) }
             }
         }
-        return batch.bytes.withUnsafeBytes { bytes in
-            missing(forRequestKeys: indices.lazy.map { bytes[batch.submissions[$0].requestKey] }, project: project)
-        }
+        return keys.isEmpty ? [] : missing(keys, project: project)
     }
 
-    private func missing(forRequestKeys keys: some Sequence<UnsafeRawBufferPointer>, project: String) -> [MissingPiece]
-    {
-        guard let archived = archive.projects[project] else { return [] }
+    /// One lookup for all keys, because a second one might evict the first.
+    private func missing(_ keys: [KeyDigests], project: String) -> [MissingPiece] {
+        guard let archived = archive[project] else { return [] }
         var lookup = RequestLookup(owner: archive.identity, project: project)
         var isNeeded = false
-        for key in keys where !key.isEmpty {
-            let digest = archive.digester.digest(of: key)
+        for digest in keys.map(\.sent) + keys.compactMap(\.scoped) {
             guard let numbers = archived.candidates(for: digest) else {
                 lookup.indexes = archived.runs.filter { $0.index == nil }.map(\.serial)
                 return [.requests(lookup)]
@@ -97,8 +92,23 @@ extension Shard {
     func archivedReceipt(of key: UnsafeRawBufferPointer, in leaderboard: Leaderboard, at now: Timestamp)
         throws(Refusal) -> RequestPage.Receipt?
     {
-        guard let archived = archive.projects[leaderboard.key.project] else { return nil }
-        let digest = archive.digester.digest(of: key)
+        guard let archived = archive[leaderboard.key.project] else { return nil }
+        let digests = digester.digests(of: key)
+        var found = try receipts(of: digests.sent, in: archived)
+        if let scoped = digests.scoped {
+            found = try found.filter { $0.player == digests.player } + receipts(of: scoped, in: archived)
+        }
+        if found.isEmpty { return nil }
+        found = found.filter { now < $0.time.advanced(by: settings.requestHorizon) }.sorted { $0.time < $1.time }
+        // A partial restore has rolled these scores back, so they count when they are sent again.
+        let absences = leaderboard.absences
+        found.removeAll { absences.include($0.time) && leaderboard.isSame(as: $0.origin) }
+        return found.last { leaderboard.isSame(as: $0.origin) } ?? found.last
+    }
+
+    private func receipts(of digest: RequestDigest, in archived: ProjectRequests) throws(Refusal)
+        -> [RequestPage.Receipt]
+    {
         guard let numbers = archived.candidates(for: digest) else { throw .objection(.busy) }
         var found = archived.open.receipts(of: digest)
         for number in numbers {
@@ -109,12 +119,7 @@ extension Shard {
             }
             found += receipts.filter { $0.digest.element == digest.element }
         }
-        if found.isEmpty { return nil }
-        found = found.filter { now < $0.time.advanced(by: settings.requestHorizon) }.sorted { $0.time < $1.time }
-        // A partial restore has rolled these scores back, so they count when they are sent again.
-        let absences = leaderboard.absences
-        found.removeAll { absences.include($0.time) && leaderboard.isSame(as: $0.origin) }
-        return found.last { leaderboard.isSame(as: $0.origin) } ?? found.last
+        return found
     }
 }
 

@@ -7,7 +7,8 @@ import ShardModel
 ///
 ///   varint  origins, then for each: u64 incarnation, run leaderboard id, varint windows, for each run name
 ///   run     receipts, each:
-///             u8      element; 128 more if u64 × 2 group and i64 time follow, else those are the previous receipt's
+///             u8      element; 128 more if u64 × 2 group and i64 time follow, else those are the previous receipt's;
+///                     64 more if u64 player follows after that; 32 more if the key is only a player's
 ///             u16     origin
 ///             u64     fingerprint
 ///             u16     length, then the outcome (`SubmissionOutcome+Codec`) with the origin's windows
@@ -25,18 +26,29 @@ struct RequestPage: Sendable {
         let time: Timestamp
         let origin: Origin
         let fingerprint: UInt64
-        let outcome: [UInt8]
+        var outcome: [UInt8] = []
+        /// The tag of the player who shares the key with their project, or 0.
+        var player: UInt64 = 0
     }
 
     private static let offsetBitCount = 64 - RequestDigest.hashBitCount
     private static let startFlag: UInt8 = 128
+    private static let playerFlag: UInt8 = 64
+    private static let scopeFlag: UInt8 = 32
+    private static let headByteCountMax = 45
 
     private(set) var origins: [Origin] = []
     private var originByteCount = 0
     private var bytes: [UInt8] = []
     /// For each series of receipts with the same group and time: its hash in the high bits, and its offset.
     private var series: [UInt64] = []
+    /// 16 bits of the group of each series, for a scan with vector instructions.
+    private var tags: [UInt16] = []
     private var lastGroup = ChainHash.zero
+    /// A bit for each element of the last series.
+    private var lastElements: UInt32 = 0
+    /// The `scopeBit`s of its keys.
+    private(set) var scopes: UInt8 = 0
     private(set) var oldest = Timestamp.never
     private(set) var newest = Timestamp(milliseconds: .min)
 
@@ -44,27 +56,53 @@ struct RequestPage: Sendable {
 
     var isEmpty: Bool { bytes.isEmpty }
     var byteCount: Int { bytes.count + originByteCount }
-    var memoryBytes: Int { bytes.capacity + series.capacity * 8 + origins.count * 128 }
+    var memoryBytes: Int { bytes.capacity + series.capacity * 10 + origins.count * 128 }
     var hashes: [UInt64] { series.map { $0 >> Self.offsetBitCount } }
 
     func continues(_ digest: RequestDigest, at time: Timestamp) -> Bool {
         !isEmpty && digest.group == lastGroup && time == newest
     }
 
-    mutating func append(_ receipt: Receipt) {
+    mutating func append(_ receipt: Receipt) { receipt.outcome.withUnsafeBytes { append(receipt, outcome: $0) } }
+
+    /// - Parameter outcome: in place of the receipt's, so that the caller needs no array
+    mutating func append(_ receipt: Receipt, outcome: UnsafeRawBufferPointer) {
         let digest = receipt.digest
         let isStart = !continues(digest, at: receipt.time)
         index(digest, at: receipt.time, startingAt: isStart ? bytes.count : nil)
-        bytes.append(digest.element | (isStart ? Self.startFlag : 0))
-        if isStart {
-            append(integer: digest.group.low)
-            append(integer: digest.group.high)
-            append(integer: receipt.time.milliseconds)
+        let origin = origins.lastIndex(of: receipt.origin) ?? add(receipt.origin)
+        let flags: UInt8 = (digest.isScoped ? Self.scopeFlag : 0) | (receipt.player == 0 ? 0 : Self.playerFlag)
+        withUnsafeTemporaryAllocation(byteCount: Self.headByteCountMax, alignment: 8) { head in
+            var count = 0
+            func write<Integer: FixedWidthInteger & BitwiseCopyable>(_ value: Integer) {
+                head.storeBytes(of: value.littleEndian, toByteOffset: count, as: Integer.self)
+                count += MemoryLayout<Integer>.size
+            }
+            write(digest.element | flags | (isStart ? Self.startFlag : 0))
+            if isStart {
+                write(digest.group.low)
+                write(digest.group.high)
+                write(receipt.time.milliseconds)
+            }
+            if receipt.player != 0 { write(receipt.player) }
+            write(UInt16(origin))
+            write(receipt.fingerprint)
+            write(UInt16(outcome.count))
+            bytes.append(contentsOf: UnsafeRawBufferPointer(rebasing: head[..<count]))
         }
-        append(integer: UInt16(origins.lastIndex(of: receipt.origin) ?? add(receipt.origin)))
-        append(integer: receipt.fingerprint)
-        append(integer: UInt16(receipt.outcome.count))
-        bytes += receipt.outcome
+        bytes.append(contentsOf: outcome)
+    }
+
+    /// False if it has no receipt of a key. Rarely true without one.
+    func mayHave(_ digest: RequestDigest) -> Bool {
+        guard scopes & digest.scopeBit != 0 else { return false }
+        if digest.group == lastGroup, lastElements & 1 &<< digest.element != 0 { return true }
+        let tag = UInt16(truncatingIfNeeded: digest.group.high)
+        return tags.withUnsafeBufferPointer { tags in
+            var least = UInt16.max
+            for index in 0..<tags.count - 1 { least = min(least, tags[index] ^ tag) }
+            return least == 0
+        }
     }
 
     /// The receipts of a key, or of its whole group.
@@ -92,10 +130,6 @@ struct RequestPage: Sendable {
 
     private func offset(ofSeries index: Int) -> Int { Int(series[index] & (1 << Self.offsetBitCount - 1)) }
 
-    private mutating func append(integer: some FixedWidthInteger) {
-        withUnsafeBytes(of: integer.littleEndian) { bytes.append(contentsOf: $0) }
-    }
-
     private mutating func add(_ origin: Origin) -> Int {
         origins.append(origin)
         originByteCount += origin.windows.reduce(10 + origin.id.utf8.count) { $0 + 1 + $1.utf8.count }
@@ -104,12 +138,15 @@ struct RequestPage: Sendable {
 
     /// - Parameter start: nil if the receipt continues the last series
     private mutating func index(_ digest: RequestDigest, at time: Timestamp, startingAt start: Int?) {
+        scopes |= digest.scopeBit
+        lastElements = (start == nil ? lastElements : 0) | 1 &<< digest.element
         guard let start else {
             let last = series.count - 1
             series[last] = digest.groupHash << Self.offsetBitCount | UInt64(offset(ofSeries: last))
             return
         }
         series.append(digest.ownHash << Self.offsetBitCount | UInt64(start))
+        tags.append(UInt16(truncatingIfNeeded: digest.group.high))
         (lastGroup, oldest, newest) = (digest.group, min(oldest, time), max(newest, time))
     }
 
@@ -123,7 +160,7 @@ struct RequestPage: Sendable {
                 found.append(
                     Receipt(
                         digest: cursor.digest, time: cursor.time, origin: origins[cursor.origin],
-                        fingerprint: cursor.fingerprint, outcome: Array(cursor.outcome)))
+                        fingerprint: cursor.fingerprint, outcome: Array(cursor.outcome), player: cursor.player))
             }
             return found
         }
@@ -133,6 +170,7 @@ struct RequestPage: Sendable {
         var reader: ByteReader
         var digest = RequestDigest(group: .zero, element: 0)
         var time = Timestamp.never
+        var player: UInt64 = 0
         var origin = 0
         var fingerprint: UInt64 = 0
         var outcome = UnsafeRawBufferPointer(start: nil, count: 0)
@@ -145,7 +183,8 @@ struct RequestPage: Sendable {
                 group = ChainHash(low: try reader.read(), high: try reader.read())
                 time = Timestamp(milliseconds: try reader.read())
             }
-            digest = RequestDigest(group: group, element: head & ~startFlag)
+            digest = RequestDigest(group: group, element: head % scopeFlag, isScoped: head & scopeFlag != 0)
+            player = head & playerFlag == 0 ? 0 : try reader.read()
             origin = Int(try reader.read(UInt16.self))
             fingerprint = try reader.read()
             outcome = try reader.readBytes(Int(try reader.read(UInt16.self)))
@@ -162,7 +201,16 @@ extension RequestPage {
     }
 
     /// Identifies the page by its content.
-    var checksum: UInt64 { encoded.withUnsafeBytes { ChainHash.digest(of: $0).low } }
+    var checksum: UInt64 {
+        var writer = ByteWriter(capacity: byteCount + 64)
+        write(to: &writer)
+        return writer.withBytes { Self.checksum(of: $0) }
+    }
+
+    static func checksum(of encoded: UnsafeRawBufferPointer) -> UInt64 {
+        let hash = ContentHasher.hash(of: encoded)
+        return hash.low ^ hash.high
+    }
 
     func write(to writer: inout ByteWriter) {
         writer.writeVarint(UInt64(origins.count))
@@ -187,8 +235,7 @@ extension RequestPage {
         while !cursor.reader.isAtEnd {
             let offset = cursor.reader.offset
             let isStart = try cursor.advance()
-            guard isStart || offset > 0, cursor.origin < origins.count, Timestamp.accepted.contains(cursor.time),
-                cursor.digest.element < RequestDigest.groupSize
+            guard isStart || offset > 0, cursor.origin < origins.count, Timestamp.accepted.contains(cursor.time)
             else { throw .invalid("receipt") }
             index(cursor.digest, at: cursor.time, startingAt: isStart ? offset : nil)
         }

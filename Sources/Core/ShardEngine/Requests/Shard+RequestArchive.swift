@@ -29,48 +29,39 @@ extension Shard {
         }
     }
 
-    func remember(
-        _ outcome: SubmissionOutcome, of operation: SubmissionOperation, in leaderboard: Leaderboard, project: String
-    ) {
-        let separator = PlayerScope.separatorIndex
-        if operation.requestKey.count > separator, operation.requestKey[separator] == PlayerScope.sharingSeparator {
-            var own = Array(operation.requestKey)
-            own[separator] = UInt8(ascii: " ")
-            for key in [own, Array(own[(separator + 1)...])] {
-                key.withUnsafeBytes { key in
-                    var copy = operation
-                    copy.requestKey = key
-                    remember(outcome, of: copy, in: leaderboard, project: project)
-                }
-            }
-            return
-        }
-        var writer = ByteWriter(capacity: 128)
-        outcome.write(to: &writer, windows: leaderboard.form.definition.windows)
+    /// - Parameter outcome: encoded
+    func remember(_ outcome: UnsafeRawBufferPointer, of operation: SubmissionOperation, in leaderboard: Leaderboard) {
+        let (key, archive, place) = (operation.requestKey, archive, PlayerScope.separatorIndex)
+        let isShared = key.count > place && key[place] == PlayerScope.sharingSeparator
         guard archive.byteCountMax > 0 else {
-            let answer = RequestTable.Answer(
-                fingerprint: operation.fingerprint, leaderboard: operation.leaderboard, outcome: writer.bytes)
-            return requests.remember(answer, for: requestName(operation.requestKey, project: project), at: time)
+            return rememberInTable(outcome, of: operation, isShared: isShared, project: leaderboard.key.project)
         }
+        let digests = digester.digests(of: key, separator: isShared ? key[place] : PlayerScope.separator)
+        let origin = RequestPage.Origin(
+            incarnation: leaderboard.incarnation, id: leaderboard.key.id, windows: leaderboard.form.windowNames)
         let receipt = RequestPage.Receipt(
-            digest: archive.digester.digest(of: operation.requestKey), time: time, origin: origin(of: leaderboard),
-            fingerprint: operation.fingerprint, outcome: writer.bytes)
-        let archived = archive.requests(of: project, horizon: settings.requestHorizon)
-        archived.append(receipt, byteCountMax: archive.byteCountMax, retiring: &pendingRetirements)
-        archive.nextExpiry = min(archive.nextExpiry, archived.nextExpiry)
+            digest: isShared ? digests.sent : digests.scoped ?? digests.sent, time: time, origin: origin,
+            fingerprint: operation.fingerprint, player: isShared ? digests.player : 0)
+        let archived = archive.requests(of: leaderboard.key.project, horizon: settings.requestHorizon)
+        if archived.append(receipt, outcome: outcome, byteCountMax: archive.byteCountMax, retiring: &pendingRetirements)
+        {
+            archive.nextExpiry = min(archive.nextExpiry, archived.nextExpiry)
+        }
     }
 
-    private func origin(of leaderboard: Leaderboard) -> RequestPage.Origin {
-        let windows = leaderboard.form.definition.windows
-        if let last = archive.lastOrigin, leaderboard.isSame(as: last),
-            last.windows.elementsEqual(windows, by: { $0 == $1.name })
-        {
-            return last
+    private func rememberInTable(
+        _ outcome: UnsafeRawBufferPointer, of operation: SubmissionOperation, isShared: Bool, project: String
+    ) {
+        let answer = RequestTable.Answer(
+            fingerprint: operation.fingerprint, leaderboard: operation.leaderboard, outcome: Array(outcome))
+        var keys = [Array(operation.requestKey)]
+        if isShared {
+            keys[0][PlayerScope.separatorIndex] = PlayerScope.separator
+            keys.append(Array(keys[0][(PlayerScope.separatorIndex + 1)...]))
         }
-        let origin = RequestPage.Origin(
-            incarnation: leaderboard.incarnation, id: leaderboard.key.id, windows: windows.map(\.name))
-        archive.lastOrigin = origin
-        return origin
+        for key in keys {
+            requests.remember(answer, for: key.withUnsafeBytes { requestName($0, project: project) }, at: time)
+        }
     }
 
     /// When to call `expireRequests`. Any record expires keys, so the delay spares all but idle shards an extra one.

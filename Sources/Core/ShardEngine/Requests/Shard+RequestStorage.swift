@@ -1,4 +1,3 @@
-internal import LogRecords
 package import ShardModel
 
 /// Pages and indexes of request keys on their way to the store. Each is written once.
@@ -76,7 +75,7 @@ extension LeaderboardLoader {
 
     func requestPage(_ sealed: ProjectRequests.SealedPage) throws(LoadError) -> RequestPage {
         try decode(.entryChunk, sealed.serial) { bytes throws(ByteReader.Problem) in
-            guard ChainHash.digest(of: bytes).low == sealed.checksum else { throw .invalid("checksum of a page") }
+            guard RequestPage.checksum(of: bytes) == sealed.checksum else { throw .invalid("checksum of a page") }
             var reader = ByteReader(bytes)
             return try RequestPage(from: &reader)
         }

@@ -10,8 +10,8 @@ extension Shard {
     /// Enters a score, after opening its reviews and hiding its player if it breaks rules.
     func enter(
         _ operation: SubmissionOperation, checkedBy checker: RuleChecker, into leaderboard: Leaderboard, known: UInt32?,
-        _ record: inout RecordBuilder
-    ) throws(Refusal) -> SubmissionOutcome {
+        outcome: inout SubmissionOutcome, _ record: inout RecordBuilder
+    ) throws(Refusal) {
         let member = known ?? leaderboard.members.table.find(operation.user)
         let findings = checker.findings(for: operation, by: member, in: leaderboard.allTime, at: record.time)
         if let value = findings.first?.score.double {
@@ -19,11 +19,10 @@ extension Shard {
             do { isGain = try leaderboard.improves(operation, with: value, of: member) } catch { throw .score(error) }
             flag(Array(operation.user), findings, isGain: isGain, in: leaderboard, &record)
         }
-        let outcome = try enter(operation, into: leaderboard, known: member, &record)
+        try enter(operation, into: leaderboard, known: member, outcome: &outcome, &record)
         if let pace = checker.pace, let member = member ?? leaderboard.members.table.find(operation.user) {
             pace.add(member, at: record.time)
         }
-        return outcome
     }
 
     /// Refuses a score that would have to hide one more player. Precondition: the leaderboard has no room for that.

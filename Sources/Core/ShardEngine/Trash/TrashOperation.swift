@@ -55,7 +55,7 @@ extension Shard {
             account.counters.leaderboardsCreated &+= 1
             if leaderboard.reviewSummary != nil { listAsReviewed(new) }
         }
-        (lastTarget, lastAsked) = (nil, nil)
+        recent.removeAll()
         changed(leaderboard)
         leaderboard.enlist()
         return true

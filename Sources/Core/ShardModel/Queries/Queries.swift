@@ -10,6 +10,9 @@ package struct BoardSelector: Sendable, Hashable {
     package var dimension: String?
     package var value: String?
 
+    /// Whether it selects the overall all-time ranking.
+    package var isDefault: Bool { window == nil && season == nil && dimension == nil && value == nil }
+
     /// The current season, if there is one. Not a valid id.
     package static let currentSeason = "current"
     /// The season before the current one, or the last one if all are over.
@@ -82,6 +85,9 @@ package struct Page: SeasonAnswer {
     package var nextReset: Timestamp?
     package var columns: [String]
     package var isOverByTestClock: Bool?
+
+    /// An empty page, for `Shard.fill`.
+    package init() { self.init(entries: [], offset: 0, total: 0, season: nil, nextReset: nil, columns: []) }
 
     package init(entries: [Entry], offset: Int, total: Int, season: String?, nextReset: Timestamp?, columns: [String]) {
         self.entries = entries

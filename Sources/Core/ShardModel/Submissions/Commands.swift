@@ -15,6 +15,13 @@ package import Leaderboards
 
     @inlinable package var count: Int { submissions.count }
 
+    /// Empties it for the next request, and keeps its memory.
+    package mutating func removeAll() {
+        bytes.removeAll(keepingCapacity: true)
+        submissions.removeAll(keepingCapacity: true)
+        offlineSecondsMax = nil
+    }
+
     @inlinable package mutating func append(_ text: some Collection<UInt8>) -> Submission.Slice {
         let slice = Submission.Slice(offset: bytes.count, count: text.count)
         bytes.append(contentsOf: text)
@@ -105,6 +112,8 @@ package struct SubmissionOutcome: Sendable, Hashable {
     package var isHidden = false
 
     package init(status: Status) { self.status = status }
+
+    package var isAccepted: Bool { if case .accepted = status { true } else { false } }
 }
 
 /// The result of a submission in one window's season.

@@ -4,12 +4,24 @@ import Cryptography
 package enum PlayerScope {
     /// The stored form of a key that came with a player's token. No client can send it, because it has a space.
     package static func key(_ key: some Sequence<UInt8>, of user: some Collection<UInt8>) -> [UInt8] {
-        var scoped = Array(base64URL(Array(SHA256.digest(of: user).bytes.prefix(12))).utf8)
-        scoped.append(UInt8(ascii: " "))
+        var scoped = [UInt8](repeating: separator, count: separatorIndex + 1)
+        Array(user).withUnsafeBytes { user in scoped.withUnsafeMutableBytes { writePrefix(of: user, to: $0) } }
         scoped.append(contentsOf: key)
         return scoped
     }
 
+    /// Writes what precedes the space: 12 bytes of the user's SHA-256, in Base64 with the URL alphabet.
+    package static func writePrefix(of user: UnsafeRawBufferPointer, to key: UnsafeMutableRawBufferPointer) {
+        let alphabet: StaticString = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_"
+        SHA256.digest(of: user).withUnsafeBytes { digest in
+            for group in 0..<4 {
+                let bits = Int(digest.loadUnaligned(fromByteOffset: 3 * group, as: UInt32.self).bigEndian)
+                for place in 0..<4 { key[4 * group + place] = alphabet.utf8Start[(bits &>> (26 - 6 * place)) & 63] }
+            }
+        }
+    }
+
+    package static let separator: UInt8 = 0x20
     /// Where a stored key has its space.
     package static let separatorIndex = 16
     /// Replaces the space in the log, if the score is also remembered under the key as it was sent.
@@ -17,7 +29,7 @@ package enum PlayerScope {
 
     /// Whether the game's own server signs this user's tokens, and so may look their scores up or resend them with its
     /// API key. Guests and logins have ids of the form `_NAME:SUBJECT`.
-    package static func sharesWithServer(_ user: some Collection<UInt8>) -> Bool {
+    package static func sharesWithServer(_ user: UnsafeRawBufferPointer) -> Bool {
         user.first != UInt8(ascii: "_") || !user.contains(UInt8(ascii: ":"))
     }
 }

@@ -113,7 +113,7 @@ extension Shard {
         account.holdings.leaderboards += (new.isPart ? 0 : 1) - (old.isPart ? 0 : 1)
         if !new.isPart { account.counters.leaderboardsCreated &+= 1 }
         if !old.isPart { account.counters.leaderboardsDeleted &+= 1 }
-        (lastTarget, lastAsked) = (nil, nil)
+        recent.removeAll()
         changed(set)
         return true
     }

@@ -1,0 +1,57 @@
+import Leaderboards
+import ShardModel
+
+/// The request key of a submission, after the shard has looked it up.
+struct SubmittedKey {
+    enum Use {
+        case first, retry
+        /// Another submission had the key.
+        case reuse
+    }
+
+    /// The key as the log has it. Valid until the shard looks at another submission.
+    var logged: UnsafeRawBufferPointer
+    let fingerprint: UInt64
+    var use = Use.first
+}
+
+extension Shard {
+    /// - Parameter earlier: gets the first outcome if this is a retry
+    func requestKey(
+        of submission: Submission, in bytes: UnsafeRawBufferPointer, isFromPlayer: Bool, to leaderboard: Leaderboard,
+        _ passage: Passage, at now: Timestamp, earlier: inout SubmissionOutcome
+    ) throws(Refusal) -> SubmittedKey {
+        let (sent, user) = (bytes[submission.requestKey], bytes[submission.user])
+        let scoped = isFromPlayer ? digester.scope(sent, of: user) : nil
+        let own = scoped.map { UnsafeRawBufferPointer($0) } ?? sent
+        var key = SubmittedKey(logged: usesCurrentLog ? own : sent, fingerprint: fingerprint(of: submission, in: bytes))
+        let mayBeKnown =
+            requests.mayHave(sent) || (isFromPlayer && requests.mayHave(own))
+            || archive[leaderboard.key.project]?.mayHave(digester.digests(of: own)) == true
+        if mayBeKnown, passage.isChecked {
+            // Older nodes remember a player's keys among the project's, so a retry may be known in either form.
+            let other = usesCurrentLog ? sent : own
+            if isFromPlayer { key.use = try use(of: other, key.fingerprint, in: leaderboard, at: now, &earlier) }
+            if key.use != .retry {
+                key.use = try use(of: key.logged, key.fingerprint, in: leaderboard, at: now, &earlier)
+            }
+        }
+        if let scoped, key.use == .first, usesCurrentLog, PlayerScope.sharesWithServer(user),
+            !mayBeKnown || isUnused(sent, in: leaderboard, at: now)
+        {
+            scoped[PlayerScope.separatorIndex] = PlayerScope.sharingSeparator
+        }
+        return key
+    }
+
+    private func use(
+        of key: UnsafeRawBufferPointer, _ fingerprint: UInt64, in leaderboard: Leaderboard, at now: Timestamp,
+        _ earlier: inout SubmissionOutcome
+    ) throws(Refusal) -> SubmittedKey.Use {
+        guard let known = try knownRequest(key, in: leaderboard, at: now) else { return .first }
+        guard known.fingerprint == fingerprint else { return .reuse }
+        guard let outcome = try outcome(of: known) else { return .first }
+        earlier = outcome
+        return .retry
+    }
+}

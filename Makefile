@@ -47,7 +47,7 @@ dashboard = $(if $(LAUREL_ADMIN)$(LAUREL_CONFIG)$(findstring --admin,$(ARGS))$(f
 .PHONY: help run demo cli settings cluster test lint check format bench bench-http bench-tenants bench-leaderboards bench-redis
 .PHONY: bench-all bench-tenfold bench-cluster gossip-curves load torture tree package install image chart test-deploy test-godot sdks reference
 .PHONY: torture-analytics torture-webhooks torture-cluster drill fuzz walkthrough sheets clean quick test-tools test-build
-.PHONY: twin twin-cluster bench-launch backup-tools bench-backup bench-names dead-disks
+.PHONY: twin twin-cluster bench-launch backup-tools bench-backup bench-names bench-filter dead-disks
 
 help: ## List these targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-18s  %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -187,6 +187,11 @@ bench-tenants: ## Measure the cost of limits, and the effect of one tenant's flo
 	$(build) $(release) --product laurel-load
 	python3 loadtest/http/tenants.py .build-release/release/laureld .build-release/release/laurel \
 		.build-release/release/laurel-load $(ARGS)
+
+bench-filter: ## Measure what the request filter adds to a score with prose (ARGS="--runs 3")
+	.ci/install $(packages) wrk python3
+	$(build) $(release) --product laureld
+	python3 loadtest/leaderboards/prose.py .build-release/release/laureld $(ARGS)
 
 bench-leaderboards: ## Measure a node with many small leaderboards (ARGS="--count 1000000")
 	.ci/install $(packages) python3

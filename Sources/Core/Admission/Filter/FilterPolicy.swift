@@ -35,6 +35,4 @@ package enum FilterField: String, Hashable, Sendable, CaseIterable {
     case dimension
     case idempotencyKey = "idempotency-key"
     case query
-
-    var mayHaveLines: Bool { self == .metadata }
 }

@@ -13,116 +13,80 @@ package struct RequestFilter: Sendable {
     package static let textByteCountMax = 1 << 20
 
     package let policy: FilterPolicy
+    private let lanes: ProbeTable.Lanes
+    /// For texts that may have several lines.
+    private let multilineLanes: ProbeTable.Lanes
 
-    package init(_ policy: FilterPolicy) { self.policy = policy }
+    package init(_ policy: FilterPolicy) {
+        self.policy = policy
+        lanes = ProbeTable.shared.lanes(of: policy.rules)
+        multilineLanes = lanes & ~ProbeTable.shared.lanes(of: [.lineBreak, .headerInjection, .logForgery])
+    }
 
     /// - Parameter item: the index of the update that the text belongs to
     package func inspect(
         _ text: Span<UInt8>, as field: FilterField, item: Int = 0, into verdict: inout FilterVerdict
     ) {
-        guard policy.mode != .off else { return }
-        guard text.count <= Self.textByteCountMax else {
-            if policy.rules.contains(.hugeText) {
-                verdict.add([FilterMatch(.hugeText, field, item: item, offset: 0)])
-            }
-            return
-        }
-        if field == .metadata {
-            guard !JSONStrings.arePlain(in: text) else { return }
-            JSONStrings.forEach(in: text) { bytes, offset in
-                guard !Self.isPlain(bytes.span) else { return }
-                inspect(bytes, at: offset, as: field, item: item, into: &verdict)
-            }
-        } else if !Self.isPlain(text) {
-            inspect(text.copy, at: TextOffsets(), as: field, item: item, into: &verdict)
-        }
+        text.withUnsafeBytes { inspect($0, as: field, item: item, into: &verdict) }
     }
 
     package func inspect(_ text: String, as field: FilterField, item: Int = 0, into verdict: inout FilterVerdict) {
-        let bytes = Array(text.utf8)
-        inspect(bytes.span, as: field, item: item, into: &verdict)
+        var text = text
+        text.withUTF8 { inspect(UnsafeRawBufferPointer($0), as: field, item: item, into: &verdict) }
     }
 
-    private func inspect(
-        _ bytes: [UInt8], at offsets: TextOffsets, as field: FilterField, item: Int, into verdict: inout FilterVerdict
+    package func inspect(
+        _ text: UnsafeRawBufferPointer, as field: FilterField, item: Int = 0, into verdict: inout FilterVerdict
     ) {
-        var found: [FilterMatch] = []
-        func note(_ rule: FilterRule, _ offset: Int?) {
-            guard let offset, policy.rules.contains(rule) else { return }
-            found.append(FilterMatch(rule, field, item: item, offset: offset))
+        if case .off = policy.mode { return }
+        func add(_ found: [RuleMatch], from start: Int = 0) {
+            if found.isEmpty { return }
+            let enabled = found.filter { policy.rules.contains($0.rule) }
+            verdict.add(enabled.map { FilterMatch($0.rule, field, item: item, offset: start + $0.place) })
         }
-        for (rule, place) in CharacterScan(bytes).matches { note(rule, offsets.original(place)) }
-        if let (rule, place) = Repetitions.match(in: bytes) { note(rule, offsets.original(place)) }
-        // Plain bytes of any length match none of the following rules.
-        guard !bytes.span.isPlain else {
-            if !found.isEmpty { verdict.add(found) }
-            return
+        guard text.count <= Self.textByteCountMax else { return add([(.hugeText, 0)]) }
+        guard case .metadata = field else { return add(Self.matches(in: text, lanes)) }
+        JSONStrings.forEach(in: text) { range, hasEscapes in
+            let string = UnsafeRawBufferPointer(rebasing: text[range])
+            let find = { Self.matches(in: $0, multilineLanes) }
+            add(hasEscapes ? JSONStrings.matches(in: string, find) : find(string), from: range.lowerBound)
         }
-        let folded = FoldedText(bytes)
-        let scan = TextScan(bytes: folded.bytes)
-        func note(_ rule: FilterRule, _ find: (TextScan) -> Int?) {
-            guard policy.rules.contains(rule) else { return }
-            note(rule, find(scan).map { offsets.original(folded.original($0)) })
-        }
-        note(.pathTraversal) { $0.pathTraversal() }
-        note(.sensitivePath) { $0.sensitivePath() }
-        note(.sqlStatement) { $0.sqlStatement() }
-        note(.sqlBreakout) { $0.sqlBreakout() }
-        note(.sqlFunction) { $0.sqlFunction() }
-        note(.activeMarkup) { $0.activeMarkup() }
-        note(.eventHandler) { $0.eventHandler() }
-        note(.scriptAddress) { $0.scriptAddress() }
-        note(.formattingMarkup) { $0.formattingMarkup() }
-        if !field.mayHaveLines {
-            note(.lineBreak) { $0.lineBreak() }
-            note(.headerInjection) { $0.headerInjection() }
-            note(.logForgery) { $0.logForgery() }
-        }
-        note(.controlCharacter) { $0.controlCharacter() }
-        note(.logLookup) { $0.logLookup() }
-        note(.templateExpression) { $0.templateExpression() }
-        note(.templateMarker) { $0.templateMarker() }
-        note(.shellCommand) { $0.shellCommand() }
-        if !found.isEmpty { verdict.add(found) }
     }
 
-    /// Whether a text is so plain that no rule can match: short and only ASCII letters, digits and `-`. That holds for
-    /// many names and ids, which then take a single pass.
-    private static func isPlain(_ text: Span<UInt8>) -> Bool {
-        text.count < Repetitions.noticedByteCount && text.isPlain
+    private static func matches(in text: UnsafeRawBufferPointer, _ lanes: ProbeTable.Lanes) -> [RuleMatch] {
+        if isPlain(text) { return [] }
+        var found = CharacterScan(text).matches
+        if let match = Repetitions.match(in: text) { found.append(match) }
+        // Some software decodes twice, but none is known that does it three times.
+        let probed = probe(text, lanes, decodingCount: 2)
+        return found.isEmpty ? probed : found + probed
+    }
+
+    /// Whether a text is short and has only ASCII letters, digits and `-`, like most ids. No rule matches those.
+    private static func isPlain(_ text: UnsafeRawBufferPointer) -> Bool {
+        guard text.count < Repetitions.noticedByteCount else { return false }
+        guard text.count >= 8 else { return text.allSatisfy { $0.isLetter || $0.isDigit || $0 == UInt8(ascii: "-") } }
+        return (0...text.count / 8).allSatisfy { text.word(at: min($0 &* 8, text.count &- 8)).isPlain }
+    }
+
+    private static func probe(_ text: UnsafeRawBufferPointer, _ lanes: ProbeTable.Lanes, decodingCount: Int)
+        -> [RuleMatch]
+    {
+        let findings = ProbeTable.shared.scan(text, lanes: decodingCount > 0 ? lanes | ProbeTable.escapeLane : lanes)
+        guard findings.hasEscapes else { return findings.matches.isEmpty ? [] : findings.ruleMatches }
+        return PercentEscapes.matches(in: text) { probe($0, lanes, decodingCount: decodingCount - 1) }
     }
 }
 
-extension UInt8 {
-    fileprivate var isPlain: Bool { isLetter || isDigit || self == UInt8(ascii: "-") }
-}
+/// A rule, and where it matches one text.
+typealias RuleMatch = (rule: FilterRule, place: Int)
 
-extension JSONStrings {
-    /// Whether all strings are plain. One pass over metadata of names and numbers, without copies.
-    fileprivate static func arePlain(in json: Span<UInt8>) -> Bool {
-        var start: Int?
-        for index in json.indices {
-            let byte = json[index]
-            if byte == UInt8(ascii: "\"") {
-                start = start == nil ? index : nil
-            } else if let start {
-                guard byte.isPlain, index - start < Repetitions.noticedByteCount else { return false }
-            }
+extension ProbeTable.Findings {
+    fileprivate var ruleMatches: [RuleMatch] {
+        var found: [RuleMatch] = []
+        for (probe, place) in matches.sorted(by: <) where Probe.all[probe].rule != found.last?.rule {
+            found.append((Probe.all[probe].rule, place))
         }
-        return true
-    }
-}
-
-extension Span<UInt8> {
-    fileprivate var isPlain: Bool {
-        for index in indices where !self[index].isPlain { return false }
-        return true
-    }
-
-    var copy: [UInt8] {
-        var bytes: [UInt8] = []
-        bytes.reserveCapacity(count)
-        for index in indices { bytes.append(self[index]) }
-        return bytes
+        return found
     }
 }

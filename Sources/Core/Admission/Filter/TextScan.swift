@@ -1,5 +1,4 @@
-/// A folded text with the functions that rules need to examine it. A rule is a function that returns the place of its
-/// first match; the rules are in extensions by topic, in `Rules`.
+/// A borrowed text with the functions that rules need to examine it. The rules are in extensions by topic, in `Rules`.
 ///
 /// Rules take linear time: each starts at bytes that trigger it and examines a bounded number of bytes from there, or
 /// one run of blanks, which belongs to a single trigger.
@@ -7,16 +6,19 @@ struct TextScan {
     /// How far a rule looks for a closing delimiter.
     static let lookahead = 128
 
-    let bytes: [UInt8]
+    let bytes: UnsafeRawBufferPointer
+    var quoteCounts = (single: 0, double: 0)
 
-    /// The byte at `index`, or 0 outside of the text.
-    func byte(_ index: Int) -> UInt8 { bytes.indices.contains(index) ? bytes[index] : 0 }
+    /// The byte at `index` in lower case, or 0 outside of the text.
+    func byte(_ index: Int) -> UInt8 {
+        UInt(bitPattern: index) < UInt(bitPattern: bytes.count) ? bytes[index].asciiLowercased : 0
+    }
 
     func has(_ character: Unicode.Scalar, _ index: Int) -> Bool { byte(index) == UInt8(ascii: character) }
 
     func has(_ word: [UInt8], _ index: Int) -> Bool {
         guard index >= 0, index + word.count <= bytes.count else { return false }
-        for offset in word.indices where bytes[index + offset] != word[offset] { return false }
+        for offset in word.indices where bytes[index + offset].asciiLowercased != word[offset] { return false }
         return true
     }
 
@@ -57,14 +59,13 @@ struct TextScan {
     func closing(_ closing: [UInt8], after index: Int) -> Int? {
         (index..<index + Self.lookahead).first { has(closing, $0) }
     }
-
-    func first(_ character: Unicode.Scalar, where isMatch: (Int) -> Bool) -> Int? {
-        let trigger = UInt8(ascii: character)
-        return bytes.indices.first { bytes[$0] == trigger && isMatch($0) }
-    }
 }
 
 extension UInt8 {
+    var asciiLowercased: UInt8 { UInt8(ascii: "A")...UInt8(ascii: "Z") ~= self ? self | 0x20 : self }
+    var isLetter: Bool { UInt8(ascii: "a")...UInt8(ascii: "z") ~= asciiLowercased }
+    /// Whether the byte may be part of an identifier. Bytes of other scripts aren't.
+    var isWord: Bool { isLetter || isDigit || self == UInt8(ascii: "_") }
     var isBlank: Bool { self == 0x20 || 0x09...0x0D ~= self }
     var isQuote: Bool { self == UInt8(ascii: "'") || self == UInt8(ascii: "\"") }
 }
@@ -83,6 +84,8 @@ struct Keywords: Sendable {
         for first in byFirst.indices { byFirst[first].sort { $0.count > $1.count } }
     }
 
+    var words: [[UInt8]] { Array(byFirst.joined()) }
+
     /// The end of the longest word at `index`.
     func end(in text: TextScan, at index: Int) -> Int? {
         for word in byFirst[Int(text.byte(index))] where text.has(word, index) { return index + word.count }
@@ -90,19 +93,15 @@ struct Keywords: Sendable {
     }
 
     /// The same, unless it is part of a longer word.
+    @inline(__always)
     func wordEnd(in text: TextScan, at index: Int) -> Int? {
-        guard text.isBoundary(index) else { return nil }
-        for word in byFirst[Int(text.byte(index))] where text.has(word, index) && text.isBoundary(index + word.count) {
-            return index + word.count
-        }
-        return nil
+        byFirst[Int(text.byte(index))].isEmpty ? nil : compareWords(in: text, at: index)
     }
 
-    /// The first place with one of the words.
-    func first(in text: TextScan, where isMatch: (_ start: Int, _ end: Int) -> Bool = { _, _ in true }) -> Int? {
-        text.bytes.indices.first { index in
-            guard let end = end(in: text, at: index) else { return false }
-            return isMatch(index, end)
+    private func compareWords(in text: TextScan, at index: Int) -> Int? {
+        for word in byFirst[Int(text.byte(index))] where text.has(word, index) && text.isBoundary(index + word.count) {
+            return text.isBoundary(index) ? index + word.count : nil
         }
+        return nil
     }
 }

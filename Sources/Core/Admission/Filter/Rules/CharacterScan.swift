@@ -4,7 +4,7 @@
 /// Characters that scripts need are allowed: joiners inside emoji and Persian and Indic words, the direction marks of
 /// Hebrew and Arabic, one variation selector after a character, the tags in the flags of England, Scotland and Wales.
 struct CharacterScan {
-    private(set) var matches: [(rule: FilterRule, place: Int)] = []
+    private(set) var matches: [RuleMatch] = []
     private var markCount = 0
     private var previous: Unicode.Scalar?
     private var isInFlag = false
@@ -12,19 +12,62 @@ struct CharacterScan {
     /// The maximum of consecutive combining marks. Vietnamese needs two, phonetics and Hebrew a few more.
     private static let marksMax = 6
 
-    init(_ text: [UInt8]) {
-        // ASCII matches none of these rules.
-        guard var index = text.firstIndex(where: { $0 >= 0x80 }) else { return }
-        if index > 0 { previous = Unicode.Scalar(text[index - 1]) }
-        while index < text.count {
-            guard let (scalar, byteCount) = Self.scalar(text, index) else {
-                note(.malformedText, index)
+    /// A bit for each scalar below U+10000 that matches no rule and affects no later one.
+    private static let ordinary: [UInt64] = (0..<UInt32(1024)).map { word in
+        (0..<UInt32(64)).reduce(0) { bits, bit in
+            var scan = CharacterScan()
+            guard let scalar = Unicode.Scalar(word * 64 + bit) else { return bits }
+            scan.look(at: scalar, 0)
+            return scan.matches.isEmpty && scan.markCount == 0 ? bits | 1 << bit : bits
+        }
+    }
+
+    private init() {}
+
+    init(_ text: UnsafeRawBufferPointer) {
+        var index = 0
+        while true {
+            let place = Self.skipOrdinary(text, from: index)
+            if place == text.count { return }
+            // All ordinary scalars have the same effect.
+            if place > index { (previous, markCount, isInFlag) = (" ", 0, false) }
+            guard let (scalar, byteCount) = Self.scalar(text, place) else {
+                note(.malformedText, place)
                 return
             }
-            look(at: scalar, index)
+            look(at: scalar, place)
             previous = scalar
-            index += byteCount
+            index = place + byteCount
         }
+    }
+
+    /// Near the end of the text it skips only ASCII.
+    private static func skipOrdinary(_ text: UnsafeRawBufferPointer, from start: Int) -> Int {
+        let (ordinary, count) = (ordinary, text.count)
+        precondition(ordinary.count == 1024)
+        /// A scalar's last byte selects the bit, and those before it the word.
+        @inline(__always) func isOrdinary(_ word: Int, _ last: UInt8) -> Bool {
+            last & 0xC0 == 0x80 && ordinary[word & 1023] &>> UInt64(last) & 1 == 1
+        }
+        var index = start
+        while index &+ 8 <= count {
+            let (first, second) = (Int(text[index]), text[index &+ 1])
+            if first >= 0xC2, first < 0xE0 {
+                guard isOrdinary(first & 0x1F, second) else { return index }
+                index &+= 2
+            } else if first < 0x80 {
+                index &+= second < 0x80 ? text.word(at: index).asciiCount : 1
+            } else {
+                // E0 and ED also begin overlong forms and surrogates, which lie below word 32 or aren't ordinary.
+                let word = (first & 0x0F) << 6 | Int(second & 0x3F)
+                guard first >> 4 == 0xE, second & 0xC0 == 0x80, word >= 32, isOrdinary(word, text[index &+ 2]) else {
+                    return index
+                }
+                index &+= 3
+            }
+        }
+        while index < count, text[index] < 0x80 { index += 1 }
+        return index
     }
 
     private mutating func note(_ rule: FilterRule, _ place: Int) {
@@ -72,7 +115,7 @@ struct CharacterScan {
     }
 
     /// The scalar at `index`; nil unless the bytes are UTF-8 in its shortest form.
-    private static func scalar(_ text: [UInt8], _ index: Int) -> (Unicode.Scalar, byteCount: Int)? {
+    private static func scalar(_ text: UnsafeRawBufferPointer, _ index: Int) -> (Unicode.Scalar, byteCount: Int)? {
         let first = text[index]
         if first < 0x80 { return (Unicode.Scalar(first), 1) }
         let byteCount = first < 0xC2 ? 0 : first < 0xE0 ? 2 : first < 0xF0 ? 3 : first < 0xF5 ? 4 : 0

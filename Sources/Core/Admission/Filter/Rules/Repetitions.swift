@@ -6,10 +6,10 @@ enum Repetitions {
     static let periodMax = 16
 
     /// The rule that the longest repetition matches, and the place where that begins.
-    static func match(in text: [UInt8]) -> (rule: FilterRule, place: Int)? {
+    static func match(in text: UnsafeRawBufferPointer) -> RuleMatch? {
         guard text.count >= noticedByteCount else { return nil }
         var longest = 0..<0
-        for period in 1...periodMax {
+        for period in 1...periodMax where mayRepeat(text, period: period) {
             // From `start` on, each byte equals the one a period before.
             var start = 0
             for index in period...text.count where index == text.count || text[index] != text[index - period] {
@@ -19,5 +19,16 @@ enum Repetitions {
         }
         guard longest.count >= noticedByteCount else { return nil }
         return (longest.count >= hugeByteCount ? .hugeRepetition : .repetition, longest.lowerBound)
+    }
+
+    /// A repetition that is noticed covers a whole block of half its length, and one word rules most blocks out.
+    private static func mayRepeat(_ text: UnsafeRawBufferPointer, period: Int) -> Bool {
+        let blockSize = noticedByteCount / 2
+        return (0..<text.count / blockSize).contains { block in
+            (0..<(blockSize - periodMax) / 8).allSatisfy { word in
+                let index = block &* blockSize &+ word &* 8
+                return text.word(at: index) == text.word(at: index &+ period)
+            }
+        }
     }
 }

@@ -15,27 +15,33 @@ private let handlers = Keywords(
 private let schemes = Keywords("javascript: vbscript: livescript:")
 private let documentData = Keywords("data:text/html data:image/svg data:application/xhtml data:text/xml")
 
+extension Probe {
+    static let markup = [
+        Probe(.activeMarkup, startingWith: ["<"]) { $0.has("<", $1) && $0.isActiveMarkup($1) },
+        Probe(.eventHandler, handlers) { $0.isEventHandler($1, $2) },
+        Probe(.scriptAddress, schemes) { $0.isScriptAddress($1, $2) },
+        Probe(.scriptAddress, documentData) { text, start, _ in text.isBoundary(start) },
+        Probe(.formattingMarkup, startingWith: ["<"]) { $0.has("<", $1) && $0.isFormattingMarkup($1) },
+    ]
+}
+
 extension TextScan {
     /// Matches a tag that loads or executes something. Tags that HTML doesn't know are allowed: players put their clan
     /// in angle brackets.
-    func activeMarkup() -> Int? {
-        first("<") { index in
-            if declarations.end(in: self, at: index) != nil { return true }
-            let name = has("/", index + 1) ? index + 2 : index + 1
-            if let end = activeTags.wordEnd(in: self, at: name) { return endsTagName(end) }
-            return loadingTags.wordEnd(in: self, at: name).map(hasAttribute) ?? false
-        }
+    func isActiveMarkup(_ index: Int) -> Bool {
+        if declarations.end(in: self, at: index) != nil { return true }
+        let name = has("/", index + 1) ? index + 2 : index + 1
+        if let end = activeTags.wordEnd(in: self, at: name) { return endsTagName(end) }
+        return loadingTags.wordEnd(in: self, at: name).map(hasAttribute) ?? false
     }
 
     /// Matches `<b>`, `</i>`, `<font color=…`.
-    func formattingMarkup() -> Int? {
-        first("<") { index in
-            let name = has("/", index + 1) ? index + 2 : index + 1
-            guard let end = formattingTags.wordEnd(in: self, at: name) else { return false }
-            if has(">", end) || has("/", end) && has(">", end + 1) { return true }
-            // "a <b and c" isn't a tag.
-            return hasAttribute(end)
-        }
+    func isFormattingMarkup(_ index: Int) -> Bool {
+        let name = has("/", index + 1) ? index + 2 : index + 1
+        guard let end = formattingTags.wordEnd(in: self, at: name) else { return false }
+        if has(">", end) || has("/", end) && has(">", end + 1) { return true }
+        // "a <b and c" isn't a tag.
+        return hasAttribute(end)
     }
 
     private func hasAttribute(_ index: Int) -> Bool {
@@ -51,18 +57,14 @@ extension TextScan {
     }
 
     /// Matches the name of a known handler and `=` where an attribute can begin.
-    func eventHandler() -> Int? {
-        handlers.first(in: self) { start, end in
-            let before = byte(start - 1)
-            guard before.isBlank || before.isQuote || before == UInt8(ascii: "/") || before < 0x20 else { return false }
-            return has("=", skipBlanks(skipWord(end)))
-        }
+    func isEventHandler(_ start: Int, _ end: Int) -> Bool {
+        let before = byte(start - 1)
+        guard before.isBlank || before.isQuote || before == UInt8(ascii: "/") || before < 0x20 else { return false }
+        return has("=", skipBlanks(skipWord(end)))
     }
 
     /// Matches `javascript:` without a space after it: "javascript: the good parts" is a book.
-    func scriptAddress() -> Int? {
-        schemes.first(in: self) { start, end in
-            isBoundary(start) && end < bytes.count && !byte(end).isBlank
-        } ?? documentData.first(in: self) { start, _ in isBoundary(start) }
+    func isScriptAddress(_ start: Int, _ end: Int) -> Bool {
+        isBoundary(start) && end < bytes.count && !byte(end).isBlank
     }
 }

@@ -11,28 +11,35 @@ private let blocks = Keywords("import include extends block set for if macro deb
 private let openings: [(opening: [UInt8], closing: [UInt8])] = [("{{", "}}"), ("${", "}"), ("#{", "}"), ("*{", "}")]
     .map { (Array($0.0.utf8), Array($0.1.utf8)) }
 
+extension Probe {
+    static let programs = [
+        Probe(.logLookup, startingWith: ["${"]) { $0.isLogLookup($1) },
+        Probe(.templateExpression, startingWith: ["<%", "{%", "{{", "${", "#{", "*{"]) { $0.isTemplateExpression($1) },
+        Probe(.templateMarker, startingWith: ["${", "#{"]) { $0.isTemplateMarker($1) },
+        Probe(.shellCommand, startingWith: ["$(", "`", ";", "|", "&&"]) { $0.isShellCommand($1) },
+    ]
+}
+
 extension TextScan {
     /// Matches `${jndi:…}` and the lookups that can hide it: `${${lower:j}ndi:…}`.
-    func logLookup() -> Int? {
-        first("$") { has("{", $0 + 1) && lookups.end(in: self, at: $0 + 2) != nil }
+    func isLogLookup(_ index: Int) -> Bool {
+        has("$", index) && has("{", index + 1) && lookups.end(in: self, at: index + 2) != nil
     }
 
     /// Matches `{{7*7}}`, `${T(java.lang.Runtime)}`, `#{x.y()}`, `<%= x %>`, `{% import os %}`. Players decorate their
     /// names with braces, so there must be a call, a product, an index or a name like `.__class__` between them.
-    func templateExpression() -> Int? {
-        bytes.indices.first { index in
-            switch bytes[index] {
-            case UInt8(ascii: "<"):
-                guard has("%", index + 1), let end = closing(Array("%>".utf8), after: index + 2) else { return false }
-                return end > index + 2 && (has("=", index + 2) || has("@", index + 2) || byte(index + 2).isBlank)
-            case UInt8(ascii: "{") where has("%", index + 1):
-                let word = skipBlanks(has("-", index + 2) ? index + 3 : index + 2)
-                return blocks.wordEnd(in: self, at: word) != nil && closing(Array("%}".utf8), after: word) != nil
-            case UInt8(ascii: "{"), UInt8(ascii: "$"), UInt8(ascii: "#"), UInt8(ascii: "*"):
-                guard let content = templateContent(index) else { return false }
-                return content.contains(where: isOperator)
-            default: return false
-            }
+    func isTemplateExpression(_ index: Int) -> Bool {
+        switch byte(index) {
+        case UInt8(ascii: "<"):
+            guard has("%", index + 1), let end = closing(Array("%>".utf8), after: index + 2) else { return false }
+            return end > index + 2 && (has("=", index + 2) || has("@", index + 2) || byte(index + 2).isBlank)
+        case UInt8(ascii: "{") where has("%", index + 1):
+            let word = skipBlanks(has("-", index + 2) ? index + 3 : index + 2)
+            return blocks.wordEnd(in: self, at: word) != nil && closing(Array("%}".utf8), after: word) != nil
+        case UInt8(ascii: "{"), UInt8(ascii: "$"), UInt8(ascii: "#"), UInt8(ascii: "*"):
+            guard let content = templateContent(index) else { return false }
+            return content.contains(where: isOperator)
+        default: return false
         }
     }
 
@@ -45,7 +52,7 @@ extension TextScan {
     }
 
     private func isOperator(_ index: Int) -> Bool {
-        switch bytes[index] {
+        switch byte(index) {
         case UInt8(ascii: "("), UInt8(ascii: "["): byte(index - 1).isWord || byte(index - 1).isQuote
         case UInt8(ascii: "*"): byte(index - 1).isDigit && (byte(index + 1).isDigit || byte(index + 1).isQuote)
         case UInt8(ascii: "."): has("_", index + 1) && has("_", index + 2)
@@ -54,24 +61,20 @@ extension TextScan {
     }
 
     /// Matches `${name}` and `#{name}`.
-    func templateMarker() -> Int? {
-        bytes.indices.first { index in
-            guard has("$", index) || has("#", index), let content = templateContent(index) else { return false }
-            return !content.isEmpty && content.allSatisfy { byte($0).isWord || has(".", $0) }
-        }
+    func isTemplateMarker(_ index: Int) -> Bool {
+        guard has("$", index) || has("#", index), let content = templateContent(index) else { return false }
+        return !content.isEmpty && content.allSatisfy { byte($0).isWord || has(".", $0) }
     }
 
     /// Matches a command after `;`, `|`, `||` or `&&` if it has a typical argument, or one in `$(…)` or backticks.
     /// "Rock | Cat" is two words, "| cat /etc" is a command.
-    func shellCommand() -> Int? {
-        bytes.indices.first { index in
-            switch bytes[index] {
-            case UInt8(ascii: "$"): has("(", index + 1) && commands.wordEnd(in: self, at: skipBlanks(index + 2)) != nil
-            case UInt8(ascii: "`"): isInBackticks(index)
-            case UInt8(ascii: ";"), UInt8(ascii: "|"): isCommand(index + 1)
-            case UInt8(ascii: "&"): has("&", index + 1) && isCommand(index + 2)
-            default: false
-            }
+    func isShellCommand(_ index: Int) -> Bool {
+        switch byte(index) {
+        case UInt8(ascii: "$"): has("(", index + 1) && commands.wordEnd(in: self, at: skipBlanks(index + 2)) != nil
+        case UInt8(ascii: "`"): isInBackticks(index)
+        case UInt8(ascii: ";"), UInt8(ascii: "|"): isCommand(index + 1)
+        case UInt8(ascii: "&"): has("&", index + 1) && isCommand(index + 2)
+        default: false
         }
     }
 

@@ -27,21 +27,46 @@ private let functions = Keywords(
     "benchmark pg_sleep load_file extractvalue updatexml utl_inaddr dbms_lock group_concat xmltype")
 private let names = Keywords(
     "xp_cmdshell information_schema sqlite_master pg_catalog dbms_pipe utl_http @@version @@datadir")
+private let outfile = Keywords("outfile dumpfile")
+/// The end of a number, and the start of what `skipBlanks` skips.
+private let numberEnds = "0123456789)".flatMap { last in " \t\n\u{B}\u{C}\r+/".map { "\(last)\($0)" } }
+
+extension Probe {
+    static let sql = [
+        Probe(.sqlStatement, startingWith: [";"]) { $0.isStackedStatement($1) },
+        Probe(.sqlStatement, startingWith: ["union"]) { $0.isUnion($1) },
+        Probe(.sqlBreakout, startingWith: ["'", "\""] + numberEnds) {
+            $0.isQuoteBreakout($1) || $0.isNumericBreakout($1)
+        },
+        Probe(.sqlFunction, names) { text, start, end in text.isBoundary(start) && text.isBoundary(end) },
+        Probe(.sqlFunction, functions) { text, start, end in
+            text.isBoundary(start) && text.has("(", text.skipBlanks(end))
+        },
+        Probe(.sqlFunction, Keywords("sleep(")) { text, start, end in text.isBoundary(start) && text.byte(end).isDigit
+        },
+        Probe(.sqlFunction, Keywords("into")) { text, start, end in
+            let next = text.skipBlanks(end)
+            return text.isBoundary(start) && next > end && outfile.wordEnd(in: text, at: next) != nil
+        },
+        // A comment that MySQL executes.
+        Probe(.sqlFunction, Keywords("/*!")) { text, _, end in text.byte(end).isDigit },
+    ]
+}
 
 extension TextScan {
-    /// Matches a statement after a semicolon, or `UNION SELECT` with something that can be selected.
-    func sqlStatement() -> Int? {
-        let stacked = first(";") { index in
-            let start = skipBlanks(index + 1)
-            return isStatement(start) || isSelection(start) || isUpdate(start)
-        }
-        return stacked
-            ?? bytes.indices.first { index in
-                guard has("u", index), let end = union.wordEnd(in: self, at: index) else { return false }
-                var next = skipBlanks(end)
-                if let end = quantifiers.wordEnd(in: self, at: next) { next = skipBlanks(end) }
-                return next > end && isSelection(next)
-            }
+    /// Matches a statement after a semicolon.
+    func isStackedStatement(_ index: Int) -> Bool {
+        guard has(";", index) else { return false }
+        let start = skipBlanks(index + 1)
+        return isStatement(start) || isSelection(start) || isUpdate(start)
+    }
+
+    /// Matches `UNION SELECT` with something that can be selected.
+    func isUnion(_ index: Int) -> Bool {
+        guard let end = union.wordEnd(in: self, at: index) else { return false }
+        var next = skipBlanks(end)
+        if let end = quantifiers.wordEnd(in: self, at: next) { next = skipBlanks(end) }
+        return next > end && isSelection(next)
     }
 
     private func isStatement(_ index: Int) -> Bool {
@@ -80,24 +105,21 @@ extension TextScan {
     }
 
     /// Matches a quote that ends a string and is followed by a condition or a comment: `' or '1'='1`, `admin'--`. The
-    /// string began elsewhere, so it is the first, third or fifth quote of its kind here. `1 or 1=1` matches without a
-    /// quote.
-    func sqlBreakout() -> Int? {
-        var counts = (single: 0, double: 0)
-        for index in bytes.indices {
-            let byte = bytes[index]
-            if byte.isDigit || byte == UInt8(ascii: ")") {
-                if isNumericCondition(index + 1) { return index }
-                continue
-            }
-            guard byte.isQuote else { continue }
-            let isSingle = byte == UInt8(ascii: "'")
-            if isSingle { counts.single += 1 } else { counts.double += 1 }
-            guard (isSingle ? counts.single : counts.double) % 2 == 1 else { continue }
-            let next = skipClosing(index + 1)
-            if isComment(next) || isCondition(next) { return index }
-        }
-        return nil
+    /// string began elsewhere, so it is the first, third or fifth quote of its kind here.
+    ///
+    /// It counts the quotes, so it must see each of them once, in order.
+    mutating func isQuoteBreakout(_ index: Int) -> Bool {
+        guard byte(index).isQuote else { return false }
+        let isSingle = has("'", index)
+        if isSingle { quoteCounts.single += 1 } else { quoteCounts.double += 1 }
+        guard (isSingle ? quoteCounts.single : quoteCounts.double) % 2 == 1 else { return false }
+        let next = skipClosing(index + 1)
+        return isComment(next) || isCondition(next)
+    }
+
+    /// Matches `1 or 1=1`.
+    func isNumericBreakout(_ index: Int) -> Bool {
+        (byte(index).isDigit || has(")", index)) && isNumericCondition(index + 1)
     }
 
     /// The place after `)` and blanks.
@@ -156,24 +178,4 @@ extension TextScan {
         guard byte(left).isDigit, has("=", equals) || has("<", equals) || has(">", equals) else { return false }
         return byte(skipBlanks(equals + 1)).isDigit
     }
-
-    func sqlFunction() -> Int? {
-        names.first(in: self) { start, end in isBoundary(start) && isBoundary(end) }
-            ?? functions.first(in: self) { start, end in isBoundary(start) && has("(", skipBlanks(end)) }
-            ?? Keywords.sleep.first(in: self) { start, end in
-                isBoundary(start) && has("(", end) && byte(end + 1).isDigit
-            }
-            ?? Keywords.into.first(in: self) { start, end in
-                let next = skipBlanks(end)
-                return isBoundary(start) && next > end && Keywords.outfile.wordEnd(in: self, at: next) != nil
-            }
-            // A comment that MySQL executes.
-            ?? first("/") { has("*", $0 + 1) && has("!", $0 + 2) && byte($0 + 3).isDigit }
-    }
-}
-
-extension Keywords {
-    fileprivate static let sleep = Keywords("sleep")
-    fileprivate static let into = Keywords("into")
-    fileprivate static let outfile = Keywords("outfile dumpfile")
 }

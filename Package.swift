@@ -337,7 +337,8 @@ let package = Package(
         .target(
             name: "Tenancy",
             dependencies: [
-                "Admission", "ControlPlane", "Cryptography", "Leaderboards", "NameRules", "ShardModel", lifecycle,
+                "Admission", "ControlPlane", "Cryptography", "JSON", "Leaderboards", "NameRules", "ShardModel",
+                lifecycle,
                 logging, nioCore,
             ],
             path: "Sources/Runtime/Tenancy", swiftSettings: shared),

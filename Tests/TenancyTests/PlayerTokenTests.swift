@@ -195,12 +195,12 @@ import Testing
     }
 
     @Test("The number of remembered tokens is limited, and recently used ones stay")
-    func cache() {
+    func cache() async throws {
         var cache = PlayerCache(capacity: 8)
-        let caller = Caller(
-            tenant: TenantID("t")!, project: ProjectID("p")!, key: nil, scopes: .read, mustSign: false, user: "u")
+        let project = try #require(try await Studio().place.directory.project(ProjectID("games")!))
+        let caller = Caller(project.playerRights, user: [1], leaderboards: nil, expiresAt: nil)
         let player = PlayerAccess(caller, expiresAt: .distantFuture, basis: .init(version: 1))
-        let digests = (0..<100).map { AccessPlace.pepper.digest(of: "\($0)") }
+        let digests = (0..<100).map { PlayerCache.Key(digest: AccessPlace.pepper.digest(of: "\($0)"), project: nil) }
         for digest in digests {
             cache.insert(player, digest)
             #expect(cache[digests[0]] != nil)

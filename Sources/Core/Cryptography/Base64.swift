@@ -1,32 +1,69 @@
 /// Base64 with the URL alphabet and without padding (RFC 4648, section 5).
 package func base64URL(_ bytes: [UInt8]) -> String {
-    var text: [UInt8] = []
-    text.reserveCapacity((bytes.count * 4 + 2) / 3)
-    for start in stride(from: 0, to: bytes.count, by: 3) {
-        let group = bytes[start..<min(start + 3, bytes.count)]
-        var bits: UInt32 = 0
-        for (index, byte) in group.enumerated() { bits |= UInt32(byte) << UInt32(16 - 8 * index) }
-        for index in 0...group.count { text.append(alphabet[Int(bits >> UInt32(18 - 6 * index) & 63)]) }
+    let (letters, letterCount) = (alphabet, (bytes.count * 4 + 2) / 3)
+    return unsafe String(unsafeUninitializedCapacity: letterCount) { text in
+        var (bits, bitCount, written) = (0, 0, 0)
+        for byte in bytes {
+            (bits, bitCount) = (bits << 8 | Int(byte), bitCount &+ 8)
+            while bitCount >= 6 {
+                bitCount &-= 6
+                unsafe text[written] = letters[bits &>> bitCount & 63]
+                written &+= 1
+            }
+        }
+        if bitCount > 0 { unsafe text[written] = letters[bits << (6 - bitCount) & 63] }
+        return letterCount
     }
-    return String(decoding: text, as: UTF8.self)
 }
 
 /// The reverse; nil if `base64URL` would never write `text`.
 package func bytes(ofBase64URL text: String) -> [UInt8]? {
-    var bytes: [UInt8] = []
-    var bits: UInt32 = 0
-    var bitCount: UInt32 = 0
-    for letter in text.utf8 {
-        guard let value = values[Int(letter)] else { return nil }
-        bits = bits << 6 | UInt32(value)
-        bitCount += 6
-        if bitCount >= 8 {
-            bitCount -= 8
-            bytes.append(UInt8(truncatingIfNeeded: bits >> bitCount))
-            bits &= (1 << bitCount) - 1
-        }
+    var text = text
+    return text.withUTF8 { unsafe withBytes(ofBase64URL: UnsafeRawBufferPointer($0)) { unsafe Array($0) } }
+}
+
+/// Lends the decoded bytes to `body`. Up to 1 KiB of them are on the stack.
+@inlinable @inline(__always)
+package func withBytes<Result>(
+    ofBase64URL text: UnsafeRawBufferPointer, _ body: (UnsafeRawBufferPointer) -> Result?
+) -> Result? {
+    unsafe withUnsafeTemporaryAllocation(byteCount: text.count * 3 / 4, alignment: 1) { bytes in
+        guard unsafe decode(base64URL: text, into: bytes) else { return nil }
+        return unsafe body(UnsafeRawBufferPointer(bytes))
     }
-    return bits == 0 && bitCount < 6 ? bytes : nil
+}
+
+/// Returns false if `base64URL` would never write `text`.
+@usableFromInline
+func decode(base64URL text: UnsafeRawBufferPointer, into bytes: UnsafeMutableRawBufferPointer) -> Bool {
+    precondition(bytes.count == text.count * 3 / 4)
+    let values = letterValues
+    precondition(values.count == 256)
+    var (read, written) = (0, 0)
+    // Becomes negative with a byte that isn't in the alphabet.
+    var union: Int32 = 0
+    @inline(__always) func next(_ shift: Int32) -> Int32 {
+        defer { read &+= 1 }
+        return unsafe Int32(values[Int(text[read])]) &<< shift
+    }
+    @inline(__always) func write(_ bits: Int32) {
+        unsafe bytes[written] = UInt8(truncatingIfNeeded: bits)
+        written &+= 1
+    }
+    for _ in 0..<text.count / 4 {
+        let bits = next(18) | next(12) | next(6) | next(0)
+        union |= bits
+        write(bits >> 16)
+        write(bits >> 8)
+        write(bits)
+    }
+    let rest = text.count % 4
+    guard rest >= 2 else { return rest == 0 && union >= 0 }
+    let bits = next(18) | next(12) | (rest == 3 ? next(6) : 0)
+    write(bits >> 16)
+    if rest == 3 { write(bits >> 8) }
+    let unusedBits: Int32 = rest == 3 ? 0xFF : 0xFFFF
+    return union | bits >= 0 && bits & unusedBits == 0
 }
 
 /// Base64 with the usual alphabet and with padding (RFC 4648, section 4).
@@ -49,4 +86,4 @@ package func bytes(ofBase64 text: some StringProtocol) -> [UInt8]? {
 }
 
 private let alphabet = Array("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_".utf8)
-private let values = (0...UInt8.max).map { alphabet.firstIndex(of: $0) }
+private let letterValues = (0...UInt8.max).map { Int8(alphabet.firstIndex(of: $0) ?? -1) }

@@ -23,6 +23,13 @@ package struct HMAC: Sendable {
         return outer.digest
     }
 
+    /// The code of all bytes until now and these.
+    package func code(appending bytes: UnsafeRawBufferPointer) -> SHA256.Digest {
+        var copy = self
+        unsafe copy.update(bytes)
+        return copy.code
+    }
+
     package static func code(of bytes: some Collection<UInt8>, key: some Collection<UInt8>) -> SHA256.Digest {
         var hmac = HMAC(key: key)
         hmac.update(bytes)

@@ -17,15 +17,6 @@ internal import CLibcrypto
 
     deinit { unsafe EVP_PKEY_free(key) }
 
-    func verifiesSHA256(_ signature: [UInt8], of message: [UInt8]) -> Bool {
-        unsafe withContext { key, context in
-            guard unsafe EVP_DigestVerifyInit(context, nil, EVP_sha256(), nil, key) == 1,
-                unsafe EVP_DigestVerify(context, signature, signature.count, message, message.count) == 1
-            else { return nil }
-            return true
-        } ?? false
-    }
-
     /// Runs `body` with the key and a context for a digest. Nil unless it succeeds.
     func withContext<Result>(_ body: (OpaquePointer, OpaquePointer) -> Result?) -> Result? {
         guard let context = unsafe EVP_MD_CTX_new() else { return nil }

@@ -11,7 +11,7 @@ package struct P256PublicKey: Sendable {
         0xCE, 0x3D, 0x03, 0x01, 0x07, 0x03, 0x42, 0x00, 0x04,
     ]
 
-    private let handle: KeyHandle
+    private let verifier: SignatureVerifier
 
     /// Nil unless the text has a PEM block `PUBLIC KEY` with such a key.
     package init?(pem: String) {
@@ -33,8 +33,8 @@ package struct P256PublicKey: Sendable {
             var next = bytes.baseAddress
             return unsafe d2i_PUBKEY(nil, &next, bytes.count)
         }
-        guard let handle = unsafe KeyHandle(key) else { return nil }
-        self.handle = handle
+        guard let handle = unsafe KeyHandle(key), let verifier = SignatureVerifier(handle) else { return nil }
+        self.verifier = verifier
     }
 
     /// - Parameter signature: two numbers of 32 bytes, as in a JWT (RFC 7518, 3.4)
@@ -42,6 +42,6 @@ package struct P256PublicKey: Sendable {
         guard signature.count == 2 * Self.numberByteCount else { return false }
         let numbers =
             DER.integer(signature.prefix(Self.numberByteCount)) + DER.integer(signature.suffix(Self.numberByteCount))
-        return handle.verifiesSHA256(DER.sequence(numbers), of: message)
+        return verifier.verifies(DER.sequence(numbers), of: message)
     }
 }

@@ -6,7 +6,7 @@ package struct RSAPublicKey: Sendable {
     private static let modulusBits: ClosedRange<Int32> = 2048...4096
     private static let exponentBits: ClosedRange<Int32> = 2...33
 
-    private let handle: KeyHandle
+    private let verifier: SignatureVerifier
 
     /// Nil unless the text has a PEM block `PUBLIC KEY` with such a key.
     package init?(pem: String) {
@@ -36,11 +36,11 @@ package struct RSAPublicKey: Sendable {
             let exponent = unsafe BN_num_bits(RSA_get0_e(EVP_PKEY_get0_RSA(key)))
             return Self.modulusBits.contains(modulus) && Self.exponentBits.contains(exponent)
         }
-        guard isAccepted == true else { return nil }
-        self.handle = handle
+        guard isAccepted == true, let verifier = SignatureVerifier(handle) else { return nil }
+        self.verifier = verifier
     }
 
     package func verifies(_ signature: [UInt8], of message: [UInt8]) -> Bool {
-        handle.verifiesSHA256(signature, of: message)
+        verifier.verifies(signature, of: message)
     }
 }

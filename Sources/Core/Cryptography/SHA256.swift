@@ -43,6 +43,14 @@ package struct SHA256: Sendable {
     package struct Digest: Hashable, Sendable {
         private var words: (UInt64, UInt64, UInt64, UInt64) = (0, 0, 0, 0)
 
+        fileprivate init() {}
+
+        /// Nil unless there are 32 bytes.
+        package init?(bytes: UnsafeRawBufferPointer) {
+            guard bytes.count == byteCount else { return nil }
+            words = unsafe bytes.loadUnaligned(as: (UInt64, UInt64, UInt64, UInt64).self)
+        }
+
         package var bytes: [UInt8] { unsafe withUnsafeBytes { unsafe Array($0) } }
 
         package func withUnsafeBytes<Result>(_ body: (UnsafeRawBufferPointer) -> Result) -> Result {
@@ -56,7 +64,7 @@ package struct SHA256: Sendable {
 
         /// Whether the digest has these bytes.
         package static func == (digest: Digest, bytes: [UInt8]) -> Bool {
-            bytes.count == byteCount && zip(digest.bytes, bytes).reduce(0) { $0 | ($1.0 ^ $1.1) } == 0
+            unsafe bytes.withUnsafeBytes { unsafe Digest(bytes: $0) } == digest
         }
 
         package func hash(into hasher: inout Hasher) { hasher.combine(words.0) }

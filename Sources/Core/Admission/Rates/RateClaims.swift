@@ -34,18 +34,22 @@ extension RateTable {
     /// claims are given back; a third thread may have found a little too few in the meantime.
     ///
     /// - Parameter claims: 1 to `RateClaim.countMax`. Several may have the same identity
-    package func decide(_ claims: [RateClaim], now: MonotonicTime) -> CombinedRateDecision {
+    package func decide(_ claims: Span<RateClaim>, now: MonotonicTime) -> CombinedRateDecision {
         precondition(1...RateClaim.countMax ~= claims.count, "a request has 1 to 8 claims")
+        if claims.count == 1 { return take(claims, now: now) }
         let preview = worst(of: claims) { self.preview($0.identity, $0.limit, cost: $0.cost, now: now) }
         return preview.isAllowed ? take(claims, now: now) : preview
     }
 
-    private func take(_ claims: [RateClaim], now: MonotonicTime) -> CombinedRateDecision {
+    private func take(_ claims: Span<RateClaim>, now: MonotonicTime) -> CombinedRateDecision {
         var tightest: CombinedRateDecision?
-        for (index, claim) in claims.enumerated() {
+        for index in claims.indices {
+            let claim = claims[index]
             let decision = decide(claim.identity, claim.limit, cost: claim.cost, now: now)
             guard decision.isAllowed else {
-                for taken in claims[..<index] { giveBack(taken.identity, taken.limit, cost: taken.cost) }
+                for taken in 0..<index {
+                    giveBack(claims[taken].identity, claims[taken].limit, cost: claims[taken].cost)
+                }
                 return CombinedRateDecision(claim: index, decision: decision)
             }
             if tightest.map({ decision.isTighter(than: $0.decision) }) ?? true {
@@ -55,9 +59,10 @@ extension RateTable {
         return tightest!
     }
 
-    private func worst(of claims: [RateClaim], _ decide: (RateClaim) -> RateDecision) -> CombinedRateDecision {
+    private func worst(of claims: Span<RateClaim>, _ decide: (RateClaim) -> RateDecision) -> CombinedRateDecision {
         var worst: CombinedRateDecision?
-        for (index, claim) in claims.enumerated() {
+        for index in claims.indices {
+            let claim = claims[index]
             let decision = decide(claim)
             if worst.map({ decision.isWorse(than: $0.decision) }) ?? true {
                 worst = CombinedRateDecision(claim: index, decision: decision)

@@ -3,12 +3,18 @@ internal import Cryptography
 /// Stored instead of a key: its HMAC-SHA256 with the server's pepper. So a stolen database alone isn't enough to test
 /// guesses.
 package struct KeyDigest: Hashable, Sendable {
-    /// 32 of them.
-    package let bytes: [UInt8]
+    private let digest: SHA256.Digest
+
+    fileprivate init(_ digest: SHA256.Digest) { self.digest = digest }
+
+    package init?(bytes: UnsafeRawBufferPointer) {
+        guard let digest = SHA256.Digest(bytes: bytes) else { return nil }
+        self.init(digest)
+    }
 
     package init?(bytes: [UInt8]) {
-        guard bytes.count == SHA256.byteCount else { return nil }
-        self.bytes = bytes
+        guard let digest = bytes.withUnsafeBytes({ KeyDigest(bytes: $0) }) else { return nil }
+        self = digest
     }
 
     /// From 64 hexadecimal digits.
@@ -17,6 +23,8 @@ package struct KeyDigest: Hashable, Sendable {
         self.init(bytes: bytes)
     }
 
+    /// 32 of them.
+    package var bytes: [UInt8] { digest.bytes }
     package var hexadecimal: String { bytes.hexadecimal }
 }
 
@@ -36,13 +44,14 @@ package struct KeyPepper: Sendable {
     /// The digest of any text that a client sent. Look-ups needn't take constant time, since without the pepper an
     /// attacker can't choose digests.
     package func digest(of key: some StringProtocol) -> KeyDigest {
+        var key = String(key)
+        return key.withUTF8 { digest(of: UnsafeRawBufferPointer($0)) }
+    }
+
+    package func digest(of key: UnsafeRawBufferPointer) -> KeyDigest {
         // Such a key is no secret, and installed games must keep working if the pepper is lost.
-        if key.utf8.starts(with: APIKey.publishablePrefix.utf8) {
-            return KeyDigest(bytes: SHA256.digest(of: key.utf8).bytes)!
-        }
-        var code = begun
-        code.update(key.utf8)
-        return KeyDigest(bytes: code.code.bytes)!
+        if key.starts(with: APIKey.publishablePrefix.utf8) { return KeyDigest(SHA256.digest(of: key)) }
+        return KeyDigest(begun.code(appending: key))
     }
 }
 

@@ -21,7 +21,8 @@ package final class ScoreSamples: Sendable {
     package static let leaderboardCountMax = 10_000
 
     private final class Part: Sendable {
-        let samples = Mutex<[ScoredLeaderboard: ScoreSample]>([:])
+        /// By a secret 64-bit hash of project and id, so that a look-up needs no string.
+        let samples = Mutex<[Int: (leaderboard: ScoredLeaderboard, sample: ScoreSample)]>([:])
     }
 
     private static let partCount = 16
@@ -33,18 +34,29 @@ package final class ScoreSamples: Sendable {
     }
 
     package func add(_ scores: [Double], to leaderboard: ScoredLeaderboard) {
+        leaderboard.id.withBytes { add(scores, to: $0, of: leaderboard.project) }
+    }
+
+    package func add(_ score: Double, to id: UnsafeRawBufferPointer, of project: ProjectID) {
+        add(CollectionOfOne(score), to: id, of: project)
+    }
+
+    private func add(_ scores: some Collection<Double>, to id: UnsafeRawBufferPointer, of project: ProjectID) {
         if scores.isEmpty { return }
-        // The dictionaries use the lower bits.
-        let part = parts[Int(UInt(bitPattern: leaderboard.hashValue) >> 32) % parts.count]
-        part.samples.withLock { samples in
-            guard let index = samples.index(forKey: leaderboard) else {
-                guard samples.count < countMax else { return }
-                var sample = ScoreSample()
-                for score in scores { sample.add(score) }
-                samples[leaderboard] = sample
-                return
+        var hasher = Hasher()
+        hasher.combine(project.text)
+        hasher.combine(bytes: id)
+        let hash = hasher.finalize()
+        parts[hash & (Self.partCount - 1)].samples.withLock { samples in
+            var index = samples.index(forKey: hash)
+            if index == nil, samples.count < countMax {
+                samples[hash] = (
+                    ScoredLeaderboard(project: project, id: String(decoding: id, as: UTF8.self)), ScoreSample()
+                )
+                index = samples.index(forKey: hash)
             }
-            for score in scores { samples.values[index].add(score) }
+            guard let index else { return }
+            for score in scores { samples.values[index].sample.add(score) }
         }
     }
 
@@ -55,7 +67,7 @@ package final class ScoreSamples: Sendable {
                 defer { samples = [:] }
                 return samples
             }
-            all.merge(samples) { first, _ in first }
+            for (leaderboard, sample) in samples.values { all[leaderboard] = sample }
         }
         return all
     }

@@ -100,11 +100,11 @@ extension RateIdentity {
         self.init(UInt64(bitPattern: Int64(hasher.finalize())))
     }
 
-    init(user: String, of project: ProjectID) {
+    init(user: [UInt8], of project: ProjectID) {
         var hasher = Hasher()
         hasher.combine(RateFigures.Subject.user)
         hasher.combine(project)
-        hasher.combine(user)
+        user.withUnsafeBytes { hasher.combine(bytes: $0) }
         self.init(UInt64(bitPattern: Int64(hasher.finalize())))
     }
 }

@@ -60,11 +60,12 @@ extension AccessDirectory {
 }
 
 extension Caller {
-    package var areScoresRationed: Bool { state?.scoreRation.isLimited ?? false }
+    package var areScoresRationed: Bool { state.scoreRation.isLimited }
 
     /// Counts scores against the project's ration. Returns false if they must wait until the history has caught up.
     package func admitScores(byteCount: Int, redisKey: String? = nil) -> Bool {
-        guard let ration = state?.scoreRation, ration.isLimited else { return true }
+        let ration = state.scoreRation
+        guard ration.isLimited else { return true }
         return ration.take(byteCount, for: redisKey)
     }
 }

@@ -12,6 +12,8 @@ final class KeyAccess: Sendable {
     let identity: RateIdentity
     let use: KeyUse
     let served: ServedCounter
+    /// When the key expires or is revoked.
+    private let end: Timestamp?
 
     init(_ record: KeyRecord, of project: ProjectAccess, identity: RateIdentity, use: KeyUse) {
         self.record = record
@@ -20,13 +22,15 @@ final class KeyAccess: Sendable {
         self.use = use
         served = project.state.served(of: record.id)
         limit = record.rate?.limit ?? project.keyLimit
+        end = [record.revokedAt, record.expiresAt].compactMap { $0 }.min()
+        let rights = Rights(
+            of: .key(record, use.traffic), in: project.project, filter: project.filter, state: project.state)
         caller = Caller(
-            tenant: project.project.tenant, project: record.project, key: record.id, scopes: record.grant.scopes,
-            leaderboards: record.grant.leaderboards.map(LeaderboardFilter.init),
-            mustSign: project.project.settings.submitSecret != nil, filter: project.filter,
-            traffic: [project.state.traffic, use.traffic], expiresAt: record.expiresAt,
-            isForTests: project.project.environment == .test, state: project.state)
+            rights, user: nil, leaderboards: record.grant.leaderboards.map(LeaderboardFilter.init),
+            expiresAt: record.expiresAt)
     }
+
+    func isValid(at now: Timestamp) -> Bool { end.map { now < $0 } ?? true }
 }
 
 /// The last use and the recent traffic of a key, which survive changes of the key.

@@ -16,8 +16,11 @@ final class ProjectAccess: Sendable {
     let quota: Quota
     let letsPlay: Bool
     let zone: TimeZoneRules
-    /// Leaderboards that don't accept scores with players' tokens.
-    let authoritative: LeaderboardFilter
+    let issuers: TokenIssuers
+    /// Of players with a token of `player_tokens`.
+    let playerRights: Rights
+    /// Of guests and logins.
+    let accountRights: Rights
     /// Nil if the project doesn't use the request filter.
     let filter: ProjectFilter?
     /// The counters of the project, which live as long as the process.
@@ -46,8 +49,13 @@ final class ProjectAccess: Sendable {
         keyLimit = settings.keyRate?.limit
         userLimit = settings.userRate?.limit
         addressLimit = settings.addressRate?.limit
-        authoritative = LeaderboardFilter(settings.authoritativeLeaderboards)
         filter = ProjectFilter(settings.filter, of: project.id, counter: state.filtered)
+        issuers = TokenIssuers(project)
+        let offline = settings.playerTokens?.offlineSecondsMax
+        playerRights = Rights(of: .players(offlineSecondsMax: offline), in: project, filter: filter, state: state)
+        accountRights = Rights(
+            of: .players(offlineSecondsMax: settings.sessions?.offlineSecondsMax ?? offline), in: project,
+            filter: filter, state: state)
         problems = (addresses.problems + ProjectFilter.problems(of: settings.filter)).map {
             "project \(project.id): \($0)"
         }

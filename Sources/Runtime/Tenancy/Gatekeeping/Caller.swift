@@ -3,91 +3,88 @@ package import Leaderboards
 
 /// An authenticated caller and their permissions, from a key or a player's token.
 ///
-/// There is one object for each version of a key, so a request allocates none.
+/// There is one object for each version of a key, so a request with a key allocates none.
+@usableFromInline
 package final class Caller: Sendable {
-    package let tenant: TenantID
-    package let project: ProjectID
-    /// The key; nil for a player with a token.
-    package let key: KeyID?
-    /// The only user that a player can submit scores for.
-    package let user: String?
-    /// How far back a player may date a score; nil for a key.
-    package let offlineSecondsMax: Int?
-    package let scopes: Scopes
+    private let rights: Rights
+    /// The only user that a player can submit scores for; nil for a key.
+    package let userName: [UInt8]?
     /// The `AccountState.generation` of a session token; nil for other credentials.
     package let sessionGeneration: Int?
     /// When the key or token ends.
     package let expiresAt: Timestamp?
-    /// Whether scores need a signature.
-    package let mustSign: Bool
-    /// Whether it is a key of a test project.
-    package let isForTests: Bool
-    /// The filter for the caller's texts; nil if there is none.
-    package let filter: ProjectFilter?
-    let state: ProjectState?
-    private let leaderboards: LeaderboardFilter?
-    private let authoritative: LeaderboardFilter?
-    private let userBytes: [UInt8]
-    /// The counters of the project and the key.
-    private let traffic: [TrafficCounter]
+    let leaderboards: LeaderboardFilter?
 
     init(
-        tenant: TenantID, project: ProjectID, key: KeyID?, scopes: Scopes, leaderboards: LeaderboardFilter? = nil,
-        mustSign: Bool, user: String? = nil, authoritative: LeaderboardFilter? = nil,
-        filter: ProjectFilter? = nil, traffic: [TrafficCounter] = [], expiresAt: Timestamp? = nil,
-        isForTests: Bool = false, offlineSecondsMax: Int? = nil, state: ProjectState? = nil,
+        _ rights: Rights, user: [UInt8]?, leaderboards: LeaderboardFilter?, expiresAt: Timestamp?,
         sessionGeneration: Int? = nil
     ) {
-        self.state = state
-        self.sessionGeneration = sessionGeneration
-        self.offlineSecondsMax = offlineSecondsMax
-        self.expiresAt = expiresAt
-        self.isForTests = isForTests
-        self.tenant = tenant
-        self.project = project
-        self.key = key
-        self.user = user
-        self.scopes = scopes
-        self.mustSign = mustSign
-        self.filter = filter
+        self.rights = rights
+        userName = user
         self.leaderboards = leaderboards
-        self.authoritative = authoritative
-        userBytes = Array((user ?? "").utf8)
-        self.traffic = traffic
+        self.expiresAt = expiresAt
+        self.sessionGeneration = sessionGeneration
     }
 
+    package var tenant: TenantID { rights.tenant }
+    package var project: ProjectID { rights.project }
+    /// The key; nil for a player with a token.
+    package var key: KeyID? { rights.key }
+    /// A copy of `userName`.
+    package var user: String? { userName.map { String(decoding: $0, as: UTF8.self) } }
+    /// How far back a player may date a score; nil for a key.
+    package var offlineSecondsMax: Int? { rights.offlineSecondsMax }
+    package var scopes: Scopes { rights.scopes }
+    /// Whether scores need a signature.
+    package var mustSign: Bool { rights.mustSign }
+    /// Whether it is a key of a test project.
+    package var isForTests: Bool { rights.isForTests }
+    /// The filter for the caller's texts; nil if there is none.
+    package var filter: ProjectFilter? { rights.filter }
+    var state: ProjectState { rights.state }
+
     /// The same permissions for another user, such as the guest whom a login is linked to.
-    package func acting(as user: String, sessionGeneration: Int? = nil) -> Caller {
+    package func acting(as user: String) -> Caller {
         Caller(
-            tenant: tenant, project: project, key: key, scopes: scopes, leaderboards: leaderboards, mustSign: mustSign,
-            user: user, authoritative: authoritative, filter: filter, traffic: traffic, expiresAt: expiresAt,
-            isForTests: isForTests, offlineSecondsMax: offlineSecondsMax, state: state,
-            sessionGeneration: sessionGeneration ?? self.sessionGeneration)
+            rights, user: Array(user.utf8), leaderboards: leaderboards, expiresAt: expiresAt,
+            sessionGeneration: sessionGeneration)
     }
 
     /// Counts admitted requests that failed with an error.
-    package func note(errors: Int) { for counter in traffic { counter.count(errors: errors) } }
+    package func note(errors: Int) {
+        state.traffic.count(errors: errors)
+        rights.keyTraffic?.count(errors: errors)
+    }
 
     /// Whether the caller has access to every leaderboard and user of the project, within their scopes.
-    package var isUnrestricted: Bool { leaderboards == nil && user == nil }
-
-    /// `user` in bytes.
-    package var userName: [UInt8]? { user == nil ? nil : userBytes }
+    package var isUnrestricted: Bool { leaderboards == nil && userName == nil }
 
     /// Whether the caller can read every leaderboard of the project.
-    package var seesAllLeaderboards: Bool { leaderboards == nil }
+    @usableFromInline package var seesAllLeaderboards: Bool { leaderboards == nil }
 
     /// The ids and prefixes of the caller's leaderboards, sorted. Nil if they see all.
     package var leaderboardPatterns: [(stem: String, isPrefix: Bool)]? { leaderboards?.patterns }
 
-    package func mayUse(leaderboard id: some Collection<UInt8>) -> Bool { leaderboards?.includes(id) ?? true }
+    @usableFromInline
+    package func mayUse(leaderboard id: UnsafeRawBufferPointer) -> Bool { leaderboards?.includes(id) ?? true }
+
+    @inlinable
+    package func mayUse(leaderboard id: some Collection<UInt8>) -> Bool {
+        seesAllLeaderboards || id.withBytes { mayUse(leaderboard: $0) }
+    }
 
     /// Why the caller can't submit a score; nil if they can. Precondition: they have the scope to write.
-    package func denial(ofScoreOn leaderboard: some Collection<UInt8>, for user: some Collection<UInt8>) -> Denial? {
+    package func denial(ofScoreOn leaderboard: UnsafeRawBufferPointer, for user: UnsafeRawBufferPointer) -> Denial? {
         guard mayUse(leaderboard: leaderboard) else { return .foreignLeaderboard }
-        guard self.user != nil else { return nil }
-        guard user.elementsEqual(userBytes) else { return .foreignUser }
-        if let authoritative, authoritative.includes(leaderboard) { return .authoritativeLeaderboard }
-        return nil
+        guard let userName else { return nil }
+        guard userName.withUnsafeBytes({ $0.equals(user) }) else { return .foreignUser }
+        return rights.authoritative.includes(leaderboard) ? .authoritativeLeaderboard : nil
+    }
+
+    @specialized(where ID == ArraySlice<UInt8>, User == ArraySlice<UInt8>)
+    package func denial<ID: Collection<UInt8>, User: Collection<UInt8>>(ofScoreOn leaderboard: ID, for user: User)
+        -> Denial?
+    {
+        leaderboard.withBytes { leaderboard in user.withBytes { denial(ofScoreOn: leaderboard, for: $0) } }
     }
 }

@@ -5,7 +5,7 @@ internal import ControlPlane
 struct Subjects {
     var project: ProjectAccess
     var key: KeyAccess?
-    /// Set for a player with a token.
+    /// Set for a player, if the project limits users.
     var user: RateIdentity?
     var address: IPAddress?
 
@@ -16,18 +16,31 @@ struct Subjects {
     }
 }
 
+/// The claims of one request, at most one for each subject.
+struct SubjectClaims {
+    private(set) var claims: InlineArray<4, RateClaim>?
+    private(set) var subjects = InlineArray<4, RateFigures.Subject>(repeating: .project)
+    private(set) var count = 0
+
+    mutating func add(_ subject: RateFigures.Subject, _ claim: RateClaim) {
+        if count == 0 { claims = InlineArray(repeating: claim) } else { claims?[count] = claim }
+        subjects[count] = subject
+        count += 1
+    }
+}
+
 extension Gatekeeper {
     /// Charges the cost of a request to all of its limits, or to none. Returns the state of the limit that it came
     /// closest to; nil if there is no limit.
     func charge(_ subjects: Subjects, cost: Int) -> Result<RateFigures?, Denial> {
-        charge(claims(of: subjects, cost: cost))
+        guard subjects.project.isLimited || subjects.key?.limit != nil else { return .success(nil) }
+        return charge(claims(of: subjects, cost: cost))
     }
 
-    func charge(_ claims: [(subject: RateFigures.Subject, claim: RateClaim)]) -> Result<RateFigures?, Denial> {
-        guard !claims.isEmpty else { return .success(nil) }
-        let decision = rates.decide(claims.map { $0.claim }, now: clock.uptime())
-        let (subject, claim) = claims[decision.claim]
-        let figures = figures(decision.decision, subject, claim.limit)
+    func charge(_ list: SubjectClaims) -> Result<RateFigures?, Denial> {
+        guard let claims = list.claims else { return .success(nil) }
+        let decision = rates.decide(claims.span.extracting(first: list.count), now: clock.uptime())
+        let figures = figures(decision.decision, list.subjects[decision.claim], claims[decision.claim].limit)
         return decision.isAllowed ? .success(figures) : .failure(.rateLimited(figures))
     }
 
@@ -51,20 +64,20 @@ extension Gatekeeper {
         return (taken, nil)
     }
 
-    private func claims(of subjects: Subjects, cost: Int) -> [(subject: RateFigures.Subject, claim: RateClaim)] {
+    private func claims(of subjects: Subjects, cost: Int) -> SubjectClaims {
         let project = subjects.project
-        var claims: [(subject: RateFigures.Subject, claim: RateClaim)] = []
+        var claims = SubjectClaims()
         if let limit = project.projectLimit {
-            claims.append((.project, RateClaim(project.state.identity, limit, cost: cost)))
+            claims.add(.project, RateClaim(project.state.identity, limit, cost: cost))
         }
         if let key = subjects.key, let limit = key.limit {
-            claims.append((.key, RateClaim(key.identity, limit, cost: cost)))
+            claims.add(.key, RateClaim(key.identity, limit, cost: cost))
         }
         if let user = subjects.user, let limit = project.userLimit {
-            claims.append((.user, RateClaim(user, limit, cost: cost)))
+            claims.add(.user, RateClaim(user, limit, cost: cost))
         }
         if let address = subjects.address, let limit = project.addressLimit {
-            claims.append((.address, RateClaim(identity(of: address, project), limit, cost: cost)))
+            claims.add(.address, RateClaim(identity(of: address, project), limit, cost: cost))
         }
         return claims
     }

@@ -17,11 +17,14 @@ extension Gatekeeper {
     /// The present rights of a request that was admitted earlier. It counts nothing, and never waits for a key set.
     package func presentCaller(of request: AccessRequest) -> Result<Caller, Denial> {
         guard let credential = request.credential else { return .failure(.missingCredential) }
-        let (digest, now) = (pepper.digest(of: credential), clock.now())
-        let found: Result<(Caller, ProjectAccess), Denial> =
-            PlayerToken.looksLikeOne(credential)
-            ? player(PlayerToken(credential, of: request, pepper), at: now)
-            : key(digest, at: now).map { ($0.caller, $0.project) }
+        let now = clock.now()
+        let found = credential.withBytes { text -> Result<(Caller, ProjectAccess), Denial> in
+            if SessionPass.Kind.token.marks(text) { return session(text, at: now) }
+            let digest = pepper.digest(of: text)
+            guard PlayerToken.looksLikeOne(text) else { return key(digest, at: now).map { ($0.caller, $0.project) } }
+            let key = PlayerCache.Key(digest: digest, project: request.project)
+            return player(PlayerToken(text: credential, key: key, address: request.address), at: now)
+        }
         return found.flatMap { caller, project in
             guard project.addresses.admit(request.address) else { return .failure(.addressDenied) }
             return caller.hasScope(for: request)
@@ -30,11 +33,10 @@ extension Gatekeeper {
     }
 
     private func player(_ token: PlayerToken, at now: Timestamp) -> Result<(Caller, ProjectAccess), Denial> {
-        if SessionPass.Kind.token.marks(token.text) { return session(token.text, at: now) }
-        var player = players.known(token.digest)
+        var player = players.known(token.key)
         guard
             let id = player?.caller.project
-                ?? (token.project ?? SignedToken(token.text)?.claims.prj).flatMap({ ProjectID($0) }),
+                ?? (token.key.project ?? SignedToken(token.text)?.claims.prj).flatMap({ ProjectID($0) }),
             let project = directory.project(id)
         else { return .failure(directory.isStale ? .unavailable : .invalidCredential) }
         if let denial = project.denial { return .failure(denial) }
@@ -42,7 +44,7 @@ extension Gatekeeper {
             do throws(LoginFailure) {
                 let parsed = try PlayerTokens.ParsedToken(SignedToken(token.text), for: id)
                 let identity = try players.identifyFromMemory(parsed, in: project, at: now)
-                player = players.remember(identity, token.digest, in: project)
+                player = players.remember(identity, token.key, in: project)
             } catch {
                 return .failure(.invalidCredential)
             }

@@ -7,8 +7,8 @@ internal import Synchronization
 
 /// Authenticates and authorizes every request, and applies the rate limits.
 ///
-/// It works synchronously and from memory. Only a new player's token needs more: a check of its signature, which may
-/// have to fetch the keys.
+/// It works synchronously and from memory. Only a token that is invalid, unusual, or new and signed with a private key
+/// needs a task, because its check may have to fetch keys (docs/decisions/0074).
 package final class Gatekeeper: Service {
     let directory: AccessDirectory
     let pepper: KeyPepper
@@ -20,7 +20,7 @@ package final class Gatekeeper: Service {
     let unattributedRefusals = RefusalLog()
     /// Gateways add the submitted scores here.
     package let scores = ScoreSamples()
-    var clock: AccessClock { directory.clock }
+    let clock: AccessClock
     let start: Timestamp
 
     package struct Configuration: Sendable {
@@ -38,7 +38,8 @@ package final class Gatekeeper: Service {
         self.directory = directory
         self.pepper = pepper
         sessionSigner = SessionSigner(pepper)
-        start = directory.clock.now()
+        clock = directory.clock
+        start = clock.now()
         rates = RateTable(capacity: configuration.rateCapacity)
         players = PlayerTokens(configuration.players, fetcher: keySets, clock: directory.clock, logger: logger)
     }
@@ -50,42 +51,68 @@ package final class Gatekeeper: Service {
         /// The request is allowed; with the state of its limits, if there are any.
         case admitted(Caller, RateFigures?)
         case denied(Denial)
-        /// The token is new: call `verify`, and unless that denies it, judge the request again.
+        /// Nothing was counted yet: call `verify`, and unless that denies it, judge the request again.
         case unverified(PlayerToken)
     }
 
     package func judge(_ request: AccessRequest) -> Verdict {
-        guard let credential = request.credential, !credential.isEmpty else { return .denied(.missingCredential) }
-        if PlayerToken.looksLikeOne(credential) {
-            return SessionPass.Kind.token.marks(credential)
-                ? judgeSession(credential, request) : judgePlayer(credential, request)
+        (request.credential ?? "").withBytes { credential in
+            request.project.withOptionalBytes { project in
+                request.leaderboard.withOptionalBytes {
+                    judge(credential: credential, project: project, leaderboard: $0, request)
+                }
+            }
         }
-        guard credential.utf8.count == APIKey.byteCount else { return .denied(.invalidCredential) }
+    }
+
+    /// The same with borrowed bytes in place of the request's three texts.
+    package func judge(
+        credential: UnsafeRawBufferPointer, project: UnsafeRawBufferPointer?, leaderboard: UnsafeRawBufferPointer?,
+        _ request: AccessRequest
+    ) -> Verdict {
+        guard !credential.isEmpty else { return .denied(.missingCredential) }
+        let bytes = AccessBytes(credential: credential, project: project, leaderboard: leaderboard)
         let now = clock.now()
-        let digest = request.known?.digest(of: credential, with: pepper) ?? pepper.digest(of: credential)
-        switch key(digest, at: now) {
+        guard PlayerToken.looksLikeOne(credential) else { return judgeKey(bytes, request, now) }
+        return SessionPass.Kind.token.marks(credential)
+            ? judgeSession(bytes, request, now) : judgePlayer(bytes, request, now)
+    }
+
+    private func judgeKey(_ bytes: AccessBytes, _ request: AccessRequest, _ now: Timestamp) -> Verdict {
+        let text = bytes.credential
+        guard text.count == APIKey.byteCount else { return .denied(.invalidCredential) }
+        let found =
+            if let known = request.known { known.key(text, at: self) } else { directory.key(pepper.digest(of: text)) }
+        switch validate(found, at: now) {
         case .failure(let denial): return .denied(denial)
         case .success(let key):
             key.use.note(now)
             let subjects = Subjects(project: key.project, key: key, user: nil, address: request.address)
-            return judge(key.caller, subjects, request, now)
+            return judge(key.caller, subjects, bytes, request, now)
         }
     }
 
     /// Returns a key that is valid now.
     func key(_ digest: KeyDigest, at now: Timestamp) -> Result<KeyAccess, Denial> {
-        guard let key = directory.key(digest) else {
+        validate(directory.key(digest), at: now)
+    }
+
+    @inline(__always)
+    private func validate(_ key: KeyAccess?, at now: Timestamp) -> Result<KeyAccess, Denial> {
+        guard let key else {
             return .failure(directory.isStale ? .unavailable : .invalidCredential)
         }
-        guard key.record.isValid(at: now) else { return .failure(.invalidCredential) }
+        guard key.isValid(at: now) else { return .failure(.invalidCredential) }
         if let denial = key.project.denial { return .failure(denial) }
         return .success(key)
     }
 
     /// Judges and counts a request of an authenticated caller.
-    func judge(_ caller: Caller, _ subjects: Subjects, _ request: AccessRequest, _ now: Timestamp) -> Verdict {
+    func judge(_ caller: Caller, _ subjects: Subjects, _ bytes: AccessBytes, _ request: AccessRequest, _ now: Timestamp)
+        -> Verdict
+    {
         if let country = request.country { subjects.note(country) }
-        let verdict = decide(caller, subjects, request, now)
+        let verdict = decide(caller, subjects, bytes, request, now)
         if case .denied = verdict {
             subjects.count(request.cost, refused: request.cost)
         } else {
@@ -97,7 +124,7 @@ package final class Gatekeeper: Service {
     }
 
     private func decide(
-        _ caller: Caller, _ subjects: Subjects, _ request: AccessRequest, _ now: Timestamp
+        _ caller: Caller, _ subjects: Subjects, _ bytes: AccessBytes, _ request: AccessRequest, _ now: Timestamp
     ) -> Verdict {
         let project = subjects.project
         guard project.addresses.admit(request.address) else { return .denied(.addressDenied) }
@@ -108,7 +135,7 @@ package final class Gatekeeper: Service {
         case .failure(let denial): return .denied(denial)
         }
         guard caller.hasScope(for: request) else { return .denied(.missingScope(request.scope)) }
-        if let id = request.leaderboard, !caller.mayUse(leaderboard: id.utf8) { return .denied(.foreignLeaderboard) }
+        if let id = bytes.leaderboard, !caller.mayUse(leaderboard: id) { return .denied(.foreignLeaderboard) }
         if let denial = countInMonth(project, request.cost, now) { return .denied(denial) }
         return .admitted(caller, figures)
     }
@@ -120,6 +147,13 @@ package final class Gatekeeper: Service {
         }
         return isCounted ? nil : .monthIsUsedUp(limit: limit)
     }
+}
+
+/// The texts of an `AccessRequest`, borrowed for one call.
+struct AccessBytes {
+    let credential: UnsafeRawBufferPointer
+    let project: UnsafeRawBufferPointer?
+    let leaderboard: UnsafeRawBufferPointer?
 }
 
 /// The parts of a request that access control needs.

@@ -53,7 +53,7 @@ extension Gatekeeper {
                 guard key.project.addresses.admit(pass.address) else { return .addressDenied }
                 pass.renew(key, generation)
             }
-        } else if !pass.key.record.isValid(at: now) {
+        } else if !pass.key.isValid(at: now) {
             return .invalidCredential
         }
         pass.key.use.note(now)

@@ -52,7 +52,7 @@ extension Gatekeeper {
             guard !identity.hasOwnToken else {
                 throw .refused("A token of player_tokens can't start a session. Send it as the bearer token.")
             }
-            return identity.user
+            return String(decoding: identity.user, as: UTF8.self)
         }
     }
 

@@ -1,27 +1,57 @@
+internal import Admission
 internal import ControlPlane
 internal import Leaderboards
 
 extension Gatekeeper {
-    func judgePlayer(_ credential: String, _ request: AccessRequest) -> Verdict {
-        let token = PlayerToken(credential, of: request, pepper)
-        guard let player = players.known(token.digest), let project = directory.project(player.caller.project) else {
+    func judgePlayer(_ bytes: AccessBytes, _ request: AccessRequest, _ now: Timestamp) -> Verdict {
+        guard let (caller, project) = verifyInPlace(bytes, request.known, now) else {
+            return judgeFromCache(bytes, request, now)
+        }
+        return judge(player: caller, of: project, bytes, request, now)
+    }
+
+    func judge(
+        player: Caller, of project: ProjectAccess, _ bytes: AccessBytes, _ request: AccessRequest, _ now: Timestamp
+    ) -> Verdict {
+        let user = project.userLimit == nil ? nil : RateIdentity(user: player.userName ?? [], of: player.project)
+        return judge(
+            player, Subjects(project: project, key: nil, user: user, address: request.address), bytes, request, now)
+    }
+
+    /// The player of a valid HS256 token in the usual encoding. `verify` decides about all others, and gives the reasons.
+    private func verifyInPlace(_ bytes: AccessBytes, _ known: KnownKey?, _ now: Timestamp) -> (Caller, ProjectAccess)? {
+        BorrowedToken.read(bytes.credential) { token in
+            guard let name = bytes.project ?? token.claims.project, token.claims.project?.equals(name) ?? true,
+                let project = known?.project(named: name, in: directory) ?? directory.project(named: name),
+                project.standing == .open, let caller = players.caller(of: token, in: project, at: now)
+            else { return nil }
+            return (caller, project)
+        }
+    }
+
+    private func judgeFromCache(_ bytes: AccessBytes, _ request: AccessRequest, _ now: Timestamp) -> Verdict {
+        let key = PlayerCache.Key(
+            digest: request.known?.digest(ofToken: bytes.credential, at: self) ?? pepper.digest(of: bytes.credential),
+            project: bytes.project.map { String(decoding: $0, as: UTF8.self) })
+        var token: PlayerToken {
+            PlayerToken(text: String(decoding: bytes.credential, as: UTF8.self), key: key, address: request.address)
+        }
+        guard let player = players.known(key), let project = directory.project(player.caller.project) else {
             return .unverified(token)
         }
-        let now = clock.now()
         guard now < player.expiresAt else {
             project.state.refusals.note(.token, TokenRules.expired, at: now)
             return .denied(.invalidCredential)
         }
         if let denial = project.denial { return .denied(denial) }
         guard players.isCurrent(player, project) else { return .unverified(token) }
-        let subjects = Subjects(project: project, key: nil, user: player.identity, address: request.address)
-        return judge(player.caller, subjects, request, now)
+        return judge(player: player.caller, of: project, bytes, request, now)
     }
 
     /// Verifies a token that `judge` doesn't know. Returns why it is denied, or nil: then `judge` knows it.
     package func verify(_ token: PlayerToken) async -> Denial? {
         let signed = SignedToken(token.text)
-        guard let name = token.project ?? signed?.claims.prj else {
+        guard let name = token.key.project ?? signed?.claims.prj else {
             guard signed != nil else { return .invalidCredential }
             unattributedRefusals.note(
                 .token, "A token came without a prj claim or a Laurel-Project header.", at: clock.now())
@@ -35,7 +65,7 @@ extension Gatekeeper {
         do throws(LoginFailure) {
             let parsed = try PlayerTokens.ParsedToken(signed, for: id)
             let identity = try await players.identify(parsed, in: project, at: clock.now())
-            players.remember(identity, token.digest, in: project)
+            players.remember(identity, token.key, in: project)
             return nil
         } catch {
             if case .denied(let denial) = record(error, in: project, from: token.address) { return denial }

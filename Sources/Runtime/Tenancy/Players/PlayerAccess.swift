@@ -1,4 +1,3 @@
-internal import Admission
 internal import ControlPlane
 internal import Leaderboards
 internal import Synchronization
@@ -6,7 +5,6 @@ internal import Synchronization
 /// A player with a verified token.
 final class PlayerAccess: Sendable {
     let caller: Caller
-    let identity: RateIdentity
     let expiresAt: Timestamp
     /// The settings with which the token was verified. After a change it must be verified again.
     let basis: Basis
@@ -23,55 +21,42 @@ final class PlayerAccess: Sendable {
         self.caller = caller
         self.expiresAt = expiresAt
         self.basis = basis
-        identity = RateIdentity(user: caller.user ?? "", of: caller.project)
     }
 }
 
-extension Caller {
-    /// - Parameter hasOwnToken: whether the project's `player_tokens` verified the player
-    static func player(
-        _ user: String, of project: ProjectAccess, until expiry: Timestamp, leaderboards: [String]? = nil,
-        hasOwnToken: Bool = false
-    ) -> Caller {
-        let settings = project.project.settings
-        let offline =
-            (hasOwnToken ? nil : settings.sessions?.offlineSecondsMax) ?? settings.playerTokens?.offlineSecondsMax
-        return Caller(
-            tenant: project.project.tenant, project: project.project.id, key: nil, scopes: [.read, .write],
-            leaderboards: leaderboards.map(LeaderboardFilter.init), mustSign: settings.submitSecret != nil, user: user,
-            authoritative: project.authoritative, filter: project.filter, traffic: [project.state.traffic],
-            expiresAt: expiry, offlineSecondsMax: offline ?? PlayerTokenSettings.offlineSecondsDefault,
-            state: project.state)
-    }
-}
-
-/// The verified tokens. A request with one of them takes a single hash.
+/// The tokens that needed a task to be verified. A request with one of them takes at most one digest.
 ///
 /// There are two generations. When the newer one is full it becomes the older one, which drops the tokens that weren't
 /// used in the meantime.
 struct PlayerCache: Sendable {
-    private var current: [KeyDigest: PlayerAccess] = [:]
-    private var previous: [KeyDigest: PlayerAccess] = [:]
+    struct Key: Hashable, Sendable {
+        let digest: KeyDigest
+        /// The project that the request names separately. A provider's token can be valid for several.
+        let project: String?
+    }
+
+    private var current: [Key: PlayerAccess] = [:]
+    private var previous: [Key: PlayerAccess] = [:]
     private let generationCountMax: Int
 
     /// - Parameter capacity: the maximum of tokens in both generations
     init(capacity: Int) { generationCountMax = max(1, capacity / 2) }
 
-    subscript(digest: KeyDigest) -> PlayerAccess? {
+    subscript(key: Key) -> PlayerAccess? {
         mutating get {
-            if let player = current[digest] { return player }
-            guard let player = previous.removeValue(forKey: digest) else { return nil }
-            insert(player, digest)
+            if let player = current[key] { return player }
+            guard let player = previous.removeValue(forKey: key) else { return nil }
+            insert(player, key)
             return player
         }
     }
 
-    mutating func insert(_ player: PlayerAccess, _ digest: KeyDigest) {
+    mutating func insert(_ player: PlayerAccess, _ key: Key) {
         if current.count >= generationCountMax {
             previous = current
             current = [:]
         }
-        current[digest] = player
+        current[key] = player
     }
 
     var count: Int { current.count + previous.count }

@@ -1,25 +1,16 @@
 internal import Admission
-internal import ControlPlane
 
 /// A JWT that a tenant gave to a player, not verified yet.
 package struct PlayerToken: Sendable {
     let text: String
-    let digest: KeyDigest
-    /// The project that the request names separately.
-    let project: String?
+    let key: PlayerCache.Key
     let address: IPAddress?
 
     static let byteCountMax = 4096
 
     /// Keys have no dots, tokens have two.
-    static func looksLikeOne(_ credential: String) -> Bool { credential.utf8.contains(UInt8(ascii: ".")) }
-}
-
-extension PlayerToken {
-    /// The digest includes the named project, because a provider's token can be valid for several.
-    init(_ text: String, of request: AccessRequest, _ pepper: KeyPepper) {
-        let digest = pepper.digest(of: request.project.map { "\(text)\n\($0)" } ?? text)
-        self.init(text: text, digest: digest, project: request.project, address: request.address)
+    static func looksLikeOne(_ credential: UnsafeRawBufferPointer) -> Bool {
+        credential.offset(of: UInt8(ascii: ".")) != nil
     }
 }
 
@@ -40,6 +31,16 @@ struct PlayerClaims: Hashable, Codable, Sendable {
     var prj: String?
     /// The leaderboards that the token is limited to.
     var lb: [String]?
+}
+
+extension PlayerClaims: TokenClaims {
+    var hasIssuer: Bool { iss != nil }
+    var hasAudience: Bool { aud != nil }
+    var leaderboardCount: Int { lb?.count ?? 0 }
+
+    func user(withPrefix prefix: [UInt8]) -> [UInt8] { prefix + (sub ?? "").utf8 }
+    func isIssued(by name: String) -> Bool { iss ?? "" == name }
+    func isMeant(forAnyOf names: [String]) -> Bool { aud?.names.contains(where: names.contains) ?? false }
 }
 
 /// The audience of a token: one name, or a list, which may be empty.

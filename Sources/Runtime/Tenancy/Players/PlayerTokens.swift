@@ -29,16 +29,16 @@ package final class PlayerTokens: Sendable {
     let keySets: KeySets
     let steam: SteamTickets
     /// The accepted audiences for projects without their own.
-    private let serverNames: Set<String>
+    private let serverNames: [String]
 
     init(_ configuration: Configuration, fetcher: any KeySetFetcher, clock: AccessClock, logger: Logger) {
         cache = Mutex(PlayerCache(capacity: configuration.cacheCapacity))
         keySets = KeySets(configuration, fetcher: fetcher, clock: clock, logger: logger)
         steam = SteamTickets(fetcher: fetcher, privateRanges: configuration.privateRanges, clock: clock)
-        serverNames = Set(["laurel"] + (configuration.publicURL.map { [$0, $0 + "/"] } ?? []))
+        serverNames = ["laurel"] + (configuration.publicURL.map { [$0, $0 + "/"] } ?? [])
     }
 
-    func known(_ digest: KeyDigest) -> PlayerAccess? { cache.withLock { $0[digest] } }
+    func known(_ key: PlayerCache.Key) -> PlayerAccess? { cache.withLock { $0[key] } }
 
     /// Whether the keys and settings that verified a player are still current.
     func isCurrent(_ player: PlayerAccess, _ project: ProjectAccess) -> Bool {
@@ -74,7 +74,7 @@ package final class PlayerTokens: Sendable {
 
     /// What a valid token says.
     struct Identity {
-        let user: String
+        let user: [UInt8]
         let expiry: Timestamp
         let leaderboards: [String]?
         let hasOwnToken: Bool
@@ -85,9 +85,9 @@ package final class PlayerTokens: Sendable {
     func identify(
         _ token: ParsedToken, in project: ProjectAccess, at now: Timestamp
     ) async throws(LoginFailure) -> Identity {
-        let rules = try TokenRules(for: token.signed.claims, in: project.project, serverNames: serverNames)
+        let rules = try project.issuers.rules(for: token.signed.claims)
         // Invalid claims cause no download.
-        _ = try rules.expiry(of: token.signed.claims, at: now)
+        _ = try rules.expiry(of: token.signed.claims, at: now, serverNames: serverNames)
         if token.algorithm != .hs256, let url = rules.keySetURL, let id = token.keyID, keySets.known(id, url) == nil,
             !rules.keys(for: token).contains(where: { $0.verifies(token) }),
             case .unavailable = await keySets.key(id, from: url, for: project.project.id.text)
@@ -103,12 +103,23 @@ package final class PlayerTokens: Sendable {
         _ token: ParsedToken, in project: ProjectAccess, at now: Timestamp
     ) throws(LoginFailure) -> Identity {
         let claims = token.signed.claims
-        let rules = try TokenRules(for: claims, in: project.project, serverNames: serverNames)
-        let user = try rules.user(of: claims, project.project.settings)
-        let expiry = try rules.expiry(of: claims, at: now)
+        let rules = try project.issuers.rules(for: claims)
+        let user = try rules.user(of: claims, in: project)
+        let expiry = try rules.expiry(of: claims, at: now, serverNames: serverNames)
         let basis = try checkSignature(of: token, rules, version: project.project.version)
         return Identity(
             user: user, expiry: expiry, leaderboards: claims.lb, hasOwnToken: rules.namespace == nil, basis: basis)
+    }
+
+    /// Nil unless the token is valid.
+    func caller(of token: BorrowedToken, in project: ProjectAccess, at now: Timestamp) -> Caller? {
+        guard let rules = try? project.issuers.rules(for: token.claims),
+            let expiry = try? rules.expiry(of: token.claims, at: now, serverNames: serverNames),
+            rules.verifies(token), let user = try? rules.user(of: token.claims, in: project)
+        else { return nil }
+        return Caller(
+            rules.namespace == nil ? project.playerRights : project.accountRights, user: user,
+            leaderboards: token.claims.leaderboards, expiresAt: expiry)
     }
 
     private func checkSignature(
@@ -126,12 +137,12 @@ package final class PlayerTokens: Sendable {
     }
 
     @discardableResult
-    func remember(_ identity: Identity, _ digest: KeyDigest, in project: ProjectAccess) -> PlayerAccess {
-        let caller = Caller.player(
-            identity.user, of: project, until: identity.expiry, leaderboards: identity.leaderboards,
-            hasOwnToken: identity.hasOwnToken)
+    func remember(_ identity: Identity, _ key: PlayerCache.Key, in project: ProjectAccess) -> PlayerAccess {
+        let caller = Caller(
+            identity.hasOwnToken ? project.playerRights : project.accountRights, user: identity.user,
+            leaderboards: identity.leaderboards.map(LeaderboardFilter.init), expiresAt: identity.expiry)
         let player = PlayerAccess(caller, expiresAt: identity.expiry, basis: identity.basis)
-        cache.withLock { $0.insert(player, digest) }
+        cache.withLock { $0.insert(player, key) }
         return player
     }
 }

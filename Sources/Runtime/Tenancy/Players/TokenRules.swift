@@ -1,15 +1,17 @@
 internal import ControlPlane
+internal import Cryptography
 internal import Leaderboards
 
 /// What a token must satisfy: the rules of one of a project's issuers, or of its own `player_tokens`.
-///
-/// The unverified claims select exactly one set of rules, so a token's user never depends on which key set is reachable.
-struct TokenRules: Sendable {
+final class TokenRules: Sendable {
     /// Nil for `player_tokens`, whose subjects are the user IDs.
     let namespace: LoginNamespace?
     let keySetURL: String?
-    private let keys: [PlayerTokenSettings.VerificationKey]
-    private let audiences: Set<String>
+    /// For `player_tokens`, at most one. Without it, they accept any issuer.
+    let issuers: [String]
+    let audiences: [String]
+    private let userPrefix: [UInt8]
+    private let keys: [ConfiguredKey]
     private let requiresAudience: Bool
     private let lifetimeSecondsMax: Int
 
@@ -21,52 +23,82 @@ struct TokenRules: Sendable {
     /// The maximum of keys that are tried for a token.
     private static let keyCountMax = 4
 
-    /// - Parameter serverNames: with the project's ID, the accepted audiences if `player_tokens` has none
-    init(for claims: PlayerClaims, in project: Project, serverNames: Set<String>) throws(LoginFailure) {
-        let named = (project.settings.issuers ?? []).filter { $0.acceptedIssuers.contains(claims.iss ?? "") }
-        let claimed = Set(claims.aud?.names ?? [])
-        if let issuer = named.first(where: { !claimed.isDisjoint(with: $0.acceptedAudiences) }) ?? named.first {
-            namespace = issuer.namespace
-            keySetURL = issuer.effectiveKeySetURL
-            keys = issuer.keys
-            audiences = Set(issuer.acceptedAudiences)
-            requiresAudience = true
-            lifetimeSecondsMax = LoginIssuer.lifetimeSecondsMax
-        } else if let own = project.settings.playerTokens, own.issuer == nil || own.issuer == claims.iss {
-            namespace = nil
-            keySetURL = own.keySetURL
-            keys = own.keys
-            audiences = own.audience.map { Set([$0]) } ?? serverNames.union([project.id.text])
-            requiresAudience = own.audience != nil
-            lifetimeSecondsMax = own.lifetimeSecondsMax
-        } else {
-            throw .refused("The project doesn't accept the token's issuer (iss): \(AccessRefusal.excerpt(claims.iss)).")
-        }
+    init(_ issuer: LoginIssuer) {
+        namespace = issuer.namespace
+        userPrefix = Array(issuer.namespace.prefix.utf8)
+        keySetURL = issuer.effectiveKeySetURL
+        keys = issuer.keys.map(ConfiguredKey.init)
+        issuers = issuer.acceptedIssuers
+        audiences = issuer.acceptedAudiences
+        requiresAudience = true
+        lifetimeSecondsMax = LoginIssuer.lifetimeSecondsMax
+    }
+
+    init(_ own: PlayerTokenSettings, of project: ProjectID) {
+        namespace = nil
+        userPrefix = []
+        keySetURL = own.keySetURL
+        keys = own.keys.map(ConfiguredKey.init)
+        issuers = own.issuer.map { [$0] } ?? []
+        audiences = [own.audience ?? project.text]
+        requiresAudience = own.audience != nil
+        lifetimeSecondsMax = own.lifetimeSecondsMax
     }
 
     /// The configured keys that may have signed a token.
     func keys(for token: PlayerTokens.ParsedToken) -> [VerifyingKey] {
-        // A provider may put a `kid` into its tokens that it doesn't show beside the secret.
-        keys.filter { ($0.id == token.keyID || ($0.id == nil && namespace != nil)) && $0.algorithm == token.algorithm }
-            .prefix(Self.keyCountMax).compactMap { VerifyingKey($0) }
+        keys.filter { isCandidate($0, for: token.algorithm) { $0 == token.keyID } }.prefix(Self.keyCountMax).compactMap(
+            \.key)
     }
 
-    func user(of claims: PlayerClaims, _ settings: ProjectSettings) throws(LoginFailure) -> String {
-        guard let subject = claims.sub, !subject.isEmpty else { throw .refused("The token has no subject (sub).") }
-        let user = namespace?.user(subject) ?? subject
-        guard user.utf8.count <= 255 else {
+    /// Whether one of those keys signed the token.
+    func verifies(_ token: BorrowedToken) -> Bool {
+        var triedCount = 0
+        for key in keys
+        where triedCount < Self.keyCountMax && isCandidate(key, for: .hs256, isNamed: { token.hasKeyID($0) }) {
+            if key.secret?.code(appending: token.signed) == token.code { return true }
+            triedCount += 1
+        }
+        return false
+    }
+
+    private func isCandidate(_ key: ConfiguredKey, for algorithm: PlayerTokens.Algorithm, isNamed: (String?) -> Bool)
+        -> Bool
+    {
+        // `==` would compare the raw strings.
+        switch (key.setting.algorithm, algorithm) {
+        case (.hs256, .hs256), (.es256, .es256), (.rs256, .rs256):
+            // A provider may put a `kid` into its tokens that it doesn't show beside the secret.
+            isNamed(key.setting.id) || (key.setting.id == nil && namespace != nil)
+        default: false
+        }
+    }
+
+    func user(of claims: some TokenClaims, in project: ProjectAccess) throws(LoginFailure) -> [UInt8] {
+        let user = claims.user(withPrefix: userPrefix)
+        guard user.count > userPrefix.count else { throw .refused("The token has no subject (sub).") }
+        guard user.count <= 255 else {
             throw .refused("The token's subject (sub) is too long: a user ID has at most 255 bytes.")
         }
-        if namespace == nil, LoginNamespace.guest.contains(user) || settings.isAccount(user) {
+        guard namespace == nil, user[0] == UInt8(ascii: "_") else { return user }
+        let name = String(decoding: user, as: UTF8.self)
+        if LoginNamespace.guest.contains(name) || project.project.settings.isAccount(name) {
             throw .refused("The token's subject (sub) starts with the prefix of guests or of another login.")
         }
         return user
     }
 
     /// Checks the remaining claims, and returns when the token expires.
-    func expiry(of claims: PlayerClaims, at time: Timestamp) throws(LoginFailure) -> Timestamp {
+    ///
+    /// - Parameter serverNames: with the project's ID, the accepted audiences if `player_tokens` has none
+    func expiry(of claims: some TokenClaims, at time: Timestamp, serverNames: [String]) throws(LoginFailure)
+        -> Timestamp
+    {
         // An issuer may use the same keys for other applications (RFC 7519, 4.1.3).
-        if claims.aud.map({ audiences.isDisjoint(with: $0.names) }) ?? requiresAudience {
+        let isMeant =
+            claims.isMeant(forAnyOf: audiences)
+            || !requiresAudience && (!claims.hasAudience || claims.isMeant(forAnyOf: serverNames))
+        guard isMeant else {
             let found = AccessRefusal.excerpt(claims.aud?.names.joined(separator: ", "))
             throw .refused("The project doesn't accept the token's audience (aud): \(found).")
         }
@@ -80,7 +112,7 @@ struct TokenRules: Sendable {
         guard (claims.nbf ?? now) <= latest, (claims.iat ?? now) <= latest else {
             throw .refused("The token isn't valid yet (nbf or iat). Check the clocks.")
         }
-        guard (claims.lb?.count ?? 0) <= Self.leaderboardCountMax else {
+        guard claims.leaderboardCount <= Self.leaderboardCountMax else {
             throw .refused("The token lists more than \(Self.leaderboardCountMax) leaderboards (lb).")
         }
         return Timestamp(milliseconds: Int64(expiry * 1000))

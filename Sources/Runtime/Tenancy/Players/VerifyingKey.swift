@@ -1,10 +1,11 @@
 internal import ControlPlane
 internal import Cryptography
 internal import Foundation
+internal import Synchronization
 
 /// A key that verifies tokens with one algorithm.
 enum VerifyingKey: Sendable {
-    case secret([UInt8])
+    indirect case secret(HMAC)
     case publicKey(P256PublicKey)
     case rsa(RSAPublicKey)
 
@@ -17,7 +18,7 @@ enum VerifyingKey: Sendable {
             guard let secret = Data(base64Encoded: key.material), secret.count >= Self.secretByteCountMin else {
                 return nil
             }
-            self = .secret(Array(secret))
+            self = .secret(HMAC(key: secret))
         case .es256:
             guard let key = P256PublicKey(pem: key.material) else { return nil }
             self = .publicKey(key)
@@ -48,10 +49,34 @@ enum VerifyingKey: Sendable {
     func verifies(_ parsed: PlayerTokens.ParsedToken) -> Bool {
         let token = parsed.signed
         switch (self, parsed.algorithm) {
-        case (.secret(let secret), .hs256): return HMAC.code(of: token.signed, key: secret) == token.signature
+        case (.secret(let secret), .hs256):
+            return token.signed.withUnsafeBytes { secret.code(appending: $0) } == token.signature
         case (.publicKey(let key), .es256): return key.verifies(token.signature, of: token.signed)
         case (.rsa(let key), .rs256): return key.verifies(token.signature, of: token.signed)
         default: return false
+        }
+    }
+}
+
+/// A key of a project's settings.
+final class ConfiguredKey: Sendable {
+    let setting: PlayerTokenSettings.VerificationKey
+    /// Nil unless it is a valid HS256 key.
+    let secret: HMAC?
+    private let parsed = Mutex<VerifyingKey??>(nil)
+
+    init(_ setting: PlayerTokenSettings.VerificationKey) {
+        self.setting = setting
+        secret = if setting.algorithm == .hs256, case .secret(let keyed) = VerifyingKey(setting) { keyed } else { nil }
+    }
+
+    /// Parsed at the first use, because public keys take too long for the directory's lock.
+    var key: VerifyingKey? {
+        parsed.withLock { parsed in
+            if let parsed { return parsed }
+            let key = VerifyingKey(setting)
+            parsed = .some(key)
+            return key
         }
     }
 }

@@ -10,6 +10,11 @@ struct AccountCache: Sendable {
         let project: ProjectID
         /// In bytes, because different ids can be equal as strings.
         let id: [UInt8]
+
+        func hash(into hasher: inout Hasher) {
+            hasher.combine(project)
+            id.withUnsafeBytes { hasher.combine(bytes: $0) }
+        }
     }
 
     struct Known: Sendable {
@@ -45,15 +50,15 @@ extension Gatekeeper {
     ///
     /// Reads accept a settled answer of any age, so that rankings don't depend on the roster's shard.
     package func resolved(_ caller: Caller, isReading: Bool) -> Caller? {
-        guard let id = caller.user, id.utf8.first == UInt8(ascii: "_") else { return caller }
+        guard let id = caller.userName, id.first == UInt8(ascii: "_") else { return caller }
         let isSession = caller.sessionGeneration != nil
-        guard isSession || isAccount(id, in: caller.project) else { return caller }
+        guard isSession || isAccount(String(decoding: id, as: UTF8.self), in: caller.project) else { return caller }
         if isReading, isSession { return caller }
         guard let known = knownAccount(id, in: caller.project) else { return nil }
         let isFresh = clock.uptime().nanoseconds < known.checkedAt.nanoseconds + Self.accountNanosecondsMax
         let isSettled = isSession || known.isRegistered
         guard isReading ? isFresh || isSettled : isFresh && isSettled else { return nil }
-        if known.user == id { return caller }
+        if id.withUnsafeBytes({ $0.equals(known.user) }) || known.user == caller.user { return caller }
         return isSession ? nil : caller.acting(as: known.user)
     }
 
@@ -64,8 +69,8 @@ extension Gatekeeper {
         accounts.withLock { $0.insert(known, for: AccountCache.Key(project: project, id: Array(id.utf8))) }
     }
 
-    func knownAccount(_ id: String, in project: ProjectID) -> AccountCache.Known? {
-        let key = AccountCache.Key(project: project, id: Array(id.utf8))
+    func knownAccount(_ id: [UInt8], in project: ProjectID) -> AccountCache.Known? {
+        let key = AccountCache.Key(project: project, id: id)
         return accounts.withLock { $0[key] }
     }
 }

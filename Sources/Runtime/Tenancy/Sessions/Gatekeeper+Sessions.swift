@@ -13,54 +13,54 @@ extension Gatekeeper {
 
     /// The token is limited to the key's leaderboards, and ends with the key.
     package func sessionToken(for user: String, generation: Int, publishableKey: String, seconds: Int) -> String {
-        let pass = SessionPass(
-            realm: pepper.digest(of: publishableKey).bytes, user: user, generation: generation,
+        sessionSigner.sign(
+            .token, realm: pepper.digest(of: publishableKey).bytes, user: user, generation: generation,
             expiresAt: clock.now().advanced(by: .seconds(seconds)))
-        return sessionSigner.sign(pass, as: .token)
     }
 
     package func deviceSecret(for user: String, generation: Int, signingKey: [UInt8], login: String?) -> String {
-        let pass = SessionPass(
-            realm: Array((login ?? "").utf8), user: user, generation: generation,
+        SessionSigner(key: signingKey).sign(
+            .deviceSecret, realm: Array((login ?? "").utf8), user: user, generation: generation,
             expiresAt: login != nil ? clock.now().advanced(by: .seconds(Self.loginSecretDays * 86_400)) : nil)
-        return SessionSigner(key: signingKey).sign(pass, as: .deviceSecret)
     }
 
     /// Nil unless the key has signed it. Only the roster knows whether its generation is current.
     package func holder(ofDeviceSecret text: String, signingKey: [UInt8])
         -> (user: String, generation: Int, login: String?, isExpired: Bool)?
     {
-        guard let pass = SessionSigner(key: signingKey).open(text, as: .deviceSecret) else {
-            return nil
+        text.withBytes { text in
+            SessionSigner(key: signingKey).open(text, as: .deviceSecret) { pass in
+                let login = pass.realm.isEmpty ? nil : String(decoding: pass.realm, as: UTF8.self)
+                let isExpired = pass.expiresAt.map { $0 <= clock.now() } ?? false
+                return (String(decoding: pass.user, as: UTF8.self), pass.generation, login, isExpired)
+            }
         }
-        let login = pass.realm.isEmpty ? nil : String(decoding: pass.realm, as: UTF8.self)
-        return (pass.user, pass.generation, login, pass.expiresAt.map { $0 <= clock.now() } ?? false)
     }
 
-    func judgeSession(_ token: String, _ request: AccessRequest) -> Verdict {
-        let now = clock.now()
-        switch session(token, at: now) {
+    func judgeSession(_ bytes: AccessBytes, _ request: AccessRequest, _ now: Timestamp) -> Verdict {
+        switch session(bytes.credential, at: now) {
         case .failure(let denial): return .denied(denial)
         case .success(let (caller, project)):
-            if let named = request.project, named != caller.project.text { return .denied(.invalidCredential) }
-            let user = RateIdentity(user: caller.user ?? "", of: caller.project)
-            return judge(
-                caller, Subjects(project: project, key: nil, user: user, address: request.address), request, now)
+            if let named = bytes.project, !named.equals(caller.project.text) { return .denied(.invalidCredential) }
+            return judge(player: caller, of: project, bytes, request, now)
         }
     }
 
-    func session(_ token: String, at now: Timestamp) -> Result<(Caller, ProjectAccess), Denial> {
-        guard let pass = sessionSigner.open(token, as: .token), let end = pass.expiresAt, now < end,
-            let digest = KeyDigest(bytes: pass.realm)
-        else { return .failure(.invalidCredential) }
-        return key(digest, at: now).flatMap { (key: KeyAccess) -> Result<(Caller, ProjectAccess), Denial> in
-            guard pass.generation >= knownAccount(pass.user, in: key.record.project)?.generation ?? 0 else {
-                return .failure(.invalidCredential)
+    func session(_ token: UnsafeRawBufferPointer, at now: Timestamp) -> Result<(Caller, ProjectAccess), Denial> {
+        let found = sessionSigner.open(token, as: .token) { pass -> Result<(Caller, ProjectAccess), Denial>? in
+            guard let end = pass.expiresAt, now < end, let digest = KeyDigest(bytes: pass.realm) else { return nil }
+            return key(digest, at: now).flatMap { (key: KeyAccess) -> Result<(Caller, ProjectAccess), Denial> in
+                let user = Array(pass.user)
+                guard pass.generation >= knownAccount(user, in: key.record.project)?.generation ?? 0 else {
+                    return .failure(.invalidCredential)
+                }
+                let player = Caller(
+                    key.project.accountRights, user: user, leaderboards: key.caller.leaderboards, expiresAt: end,
+                    sessionGeneration: pass.generation)
+                return .success((player, key.project))
             }
-            let player = Caller.player(
-                pass.user, of: key.project, until: end, leaderboards: key.record.grant.leaderboards)
-            return .success((player.acting(as: pass.user, sessionGeneration: pass.generation), key.project))
         }
+        return found ?? .failure(.invalidCredential)
     }
 }
 
@@ -80,9 +80,9 @@ extension Gatekeeper {
     package func charge(_ action: SessionAction, by caller: Caller, from address: IPAddress?) throws(Denial) {
         let settings = sessionSettings(of: caller.project)
         let name = "\(caller.project.text) \(action.rawValue)"
-        var claims: [(subject: RateFigures.Subject, claim: RateClaim)] = []
+        var claims = SubjectClaims()
         func add(_ subject: RateFigures.Subject, _ identity: RateIdentity, _ rate: Rate) {
-            if let limit = rate.limit { claims.append((subject, RateClaim(identity, limit))) }
+            if let limit = rate.limit { claims.add(subject, RateClaim(identity, limit)) }
         }
         let rate = action == .newGuest ? settings.guestRate ?? Self.guestRate : settings.accountRate ?? Self.accountRate
         let network = address?.limited

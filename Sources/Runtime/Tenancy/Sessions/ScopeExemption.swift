@@ -8,7 +8,7 @@ package enum ScopeExemption: Sendable {
 }
 
 extension AccessRequest {
-    package var hasSessionToken: Bool { credential.map(SessionPass.Kind.token.marks) ?? false }
+    package var hasSessionToken: Bool { credential?.withBytes(SessionPass.Kind.token.marks) ?? false }
 }
 
 extension Caller {

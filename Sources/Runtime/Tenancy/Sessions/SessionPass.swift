@@ -7,34 +7,30 @@ internal import ShardModel
 ///
 /// The text is the kind's prefix and, in base64url: run realm, run user, varint generation, optional i64 expiry, and 32
 /// bytes of HMAC-SHA256. Devices keep their secrets for ever, so this layout must stay readable.
+///
+/// Unsafe: a pass must not outlive the bytes that it was read from.
 struct SessionPass {
     enum Kind: String {
         case deviceSecret = "lrl_device_"
         /// With a dot, like every player's token.
         case token = "lrl_session."
 
-        func marks(_ text: String) -> Bool { text.utf8.starts(with: rawValue.utf8) }
+        func marks(_ text: UnsafeRawBufferPointer) -> Bool { rawValue.withBytes { text.hasPrefix($0) } }
     }
 
     /// For a secret, the login that it came from, if any. For a token, the digest of the publishable key that it depends on.
-    var realm: [UInt8]
-    var user: String
-    var generation: Int
-    var expiresAt: Timestamp?
-}
+    let realm: UnsafeRawBufferPointer
+    let user: UnsafeRawBufferPointer
+    let generation: Int
+    let expiresAt: Timestamp?
 
-extension SessionPass: ByteCoded {
-    func write(to writer: inout ByteWriter) {
-        writer.writeRun(realm)
-        writer.writeRun(user)
-        writer.writeCount(generation)
-        writer.writeOptional(expiresAt)
-    }
-
-    init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        self.init(
-            realm: try reader.readArray(), user: try reader.readString(), generation: try reader.readCount(),
-            expiresAt: try reader.readOptionalTime())
+    fileprivate init(_ content: UnsafeRawBufferPointer) throws(ByteReader.Problem) {
+        var reader = ByteReader(content)
+        realm = try reader.readRun()
+        user = try reader.readRun()
+        generation = try reader.readCount()
+        expiresAt = try reader.readOptionalTime()
+        guard reader.isAtEnd else { throw .invalid("bytes left over") }
     }
 }
 
@@ -49,27 +45,35 @@ struct SessionSigner: Sendable {
     /// For the device secrets of one project.
     init(key: [UInt8]) { keyed = HMAC(key: key) }
 
-    func sign(_ pass: SessionPass, as kind: SessionPass.Kind) -> String {
-        let content = pass.encoded
-        return kind.rawValue + base64URL(content + code(of: content, kind).bytes)
+    func sign(_ kind: SessionPass.Kind, realm: [UInt8], user: String, generation: Int, expiresAt: Timestamp?) -> String
+    {
+        var writer = ByteWriter(capacity: 128)
+        writer.writeRun(realm)
+        writer.writeRun(user)
+        writer.writeCount(generation)
+        writer.writeOptional(expiresAt)
+        let content = writer.bytes
+        return kind.rawValue + base64URL(content + content.withUnsafeBytes { code(of: $0, kind) }.bytes)
     }
 
-    /// Nil unless `sign` wrote the text for this kind. It may have expired.
-    func open(_ text: String, as kind: SessionPass.Kind) -> SessionPass? {
-        guard text.utf8.count <= Self.textByteCountMax, kind.marks(text),
-            let signed = bytes(
-                ofBase64URL: String(decoding: text.utf8.dropFirst(kind.rawValue.utf8.count), as: UTF8.self)),
-            signed.count > SHA256.byteCount
-        else { return nil }
-        let content = Array(signed.dropLast(SHA256.byteCount))
-        guard code(of: content, kind) == Array(signed.suffix(SHA256.byteCount)) else { return nil }
-        return try? SessionPass.decode(content)
+    /// Lends the pass to `body`. Nil unless `sign` wrote the text for this kind. It may have expired.
+    func open<Result>(_ text: UnsafeRawBufferPointer, as kind: SessionPass.Kind, _ body: (SessionPass) -> Result?)
+        -> Result?
+    {
+        guard text.count <= Self.textByteCountMax, kind.marks(text) else { return nil }
+        return withBytes(ofBase64URL: text.part(kind.rawValue.utf8.count..<text.count)) { signed in
+            guard signed.count > SHA256.byteCount else { return nil }
+            let content = signed.part(0..<signed.count - SHA256.byteCount)
+            guard code(of: content, kind) == SHA256.Digest(bytes: signed.part(content.count..<signed.count)),
+                let pass = try? SessionPass(content)
+            else { return nil }
+            return body(pass)
+        }
     }
 
-    private func code(of content: [UInt8], _ kind: SessionPass.Kind) -> SHA256.Digest {
+    private func code(of content: UnsafeRawBufferPointer, _ kind: SessionPass.Kind) -> SHA256.Digest {
         var hmac = keyed
-        hmac.update(kind.rawValue.utf8)
-        hmac.update(content)
-        return hmac.code
+        kind.rawValue.withBytes { hmac.update($0) }
+        return hmac.code(appending: content)
     }
 }

@@ -39,6 +39,12 @@ struct CallerFilter: Sendable {
         if let verdict = gatekeeper.refusal(of: text, as: field, by: filter) { throw Problem(verdict) { _ in path } }
     }
 
+    func check(_ text: UnsafeRawBufferPointer, as field: FilterField, at path: String) throws(Problem) {
+        var verdict = FilterVerdict()
+        filter.filter.inspect(text, as: field, into: &verdict)
+        if verdict.score > 0, gatekeeper.refuses(verdict, by: filter) { throw Problem(verdict) { _ in path } }
+    }
+
     /// Throws if a value is refused. Cursors are made by the server, and have a checksum.
     ///
     /// - Parameter sparingUser: for moderators, who must be able to look up any player

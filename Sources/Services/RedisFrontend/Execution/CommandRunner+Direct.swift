@@ -6,7 +6,7 @@ internal import ShardEngine
 // Direct commands, which make up nearly all of the traffic: one key, parsed in place.
 extension CommandRunner {
     /// How many members are looked up at once, so that their cache misses overlap.
-    private static var groupSize: Int { 32 }
+    private static var groupSize: Int { Shard.entryRunCountMax }
 
     /// Runs commands in order until the record is full or `done` returns false. `done` is called after each command.
     mutating func run(
@@ -25,6 +25,10 @@ extension CommandRunner {
         for start in stride(from: 0, to: commands.count, by: Self.groupSize) {
             let group = UnsafeBufferPointer(
                 rebasing: commands[start..<min(start + Self.groupSize, commands.count)])
+            if let set, let goesOn = addAll(group, to: set, bytes, &record, done: done) {
+                guard goesOn else { return }
+                continue
+            }
             let goesOn = withUnsafeTemporaryAllocation(of: UInt32.self, capacity: group.count) { slots in
                 lookUp(group, in: set, bytes, into: slots)
                 for index in group.indices {
@@ -40,6 +44,27 @@ extension CommandRunner {
             }
             guard goesOn else { return }
         }
+    }
+
+    /// Runs a group of `ZADD`s in one step, and returns whether more commands may run. Nil if they must run one by one.
+    private mutating func addAll(
+        _ commands: UnsafeBufferPointer<PipelineCommand>, to set: SortedSet, _ bytes: UnsafeRawBufferPointer,
+        _ record: inout RecordBuilder, done: (ByteBuffer) -> Bool
+    ) -> Bool? {
+        guard commands.count > 1, commands.allSatisfy({ $0.kind == .add }) else { return nil }
+        let run = withUnsafeTemporaryAllocation(of: SortedSet.Lookup.self, capacity: commands.count) { entries in
+            for index in commands.indices {
+                entries[index] = SortedSet.Lookup(member: commands[index].member.range, newScore: commands[index].score)
+            }
+            return shard.set(run: UnsafeBufferPointer(entries), in: bytes, of: set, into: &record)
+        }
+        guard run.count > 0 else { return nil }
+        var goesOn = !record.isFull
+        for index in 0..<run.count {
+            reply.integer(Int(run.added &>> UInt32(index) & 1))
+            if !done(reply.buffer) { goesOn = false }
+        }
+        return goesOn
     }
 
     private func lookUp(

@@ -33,14 +33,19 @@ package struct PlayTally: Sendable {
         mutating func add(_ plays: ArraySlice<Play>, at position: LogPosition) {
             let (leaderboard, arrivedAt) = (plays.first!.key.id, plays.first!.arrivedAt)
             var sums = ScoreSums(scores: plays.count)
+            var (today, players) = (0, [PlayerDigest]())
+            players.reserveCapacity(plays.count)
             for play in plays {
                 if play.isChange { sums.changes += 1 }
                 if play.isFirst { sums.newEntries += 1 }
                 let lateness = arrivedAt.milliseconds - play.reachedAt.milliseconds
                 if lateness > Int64(PlayTally.lateDaysMax) * 86_400_000 { continue }
                 let day = day(at: min(play.reachedAt, arrivedAt))
-                visits[day, default: []].append(PlayerDigest(of: play.user, after: digestPrefix))
+                if day != today, !players.isEmpty { visits[today, default: []] += exchange(&players, with: []) }
+                today = day
+                players.append(PlayerDigest(of: play.user, after: digestPrefix))
             }
+            if !players.isEmpty { visits[today, default: []] += players }
             progress.advance(to: CountingProgress(asOf: arrivedAt, position: position))
             let minute = Minute(leaderboard: leaderboard, number: Int(arrivedAt.milliseconds / 60_000))
             minutes[minute, default: ScoreSums()] += sums

@@ -4,6 +4,7 @@ import Cryptography
 ///
 /// It is stored as 16 characters of base64url. Two words hold them here, and compare as the text does.
 package struct PlayerDigest: Hashable, Comparable, Sendable {
+    package static let bucketCount = 16
     private static let length = 16
     private static let alphabet = Array("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_".utf8)
     private static let buckets = (0...UInt8.max).map { letter in min(alphabet.count { $0 < letter }, 63) / 4 }
@@ -22,9 +23,10 @@ package struct PlayerDigest: Hashable, Comparable, Sendable {
         user.withUnsafeBytes { hash.update($0) }
         self = hash.digest.withUnsafeBytes { bytes in
             var digest = PlayerDigest()
+            let alphabet = Self.alphabet
             for group in 0..<4 {
                 let bits = Int(bytes.loadUnaligned(fromByteOffset: 3 * group, as: UInt32.self).bigEndian)
-                for place in 0..<4 { digest.append(Self.alphabet[(bits >> (26 - 6 * place)) & 63]) }
+                for place in 0..<4 { digest.append(alphabet[(bits >> (26 - 6 * place)) & 63]) }
             }
             return digest
         }
@@ -39,9 +41,14 @@ package struct PlayerDigest: Hashable, Comparable, Sendable {
 
     private mutating func append(_ letter: UInt8) { (high, low) = (high << 8 | low >> 56, low << 8 | UInt64(letter)) }
 
-    package var text: String {
-        withUnsafeBytes(of: (high.bigEndian, low.bigEndian)) { String(decoding: $0, as: UTF8.self) }
+    package var text: String { withText { String(decoding: $0, as: UTF8.self) } }
+
+    package func withText<Result>(_ body: (UnsafeRawBufferPointer) -> Result) -> Result {
+        withUnsafeBytes(of: (high.bigEndian, low.bigEndian), body)
     }
+
+    /// One word is as good as two, and cheaper.
+    package func hash(into hasher: inout Hasher) { hasher.combine(low) }
 
     /// Which of 16 equal ranges of the sort order contains the digest. The number is stored.
     package var bucket: Int { Self.buckets[Int(high >> 56)] }
@@ -53,11 +60,13 @@ package struct PlayerDigest: Hashable, Comparable, Sendable {
 
     /// The reverse of `joined`.
     package static func split(_ text: String) -> [PlayerDigest] {
-        let letters = Array(text.utf8)
-        return (0..<letters.count / length).map { number in
-            var digest = PlayerDigest()
-            for place in 0..<length { digest.append(letters[number * length + place]) }
-            return digest
+        Array(text.utf8).withUnsafeBytes { letters in
+            (0..<letters.count / length).map { number in
+                var digest = PlayerDigest()
+                digest.high = letters.loadUnaligned(fromByteOffset: number * length, as: UInt64.self).bigEndian
+                digest.low = letters.loadUnaligned(fromByteOffset: number * length + 8, as: UInt64.self).bigEndian
+                return digest
+            }
         }
     }
 

@@ -43,7 +43,7 @@ package struct EventDocument: Hashable, Sendable {
         hiddenMark = event.id.hiddenMark(at: event.at)
     }
 
-    package static func details(of event: FeedEvent) -> String {
+    private static func details(of event: FeedEvent) -> String {
         var writer = JSONWriter()
         writer.details(of: event)
         return writer.text
@@ -51,12 +51,15 @@ package struct EventDocument: Hashable, Sendable {
 
     /// A member's name as `UserName` writes it, but without zero bytes, which no database keeps in texts. Reading it
     /// gives the same name.
-    package static func text(of name: [UInt8]) -> String {
+    package static func text(of name: [UInt8]) -> String { String(decoding: utf8(of: name), as: UTF8.self) }
+
+    /// The same as bytes. Most names need no copy.
+    package static func utf8(of name: [UInt8]) -> [UInt8] {
         var text = name.withUnsafeBytes { UserName.isPlain($0) ? name : UserName.encoded($0) }
         if text.contains(0) {
             text = text.flatMap { $0 == 0 ? [UserName.substitute, UInt8(ascii: "0"), UInt8(ascii: "0")] : [$0] }
         }
-        return String(decoding: text, as: UTF8.self)
+        return text
     }
 }
 
@@ -187,7 +190,7 @@ extension JSONWriter {
     }
 
     /// As in the answer to a submission, with what was submitted if it isn't the score itself.
-    private mutating func details(of run: FeedEvent.Run, at time: Timestamp) {
+    package mutating func details(of run: FeedEvent.Run, at time: Timestamp) {
         let outcome = run.outcome
         member("accepted", outcome.status == .accepted)
         score(outcome.score)

@@ -25,13 +25,16 @@ extension EventQuery {
 extension FeedPart {
     /// Calls `body` for events and reserve scores, in the order of the log.
     package func forEachStored(_ body: (FeedEvent, _ isReserve: Bool) -> Void) {
-        var rest = reserve[...]
+        var next = 0
         for event in events {
-            while let next = rest.first?.id, (next.record, next.operation) < (event.id.record, event.id.operation) {
-                body(rest.removeFirst(), true)
+            while next < reserve.count,
+                (reserve[next].id.record, reserve[next].id.operation) < (event.id.record, event.id.operation)
+            {
+                body(reserve[next], true)
+                next += 1
             }
             body(event, false)
         }
-        for score in rest { body(score, true) }
+        for score in reserve[next...] { body(score, true) }
     }
 }

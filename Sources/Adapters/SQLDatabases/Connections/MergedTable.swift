@@ -22,6 +22,8 @@ struct MergedTable: Sendable {
 
     /// Precondition: no two rows have the same key.
     func merge(_ rows: [[SQLValue]], _ connection: any SQLConnection) throws(SQLError) {
-        try connection.run(each: rows) { head + $0 + tail }
+        try connection.run(each: rows) { statement(for: $0) }
     }
+
+    func statement(for places: String) -> String { head + places + tail }
 }

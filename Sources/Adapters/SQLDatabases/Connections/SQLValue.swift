@@ -1,3 +1,5 @@
+internal import Glibc
+
 /// The value of a column or of a parameter.
 enum SQLValue: Hashable, Sendable {
     case null
@@ -15,7 +17,7 @@ enum SQLValue: Hashable, Sendable {
 extension Sequence<SQLValue> {
     /// Postgres can't store a zero byte in text, and SQLite sometimes cuts the text there.
     func refuseZeroBytes() throws(SQLError) {
-        for case .text(let text) in self where text.utf8.contains(0) {
+        for case .text(let text) in self where unsafe strlen(text) != text.utf8.count {
             throw .failed("a text contains a zero byte")
         }
     }

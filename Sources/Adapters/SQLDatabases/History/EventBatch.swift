@@ -20,26 +20,34 @@ struct EventBatch: Sendable {
         }
     }
 
-    /// - Parameter packs: false while older nodes, which only read rows, share the history
+    /// - Parameters:
+    ///   - packs: false while older nodes, which only read rows, share the history
+    ///   - events: called twice, because the number of a project's scores decides the size of its blocks
     init(packs: Bool, compresses: Bool, events: (_ add: (FeedEvent, _ isReserve: Bool) -> Void) -> Void) {
-        var (scores, place) = ([String: [PackedScore]](), EventPlace.start)
+        var (streams, number) = (Streams(), EventPlace.start.number)
         events { event, isReserve in
-            place.number += 1
-            let project = isReserve ? EventQuery.reserve(of: event.key.project) : event.key.project
-            if !isReserve { lastNumbers[project] = place.number }
-            if packs, let score = PackedScore(event, at: place) { return scores[project, default: []].append(score) }
+            guard packs, case .score = event.content else { return }
+            let stream = streams.stream(of: event.key.project, isReserve: isReserve)
+            if stream.packer == nil { stream.packer = ScorePacker(for: event, compresses: compresses) }
+            stream.packer?.total += 1
+        }
+        events { event, isReserve in
+            number += 1
+            let stream = streams.stream(of: event.key.project, isReserve: isReserve)
+            if !isReserve { stream.lastNumber = number }
+            if let packer = stream.packer, case .score(let run) = event.content {
+                return packer.add(event, run, number: number)
+            }
             let document = EventDocument(event)
             rows.append([
-                .text(project), .integer(place.number), .text(document.id), .text(String(document.type.rawValue)),
+                .text(stream.name), .integer(number), .text(document.id), .text(String(document.type.rawValue)),
                 .integer(document.at.milliseconds), .text(document.leaderboard), SQLValue(document.user),
                 .text(document.storedDetails),
             ])
         }
-        for (project, own) in scores.sorted(by: { $0.key < $1.key }) {
-            let count = max(1, own.count / ProjectScores.sealedCountMin)
-            let bounds: [Int] = (0...count).map { $0 * own.count / count }
-            let new = zip(bounds, bounds.dropFirst()).map { NewBlock(own[$0..<$1], compresses: compresses) }
-            blocks.append((project, new))
+        for (name, stream) in streams.all.sorted(by: { $0.key < $1.key }) {
+            lastNumbers[name] = stream.lastNumber
+            if let packer = stream.packer { blocks.append((name, packer.blocks)) }
         }
     }
 
@@ -69,5 +77,30 @@ struct EventBatch: Sendable {
                 + " ON CONFLICT (project) DO UPDATE SET turn = excluded.turn, number = excluded.number"
         }
         return isNew
+    }
+}
+
+/// The events of each project, and its reserve. Consecutive events usually have the same project and need no look-up.
+private struct Streams {
+    final class Stream {
+        let project: String
+        let name: String
+        var packer: ScorePacker?
+        var lastNumber: Int64?
+
+        init(project: String, name: String) { (self.project, self.name) = (project, name) }
+    }
+
+    private(set) var all: [String: Stream] = [:]
+    private var last: Stream?
+    private var lastReserve: Stream?
+
+    mutating func stream(of project: String, isReserve: Bool) -> Stream {
+        if let stream = isReserve ? lastReserve : last, stream.project == project { return stream }
+        let name = isReserve ? EventQuery.reserve(of: project) : project
+        let stream = all[name] ?? Stream(project: project, name: name)
+        all[name] = stream
+        if isReserve { lastReserve = stream } else { last = stream }
+        return stream
     }
 }

@@ -2,7 +2,7 @@ internal import Analytics
 internal import Leaderboards
 
 extension MergedTable {
-    fileprivate static let players = MergedTable(
+    static let players = MergedTable(
         "history_players", key: ["player"], ["first_day": .replaced, "last_day": .replaced, "days": .replaced])
     fileprivate static let days = MergedTable(
         "history_days", key: ["project", "day"],
@@ -45,7 +45,7 @@ extension SQLConnection {
     func count(_ visits: Visits) throws(SQLError) {
         let players = visits.players
         let changes = visits.changes(to: try days(of: players))
-        try MergedTable.players.merge(players.compactMap { changes.players[$0]?.row(of: $0) }, self)
+        try store(players.compactMap { player in changes.players[player].map { (player, $0) } })
         try MergedTable.days.merge(
             changes.days.flatMap { project, days in days.map { $1.row(of: project, on: $0) } }, self)
     }
@@ -60,7 +60,13 @@ extension SQLConnection {
         try MergedTable.days.merge(sums.map { $1.row(of: project, on: $0, sign: -1) }, self)
     }
 
+    private func store(_ players: [(PlayerDigest, PlayerDays)]) throws(SQLError) {
+        if let sqlite = self as? SQLiteConnection { return try sqlite.write(players) }
+        try MergedTable.players.merge(players.map { $1.row(of: $0) }, self)
+    }
+
     func days(of players: [PlayerDigest]) throws(SQLError) -> [PlayerDigest: PlayerDays] {
+        if let sqlite = self as? SQLiteConnection { return try sqlite.read(players) }
         let rows = try run(each: players.map { [.text($0.text)] }) {
             "SELECT player, first_day, last_day, days FROM history_players WHERE player IN (\($0))"
         }

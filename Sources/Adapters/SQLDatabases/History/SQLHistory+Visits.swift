@@ -109,7 +109,9 @@ extension SQLConnection {
     private func enqueue(_ visits: Visits, into buckets: [Int: VisitBucket], at now: Timestamp) throws(SQLError) {
         var (buckets, rows) = (buckets, [[SQLValue]]())
         for (group, players) in visits.groups {
-            for (number, players) in Dictionary(grouping: players, by: \.bucket) {
+            var sorted = [[PlayerDigest]](repeating: [], count: PlayerDigest.bucketCount)
+            for player in players { sorted[player.bucket].append(player) }
+            for (number, players) in sorted.enumerated() where !players.isEmpty {
                 var bucket = buckets[number] ?? VisitBucket(since: now)
                 for start in stride(from: 0, to: players.count, by: VisitBucket.rowCountMax) {
                     rows.append([

@@ -113,7 +113,7 @@ internal import CSQLite
         }
     }
 
-    private func preparedStatement(_ text: String) throws(SQLError) -> OpaquePointer {
+    func preparedStatement(_ text: String) throws(SQLError) -> OpaquePointer {
         if let statement = unsafe prepared[text] { return unsafe statement }
         var made: OpaquePointer?
         let flags = UInt32(SQLITE_PREPARE_PERSISTENT)
@@ -152,7 +152,7 @@ internal import CSQLite
     }
 
     /// The last error, sorted by what the caller can do. SQLite's messages name tables and columns, but no values.
-    private func error() -> SQLError {
+    func error() -> SQLError {
         let code = unsafe sqlite3_extended_errcode(handle)
         let message = unsafe "SQLite: \(String(cString: sqlite3_errmsg(handle))) (\(code))"
         switch code {

@@ -1,3 +1,5 @@
+internal import Glibc
+
 /// The JSON of a score as a template that many scores share, the values for its placeholders, and a literal suffix.
 ///
 /// `"score":12,"rank":null,"metadata":{}` has the template `"score":%,"rank":%`. The split doesn't depend on the
@@ -11,7 +13,6 @@ struct PackedDetails: Sendable {
 
     static let placeholder = UInt8(ascii: "%")
     private static let words = ["null", "true", "false"].map { Array($0.utf8) }
-    private static let suffixStarts = [#","dimensions""#, #","run_"#, #","metadata""#].map { Array($0.utf8) }
 
     var text: String {
         var (bytes, rest) = ([UInt8](), values[...])
@@ -30,45 +31,78 @@ struct PackedDetails: Sendable {
 
 extension PackedDetails {
     init(_ text: String) {
-        let bytes = Array(text.utf8)
-        let (words, suffixStarts) = (Self.words, Self.suffixStarts)
-        var template = [UInt8](repeating: Self.placeholder, count: bytes.count)
-        var (values, index, length) = ([UInt64](), 0, 0)
-        values.reserveCapacity(24)
-        while index < bytes.count {
-            let byte = bytes[index]
-            if byte == Self.placeholder { break }
-            if byte == UInt8(ascii: ","), bytes.match(suffixStarts, at: index) != nil { break }
-            index += 1
-            if byte &- 48 < 10 {
-                var number = UInt64(byte - 48)
-                // A leading zero is a value of its own, and a value has at most 18 digits.
-                while number > 0, number < 100_000_000_000_000_000, index < bytes.count, bytes[index] &- 48 < 10 {
-                    number = number * 10 + UInt64(bytes[index] - 48)
-                    index += 1
-                }
-                values.append(number + 3)
-            } else {
-                template[length] = byte
-            }
-            length += 1
-            if byte == UInt8(ascii: ":"), let word = bytes.match(words, at: index) {
-                values.append(UInt64(word))
-                index += words[word].count
-                length += 1
-            }
+        self.init()
+        unsafe Array(text.utf8).withUnsafeBytes { unsafe replace(with: $0) }
+    }
+
+    /// Splits another text, in the same memory.
+    mutating func replace(with text: UnsafeRawBufferPointer) {
+        var values = exchange(&self.values, with: [])
+        values.removeAll(keepingCapacity: true)
+        template.removeAll(keepingCapacity: true)
+        unsafe template.append(contentsOf: text)
+        let (read, length) = unsafe template.withUnsafeMutableBufferPointer {
+            unsafe Self.split(text, into: $0, &values)
         }
         template.removeLast(template.count - length)
-        self.init(template: template, values: values, suffix: bytes[index...])
+        self.values = values
+        if suffix.isEmpty, read == text.count { return }
+        suffix.removeAll(keepingCapacity: true)
+        unsafe suffix.append(contentsOf: UnsafeRawBufferPointer(rebasing: text[read...]))
+    }
+
+    /// Returns where the suffix begins, and the length of the template, which is never longer than the text.
+    private static func split(
+        _ text: UnsafeRawBufferPointer, into template: UnsafeMutableBufferPointer<UInt8>, _ values: inout [UInt64]
+    ) -> (read: Int, length: Int) {
+        var (index, length) = (0, 0)
+        while index < text.count {
+            let byte = unsafe text[index]
+            unsafe template[length] = byte
+            (index, length) = (index &+ 1, length &+ 1)
+            guard byte >= placeholder, byte <= UInt8(ascii: ":") else { continue }
+            if byte &- 48 < 10 {
+                unsafe template[length &- 1] = placeholder
+                values.append(unsafe text.number(after: byte, at: &index) &+ 3)
+            } else if byte == UInt8(ascii: ":"), let word = unsafe text.word(at: index) {
+                unsafe template[length] = placeholder
+                values.append(word.value)
+                (index, length) = (index &+ word.length, length &+ 1)
+            } else if unsafe byte == placeholder || byte == UInt8(ascii: ",") && text.hasSuffixName(at: index) {
+                return (index - 1, length - 1)
+            }
+        }
+        return (index, length)
     }
 }
 
-extension [UInt8] {
-    /// The index of the word that begins at `start`.
+extension UnsafeRawBufferPointer {
+    /// A leading zero is a value of its own, and a value has at most 18 digits.
     @inline(__always)
-    fileprivate func match(_ words: [[UInt8]], at start: Int) -> Int? {
-        words.firstIndex { word in
-            start + word.count <= count && word.indices.allSatisfy { word[$0] == self[start + $0] }
+    fileprivate func number(after digit: UInt8, at index: inout Int) -> UInt64 {
+        var number = UInt64(digit &- 48)
+        while unsafe number > 0 && number < 100_000_000_000_000_000 && index < count && self[index] &- 48 < 10 {
+            number = unsafe number &* 10 &+ UInt64(self[index] &- 48)
+            index &+= 1
         }
+        return number
+    }
+
+    @inline(__always)
+    fileprivate func word(at start: Int) -> (value: UInt64, length: Int)? {
+        if unsafe has("null", at: start) { return (0, 4) }
+        if unsafe has("true", at: start) { return (1, 4) }
+        return unsafe has("false", at: start) ? (2, 5) : nil
+    }
+
+    @inline(__always)
+    fileprivate func hasSuffixName(at start: Int) -> Bool {
+        unsafe has(#""dimensions""#, at: start) || has(#""run_"#, at: start) || has(#""metadata""#, at: start)
+    }
+
+    @inline(__always)
+    private func has(_ word: StaticString, at start: Int) -> Bool {
+        unsafe start &+ word.utf8CodeUnitCount <= count
+            && memcmp(baseAddress! + start, word.utf8Start, word.utf8CodeUnitCount) == 0
     }
 }

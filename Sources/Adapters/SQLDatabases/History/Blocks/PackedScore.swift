@@ -28,36 +28,45 @@ struct PackedScore: Sendable {
 
 typealias PlacedEvent = (place: EventPlace, event: EventDocument)
 
-extension PackedScore {
-    /// Nil unless the event is a score.
-    init?(_ event: FeedEvent, at place: EventPlace) {
-        guard event.type.isScore, let user = event.user else { return nil }
-        self.init(
-            place: place, id: event.id, at: event.at, leaderboard: Array(event.key.id.utf8),
-            member: PackedMember(EventDocument.text(of: user)),
-            details: PackedDetails(EventDocument.details(of: event)))
-    }
-}
-
 /// A player's id in UTF-8 or, for a lower-case UUID, as the byte 255 and 16 more: compression can't shorten UUIDs.
 struct PackedMember: Hashable, Sendable {
-    let bytes: ArraySlice<UInt8>
+    private(set) var bytes: ArraySlice<UInt8>
 
     private static let hyphens = [8, 13, 18, 23]
     private static let hyphen = UInt8(ascii: "-")
+    /// The value of each byte as a digit, or 255.
+    private static let digits = (0...UInt8.max).map { UInt8(Array("0123456789abcdef".utf8).firstIndex(of: $0) ?? 255) }
 
     init(bytes: ArraySlice<UInt8>) { self.bytes = bytes }
 
     /// - Parameter text: as in `EventDocument`
     init(_ text: String) {
-        let plain = Array(text.utf8)
-        if plain.count == 36, Self.hyphens.allSatisfy({ plain[$0] == Self.hyphen }),
-            let uuid = [UInt8](hexadecimal: plain.filter { $0 != Self.hyphen }), uuid.count == 16
-        {
-            bytes = ArraySlice([255] + uuid)
+        bytes = []
+        replace(with: Array(text.utf8))
+    }
+
+    /// Becomes another player, in the same memory.
+    mutating func replace(with text: [UInt8]) {
+        if let uuid = Self.uuid(text) {
+            unsafe withUnsafeBytes(of: uuid) { unsafe bytes.replaceSubrange(bytes.indices, with: $0) }
         } else {
-            bytes = plain[...]
+            bytes.replaceSubrange(bytes.indices, with: text)
         }
+    }
+
+    private static func uuid(_ text: [UInt8]) -> InlineArray<17, UInt8>? {
+        guard text.count == 36 else { return nil }
+        var (uuid, read, all) = (InlineArray<17, UInt8>(repeating: 255), 0, UInt8(0))
+        let digits = digits
+        for place in 1..<uuid.count {
+            if read == 8 || read == 13 || read == 18 || read == 23 {
+                guard text[read] == hyphen else { return nil }
+                read += 1
+            }
+            let (high, low) = (digits[Int(text[read])], digits[Int(text[read + 1])])
+            (uuid[place], all, read) = (high << 4 | low, all | high | low, read + 2)
+        }
+        return all < 16 ? uuid : nil
     }
 
     var text: String {

@@ -49,10 +49,10 @@ struct PlayerIndex {
     }
 
     /// Adds the block with the number `count`.
-    mutating func append(_ keys: Set<UInt32>) throws(SQLError) {
+    mutating func append(_ keys: [UInt32]) throws(SQLError) {
         let length = Self.runLengths.first { (count + 1).isMultiple(of: $0) }!
         let run = (count + 1 - length)..<(count + 1)
-        var slots = [[UInt8]](repeating: [], count: length)
+        var slots = [[UInt32]](repeating: [], count: length)
         func add(_ key: UInt32, _ block: Int) {
             run.append(key, block, to: &slots[run.slot(for: key) - run.lowerBound])
         }
@@ -62,8 +62,8 @@ struct PlayerIndex {
                 .number(run.lowerBound))
             try forEachEntry(in: rows, add)
         }
-        for key in keys.sorted() { add(key, count) }
-        try connection.run(each: zip(run, slots).map { [project, .number($0), .bytes($1)] }) {
+        for key in keys { add(key, count) }
+        try connection.run(each: zip(run, slots).map { [project, .number($0), SQLValue(entries: $1)] }) {
             "INSERT INTO \(table) (project, slot, entries) VALUES \($0)"
         }
         count += 1
@@ -74,10 +74,11 @@ struct PlayerIndex {
             let slot = SQLValue.number(run.slot(for: key))
             let rows = try connection.run(
                 "SELECT slot, entries FROM \(table) WHERE project = $1 AND slot = $2", project, slot)
-            var kept: [UInt8] = []
+            var kept: [UInt32] = []
             try forEachEntry(in: rows) { if $0 != key || !blocks.contains($1) { run.append($0, $1, to: &kept) } }
             try connection.run(
-                "UPDATE \(table) SET entries = $1 WHERE project = $2 AND slot = $3", .bytes(kept), project, slot)
+                "UPDATE \(table) SET entries = $1 WHERE project = $2 AND slot = $3", SQLValue(entries: kept), project,
+                slot)
         }
     }
 
@@ -100,8 +101,10 @@ struct PlayerIndex {
             let (slot, bytes) = (try row.number(), try row.bytes())
             let run = run(of: slot)
             for start in stride(from: 0, to: bytes.count - 3, by: 4) {
-                var entry: UInt32 = 0
-                for index in 0..<4 { entry |= UInt32(bytes[start + index]) << (8 * index) }
+                let entry = UInt32(
+                    littleEndian: unsafe bytes.withUnsafeBytes {
+                        unsafe $0.loadUnaligned(fromByteOffset: start, as: UInt32.self)
+                    })
                 body(entry & ~run.mask | UInt32(slot - run.lowerBound), run.slot(for: entry))
             }
         }
@@ -114,8 +117,11 @@ extension Range<Int> {
     fileprivate func slot(for key: UInt32) -> Int { lowerBound + Int(key & mask) }
 
     /// Entries are little-endian.
-    fileprivate func append(_ key: UInt32, _ block: Int, to entries: inout [UInt8]) {
-        let entry = key & ~mask | UInt32(block - lowerBound)
-        for index in 0..<4 { entries.append(UInt8(truncatingIfNeeded: entry >> (8 * index))) }
+    fileprivate func append(_ key: UInt32, _ block: Int, to entries: inout [UInt32]) {
+        entries.append((key & ~mask | UInt32(block - lowerBound)).littleEndian)
     }
+}
+
+extension SQLValue {
+    fileprivate init(entries: [UInt32]) { self = .bytes(unsafe entries.withUnsafeBytes { unsafe Array($0) }) }
 }

@@ -19,18 +19,14 @@ struct ScoreBlock: Sendable {
 
     /// - Parameter compresses: false for Postgres, which compresses large values itself and can't read gzip
     init(_ scores: ArraySlice<PackedScore>, compresses: Bool) {
-        (last, count) = (scores.last!.place, scores.count)
-        var (encoder, earliest, latest) = (ScoreEncoder(), Int64.max, Int64.min)
-        for score in scores {
-            encoder.append(score, lastTurn: last.turn)
-            (earliest, latest) = (min(earliest, score.at.milliseconds), max(latest, score.at.milliseconds))
-        }
-        (self.earliest, self.latest, numbers) = (earliest, latest, encoder.numbers)
-        if compresses, encoder.texts.count > 2048 {
-            texts = [1] + Array(buffer: ByteBuffer(bytes: encoder.texts).gzipped())
-        } else {
-            texts = [0] + encoder.texts
-        }
+        self = NewBlock(scores, compresses: compresses).block
+    }
+
+    fileprivate init(_ builder: borrowing BlockBuilder, compresses: Bool) {
+        (last, count, earliest, latest) = (builder.last, builder.count, builder.earliest, builder.latest)
+        numbers = builder.encoder.numbers
+        let plain = builder.encoder.texts
+        texts = compresses && plain.count > 2048 ? [1] + Array(buffer: ByteBuffer(bytes: plain).gzipped()) : [0] + plain
     }
 
     init(_ row: inout SQLRow) throws(SQLError) {
@@ -76,11 +72,48 @@ struct ScoreBlock: Sendable {
 /// A block that is about to be stored, with the keys of its players.
 struct NewBlock: Sendable {
     var block: ScoreBlock
-    let keys: Set<UInt32>
+    /// Distinct.
+    let keys: [UInt32]
 
     init(_ scores: ArraySlice<PackedScore>, compresses: Bool) {
-        block = ScoreBlock(scores, compresses: compresses)
-        keys = Set(scores.map(\.member.key))
+        var builder = BlockBuilder(lastTurn: scores.last!.place.turn)
+        for score in scores { builder.append(score) }
+        self.init(builder, compresses: compresses)
+    }
+
+    init(_ builder: borrowing BlockBuilder, compresses: Bool) {
+        block = ScoreBlock(builder, compresses: compresses)
+        keys = Self.distinct(builder.keys)
+    }
+
+    /// Keys are hashes, so a bitmap rules out nearly all repetitions.
+    private static func distinct(_ keys: [UInt32]) -> [UInt32] {
+        var (seen, distinct) = ([Bool](repeating: false, count: 4096), [UInt32]())
+        distinct.reserveCapacity(keys.count)
+        for key in keys where !exchange(&seen[Int(key % 4096)], with: true) || !distinct.contains(key) {
+            distinct.append(key)
+        }
+        return distinct
+    }
+}
+
+/// Encodes a block, one score at a time.
+struct BlockBuilder: ~Copyable {
+    fileprivate var encoder = ScoreEncoder()
+    fileprivate var last: EventPlace
+    fileprivate var earliest = Int64.max
+    fileprivate var latest = Int64.min
+    fileprivate var keys: [UInt32] = []
+
+    init(lastTurn: Int64) { last = EventPlace(turn: lastTurn, number: 0) }
+
+    var count: Int { keys.count }
+
+    mutating func append(_ score: borrowing PackedScore) {
+        encoder.append(score, lastTurn: last.turn)
+        last.number = score.place.number
+        (earliest, latest) = (min(earliest, score.at.milliseconds), max(latest, score.at.milliseconds))
+        keys.append(score.member.key)
     }
 }
 

@@ -1,4 +1,5 @@
 internal import Feeds
+internal import Glibc
 internal import Leaderboards
 internal import ShardModel
 
@@ -29,67 +30,73 @@ private struct DictionaryEntry {
     }
 }
 
-struct ScoreEncoder {
-    private(set) var numbers: [UInt8] = []
-    private(set) var texts: [UInt8] = []
-    private var header = [UInt64](repeating: 0, count: headerCount)
+/// Appending a score allocates only for a new template or leaderboard.
+struct ScoreEncoder: ~Copyable {
+    private var numberWriter = ByteWriter()
+    private var textWriter = ByteWriter()
+    private var header = InlineArray<13, UInt64>(repeating: 0)
     private var dictionary: [DictionaryEntry] = []
 
-    mutating func append(_ score: PackedScore, lastTurn: Int64) {
-        let (id, details, known) = (score.id, score.details, dictionary.count)
+    var numbers: [UInt8] { numberWriter.bytes }
+    var texts: [UInt8] { textWriter.bytes }
+
+    mutating func append(_ score: borrowing PackedScore, lastTurn: Int64) {
+        let known = dictionary.count
         let leaderboard = index(of: score.leaderboard)
-        let template = index(of: details.template)
-        let fields: [UInt64] = [
+        let template = index(of: score.details.template)
+        let fields: InlineArray<13, UInt64> = [
             UInt64(lastTurn - score.place.turn), UInt64(score.place.number),
-            UInt64(truncatingIfNeeded: id.operation), UInt64(bitPattern: score.at.milliseconds), id.record,
-            UInt64(id.chain), UInt64(template), UInt64(id.shard.number), id.identity,
-            id.type == .scoreKept ? 1 : 0, UInt64(leaderboard), UInt64(score.member.bytes.count),
-            UInt64(details.suffix.count),
+            UInt64(truncatingIfNeeded: score.id.operation), UInt64(bitPattern: score.at.milliseconds), score.id.record,
+            UInt64(score.id.chain), UInt64(template), UInt64(score.id.shard.number), score.id.identity,
+            score.id.type == .scoreKept ? 1 : 0, UInt64(leaderboard), UInt64(score.member.bytes.count),
+            UInt64(score.details.suffix.count),
         ]
         let previous = exchange(&header, with: fields)
-        append(fields, after: previous) { fields[$0] ^ previous[$0] }
-        for entry in dictionary[known...] {
-            append(UInt64(entry.text.count))
-            texts += entry.text
+        numberWriter.writeList(count: headerCount) { fields[$0] == previous[$0] ? nil : fields[$0] ^ previous[$0] }
+        for index in known..<dictionary.count {
+            numberWriter.writeVarint(UInt64(dictionary[index].text.count))
+            textWriter.write(bytes: dictionary[index].text)
         }
-        texts += score.member.bytes
-        texts += details.suffix
-        let values = details.values
-        append(values, after: dictionary[template].values) { index in
+        unsafe score.member.bytes.withUnsafeBytes { unsafe textWriter.write(bytes: $0) }
+        unsafe score.details.suffix.withUnsafeBytes { unsafe textWriter.write(bytes: $0) }
+        numberWriter.write(score.details.values, replacing: &dictionary[template].values)
+    }
+
+    private mutating func index(of text: [UInt8]) -> Int {
+        for index in dictionary.indices where dictionary[index].text.count == text.count {
+            if unsafe text.isEmpty || memcmp(dictionary[index].text, text, text.count) == 0 { return index }
+        }
+        dictionary.append(DictionaryEntry(text))
+        return dictionary.count - 1
+    }
+}
+
+extension ByteWriter {
+    fileprivate mutating func write(_ values: [UInt64], replacing previous: inout [UInt64]) {
+        writeList(count: values.count) { index in
+            if values[index] == previous[index] { return nil }
             for earlier in 0..<min(index, referenceCount) where values[earlier] == values[index] {
                 return UInt64(earlier)
             }
             return values[index] + UInt64(referenceCount)
         }
-        dictionary[template].values = values
+        for index in values.indices { previous[index] = values[index] }
     }
 
-    private mutating func index(of text: [UInt8]) -> Int {
-        if let index = dictionary.firstIndex(where: { $0.text == text }) { return index }
-        dictionary.append(DictionaryEntry(text))
-        return dictionary.count - 1
-    }
-
-    private mutating func append(_ list: [UInt64], after previous: [UInt64], code: (Int) -> UInt64) {
-        var mask = 0
-        for index in list.indices {
-            if index % 7 == 0 {
-                mask = numbers.count
-                numbers.append(0)
+    /// - Parameter code: nil for an unchanged element
+    @inline(__always)
+    fileprivate mutating func writeList(count elementCount: Int, code: (Int) -> UInt64?) {
+        for start in stride(from: 0, to: elementCount, by: 7) {
+            let maskOffset = count
+            var mask: UInt8 = 0
+            write(mask)
+            for index in start..<min(start + 7, elementCount) {
+                guard let code = code(index) else { continue }
+                mask |= 1 &<< UInt8(truncatingIfNeeded: index &- start)
+                writeVarint(code)
             }
-            guard list[index] != previous[index] else { continue }
-            numbers[mask] |= 1 << UInt8(index % 7)
-            append(code(index))
+            overwrite(mask, at: maskOffset)
         }
-    }
-
-    private mutating func append(_ number: UInt64) {
-        var rest = number
-        while rest > 127 {
-            numbers.append(UInt8(truncatingIfNeeded: rest) | 128)
-            rest >>= 7
-        }
-        numbers.append(UInt8(rest))
     }
 }
 

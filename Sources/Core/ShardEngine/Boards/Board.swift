@@ -155,7 +155,7 @@ final class Board {
             latestTime = max(latestTime, content.at.milliseconds)
         }
         if let metadata = content.metadata, !metadata.isEmpty || !self.metadata.isEmpty {
-            members.size.storedBytes += setMetadata(metadata.isEmpty ? nil : Array(metadata), of: placed.slot)
+            members.size.storedBytes += copyMetadata(metadata, to: placed.slot)
         }
         if members.attachments != nil { updateAttachment(at: placed.slot, isKept: content.metadata == nil) }
         self.content += hash(of: placed.slot, nameHash: nameHash, key: key, time: updatedAt[Int(placed.slot)])
@@ -309,6 +309,17 @@ final class Board {
         metadataBytes += (bytes.map { $0.count + 64 } ?? 0) - (old.map { $0.count + 64 } ?? 0)
         metadata[slot] = bytes
         return isDraft ? 0 : (bytes?.count ?? 0) - (old?.count ?? 0)
+    }
+
+    /// Like `setMetadata`, but reuses the old memory if it has about the right size.
+    private func copyMetadata(_ bytes: UnsafeRawBufferPointer, to slot: UInt32) -> Int {
+        guard !bytes.isEmpty, let index = metadata.index(forKey: slot),
+            0..<32 ~= metadata.values[index].capacity - bytes.count
+        else { return setMetadata(bytes.isEmpty ? nil : Array(bytes), of: slot) }
+        let growth = bytes.count - metadata.values[index].count
+        metadata.values[index].overwrite(with: bytes)
+        metadataBytes += growth
+        return isDraft ? 0 : growth
     }
 
     func furtherIndex(_ slot: UInt32, _ column: Int) -> Int {

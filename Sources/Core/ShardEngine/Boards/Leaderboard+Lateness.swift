@@ -10,9 +10,7 @@ extension Leaderboard {
     func limitTime(of operation: inout SubmissionOperation, toSecondsAgo seconds: Int, now: Timestamp) -> [UInt8] {
         let claimed = operation.at
         operation.at = max(claimed, now.advanced(by: .seconds(-seconds)))
-        if claimed == operation.at, let open = openSeasons(at: claimed), open.allSatisfy({ isLive($0, now: now) }) {
-            return []
-        }
+        if claimed == operation.at, areSeasonsLive(at: claimed, now: now) { return [] }
         let late = lateSeasons(claimed: claimed, granted: operation.at) { isLive($0, of: $1, now: now) }
         return claimed == operation.at ? late : late + Submission.deviceTime(claimed)
     }
@@ -39,11 +37,18 @@ extension Leaderboard {
         guard let index = index(ofSeasonAt: season.start, window: window.name) else {
             return !window.isFinal(season, at: now)
         }
-        return isLive(index, now: now)
+        return now < seasons[index].closesAt && !isBackfill(seasons[index])
     }
 
-    private func isLive(_ index: Int, now: Timestamp) -> Bool {
-        now < seasonSlots[index].closesAt && !(hasNotes && isBackfill(seasonSlots[index]))
+    /// Whether every window has an opened, live season at an instant.
+    private func areSeasonsLive(at instant: Timestamp, now: Timestamp) -> Bool {
+        guard let open = openSeasons(at: instant), open.allSatisfy({ now < seasonSlots[$0].closesAt }) else {
+            return false
+        }
+        if open.checkedNotes == members.notes.content { return true }
+        if open.contains(where: { isBackfill(seasonSlots[$0]) }) { return false }
+        members.openSeasons?.checkedNotes = members.notes.content
+        return true
     }
 }
 

@@ -1,10 +1,13 @@
 import Leaderboards
+import ShardModel
 
 /// The open season of each window during a span of time, as indices of a leaderboard's `seasonSlots`.
 struct OpenSeasons: RandomAccessCollection {
     static let countMax = 8
 
     var times = Timestamp(milliseconds: .min)..<Timestamp.never
+    /// The hash of the notes when they last said that none of these seasons is a backfill.
+    var checkedNotes: ContentHash?
     private var slots = InlineArray<8, Int32>(repeating: 0)
     private(set) var endIndex = 0
 

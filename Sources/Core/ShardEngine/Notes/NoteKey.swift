@@ -29,6 +29,7 @@ enum Note {
     static func strikes(of user: [UInt8]) -> NoteKey<StrikeResult> { NoteKey("P", user) }
     /// Empty notes, with the score and its time before the id.
     static func struckSubmissions(of user: [UInt8]) -> [UInt8] { NoteKey<Field>("R", user).bytes }
+    static let allStruckSubmissions = NoteKey<Field>("R").bytes
     static func erasedMember(named placeholder: [UInt8]) -> NoteKey<ErasedMember> { NoteKey("H", placeholder) }
     static func reviewWait(of season: SeasonNote) -> NoteKey<ReviewWait> { NoteKey("J", season.prefix) }
     static let reviewWaits = NoteKey<ReviewWait>("J").bytes

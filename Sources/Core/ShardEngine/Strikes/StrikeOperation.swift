@@ -53,7 +53,7 @@ extension Leaderboard {
 
     /// Whether a submission repeats a struck score.
     func isStruck(_ operation: SubmissionOperation) -> Bool {
-        hasNotes
+        hasNotes && hasNote(startingWith: Note.allStruckSubmissions)
             && hasNote(
                 startingWith: Note.struckSubmissions(of: Array(operation.user))
                     + Note.suffix(for: operation.score, at: operation.at))
@@ -77,7 +77,12 @@ extension Leaderboard {
     }
 
     private func hasNote(startingWith prefix: [UInt8]) -> Bool {
-        members.notes.firstKey(from: prefix)?.starts(with: prefix) ?? false
+        var isFound = false
+        members.notes.forEach(from: prefix) { key, _ in
+            isFound = key.starts(with: prefix)
+            return false
+        }
+        return isFound
     }
 }
 

@@ -121,8 +121,6 @@ class RestoreTest(unittest.TestCase):
             process.send_signal(signal.SIGCONT)
         self.fail(self.output())
 
-
-class Restores(RestoreTest):
     def cut_at(self, cut: list[int]) -> None:
         """As if the shards had been captured at different moments, or their owners' clocks differed."""
         file, blank = self.backup / "manifest.json", "0" * 64
@@ -134,6 +132,13 @@ class Restores(RestoreTest):
         ends = {shard["shard"]: shard["logs"][-1]["last"] for shard in json.loads((self.backup / "manifest.json").read_text())["shards"]}
         return [ends.get(shard, 0) for shard in range(4)]
 
+    def restore_part(self, *words: str) -> subprocess.CompletedProcess[str]:
+        admin = ["--admin", f"127.0.0.1:{self.server.admin}", "--token", f"@{self.server.data(0)}/operator.key"]
+        return subprocess.run([PROGRAMS / "laurel", "restore-part", self.backup, "--project", "default", "--replace", *admin, *words],
+                              capture_output=True, text=True, check=False, timeout=PATIENCE)
+
+
+class Restores(RestoreTest):
     def test_no_cut_splits_an_atomic_submission_a_transaction_or_a_rename(self) -> None:
         counters, names = [f"count{number}" for number in range(6)], [f"name{number}" for number in range(7)]
 
@@ -147,6 +152,9 @@ class Restores(RestoreTest):
             for number in range(6):
                 self.add()
                 transaction = redis.pipeline()
+                if number % 2:
+                    transaction.watch("as-a-crossing")
+                    transaction.multi()
                 for name in counters:
                     transaction.incr(name)
                 transaction.execute()
@@ -163,11 +171,6 @@ class Restores(RestoreTest):
         self.restore(*(f"--record={shard}:{(first, last)[shard % 2][shard]}" for shard in range(4) if last[shard]))
         self.assertEqual(self.sums(), {0, 6})
 
-    def restore_part(self, *words: str) -> subprocess.CompletedProcess[str]:
-        admin = ["--admin", f"127.0.0.1:{self.server.admin}", "--token", f"@{self.server.data(0)}/operator.key"]
-        return subprocess.run([PROGRAMS / "laurel", "restore-part", self.backup, "--project", "default", "--replace", *admin, *words],
-                              capture_output=True, text=True, check=False, timeout=PATIENCE)
-
     def event_ids(self) -> list[str]:
         return sorted(event["id"] for event in self.ask("GET /v1/events?limit=1000&type=score.changed,leader.changed")["events"])
 
@@ -175,6 +178,8 @@ class Restores(RestoreTest):
         def transact() -> None:
             with Redis(port=self.redis, host="127.0.0.1", password=self.key) as redis:
                 transaction = redis.pipeline()
+                transaction.watch("as-a-crossing")
+                transaction.multi()
                 for board in BOARDS:
                     transaction.execute_command("ZADD", board, 1, "ann", 1, "ann")
                 transaction.execute()

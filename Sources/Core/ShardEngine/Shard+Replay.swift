@@ -162,6 +162,7 @@ extension Shard {
             try require(operation.leaderboard, load)
             for target in operation.targets { try require(target.leaderboard, load) }
             guard apply(operation) else { throw ReplayError.outcomeDiffers("entries of an attachment") }
+        case .tie: _ = try TieOperation(from: &reader)
         case .cause: _ = try EventCause(from: &reader)
         case .rewrite:
             let operation = try RewriteOperation(from: &reader)

@@ -73,9 +73,8 @@ struct SegmentReplay {
         manifest.begun = Timestamp(milliseconds: until).description
         manifest.ended = manifest.begun
         manifest.source = settled.state.source
-        // Every prefix of a single log is consistent.
-        manifest.cut =
-            manifest.source.cluster == nil || settled.ends == backup.ends ? nil : Array(settled.ends.prefix(shardCount))
+        // An unfinished round can end between tied records.
+        manifest.cut = settled.ends == backup.ends ? nil : Array(settled.ends.prefix(shardCount))
         try directory.commit(manifest)
         return manifest
     }

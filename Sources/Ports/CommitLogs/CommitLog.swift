@@ -76,6 +76,8 @@ package enum AppendError: Error, Hashable, Sendable {
     /// Acknowledged records at the end of the log are missing or damaged. The shard accepts no more records until an
     /// operator has looked, since that would start a second history. This record isn't in the log.
     case quarantined(String)
+    /// The record was tied to others that can't be appended, so it isn't in the log. A later append may succeed.
+    case withdrawn(String)
     case closed
 }
 

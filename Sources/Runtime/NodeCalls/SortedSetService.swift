@@ -25,6 +25,9 @@ package protocol SortedSetService: Sendable {
     /// Runs work at a place; see `ShardWork`.
     func enqueue(_ work: any ShardWork, at place: ShardPlace)
 
+    /// Runs work in several shards, or declines it; see `JointWork`.
+    func enqueue(_ work: any JointWork)
+
     /// Runs work at a place once it finds entries and it is its turn; see `WaitingWork`.
     func wait(_ work: any WaitingWork, at place: ShardPlace)
 
@@ -57,6 +60,7 @@ package protocol SortedSetService: Sendable {
 
 extension SortedSetService {
     package var routing: (any ShardRouting)? { nil }
+    package func enqueue(_ work: any JointWork) { work.decline() }
     package var placesVersion: UInt64 { 0 }
     package var localPlaces: ShardPlaces? { nil }
 

@@ -32,6 +32,11 @@ extension Node: SortedSetService {
         }
     }
 
+    package func enqueue(_ work: any JointWork) {
+        guard let jointQueue, (try? shards()) != nil else { return work.decline() }
+        jointQueue.add(work)
+    }
+
     package func wait(_ work: any WaitingWork, at place: ShardPlace) {
         do throws(ServiceError) {
             try shard(at: place).wait(work)

@@ -28,6 +28,7 @@ package final class Node: Service, Sendable {
     private let reportRecovery: @Sendable (RecoveryProgress) -> Void
     /// Nil if nothing reads the node's events.
     let feed: FeedKeeper?
+    let jointQueue: JointQueue?
 
     private struct State {
         var readiness = Readiness.starting("recovering")
@@ -73,6 +74,7 @@ package final class Node: Service, Sendable {
             threads: NIOThreadPool(numberOfThreads: 2), budgets: ProjectBudgets(limits), logger: logger,
             fail: { failed.yield($0) },
             inBackground: background.run)
+        jointQueue = JointQueue(environment, eventLoops: eventLoops)
         self.feed = feed.map { [environment] in FeedKeeper($0, environment: environment) }
     }
 

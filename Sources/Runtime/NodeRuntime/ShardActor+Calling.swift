@@ -45,7 +45,10 @@ extension ShardActor: @preconcurrency CommittingShard {
             return nil
         }
         recordOnItsWay = record
-        return LogAppend(record: record.encoded, expected: tail.position) { self.committer.post($0, to: self) }
+        let append = LogAppend(record: record.encoded, expected: tail.position) { self.committer.post($0, to: self) }
+        guard let tie = tie.take() else { return append }
+        tie.add(append)
+        return nil
     }
 
     func appendEnded(_ result: Result<LogPosition, AppendError>) {

@@ -107,11 +107,11 @@ extension ShardActor {
 
     private func appendRecord() async throws(AppendError) {
         guard let record = sealRecord() else { return }
-        try await append(record.encoded, epoch: tail.epoch)
+        try await append(record.encoded, epoch: tail.epoch, tiedBy: tie.take())
         settle(record)
     }
 
-    /// Closes the open record, to be appended. Nil if there is nothing to append.
+    /// Closes the open record, to be appended. Nil if there is nothing to append. The caller takes `tie` with it.
     func sealRecord() -> SealedRecord? {
         guard let builder = commits.seal() else { return nil }
         shard.recordInTheMaking = commits.open
@@ -148,11 +148,15 @@ extension ShardActor {
             payload: payload)
     }
 
-    func append(_ encoded: EncodedRecord, epoch: UInt64) async throws(AppendError) {
+    func append(_ encoded: EncodedRecord, epoch: UInt64, tiedBy tie: RecordTie? = nil) async throws(AppendError) {
         lease?.beginAppend(at: environment.clock.uptime())
         let position: LogPosition
         do throws(AppendError) {
-            position = try await environment.log(of: id).append(encoded, after: tail.position)
+            if let tie {
+                position = try await tie.append(encoded, after: tail.position)
+            } else {
+                position = try await environment.log(of: id).append(encoded, after: tail.position)
+            }
         } catch {
             lease?.endAppend(isAccepted: false)
             throw error
@@ -190,6 +194,10 @@ extension ShardActor {
             refuseWrites()
             transition(.reload(.noSpace))
             await reload(before: nil)
+        case .rollBack(let error):
+            environment.logger.warning("shard \(id) reloads: \(error.text)", metadata: ["shard": "\(id)"])
+            transition(.reload(error))
+            await reload(before: nil)
         case .stepDownForNewOwner: await stepDownForNewOwner()
         case .stepDown(let error): await stepDown(with: error)
         case .quarantine(let reason):
@@ -207,6 +215,7 @@ extension ShardActor {
     /// error.
     func failShard(_ error: ServiceError) {
         transition(.fail(error))
+        tie.take()?.abandon(error)
         commits.dropRecord()
         endCheckpointStart(nil)
         endReload()
@@ -224,6 +233,7 @@ extension ShardActor {
     private func reload(before generation: UInt64?) async {
         commits.dropRecord()
         let reason = state.reloading ?? .unavailable("the shard is being reloaded", retryAfter: 1)
+        tie.take()?.abandon(reason)
         answerWaiters(upTo: .max, .failure(reason))
         // The entries that they wait for may come back with what was lost.
         endWaiting(reason)

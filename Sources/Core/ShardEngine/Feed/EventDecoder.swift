@@ -222,6 +222,9 @@ package struct EventDecoder: Sendable {
         case .postponeExpiry: _ = try PostponeExpiryOperation(from: &reader)
         case .feedBarrier: isAwaited = true
         case .attach: _ = try AttachOperation(from: &reader)
+        case .tie:
+            let tie = try TieOperation(from: &reader)
+            jointSteps?.read(tie)
         case .cause: causes.cause = try EventCause(from: &reader)
         case .membership:
             let change = try MembershipOperation(from: &reader)

@@ -60,6 +60,7 @@ enum OperationTag: UInt8 {
     case restore = 63
     case attach = 69
     case cause = 74
+    case tie = 75
 }
 
 /// The start of a data record's payload.

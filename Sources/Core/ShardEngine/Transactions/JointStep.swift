@@ -9,6 +9,8 @@ package struct JointStep: Hashable, Sendable {
         case crossing(UInt64)
         /// A `RENAME` within a crossing, by the number of its hidden key.
         case rename(UInt64)
+        /// Records that entered the log together.
+        case tie(UInt64)
     }
 
     package let subject: Subject
@@ -16,9 +18,19 @@ package struct JointStep: Hashable, Sendable {
     /// One of the commands that a crossing runs in all shards at once.
     var isConcurrent = false
 
-    /// Whether this step was durable before `other` began.
+    /// The crossing that this step announces, the one that it is a footprint of, and the one that it ends.
+    package var intendedCrossing: UInt64? { crossing(if: phase == -1) }
+    package var markedCrossing: UInt64? { crossing(if: 0..<Int.max - 1 ~= phase) }
+    package var endedCrossing: UInt64? { crossing(if: phase == .max - 1) }
+
+    private func crossing(if isMeant: Bool) -> UInt64? {
+        if isMeant, case .crossing(let number) = subject { number } else { nil }
+    }
+
+    /// Whether this step was durable before `other` began, or became durable with it.
     package func causes(_ other: JointStep) -> Bool {
-        subject == other.subject && phase < other.phase && !(isConcurrent && other.isConcurrent)
+        if case .tie = subject { return subject == other.subject }
+        return subject == other.subject && phase < other.phase && !(isConcurrent && other.isConcurrent)
     }
 }
 
@@ -77,6 +89,8 @@ package struct JointStepFinder: Sendable {
         add(.rename(number), 0)
     }
 
+    mutating func read(_ operation: TieOperation) { add(.tie(operation.number), 0) }
+
     mutating func readDeletion(of leaderboard: UInt32) {
         if let number = leaving.removeValue(forKey: leaderboard) { add(.rename(number), 2) }
     }
@@ -96,7 +110,7 @@ package struct JointStepFinder: Sendable {
     }
 
     /// Nil unless the id is that of a hidden key with this purpose.
-    private static func number(in id: String, _ purpose: LeaderboardKey.Purpose) -> UInt64? {
+    static func number(in id: String, _ purpose: LeaderboardKey.Purpose) -> UInt64? {
         guard LeaderboardKey(project: "", id: id).purpose == purpose else { return nil }
         let digits = id.utf8.dropLast(LeaderboardKey.shelfID.utf8.count).suffix(16)
         return UInt64(String(decoding: digits, as: UTF8.self), radix: 16)

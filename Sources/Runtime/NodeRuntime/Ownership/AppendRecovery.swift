@@ -12,12 +12,15 @@ import NodeCalls
 /// | `conflict`                            | `fail`                 | `stepDownForNewOwner` |
 /// | `invalid`, `outcomeUnknown`, `failed` | `fail`                 | `stepDown`            |
 /// | `quarantined`                         | `fail`                 | `quarantine`          |
+/// | `withdrawn`                           | `rollBack`             | `rollBack`            |
 /// | `closed`                              | `fail`                 | `fail`                |
 enum AppendRecovery: Hashable {
     /// Refuse writes for a while and keep memory.
     case refuseWrites
     /// Refuse writes for a while, drop memory, and read the shard again.
     case reload
+    /// Drop memory, and read the shard again. Waiting clients get the error.
+    case rollBack(ServiceError)
     /// Drop memory, and send clients to the node that has claimed the shard.
     case stepDownForNewOwner
     /// Drop memory, and leave the shard to any node that can claim it. Waiting clients get the error.
@@ -50,6 +53,7 @@ enum AppendRecovery: Hashable {
         case .invalid(let reason): return .fail(.outcomeUnknown("the log refused a record: \(reason)"))
         case .outcomeUnknown(let reason), .failed(let reason): return .fail(.outcomeUnknown(reason))
         case .quarantined(let reason): return .fail(.corrupted(reason))
+        case .withdrawn(let reason): return .rollBack(.unavailable(reason, retryAfter: 1))
         case .closed: return closed
         }
     }
@@ -72,6 +76,7 @@ enum AppendRecovery: Hashable {
         case .outcomeUnknown(let reason): return .stepDown(.outcomeUnknown(reason))
         case .failed(let reason): return .stepDown(.unavailable("the log failed: \(reason)", retryAfter: 1))
         case .quarantined(let reason): return .quarantine(reason)
+        case .withdrawn(let reason): return .rollBack(.unavailable(reason, retryAfter: 1))
         case .closed: return closed
         }
     }

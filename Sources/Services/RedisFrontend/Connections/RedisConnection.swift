@@ -34,6 +34,9 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
     private var refusal = ByteBuffer()
     private let run: CommandRun
     private var isRunning = false
+    private lazy var transactions = TransactionRun(batch, shared, on: eventLoop)
+    /// The batch's transactions before this index were declined, so the session queues their commands.
+    private var declinedEnd = 0
     /// The command that is waiting for entries, if any.
     private var blockedPop: BlockedPop?
     /// Replies that haven't been sent yet.
@@ -216,7 +219,7 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
             }
             var problem: ProtocolError?
             do throws(ProtocolError) { _ = try parser.next(into: batch) } catch { problem = error }
-            next = 0
+            (next, declinedEnd) = (0, 0)
             isBatchLeft = !batch.isEmpty
             if isBatchLeft { charge() }
             if !isBatchLeft {
@@ -263,6 +266,7 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
             parser.limits.isAuthenticated = session.isAuthenticated
         }
         keyCache.refresh()
+        if isAtTransaction, startTransactions() { return }
         run.begin(project: session.project ?? "", version: session.version, ageMax: session.ageMax)
         var alone: ClientSession.Routed?
         let count = batch.count
@@ -286,6 +290,7 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
                     next += 1
                     continue
                 }
+                if next > first, isAtTransaction { break }
                 let routedReadCount = session.readCount
                 alone = take(Arguments(batch[next]))
                 // A command that must run alone is routed again after the current run.
@@ -366,6 +371,46 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
     private func endRun() {
         run.end()
         if !isBatchLeft { batch.removeAll(keepingCapacity: true) }
+    }
+
+    /// Whether the next command is MULTI, or the EXEC of an open transaction, on a standalone node.
+    private var isAtTransaction: Bool {
+        let arguments = batch.contents[next]
+        guard arguments.count == 1, shared.forwarder == nil else { return false }
+        return TransactionReader.says(session.transaction.isOpen ? "exec" : "multi", arguments, in: batch.bytes)
+    }
+
+    /// False if the session must take the next command.
+    private func startTransactions() -> Bool {
+        guard next < allowedCount, session.transaction.isPlain, let caller = session.pass?.caller else { return false }
+        let transactions = transactions
+        let isTaken =
+            session.transaction.isOpen
+            ? transactions.take(session.transaction, by: caller, version: session.version)
+            : next >= declinedEnd && transactions.take(next..<allowedCount, by: caller, version: session.version)
+        guard isTaken else { return false }
+        isBusy = true
+        isBatchLeft = next + transactions.commandCount < batch.count
+        transactions.start(for: self)
+        return true
+    }
+
+    func transactionsEnded(_ transactions: TransactionRun) {
+        if transactions.hasRun {
+            note(reads: transactions.readCount, errors: transactions.takeReplies(into: &output))
+            shared.clients.noteCommands(transactions.commandCount)
+            next += transactions.commandCount
+            if transactions.isQueued { session.transaction.end() }
+        } else if transactions.isQueued {
+            session.transaction.isDeclined = true
+        } else {
+            declinedEnd = next + transactions.commandCount
+        }
+        transactions.end()
+        isBatchLeft = next < batch.count
+        if !isBatchLeft { batch.removeAll(keepingCapacity: true) }
+        if let context, output.readableBytes >= Self.outputByteCountMax { write(context) }
+        resume()
     }
 
     private func start(_ pop: BlockedPop) {

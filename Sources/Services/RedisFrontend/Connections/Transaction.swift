@@ -12,6 +12,11 @@ struct Transaction: Sendable {
     private(set) var isFailed = false
     /// Fingerprints of the watched keys.
     fileprivate(set) var watched: [LeaderboardKey: SetFingerprint] = [:]
+    /// A `TransactionRun` has tried it, and left it to the session.
+    var isDeclined = false
+
+    /// Whether a `TransactionRun` may try it.
+    var isPlain: Bool { !isFailed && !isDeclined && watched.isEmpty }
 
     mutating func open() { isOpen = true }
     mutating func fail() { if isOpen { isFailed = true } }

@@ -232,7 +232,7 @@ extension CommandError {
     fileprivate static let finishedByAnother = CommandError(
         "ERR the command has taken effect, but so slowly that another node finished it: its reply is lost")
 
-    fileprivate static func unfinished(_ reason: String) -> CommandError {
+    static func unfinished(_ reason: String) -> CommandError {
         CommandError("ERR a shard failed, so the command takes effect wholly or not at all: \(reason)")
     }
 }

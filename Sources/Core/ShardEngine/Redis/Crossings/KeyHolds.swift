@@ -13,11 +13,26 @@ package struct KeyHolds {
     /// Whether keys became free since the last `takeNews`.
     private var hasNews = false
 
-    package var isEmpty: Bool { holds.isEmpty }
+    /// The projects whose keys are all held between the two visits of a joint round. These holds don't lapse.
+    private var projects: [String] = []
+
+    package var isEmpty: Bool { holds.isEmpty && projects.isEmpty }
+    package var hasKeys: Bool { !holds.isEmpty }
+    package var hasProjects: Bool { !projects.isEmpty }
 
     /// Whether somebody else has the key.
     package func bars(_ key: LeaderboardKey, for holder: UInt64? = nil) -> Bool {
-        !holds.isEmpty && holds[key].map { $0.holder != holder } ?? false
+        projects.contains(key.project) || (hasKeys && holds[key].map { $0.holder != holder } ?? false)
+    }
+
+    /// Whether a crossing has the key.
+    package func has(_ key: LeaderboardKey) -> Bool { holds[key] != nil }
+
+    package mutating func take(project: String) { if !projects.contains(project) { projects.append(project) } }
+
+    package mutating func releaseProjects() {
+        projects.removeAll(keepingCapacity: true)
+        hasNews = true
     }
 
     package func has(_ key: LeaderboardKey, for holder: UInt64) -> Bool { holds[key]?.holder == holder }

@@ -1,0 +1,50 @@
+internal import Leaderboards
+import NodeCalls
+internal import ShardEngine
+
+/// The commands of a `TransactionRun` with keys in one shard. They run in one step.
+///
+/// Sendable because only its current holder accesses it.
+final class TransactionPart: JointPart, @unchecked Sendable {
+    let commands: ShardPart
+    /// Notified when the part is finished.
+    var run: TransactionRun?
+    /// Whether the run has several transactions. Blocked clients would have to be served between them.
+    var isMerged = false
+    var trimmedKeys: [LeaderboardKey] = []
+    private(set) var failure: ServiceError?
+
+    init(_ commands: ShardPart) { self.commands = commands }
+
+    func reset() {
+        commands.reset()
+        failure = nil
+        run = nil
+        if !trimmedKeys.isEmpty { trimmedKeys = [] }
+    }
+
+    var place: ShardPlace { commands.place }
+    var project: String { commands.project }
+    var cost: Int { commands.cost }
+    var isChanging: Bool { commands.isChanging }
+
+    func touches(_ isMeant: (LeaderboardKey) -> Bool) -> Bool { commands.touches(isMeant) }
+    func missing(in shard: Shard) -> [MissingPiece] { commands.missing(in: shard) }
+
+    /// A leaderboard with a definition logs every member that is trimmed, which no weight covers.
+    func canRun(on shard: Shard, hasBlockedClients: Bool) -> Bool {
+        !(isMerged && hasBlockedClients)
+            && trimmedKeys.allSatisfy { shard.sortedSet($0, at: shard.time)?.isPlain ?? true }
+    }
+
+    func run(_ step: ShardStep, into record: inout RecordBuilder) {
+        // Only a part that runs alone gets here with blocked clients.
+        if isMerged, step.hasBlockedClients { return }
+        commands.run(ShardStep(shard: step.shard, seed: step.seed, waiting: nil), into: &record)
+    }
+
+    func finish(_ result: Result<LogPosition, ServiceError>) {
+        if case .failure(let error) = result { failure = error }
+        run.take()?.partEnded()
+    }
+}

@@ -524,7 +524,8 @@ let package = Package(
             name: "laurel",
             dependencies: [
                 "BackupArchives", "BackupFiles", "Cryptography", "EventDocuments", "HostProcess", "JSON",
-                "Leaderboards", "NodeCalls", "NodeRuntime", "ScoreFiles", "ShardModel", "Sheets", nioCore, tls,
+                "Leaderboards", "NodeCalls", "NodeRuntime", "RedisFrontend", "ScoreFiles", "ShardModel", "Sheets",
+                nioCore, tls,
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
                 .product(name: "AsyncHTTPClient", package: "async-http-client"),
                 .product(name: "NIOHTTP1", package: "swift-nio"),

@@ -14,27 +14,45 @@ package struct RestoreCut: Sendable {
     package static let margin = Duration.seconds(10)
 
     private var points: [UInt16: RestorePoint] = [:]
+    /// The crossings that are in progress at these points and did take effect, in the order in which they began to.
+    package private(set) var openCrossings: [(number: UInt64, intentShard: UInt16)] = []
 
     /// - Parameters:
     ///   - time: nil for the latest moment
     ///   - records: shards that end exactly at these records, whatever that splits
+    ///   - findsCrossings: whether `openCrossings` is needed even if the whole backup is restored
     package init(
         _ manifest: BackupManifest, in directory: BackupDirectory, at time: Timestamp?, records: [UInt16: UInt64] = [:],
-        onShard: () -> Void = {}
+        findsCrossings: Bool = false, onShard: () -> Void = {}
     ) throws {
         points = records.mapValues(RestorePoint.record)
-        if time == nil, manifest.cut == nil { return }
+        if time == nil, manifest.cut == nil, !findsCrossings { return }
         var edges: [ShardEdge] = []
         for shard in manifest.shards where records[shard.shard] == nil {
             let last = manifest.cut?.dropFirst(Int(shard.shard)).first ?? .max
             edges.append(try ShardEdge(shard, at: time, through: last, in: directory))
             onShard()
         }
+        let steps = edges.flatMap { edge in (edge.before + edge.after).map { (shard: edge.shard, logged: $0) } }
         Self.includeCauses(&edges)
         for edge in edges { points[edge.shard] = edge.point }
+        findOpenCrossings(among: steps)
     }
 
     package func point(of shard: ShardBackup) -> RestorePoint { points[shard.shard] ?? .end }
+
+    private mutating func findOpenCrossings(among steps: [(shard: UInt16, logged: ShardEdge.Logged)]) {
+        var intentShards: [UInt64: UInt16] = [:]
+        for (shard, logged) in steps {
+            if case .record(let last)? = points[shard], logged.record > last { continue }
+            if let number = logged.step.intendedCrossing { intentShards[number] = shard }
+            if let number = logged.step.endedCrossing { intentShards[number] = nil }
+        }
+        let marks = steps.map(\.logged).filter { $0.step.markedCrossing.flatMap { intentShards[$0] } != nil }
+        for number in marks.sorted(by: { $0.time < $1.time }).compactMap(\.step.markedCrossing) {
+            if let shard = intentShards.removeValue(forKey: number) { openCrossings.append((number, shard)) }
+        }
+    }
 
     private static func includeCauses(_ edges: inout [ShardEdge]) {
         var excluded: [JointStep.Subject: [(edge: Int, logged: ShardEdge.Logged)]] = [:]

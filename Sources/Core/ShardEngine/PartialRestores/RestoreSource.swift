@@ -68,8 +68,16 @@ package struct RestoreSource {
         return names.filter { name in !name.withUnsafeBytes { erased.contains($0, from: shard.time) } }
     }
 
-    /// Whether a Redis transaction with keys in several shards was in progress.
-    package var hasOpenCrossing: Bool { allKeys.contains { $0.purpose == .intent } }
+    /// The intents of the crossings that were in progress, by their numbers.
+    package var intents: [UInt64: [UInt8]] {
+        var intents: [UInt64: [UInt8]] = [:]
+        for key in allKeys {
+            if let number = JointStepFinder.number(in: key.id, .intent) {
+                intents[number] = shard.commands(ofIntent: key)
+            }
+        }
+        return intents
+    }
 
     /// The leaderboards that decide the atomic submissions for which a batch was waiting.
     package func deciders(of batch: RestoreBatch) throws -> Set<LeaderboardKey> {

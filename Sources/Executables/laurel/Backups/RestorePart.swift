@@ -6,6 +6,7 @@ import JSON
 import Leaderboards
 import NodeCalls
 import NodeRuntime
+import RedisFrontend
 import ShardModel
 
 struct RestorePart: AsyncParsableCommand {
@@ -137,13 +138,15 @@ struct RestorePart: AsyncParsableCommand {
         let moment = try moment(in: manifest)
         if !foreign { try await checkOrigin(of: try directory.control(manifest), at: moment, node) }
         if !foreign, into ?? project != project { try await checkPurge(at: moment, node) }
-        let cut = try RestoreCut(manifest, in: directory, at: time)
+        let cut = try RestoreCut(manifest, in: directory, at: time, findsCrossings: onlyKey == nil)
         // The node may itself come from an earlier backup, and not know these erasures.
         let list = upload.erasureKey
         for shard in shards(with: list, in: manifest) where time != nil {
             try upload.addErasures(listedIn: try fold(shard, to: .end, in: directory))
         }
         let wanted = shards(with: list.liesTogether ? list : onlyKey, in: manifest)
+        let crossings = try onlyKey == nil ? openCrossings(at: cut, in: directory, manifest) : []
+        upload.finishedCrossings = Set(crossings.map(\.number))
         var hasStarted = false
         let origin = into == nil ? "" : " of \(project)"
         let scope =
@@ -151,6 +154,7 @@ struct RestorePart: AsyncParsableCommand {
         for (index, shard) in wanted.enumerated() {
             node.show("Shard \(index + 1) of \(wanted.count): \(upload.report.summary) so far.")
             let folding = try foldAtRest(shard, to: cut.point(of: shard), in: directory, manifest)
+            for crossing in crossings { try crossing.finish(in: folding, at: moment) }
             try await upload.restore(onlyKey, from: folding) { key in
                 guard let other = shards(with: key, in: manifest).first else { return nil }
                 return try foldAtRest(other, to: cut.point(of: other), in: directory, manifest)
@@ -176,6 +180,20 @@ struct RestorePart: AsyncParsableCommand {
                 "The node remembers erasures for \(RestoreUpload.dayCountMax) days, and \(moment) is longer ago.")
         }
         return moment
+    }
+
+    private func openCrossings(at cut: RestoreCut, in directory: BackupDirectory, _ manifest: BackupManifest) throws
+        -> [BackedUpCrossing]
+    {
+        var intents: [UInt64: [UInt8]] = [:]
+        for shard in manifest.shards where cut.openCrossings.contains(where: { $0.intentShard == shard.shard }) {
+            let folding = try fold(shard, to: cut.point(of: shard), in: directory)
+            intents.merge(try folding.intents(of: project)) { first, _ in first }
+        }
+        let present = Set(manifest.shards.map { Int($0.shard) })
+        return try cut.openCrossings.compactMap { intents[$0.number] }
+            .compactMap { try BackedUpCrossing(intent: $0, among: manifest.shardCount) }
+            .filter { $0.changedShards.isSubset(of: present) }
     }
 
     /// All shards for nil.

@@ -51,6 +51,8 @@ package struct RestoreUpload {
     private var decisions: [LeaderboardKey: [Transaction]] = [:]
     /// The leaderboards whose deletion would purge an earlier copy.
     package var irreplaceable: Set<String> = []
+    /// The crossings that the caller finishes in every shard that it passes.
+    package var finishedCrossings: Set<UInt64> = []
     package private(set) var report = Report()
 
     /// - Parameter shardCount: of the destination. Nil if every key must travel alone.
@@ -84,7 +86,7 @@ package struct RestoreUpload {
         begin: () async throws -> Void
     ) async throws {
         let source = try shard.source(of: origin, for: project)
-        if key == nil, source.hasOpenCrossing {
+        if key == nil, !finishedCrossings.isSuperset(of: source.intents.keys) {
             warn("a Redis transaction was in progress at that time, and may be restored in part. Try another --at")
         }
         let batches = try source.batches(only: key, among: shardCount, at: SystemClock().now())

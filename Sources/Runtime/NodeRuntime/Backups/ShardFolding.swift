@@ -5,11 +5,11 @@ package import LogRecords
 internal import Logging
 internal import NIOPosix
 import NodeCalls
-import ShardEngine
+package import ShardEngine
 
 /// Brings a shard of a backup from one of its checkpoints through the records behind it, with every check that a
 /// starting node makes, but without a log or clock.
-package final class ShardFolding {
+package final class ShardFolding: OfflineShard {
     package let id: ShardID
     private let recovery: ShardRecovery
     private(set) var recovered: RecoveredShard
@@ -53,6 +53,24 @@ package final class ShardFolding {
         } catch {
             throw .gap(id, "\(error)")
         }
+    }
+
+    /// As `RestoreSource.intents`.
+    package func intents(of project: String) throws -> [UInt64: [UInt8]] {
+        try source(of: project, for: project).intents
+    }
+
+    package func change(
+        loading keys: [LeaderboardKey], at time: Timestamp, _ body: (Shard, inout RecordBuilder) -> Void
+    ) throws {
+        let (shard, loader) = (recovered.shard, recovery.environment.loader(of: id))
+        for key in keys {
+            while case .leaderboard(let stored)? = shard.missing(for: key).first {
+                shard.install(try loader.load(stored))
+            }
+        }
+        var record = shard.makeRecord(at: max(time, shard.time))
+        body(shard, &record)
     }
 
     /// Hands the shard over to a partial restore, which changes it.

@@ -96,7 +96,7 @@ struct CrossingPlan: Sendable {
 }
 
 extension PreparedCommand {
-    fileprivate var pieces: [PreparedCommand] {
+    var pieces: [PreparedCommand] {
         let width: Int
         switch name {
         case .del, .unlink, .exists, .touch, .mget: width = 1

@@ -27,6 +27,8 @@ extension Shard {
         head(key.hidden(.intent, crossing)) != nil
     }
 
+    func commands(ofIntent intent: LeaderboardKey) -> [UInt8]? { head(intent).map { Array($0.packed.dropFirst()) } }
+
     /// Returns whether nobody else was ever asked to finish the crossing. Only then may its footprints go.
     package func dropIntent(of crossing: UInt64, beside key: LeaderboardKey, into record: inout RecordBuilder) -> Bool {
         guard let head = head(key.hidden(.intent, crossing)) else { return false }

@@ -1,0 +1,41 @@
+package import Leaderboards
+package import NodeCalls
+internal import RESP
+internal import ShardEngine
+internal import ShardModel
+
+/// A crossing that was in progress at the restored moment. A partial restore finishes it in each shard of the backup,
+/// as a restored node would.
+package struct BackedUpCrossing {
+    package let number: UInt64
+    private let pieces: [PreparedCommand]
+    private let shardCount: Int
+
+    /// Nil if a command would have to carry data between shards, as RENAME does.
+    package init?(intent bytes: [UInt8], among shardCount: Int) throws(ServiceError) {
+        let intent: CrossingIntent = try decodeRequest(bytes)
+        number = intent.crossing
+        pieces = try intent.commands.prepared(RedisConfiguration()).flatMap(\.pieces)
+        self.shardCount = shardCount
+        if pieces.contains(where: { $0.isWrite && Set($0.keys.map(place)).count > 1 }) { return nil }
+    }
+
+    package var changedShards: Set<Int> { Set(pieces.filter(\.isWrite).map { place(of: $0.keys[0]) }) }
+
+    /// Runs the shard's commands that have left no footprint.
+    package func finish(in offline: some OfflineShard, at time: Timestamp) throws {
+        let own = pieces.enumerated().filter { $1.isWrite && place(of: $1.keys[0]) == Int(offline.id.number) }
+        guard let project = own.first?.element.keys[0].project else { return }
+        try offline.change(loading: own.flatMap(\.element.keys), at: time) { shard, record in
+            var runner = CommandRunner(
+                shard, at: record.time, project: project, seed: .random(in: 0 ... .max), replies: ReplyWriter(),
+                replyByteCountMax: RedisConfiguration().replyByteCountMax)
+            let done = Set(Set(own.map { $1.keys[0] }).flatMap { shard.footprint(of: number, at: $0).keys })
+            for (index, piece) in own where !done.contains(Crossing.number(ofPiece: index)) {
+                _ = runner.reply(to: piece.command, &record)
+            }
+        }
+    }
+
+    private func place(of key: LeaderboardKey) -> Int { ShardMap.place(of: key, among: shardCount) }
+}

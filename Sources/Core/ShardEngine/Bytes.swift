@@ -1,13 +1,3 @@
-import Glibc
-
-extension UnsafeRawBufferPointer {
-    /// Like `elementsEqual`, which compares byte by byte.
-    @inline(__always)
-    func hasBytes(of other: UnsafeRawBufferPointer) -> Bool {
-        count == other.count && (isEmpty || memcmp(baseAddress!, other.baseAddress!, count) == 0)
-    }
-}
-
 extension [UInt8] {
     /// Replaces the contents, and keeps the memory.
     @inline(__always)

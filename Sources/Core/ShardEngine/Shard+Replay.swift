@@ -105,14 +105,7 @@ extension Shard {
         case .setEntry:
             let operation = try SetEntryOperation(from: &reader)
             try require(operation.leaderboard, load)
-            let leaderboard = residentLeaderboard(operation.leaderboard)
-            guard leaderboard.definition.isPlainSet else {
-                throw ReplayError.outcomeDiffers("entry of a leaderboard that is no plain set")
-            }
-            let outcome = enter(operation.member, bits: operation.bits, into: leaderboard)
-            guard let outcome, try reader.readVarint() == UInt64(outcome.newRank) else {
-                throw ReplayError.outcomeDiffers("place of an entry in leaderboard \(operation.leaderboard)")
-            }
+            try replayRun(from: operation, &reader)
         case .setDeadline:
             let operation = try DeadlineOperation(from: &reader)
             try require(operation.leaderboard, load)

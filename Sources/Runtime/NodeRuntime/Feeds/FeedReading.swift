@@ -96,7 +96,7 @@ struct OwnFeedReading: FeedReading {
             do throws(ReadError) { batch = try await iterator.next() } catch { return try await skipDamage(error) }
             guard let batch else { break }
             for entry in batch {
-                try await take(entry)
+                if shards[entry.record.shard]?.skipIfSilent(entry) != true { try await take(entry) }
                 position = LogPosition(entry.position.value + 1)
                 hasUnstored = true
                 if eventCount >= FeedBatch.eventCountMax { try await store() }

@@ -76,6 +76,19 @@ struct FeedShard {
         for change in foundation.boards { boards.change(change.number, to: change.board) }
     }
 
+    /// Passes over a record if it is the next one and has nothing for the history.
+    mutating func skipIfSilent(_ entry: LogEntry) -> Bool {
+        guard fit(entry) == .next, EventDecoder.isSilent(entry.record) else { return false }
+        advance(to: entry)
+        return true
+    }
+
+    private mutating func advance(to entry: LogEntry) {
+        if !backlogs.open.isEmpty { backlogs.extend(through: entry.record.number) }
+        latest = ShardPoint(
+            position: entry.position, number: entry.record.number, hash: entry.hash, epoch: entry.record.epoch)
+    }
+
     /// Reads the next record. Returns how many events it has, or plays if those are more.
     ///
     /// Precondition: `fit` is `next`.
@@ -152,9 +165,8 @@ struct FeedShard {
 
     private mutating func add(_ decoder: EventDecoder, of entry: LogEntry, _ feed: NodeFeed) -> Int {
         let record = entry.record
-        backlogs.extend(through: record.number)
+        advance(to: entry)
         backlogs.noteChanges(of: decoder, in: record.number)
-        latest = ShardPoint(position: entry.position, number: record.number, hash: entry.hash, epoch: record.epoch)
         if let division = decoder.division {
             if division.stage == .opened {
                 parent = FeedBacklog.Parent(shard: division.parent(of: record.shard), record: division.mark)

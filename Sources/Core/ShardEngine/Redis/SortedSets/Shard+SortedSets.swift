@@ -168,21 +168,12 @@ extension Shard {
         guard 1...LeaderboardDefinition.userByteCountMax ~= member.count else { throw .unknownUser }
         // A tournament may need sealed seasons, which nobody has loaded for this command.
         if set.leaderboard.form.isTournament { throw .leaderboardExists }
-        let key = set.leaderboard.key
-        var batch = SubmissionBatch()
-        var submission = Submission()
-        submission.leaderboard = batch.append(key.id.utf8)
-        submission.user = batch.append(member)
-        submission.score.append(score)
-        batch.submissions.append(submission)
-        let outcome = enter(batch, at: 0..<1, project: key.project, upload: nil, into: &record)[0]
-        switch outcome.status {
-        case .refused(let refusal): throw refusal
-        case .unchanged: return .unchanged
-        case .accepted:
-            guard let previous = outcome.previousScore else { return .added }
-            // A later run with the same score changes only the time.
-            return previous == outcome.score ? .unchanged : .changed
-        }
+        if set.leaderboard.isTrashed { throw .unknownLeaderboard }
+        try submit(score, of: member, to: set.leaderboard, into: &record)
+        if case .refused(let refusal) = spareOutcome.status { throw refusal }
+        guard spareOutcome.isAccepted else { return .unchanged }
+        guard let previous = spareOutcome.previousScore else { return .added }
+        // A later run with the same score changes only the time.
+        return previous == spareOutcome.score ? .unchanged : .changed
     }
 }

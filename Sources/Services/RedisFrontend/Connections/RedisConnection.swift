@@ -217,6 +217,8 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
                 takeCommands()
                 continue
             }
+            // A violation stays among the pending bytes.
+            if parser.pendingByteCount == 0 { return }
             var problem: ProtocolError?
             do throws(ProtocolError) { _ = try parser.next(into: batch) } catch { problem = error }
             (next, declinedEnd) = (0, 0)

@@ -1,17 +1,22 @@
 """Redis transactions on a standalone node: the short path against the general one, isolation, kills and restores."""
 
 import contextlib
+import hashlib
+import json
 import random
 import signal
 import socket
+import struct
 import threading
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 
+from ports import free_port
 from redis import ConnectionError as Disconnected
 from redis import Redis
 from stage import PATIENCE, eventually
 from test_restores import RestoreTest, passed_moment
+from test_shipping import Shipping, header
 
 COUNTERS = [f"count{number}" for number in range(8)]
 COMMANDS = [
@@ -156,3 +161,36 @@ class Transactions(RestoreTest):
                 lines = [f"AUTH {self.key}", "MULTI", "ZADD queue 2 ann", "ZADD queue 1 bob", *(f"INCR {name}" for name in others), "EXEC"]
                 self.talk([*lines, "MULTI", "DEL queue", "EXEC"])
                 self.assertEqual(popped.result(), (b"queue", b"bob", 1))
+
+
+class Shipped(Shipping):
+    def test_an_archive_that_ends_between_tied_records_has_none_of_them(self) -> None:
+        port = free_port()
+        self.start(redis=f"127.0.0.1:{port}")
+        eventually(lambda: self.files("checks/*"))
+        with Redis(port=port, host="127.0.0.1", password=self.key) as redis:
+            for value in ("first-value", "second-value"):
+                transaction = redis.pipeline()
+                for name in COUNTERS:
+                    transaction.set(name, value)
+                transaction.execute()
+                self.ship(f"after-{value[0]}")
+        self.servers.stop(signal.SIGKILL)
+        self.end_archive_after(b"second-value")
+        del self.expected["after-s"]
+        self.restore()
+        with Redis(port=port, host="127.0.0.1", password=self.key) as redis:
+            self.assertEqual(set(redis.mget(COUNTERS)), {b"first-value"})
+
+    def end_archive_after(self, text: bytes) -> None:
+        """As if the first record with the text had filled its segment, and the node had then died."""
+        files = self.files("log/*/*")
+        index = next(index for index, file in enumerate(files) if text in file.read_bytes())
+        fields, body = header(files[index]), files[index].read_bytes().partition(b"\n")[2]
+        end = start = len(body) - fields["recordByteCount"]
+        while text not in body[start:end]:
+            end += 8 + struct.unpack_from("<8xI", body, end)[0]
+        line = b" 1 " + json.dumps(fields | {"endsRound": False, "recordByteCount": end - start}).encode()
+        files[index].write_bytes(hashlib.sha256(line).hexdigest().encode() + line + b"\n" + body[:end])
+        for file in files[index + 1 :]:
+            file.unlink()

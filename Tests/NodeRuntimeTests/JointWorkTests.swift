@@ -42,7 +42,7 @@ struct JointWorkTests {
             _ = await Everywhere("first", node).ends()
             place.log.step()
             if isEarlier {
-                _ = node.start(.enter("alone"), node.keyOfEachShard[0])
+                _ = node.start(.enter("alone"), node.keyOfEachShard()[0])
                 await place.log.arrival()
             }
             let lost = Everywhere("lost", node)
@@ -58,6 +58,26 @@ struct JointWorkTests {
         }
         #expect(await place.verify() == [])
         try await place.run { node async throws in #expect(await node.memberCounts() == [2, 2, 2, 2]) }
+    }
+
+    @Test("a project's flood doesn't keep another project out of the next append")
+    func flood() async throws {
+        let place = NodePlace(shardCount: 4)
+        try await place.run { node async throws in
+            _ = await Everywhere("first", node).ends()
+            place.log.step()
+            _ = Everywhere("second", node)
+            await place.log.arrival()
+            let flood = (0..<1000).map { Everywhere("flood-\($0)", node) }
+            let neighbour = Everywhere("ann", node, project: "neighbour")
+            place.log.decide()
+            await place.log.arrival()
+            #expect(flood.count { $0.parts[0].work.runCount == 1 } == 256)
+            place.log.decide()
+            #expect(await neighbour.ends() == [nil, nil, nil, nil])
+            place.log.run()
+            for work in flood { #expect(await work.ends() == [nil, nil, nil, nil]) }
+        }
     }
 
     @Test("nothing runs if one part can't, or if durability is relaxed", arguments: [false, true])
@@ -96,8 +116,8 @@ private final class Everywhere: JointWork {
     let parts: [Part]
     let declined = Flag()
 
-    init(_ member: String, _ node: Node, unableShard: Int? = nil) {
-        parts = node.keyOfEachShard.enumerated().map { index, key in
+    init(_ member: String, _ node: Node, project: String = LeaderboardKey.a.project, unableShard: Int? = nil) {
+        parts = node.keyOfEachShard(project).enumerated().map { index, key in
             Part(TestWork(.enter(member), key), at: node.place(of: key), isAble: index != unableShard)
         }
         node.enqueue(self)
@@ -116,14 +136,14 @@ private final class Everywhere: JointWork {
 }
 
 extension Node {
-    fileprivate var keyOfEachShard: [LeaderboardKey] {
-        let keys = (0..<100).map { LeaderboardKey(project: LeaderboardKey.a.project, id: "set-\($0)") }
+    fileprivate func keyOfEachShard(_ project: String = LeaderboardKey.a.project) -> [LeaderboardKey] {
+        let keys = (0..<100).map { LeaderboardKey(project: project, id: "set-\($0)") }
         return (0..<4).map { index in keys.first { place(of: $0).index == index }! }
     }
 
     fileprivate func memberCounts() async -> [Int?] {
         var counts: [Int?] = []
-        for key in keyOfEachShard {
+        for key in keyOfEachShard() {
             let work = start(.count, key)
             #expect(await work.end() == nil)
             counts.append(work.count)

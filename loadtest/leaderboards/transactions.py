@@ -91,7 +91,7 @@ def milliseconds(server: Server, command: str) -> float:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("laureld")
-    parser.add_argument("--members", type=int, default=1_000_000)
+    parser.add_argument("--members", type=int, default=1_000_000, help="of the large sets; 0 skips their commands")
     options = parser.parse_args()
     with contextlib.ExitStack() as stack:
         servers = [stack.enter_context(laurel(options.laureld, project, "durable")) for project in PROJECTS]
@@ -100,6 +100,8 @@ def main() -> None:
         for connections in (1, 32):
             turns = [[rate(server, connections) for server in servers] for _ in range(3)]
             print(f"transactions a second, {connections} connections", *(f"{statistics.median(c):.0f}" for c in zip(*turns)), sep="\t")
+        if not options.members:
+            return
         for server in servers:
             fill(server, options.members)
         times = [[[milliseconds(server, command) for command in LARGE] for _ in range(3)] for server in servers]

@@ -1,4 +1,3 @@
-internal import CommitLogs
 internal import NIOCore
 import NodeCalls
 internal import Synchronization
@@ -20,6 +19,8 @@ final class JointRound: @unchecked Sendable {
 
     /// Work that is delayed more often takes its place in line as a crossing.
     private static let delayCountMax = 4
+    /// Keeps a tie near the usual size of a group.
+    private static let openByteCountMax = 4 << 20
 
     /// Precondition: there are entries.
     init(_ entries: [JointQueue.Entry], among shards: [ShardActor], of queue: JointQueue) {
@@ -55,10 +56,10 @@ final class JointRound: @unchecked Sendable {
         }
     }
 
-    /// Whether the round may tie an open record of this size. The rest of a group is left for records to grow.
+    /// Whether the round may tie an open record of this size.
     func admitsRecord(of byteCount: Int) -> Bool {
         byteCount == 0
-            || openByteCount.add(byteCount, ordering: .relaxed).newValue <= queue.log.togetherByteCountMax / 8
+            || openByteCount.add(byteCount, ordering: .relaxed).newValue <= Self.openByteCountMax
     }
 
     func visitEnded() { if countDown() { queue.roundEnded() } }

@@ -12,7 +12,11 @@ final class TransactionPart: JointPart, @unchecked Sendable {
     /// Whether the run has several transactions. Blocked clients would have to be served between them.
     var isMerged = false
     var trimmedKeys: [LeaderboardKey] = []
+    var scannedKeys: [LeaderboardKey] = []
     private(set) var failure: ServiceError?
+
+    /// Other projects wait for a round, so it scans no larger key.
+    private static let scannedCountMax = 1024
 
     init(_ commands: ShardPart) { self.commands = commands }
 
@@ -20,6 +24,7 @@ final class TransactionPart: JointPart, @unchecked Sendable {
         commands.reset()
         failure = nil
         run = nil
+        if !scannedKeys.isEmpty { scannedKeys = [] }
         if !trimmedKeys.isEmpty { trimmedKeys = [] }
     }
 
@@ -31,10 +36,16 @@ final class TransactionPart: JointPart, @unchecked Sendable {
     func touches(_ isMeant: (LeaderboardKey) -> Bool) -> Bool { commands.touches(isMeant) }
     func missing(in shard: Shard) -> [MissingPiece] { commands.missing(in: shard) }
 
-    /// A leaderboard with a definition logs every member that is trimmed, which no weight covers.
     func canRun(on shard: Shard, hasBlockedClients: Bool) -> Bool {
-        !(isMerged && hasBlockedClients)
-            && trimmedKeys.allSatisfy { shard.sortedSet($0, at: shard.time)?.isPlain ?? true }
+        if isMerged, hasBlockedClients { return false }
+        for key in scannedKeys {
+            if let set = shard.sortedSet(key, at: shard.time), set.count > Self.scannedCountMax { return false }
+            if let value = shard.value(key, at: shard.time), value.isLarge, value.count > Self.scannedCountMax {
+                return false
+            }
+        }
+        // A leaderboard with a definition logs every member that is trimmed, which no weight covers.
+        return trimmedKeys.allSatisfy { shard.sortedSet($0, at: shard.time)?.isPlain ?? true }
     }
 
     func run(_ step: ShardStep, into record: inout RecordBuilder) {

@@ -12,6 +12,8 @@ struct TransactionReader {
         let command: PipelineCommand
         let reference: KeyReference?
         let place: ShardPlace
+        /// The keys of which it may visit every member.
+        var scannedKeys: [LeaderboardKey] = []
     }
 
     /// The commands of the transaction that was read last.
@@ -90,6 +92,7 @@ struct TransactionReader {
             guard let reference = keys.reference(key, project: project) else { return false }
             items.append(Item(command: command, reference: reference, place: reference.place))
         }
+        if command.scans { items[items.count - 1].scannedKeys = [LeaderboardKey(project: project, name: key)] }
         weight += command.cost
         if !command.isDirectWrite { readCount += 1 }
         return true
@@ -113,16 +116,32 @@ struct TransactionReader {
 
     private mutating func add(_ command: PreparedCommand) -> Bool {
         guard let first = command.keys.first, !command.logsStoredData else { return false }
+        // With a negative count, even a small key gives a huge reply.
+        if command.name == .hrandfield || command.name == .srandmember { return false }
         let place = service.place(of: first)
         guard command.keys.dropFirst().allSatisfy({ service.place(of: $0) == place }) else { return false }
-        items.append(Item(command: .prepared(prepared.count), reference: nil, place: place))
+        let scanned = command.scans ? command.keys : []
+        items.append(Item(command: .prepared(prepared.count), reference: nil, place: place, scannedKeys: scanned))
         prepared.append(command)
         weight += command.weight
         return true
     }
 }
 
+extension PipelineCommand {
+    fileprivate var scans: Bool { kind == .range ? (first < 0) != (last < 0) : kind == .value && verb == .hgetall }
+}
+
 extension PreparedCommand {
+    /// Whether its time may grow with the size of its keys.
+    fileprivate var scans: Bool {
+        switch name {
+        case .del, .unlink, .rename, .renamenx: true
+        case .zadd, .zrem, .zmscore, .hset, .hmset, .hmget, .hdel, .sadd, .srem: false
+        default: command.cost >= 8
+        }
+    }
+
     /// Whether what it logs can be as large as one of its keys.
     fileprivate var logsStoredData: Bool {
         isWrite && (destinationCount > 0 || name == .spop || name == .copy || name == .zrangestore)

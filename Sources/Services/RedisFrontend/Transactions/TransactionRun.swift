@@ -77,6 +77,7 @@ final class TransactionRun: JointWork, Deliverable, @unchecked Sendable {
             let index = parts[..<partCount].firstIndex { $0.place == item.place } ?? addPart(at: item.place, project)
             let part = parts[index]
             order.append(Int32(index))
+            if !item.scannedKeys.isEmpty { part.scannedKeys += item.scannedKeys }
             if item.command.isDirect {
                 part.commands.add(item.command, item.reference)
             } else {

@@ -1,7 +1,8 @@
+import AccessSupport
 import ControlPlane
+import HTTPTypes
 import Hummingbird
 import HummingbirdTesting
-import Logging
 import NIOCore
 import NIOEmbedded
 import NodeCalls
@@ -79,8 +80,8 @@ import Testing
             for board in ["a", "b"] { try await client.createSum(board) }
             var answers = ""
             for request in requests {
-                // Hummingbird gets the last request of a connection.
-                let lastOne = request.replacing("Host: x\r\n", with: "Host: x\r\nConnection: close\r\n")
+                // Only the parser reads a list of options.
+                let lastOne = request.replacing("Host: x\r\n", with: "Host: x\r\nConnection: close, te\r\n")
                 answers += try await rawExchange(client.client.port!, lastOne)
             }
             return try await answers + rawExchange(client.client.port!, Self.last)
@@ -129,24 +130,64 @@ import Testing
         }
     }
 
+    /// It knows no key, so every request ends on the general path.
+    private static func handler(on eventLoop: any EventLoop, general: @escaping ExchangePool.GeneralPath)
+        -> PlainRequestHandler
+    {
+        let configuration = HTTPConfiguration()
+        let gateway = GatewayResponder(
+            configuration: configuration, service: FakeService(), gatekeeper: AccessPlace().gatekeeper)
+        return PlainRequestHandler(
+            headerByteCountMax: 8192, idleTimeout: nil, passedOn: PlainRequestHandler.PassedOn(),
+            outbox: Outbox(eventLoop, byteCountMax: 0),
+            pool: ExchangePool(
+                PublicResponder(gateway: gateway, configuration: configuration), on: eventLoop, general: general))
+    }
+
+    @Test("A score's body may follow its head, but a late one is left to the parser", arguments: [false, true])
+    func separateBody(isLate: Bool) async throws {
+        let (channel, behind) = (NIOAsyncTestingChannel(), Recorder.Seen())
+        try await channel.testingEventLoop.executeInContext {
+            let echo = Self.handler(on: channel.eventLoop) { _, context, receiver in
+                receiver(.answered(HTTPGateway.Response(status: .ok, body: .complete(context.body!))))
+            }
+            try channel.pipeline.syncOperations.addHandlers(echo, Recorder(behind))
+        }
+        try await channel.connect(to: SocketAddress(ipAddress: "127.0.0.1", port: 1))
+        let request = Self.request("/v1/scores/update", "{}", [])
+        try await channel.writeInbound(ByteBuffer(substring: request.dropLast(2)))
+        await channel.testingEventLoop.advanceTime(by: .milliseconds(isLate ? 60 : 40))
+        try await channel.writeInbound(ByteBuffer(string: "{}"))
+        await channel.testingEventLoop.advanceTime(by: .seconds(1))
+        let answer = try await channel.readOutbound(as: ByteBuffer.self).map { String(buffer: $0) }
+        #expect(behind.text == (isLate ? request : ""))
+        #expect(answer?.hasSuffix("\r\n\r\n{}") == (isLate ? nil : true))
+        _ = try await channel.finish()
+    }
+
+    @Test("The connection ends after a request that asks for it", arguments: [("a", 200), ("none", 404)])
+    func lastRequest(board: String, status: Int) async throws {
+        try await Gateway().run(.live) { client in
+            try await client.createSum("a")
+            let request = Self.request("/v1/leaderboards/\(board)/top", ["Connection: Close"])
+            let text = try await rawExchange(client.client.port!, request)
+            #expect(text.hasPrefix("HTTP/1.1 \(status) ") && text.contains("\r\nconnection: close\r\n"), "\(text)")
+        }
+    }
+
     @Test("A server that stops finishes the request that it is answering, and closes the connection after that")
     func stopping() async throws {
         let (channel, behind) = (NIOAsyncTestingChannel(), Recorder.Seen())
         let gate = AsyncStream<Void>.makeStream()
         try await channel.testingEventLoop.executeInContext {
-            try channel.pipeline.syncOperations.addHandlers(
-                PlainRequestHandler(
-                    headerByteCountMax: 8192, idleTimeout: nil, clock: SystemClock(),
-                    passedOn: PlainRequestHandler.PassedOn(), logger: Logger(label: "test"),
-                    outboxes: PerEventLoop { Outbox($0, byteCountMax: 0) },
-                    begin: { _, _, receiver in
-                        receiver(
-                            .unfinished {
-                                for await _ in gate.stream { break }
-                                return HTTPGateway.Response(status: .ok)
-                            })
-                    }),
-                Recorder(behind))
+            let handler = Self.handler(on: channel.eventLoop) { _, _, receiver in
+                receiver(
+                    .unfinished {
+                        for await _ in gate.stream { break }
+                        return HTTPGateway.Response(status: .ok)
+                    })
+            }
+            try channel.pipeline.syncOperations.addHandlers(handler, Recorder(behind))
         }
         try await channel.connect(to: SocketAddress(ipAddress: "127.0.0.1", port: 1))
         try await channel.writeInbound(ByteBuffer(string: Self.request("/v1/leaderboards/a/top")))
@@ -178,41 +219,58 @@ import Testing
             "GET /v1/a HTTP/1.1\r\nHost: x\r\nA: b\r\n c\r\n\r\n", "GET v1/a HTTP/1.1\r\nHost: x\r\n\r\n",
             "GET /v1/a#b HTTP/1.1\r\nHost: x\r\n\r\n", "GET /v1/é HTTP/1.1\r\nHost: x\r\n\r\n",
             "GET /v1/a HTTP/1.1\r\nHost: x\r\nA: \u{1}\r\n\r\n", "GET  /v1/a HTTP/1.1\r\nHost: x\r\n\r\n",
-            "GET /v1/a HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n", "BREW / HTTP/1.1\r\n", "\r\nGET /",
+            "GET /v1/a HTTP/1.1\r\nHost: x\r\nConnection: close\r\nConnection: keep-alive\r\n\r\n",
+            "BREW / HTTP/1.1\r\n", "\r\nGET /",
             "GET /v1/a HTTP/1.1\r\nHost: x\r\nA: " + String(repeating: "a", count: 9000),
         ])
     func other(text: String) {
-        var reader = PlainHeadReader(byteCountMax: 8192)
-        // Also if the same lines came before in a plain request.
-        for first in ["", "POST /v1/b HTTP/1.1\r\nHost: x\r\nContent-Length: 1\r\n\r\n"] {
-            _ = Array(first.utf8).withUnsafeBytes { reader.read($0) }
-            let outcome = Array(text.utf8).withUnsafeBytes { reader.read($0) }
-            guard case .other = outcome else {
-                Issue.record("\(outcome)")
-                continue
+        var request = RequestBytes()
+        let outcome = read(Array(text.utf8)[...], into: &request)
+        if case .other = outcome { return }
+        Issue.record("\(outcome)")
+    }
+
+    private func read(_ text: ArraySlice<UInt8>, into request: inout RequestBytes) -> PlainHeadReader.Outcome {
+        request.removeAll()
+        return text.withUnsafeBytes { PlainHeadReader(byteCountMax: 8192).read($0, into: &request) }
+    }
+
+    @Test("Names are tokens, and targets and values printable ASCII, at every offset in a word")
+    func everyByte() {
+        var request = RequestBytes()
+        for (byte, padding) in (0...UInt8.max).flatMap({ byte in (1...9).map { (byte, $0) } }) {
+            let text = [UInt8](repeating: 0x61, count: padding) + [byte, 0x61]
+            func isPlain(_ before: String, _ after: String) -> Bool {
+                let head = Array(before.utf8) + text + Array("\(after)\r\nHost: x\r\n\r\n".utf8)
+                if case .head = read(head[...], into: &request) { return true } else { return false }
             }
+            let isName = byte == UInt8(ascii: ":") || HTTPField.Name(String(decoding: text, as: UTF8.self)) != nil
+            #expect(isPlain("GET /", " HTTP/1.1") == RequestGuard.isTargetByte(byte), "\(text)")
+            #expect(isPlain("GET / HTTP/1.1\r\n", ": b") == isName, "\(text)")
+            #expect(isPlain("GET / HTTP/1.1\r\nA: ", "") == (0x20...0x7E).contains(byte), "\(text)")
         }
     }
 
     @Test("A plain head is read the same, however much of it has arrived before")
     func pieces() {
         let text = Array(Self.request("/v1/scores/update?a=b", "{}", ["Accept: */*", "Empty:"]).utf8)
-        var reader = PlainHeadReader(byteCountMax: 8192)
+        var bytes = RequestBytes()
         for _ in 0..<2 {
             for count in 0..<(text.count - 2) {
-                guard case .incomplete = text[..<count].withUnsafeBytes({ reader.read($0) }) else {
+                guard case .incomplete = read(text[..<count], into: &bytes) else {
                     Issue.record("\(count) bytes")
                     continue
                 }
             }
-            guard case .head(let head) = text.withUnsafeBytes({ reader.read($0) }) else {
+            guard case .head(let head) = read(text[...], into: &bytes) else {
                 Issue.record("no head")
                 continue
             }
+            let request = HTTPGateway.Request(bytes)
             #expect(head.byteCount == text.count - 2 && head.bodyByteCount == 2)
-            #expect(head.method == .post && head.target == "/v1/scores/update?a=b")
-            #expect(head.headers[.accept] == "*/*")
-            #expect(head.headers.count == 5)
+            #expect(request.method == .post && request.target == "/v1/scores/update?a=b")
+            #expect(request.headers[.accept] == "*/*")
+            #expect(request.headers.count == 5)
         }
     }
 

@@ -18,6 +18,11 @@ extension GatewayResponder {
     }
 }
 
+extension ServiceError {
+    /// False if a read may be asked again, here or elsewhere. A full disk drops the scores that it showed, not the read.
+    var endsRead: Bool { self != .noSpace && isFinal(isRepeatable: true) }
+}
+
 /// The scores of a request for one leaderboard.
 ///
 /// Sendable because only its current holder accesses it: the request and then the shard.
@@ -43,12 +48,11 @@ final class SubmissionWork: ShardWork, @unchecked Sendable {
     }
 
     func missing(in shard: Shard) -> [MissingPiece] {
-        shard.missing(for: batch, at: batch.submissions.indices, project: project)
+        shard.missing(for: batch, project: project)
     }
 
     func run(_ step: ShardStep, into record: inout RecordBuilder) {
-        outcomes = step.shard.submit(
-            batch, at: Array(batch.submissions.indices), project: project, upload: nil, into: &record)
+        step.shard.submit(batch, project: project, outcomes: &outcomes, into: &record)
     }
 
     func finish(_ result: Result<LogPosition, ServiceError>) {

@@ -19,11 +19,19 @@ package struct GatewayContext: InitializableFromSource, Sendable {
     var exchange: RequestNotes?
     /// Nil without telemetry.
     var watch: RequestWatch?
+    /// When the short path began the request; nil if it didn't, or without an access log.
+    var startTime: NIODeadline?
+    var handover: Handover?
 
     package init(source: ApplicationRequestContextSource) { self.init(peer: source.channel.remoteAddress) }
 
-    init(peer address: SocketAddress?) {
-        peer = IPAddress(address)
-        client = peer
+    init(peer address: SocketAddress?) { self.init(address: IPAddress(address)) }
+
+    /// For all requests of a connection.
+    init(connection address: SocketAddress?) {
+        self.init(peer: address)
+        knownKey = KnownKey()
     }
+
+    init(address: IPAddress?) { (peer, client) = (address, address) }
 }

@@ -175,10 +175,15 @@ extension HTTPFields {
     }
 }
 
-/// A request's `Idempotency-Key`: 1 to 128 visible ASCII characters.
+/// Whether it has 1 to 128 visible ASCII characters.
+func isIdempotencyKey(_ key: UnsafeRawBufferPointer) -> Bool {
+    (1...128).contains(key.count) && key.endOfASCII(lowest: 0x21) == key.count
+}
+
+/// A request's `Idempotency-Key`.
 func idempotencyKey(_ headers: HTTPFields) throws(Problem) -> String? {
-    guard let key = headers.value(of: .idempotencyKey) else { return nil }
-    guard (1...128).contains(key.utf8.count), key.utf8.allSatisfy({ (0x21...0x7E).contains($0) }) else {
+    guard var key = headers.value(of: .idempotencyKey) else { return nil }
+    guard key.withUTF8({ isIdempotencyKey(UnsafeRawBufferPointer($0)) }) else {
         throw Problem(.invalidHeader, at: "Idempotency-Key", "A key has 1 to 128 visible ASCII characters.")
     }
     return key

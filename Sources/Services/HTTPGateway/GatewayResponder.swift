@@ -115,7 +115,12 @@ final class GatewayResponder: Sendable {
                 request: request, requestID: requestID, context: context,
                 access: Access(caller: caller, request: access), figures: figures)
         }
-        let verdict = gatekeeper.judge(access)
+        let verdict: Gatekeeper.Verdict
+        switch context.handover {
+        case nil: verdict = gatekeeper.judge(access)
+        case .judged(let earlier): verdict = earlier
+        case .handled(let caller, let figures, _): return answer(admitted(caller, figures), match, query, receiver)
+        }
         if case .admitted(let caller, let figures) = verdict,
             let known = gatekeeper.resolved(caller, isReading: scope == .read)
         {
@@ -149,6 +154,9 @@ final class GatewayResponder: Sendable {
         if let exchange = inquiry.context.exchange {
             let caller = inquiry.access.caller
             exchange.note { ($0.project, $0.keyID) = (caller.project.text, caller.key?.text) }
+        }
+        if case .handled(_, _, let progress) = inquiry.context.handover {
+            return receiver(completed(progress, inquiry))
         }
         do {
             try begin(inquiry, match, query) { receiver(self.completed($0, inquiry)) }

@@ -19,8 +19,7 @@ package func makeHTTPServer(
         server: HTTPServerBuilder { responder in
             let http1 = GuardedChannel(
                 http1: HTTP1Channel(responder: responder, configuration: channelConfiguration(configuration)),
-                refusal: { gateway.refusal($0) }, clock: gateway.clock,
-                begin: publicResponder.begin)
+                refusal: { gateway.refusal($0) }, exchanges: PerEventLoop { ExchangePool(publicResponder, on: $0) })
             guard let certificate = configuration.certificate else {
                 return PreparedChannel(prepare: configuration.prepare, channel: http1)
             }

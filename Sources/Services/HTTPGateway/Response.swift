@@ -38,7 +38,8 @@ struct Response: Sendable {
     }
 
     /// What `Vary` says of private answers.
-    fileprivate static let privateVariants = "Authorization, X-Api-Key, Laurel-Project"
+    static var privateVariants: StaticString { "Authorization, X-Api-Key, Laurel-Project" }
+    fileprivate static let privateVariantsText = privateVariants.description
 
     var allHeaders: HTTPFields {
         var all = headers
@@ -46,7 +47,7 @@ struct Response: Sendable {
         if let requestID { all.append(HTTPField(name: .requestID, value: requestID)) }
         if isPrivate {
             all.append(HTTPField(name: .cacheControl, value: "no-store"))
-            all.append(HTTPField(name: .vary, value: Self.privateVariants))
+            all.append(HTTPField(name: .vary, value: Self.privateVariantsText))
         }
         if dependsOnOrigin { all.append(HTTPField(name: .vary, value: "Origin")) }
         return all
@@ -55,7 +56,7 @@ struct Response: Sendable {
 
 extension ByteBuffer {
     /// Writes the head of an answer, with the same fields as `allHeaders`.
-    mutating func writeHead(of response: Response, date: String) {
+    mutating func writeHead(of response: Response, date: UnsafeRawBufferPointer, isLast: Bool) {
         if response.status == .ok {
             writeStaticString("HTTP/1.1 200 OK\r\n")
         } else {
@@ -69,13 +70,14 @@ extension ByteBuffer {
         if let requestID = response.requestID { write("X-Request-Id", requestID) }
         if response.isPrivate {
             writeStaticString("Cache-Control: no-store\r\n")
-            write("Vary", Response.privateVariants)
+            write("Vary", Response.privateVariantsText)
         }
         if response.dependsOnOrigin { writeStaticString("Vary: Origin\r\n") }
         // The body lasts as long as the connection.
         if case .live = response.body { writeStaticString("Connection: close\r\n") }
-        write("Date", date)
-        writeStaticString("\r\n")
+        writeStaticString("Date: ")
+        writeBytes(date)
+        writeStaticString(isLast ? "\r\nconnection: close\r\n\r\n" : "\r\n\r\n")
     }
 
     private mutating func write(_ name: String, _ value: String) {

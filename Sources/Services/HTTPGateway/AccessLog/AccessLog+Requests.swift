@@ -19,18 +19,21 @@ extension AccessLog {
             id: response.requestID, method: request.method.rawValue, status: Int(response.status.code),
             agent: request.headers.value(of: .userAgent), client: client, start: start)
         guard case .stream(let write) = response.body else {
-            append(entry.line(exchange.found, bytesOut: response.body.byteCount ?? 0, at: clock.now()))
-            return
+            return note(entry, exchange.found, bytesOut: response.body.byteCount ?? 0)
         }
         response.body = .stream { writer in
             let sent = CountingWriter.Sent()
             defer {
                 let count = sent.byteCount.load(ordering: .relaxed)
-                self.append(entry.line(exchange.found, bytesOut: count, at: self.clock.now()))
+                self.note(entry, exchange.found, bytesOut: count)
             }
             var counting: any ResponseBodyWriter = CountingWriter(base: writer, sent: sent)
             try await write(&counting)
         }
+    }
+
+    func note(_ entry: AccessEntry, _ found: RequestNotes.Found, bytesOut: Int) {
+        append(entry.line(found, bytesOut: bytesOut, at: clock.now()))
     }
 }
 
@@ -48,7 +51,7 @@ extension RequestNotes {
 }
 
 /// The part of a line that is known when the answer begins.
-private struct AccessEntry: Sendable {
+struct AccessEntry: Sendable {
     let id: String?
     let method: String
     let status: Int

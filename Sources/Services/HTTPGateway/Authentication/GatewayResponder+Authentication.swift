@@ -89,7 +89,7 @@ extension Caller {
         if !submission.terms.isEmpty, !scopes.contains(.admin), batch.terms(of: submission).override != nil {
             return .missingScope(.admin)
         }
-        return denial(ofScoreOn: batch.text(submission.leaderboard), for: batch.text(submission.user))
+        return batch.bytes.withUnsafeBytes { denial(ofScoreOn: $0[submission.leaderboard], for: $0[submission.user]) }
     }
 
     /// Whether it is plain, without a closer look, that nothing of a batch is denied.
@@ -109,14 +109,35 @@ extension HTTPField.Name {
 extension HTTPFields {
     /// What is left of the rate limit, in the headers of draft-ietf-httpapi-ratelimit-headers.
     mutating func append(_ figures: RateFigures) {
-        let (name, limit) = (figures.subject.rawValue, figures.limit)
-        append(HTTPField(name: .rateLimitPolicy, value: "\"\(name)\";q=\(limit.requests);w=\(limit.seconds)"))
-        append(
-            HTTPField(name: .rateLimit, value: "\"\(name)\";r=\(figures.remaining);t=\(figures.untilMoreSeconds)"))
+        var values = ByteStore()
+        figures.writePolicy(to: &values)
+        append(HTTPField(name: .rateLimitPolicy, value: values.bytes.text))
+        values.removeAll(keepingAtMost: .max)
+        figures.writeState(to: &values)
+        append(HTTPField(name: .rateLimit, value: values.bytes.text))
     }
 }
 
 extension RateFigures {
+    /// The value of `RateLimit-Policy`.
+    func writePolicy(to store: inout ByteStore) {
+        write("\";q=", Int(limit.requests), ";w=", Int(limit.seconds), &store)
+    }
+
+    /// The value of `RateLimit`.
+    func writeState(to store: inout ByteStore) { write("\";r=", remaining, ";t=", untilMoreSeconds, &store) }
+
+    private func write(
+        _ countName: StaticString, _ count: Int, _ timeName: StaticString, _ seconds: Int, _ store: inout ByteStore
+    ) {
+        store.append("\"")
+        store.append(text: subject.rawValue)
+        store.append(countName)
+        store.append(decimal: count)
+        store.append(timeName)
+        store.append(decimal: seconds)
+    }
+
     /// Seconds until one more request is allowed than now, or until a refused one is. Rounded up.
     fileprivate var untilMoreSeconds: Int {
         if let retryAfterSeconds { return retryAfterSeconds }

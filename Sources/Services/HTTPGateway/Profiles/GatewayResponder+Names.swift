@@ -98,7 +98,7 @@ extension JSONWriter {
     @inline(__always)
     mutating func player(_ id: [UInt8], named displayName: String?) {
         name("user")
-        user(id[...])
+        id.withUnsafeBytes { user($0) }
         if let displayName { member("name", displayName) }
     }
 }

@@ -31,6 +31,7 @@ struct Cursor {
 extension Cursor {
     func encoded(for list: String) -> String {
         var bytes: [UInt8] = []
+        bytes.reserveCapacity(64)
         switch place {
         case .forward(let offset): bytes.append(1, number: offset)
         case .backward(let offset): bytes.append(2, number: offset)
@@ -42,14 +43,16 @@ extension Cursor {
             bytes.append(text: id)
         }
         bytes.append(text: season ?? "")
-        return base64URL(bytes + Cursor.checksum(bytes, list))
+        withUnsafeBytes(of: Cursor.checksum(bytes, list)) { bytes.append(contentsOf: $0) }
+        return base64URL(bytes)
     }
 
     init(_ text: String, for list: String) throws(Problem) {
         let wrong = Problem(.invalidCursor, at: "cursor", "The cursor doesn't belong to this list.")
         guard text.utf8.count <= 1024, let bytes = bytes(ofBase64URL: text), bytes.count > 8 else { throw wrong }
         let content = Array(bytes.dropLast(8))
-        guard Array(bytes.suffix(8)) == Cursor.checksum(content, list) else { throw wrong }
+        let checksum = bytes.withUnsafeBytes { $0.loadUnaligned(fromByteOffset: content.count, as: UInt64.self) }
+        guard checksum == Cursor.checksum(content, list) else { throw wrong }
         var reader = CursorReader(bytes: content)
         switch reader.byte() {
         case 1: place = .forward(offset: reader.number())
@@ -63,11 +66,11 @@ extension Cursor {
         guard reader.isAtEnd else { throw wrong }
     }
 
-    private static func checksum(_ content: [UInt8], _ list: String) -> [UInt8] {
-        var hash = SHA256()
-        hash.update(content)
-        hash.update(list.utf8)
-        return Array(hash.digest.bytes.prefix(8))
+    private static func checksum(_ content: [UInt8], _ list: String) -> UInt64 {
+        var (hash, list) = (SHA256(), list)
+        content.withUnsafeBytes { hash.update($0) }
+        list.withUTF8 { hash.update(UnsafeRawBufferPointer($0)) }
+        return hash.digest.withUnsafeBytes { $0.loadUnaligned(as: UInt64.self) }
     }
 }
 
@@ -102,10 +105,7 @@ private struct CursorReader {
 extension [UInt8] {
     fileprivate mutating func append(_ kind: UInt8, number: Int) {
         append(kind)
-        let shifted = UInt64(number) << 1
-        for shift in stride(from: 56, through: 0, by: -8) {
-            append(UInt8(truncatingIfNeeded: shifted >> UInt64(shift)))
-        }
+        Swift.withUnsafeBytes(of: (UInt64(number) << 1).bigEndian) { append(contentsOf: $0) }
     }
 
     fileprivate mutating func append(text: String) {

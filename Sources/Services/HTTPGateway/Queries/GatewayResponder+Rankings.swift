@@ -11,20 +11,21 @@ import Tenancy
 
 /// Pages of a ranking, and the ranks of single users.
 extension GatewayResponder {
+    static let topRoute = Route.direct(
+        .get, "/v1/leaderboards/{id}/top", scope: .read,
+        query: Parameter.board + [.limit, .cursor, .fromRank, .user, .at, .since, .atLeast],
+        playerView: .exceptPlainPage
+    ) { try $0.top($1, $2, $3, $4) }
+    static let rankRoute = Route.direct(
+        .get, "/v1/leaderboards/{id}/rank/{user}", scope: .read, query: Parameter.board + [.at, .since, .atLeast],
+        playerView: .exceptOwnEntry
+    ) { try $0.rank($1, $2, $3, $4) }
+    static let aroundRoute = Route.direct(
+        .get, "/v1/leaderboards/{id}/around/{user}", scope: .read,
+        query: Parameter.board + [.radius, .at, .atLeast], playerView: .exceptOwnEntry
+    ) { try $0.around($1, $2, $3, $4) }
     static let rankingRoutes = [
-        Route.direct(
-            .get, "/v1/leaderboards/{id}/top", scope: .read,
-            query: Parameter.board + [.limit, .cursor, .fromRank, .user, .at, .since, .atLeast],
-            playerView: .exceptPlainPage
-        ) { try $0.top($1, $2, $3, $4) },
-        Route.direct(
-            .get, "/v1/leaderboards/{id}/rank/{user}", scope: .read, query: Parameter.board + [.at, .since, .atLeast],
-            playerView: .exceptOwnEntry
-        ) { try $0.rank($1, $2, $3, $4) },
-        Route.direct(
-            .get, "/v1/leaderboards/{id}/around/{user}", scope: .read,
-            query: Parameter.board + [.radius, .at, .atLeast], playerView: .exceptOwnEntry
-        ) { try $0.around($1, $2, $3, $4) },
+        topRoute, rankRoute, aroundRoute,
         Route(.post, "/v1/leaderboards/{id}/ranks", scope: .read, query: Parameter.board + [.at, .atLeast, .sorted]) {
             try await $0.ranks($1, $2, $3)
         },
@@ -44,7 +45,7 @@ extension GatewayResponder {
         var selector = try query.board()
         let options = try query.readOptions()
         let user = try query.user()
-        let limit = try query.integer(.limit, in: 1...Self.limitMax) ?? Self.limitDefault
+        let limit = try query.pageLimit()
         let list = listName(key, selector, query)
         let cursor = try query[.cursor].map { text throws(Problem) in try Cursor(text, for: list) }
         let rows = try rows(cursor, fromRank: query.integer(.fromRank, in: 1...Int.max), limit)
@@ -126,11 +127,7 @@ extension GatewayResponder {
                 } else {
                     receiver(.unfinished { try await answer(self.nameDirectory.named(page, in: project)) })
                 }
-            // The scores that the page showed were dropped, and not the page.
-            case .failure(.noSpace): receiver(.unfinished(rest))
-            case .failure(let error) where error.isFinal(isRepeatable: true): receiver(.failed(error))
-            // It may be asked again, here or elsewhere, since it changes nothing.
-            case .failure: receiver(.unfinished(rest))
+            case .failure(let error): receiver(error.endsRead ? .failed(error) : .unfinished(rest))
             }
         }
         shards.enqueue(work, at: place)
@@ -157,9 +154,19 @@ extension GatewayResponder {
     }
 
     func listName(_ key: LeaderboardKey, _ board: BoardSelector, _ query: Query) -> String {
-        let name = [key.project, key.id, board.window, board.season, board.dimension, board.value].map { $0 ?? "" }
-            .joined(separator: "\n")
-        return query[.order].map { "\(name)\n\($0)" } ?? name
+        var name = ByteStore()
+        name.append(text: key.project)
+        func add(_ line: String?) {
+            name.append("\n")
+            if let line { name.append(text: line) }
+        }
+        add(key.id)
+        add(board.window)
+        add(board.season)
+        add(board.dimension)
+        add(board.value)
+        if let order = query[.order] { add(order) }
+        return name.bytes.text
     }
 
     /// The query without its leave to be old, unless this node's copy has reached `at_least`. A copy never goes back.
@@ -199,26 +206,17 @@ extension GatewayResponder {
     }
 
     private func answer(_ page: Positioned<Page>, _ question: PageQuestion, _ moves: Moves?) throws -> Response {
-        guard let entry = page.value.entries.first else { throw Problem(Refusal.unknownUser) }
+        guard !page.value.entries.isEmpty else { throw Problem(Refusal.unknownUser) }
         let options = question.options
         var writer = JSONWriter()
-        writer.object {
-            $0.entryMembers(entry, options)
-            $0.move(of: entry, moves)
-            $0.moves(moves)
-            $0.member("total", page.value.total)
-            $0.member("percentile", percentile(place: page.value.offset, of: page.value.total))
-            $0.seasonMembers(
-                page.value.season, page.value.nextReset, isOver: self.isOver(page.value))
-            $0.positionMembers(page, options)
-        }
+        writer.rank(page, options, isOver: isOver(page.value), moves)
         return self.answer(writer, headers: options.headers(of: page))
     }
 
     func around(
         _ inquiry: Inquiry, _ match: Route.Match, _ query: Query, _ receiver: @escaping Progress.Receiver
     ) throws {
-        let radius = try query.integer(.radius, in: 0...Self.radiusMax) ?? Self.radiusDefault
+        let radius = try query.pageRadius()
         let user = try match.userName()
         let question = try neighbours(inquiry, match, query, radius: radius)
         ask(question, query, receiver) { page in
@@ -311,6 +309,16 @@ extension GatewayResponder {
         let key = try inquiry.key(match)
         try await actions.removeEntry(of: match.userName(), from: key.id, by: inquiry.principal)
         return Response(status: .noContent)
+    }
+}
+
+extension Query {
+    func pageLimit() throws(Problem) -> Int {
+        try integer(.limit, in: 1...GatewayResponder.limitMax) ?? GatewayResponder.limitDefault
+    }
+
+    func pageRadius() throws(Problem) -> Int {
+        try integer(.radius, in: 0...GatewayResponder.radiusMax) ?? GatewayResponder.radiusDefault
     }
 }
 

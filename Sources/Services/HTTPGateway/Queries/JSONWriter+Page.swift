@@ -56,6 +56,21 @@ extension JSONWriter {
         }
     }
 
+    /// The first entry of a page, with its place in the ranking.
+    mutating func rank(_ page: Positioned<Page>, _ options: ReadOptions, isOver: Bool, _ moves: Moves?) {
+        object {
+            $0.entryMembers(page.value.entries[0], options)
+            if let moves {
+                $0.move(of: page.value.entries[0], moves)
+                $0.moves(moves)
+            }
+            $0.member("total", page.value.total)
+            $0.member("percentile", percentile(place: page.value.offset, of: page.value.total))
+            $0.seasonMembers(page.value.season, page.value.nextReset, isOver: isOver)
+            $0.positionMembers(page, options)
+        }
+    }
+
     mutating func entry(_ entry: Entry, _ options: ReadOptions, _ moves: Moves? = nil) {
         object {
             $0.entryMembers(entry, options)

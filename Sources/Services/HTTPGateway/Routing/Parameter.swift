@@ -23,6 +23,12 @@ enum Parameter: String, CaseIterable {
     case fromRank = "from_rank"
     case fromLine = "from_line"
 
+    /// Compares the cases. The default would compare their names.
+    @inline(__always)
+    static func == (left: Parameter, right: Parameter) -> Bool {
+        unsafeBitCast(left, to: UInt8.self) == unsafeBitCast(right, to: UInt8.self)
+    }
+
     /// The parameters that select a ranking of a leaderboard, and the details of its entries.
     static let board: [Parameter] = [
         .window, .season, .dimension, .order, .metadata, .relaxed, .ageMax, .ageMaxOnError,
@@ -37,24 +43,39 @@ enum Parameter: String, CaseIterable {
 struct Query {
     private(set) var values: [(parameter: Parameter, value: String)] = []
 
+    init() {}
+
     init(_ text: Substring, for route: Route) throws(Problem) {
         if text.isEmpty { return }
-        for pair in text.split(separator: "&") {
-            let halves = pair.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
-            let name = try percentDecoded(halves[0], plusIsSpace: true, .invalidParameter)
-            guard let parameter = Parameter(rawValue: name), route.parameters.contains(parameter) else {
-                let known = route.parameters.map(\.rawValue).joined(separator: ", ")
-                throw Problem(
-                    .unknownParameter, at: name,
-                    known.isEmpty ? "This path has no parameters." : "This path has the parameters \(known).")
-            }
-            guard self[parameter] == nil || parameter == .boardID else {
-                throw Problem(.invalidParameter, at: name, "The parameter is given twice.")
-            }
-            let value = try percentDecoded(
-                halves.count == 2 ? halves[1] : "", plusIsSpace: true, .invalidParameter, at: name)
-            values.append((parameter, value))
+        try text.withBytes { bytes throws(Problem) in try read(bytes, for: route) }
+    }
+
+    /// Replaces the values, and keeps their memory.
+    mutating func read(_ text: UnsafeRawBufferPointer, for route: Route) throws(Problem) {
+        values.removeAll(keepingCapacity: true)
+        var rest = text
+        while !rest.isEmpty {
+            let end = rest.offset(of: "&")
+            if end > 0 { try add(rest.part(0..<end), for: route) }
+            rest = rest.part(from: min(end + 1, rest.count))
         }
+    }
+
+    private mutating func add(_ pair: UnsafeRawBufferPointer, for route: Route) throws(Problem) {
+        let sign = pair.offset(of: "=")
+        let name = try withPercentDecoded(pair.part(0..<sign), plusIsSpace: true, .invalidParameter) { $0.text }
+        guard let parameter = Parameter(rawValue: name), route.parameters.contains(parameter) else {
+            let known = route.parameters.map(\.rawValue).joined(separator: ", ")
+            throw Problem(
+                .unknownParameter, at: name,
+                known.isEmpty ? "This path has no parameters." : "This path has the parameters \(known).")
+        }
+        guard self[parameter] == nil || parameter == .boardID else {
+            throw Problem(.invalidParameter, at: name, "The parameter is given twice.")
+        }
+        let encoded = pair.part(from: min(sign + 1, pair.count))
+        let value = try withPercentDecoded(encoded, plusIsSpace: true, .invalidParameter, at: name) { $0.text }
+        values.append((parameter, value))
     }
 
     var isEmpty: Bool { values.isEmpty }
@@ -66,7 +87,10 @@ struct Query {
         return query
     }
 
-    subscript(parameter: Parameter) -> String? { values.first { $0.parameter == parameter }?.value }
+    subscript(parameter: Parameter) -> String? {
+        for index in values.indices where values[index].parameter == parameter { return values[index].value }
+        return nil
+    }
 }
 
 extension Query {

@@ -6,10 +6,27 @@ import Leaderboards
 func percentDecoded(
     _ text: Substring, plusIsSpace: Bool = false, _ code: ProblemCode = .invalidPath, at field: String = ""
 ) throws(Problem) -> String {
-    guard text.utf8.contains(where: { $0 == UInt8(ascii: "%") || $0 == UInt8(ascii: "+") || $0 >= 0x80 }) else {
-        return String(text)
+    try text.withBytes { bytes throws(Problem) in
+        try withPercentDecoded(bytes, plusIsSpace: plusIsSpace, code, at: field) { $0.text }
     }
-    let bytes = Array(text.utf8)
+}
+
+/// The same for bytes. A text without escapes isn't copied.
+@inline(__always)
+func withPercentDecoded<Value>(
+    _ bytes: UnsafeRawBufferPointer, plusIsSpace: Bool = false, _ code: ProblemCode = .invalidPath,
+    at field: String = "",
+    _ body: (UnsafeRawBufferPointer) -> Value
+) throws(Problem) -> Value {
+    guard bytes.contains(where: { $0 == UInt8(ascii: "%") || $0 == UInt8(ascii: "+") || $0 >= 0x80 }) else {
+        return body(bytes)
+    }
+    return try unescaped(bytes, plusIsSpace, code, field).withUnsafeBytes(body)
+}
+
+private func unescaped(_ bytes: UnsafeRawBufferPointer, _ plusIsSpace: Bool, _ code: ProblemCode, _ field: String)
+    throws(Problem) -> [UInt8]
+{
     var decoded: [UInt8] = []
     decoded.reserveCapacity(bytes.count)
     var index = 0
@@ -34,7 +51,18 @@ func percentDecoded(
             code, at: field,
             "Percent-encoded bytes must be UTF-8: an é is %C3%A9. Other bytes of a name are %1A and two digits.")
     }
-    return String(decoding: decoded, as: UTF8.self)
+    return decoded
+}
+
+extension Substring {
+    /// `withUTF8` with a typed error.
+    func withBytes<Value>(_ body: (UnsafeRawBufferPointer) throws(Problem) -> Value) throws(Problem) -> Value {
+        var text = self
+        let result = text.withUTF8 { bytes -> Result<Value, Problem> in
+            Result { () throws(Problem) in try body(UnsafeRawBufferPointer(bytes)) }
+        }
+        return try result.get()
+    }
 }
 
 extension Route.Match {
@@ -52,7 +80,7 @@ extension Route.Match {
     }
 
     /// The same limit as in the Redis protocol.
-    private static let keyByteCountMax = 512
+    static let keyByteCountMax = 512
 
     func userName() throws(Problem) -> [UInt8] {
         guard let name = UserName.decoded(Array(try percentDecoded(self[.user]).utf8)) else {

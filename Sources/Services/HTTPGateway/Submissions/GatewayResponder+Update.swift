@@ -93,14 +93,7 @@ extension GatewayResponder {
                 if error.isFinal(isRepeatable: batch.isRepeatable) { return receiver(.failed(error)) }
                 receiver(
                     .unfinished {
-                        var doubt = Doubt()
-                        _ = doubt.noting(error)
-                        let answers: [SubmissionAnswer]
-                        do throws(ServiceError) {
-                            answers = try await self.submit(batch, project: project)
-                        } catch {
-                            throw doubt.last(error)
-                        }
+                        let answers = try await self.submit(batch, project: project, after: error)
                         return try self.answer(answers, to: updates)
                     })
             }
@@ -131,14 +124,20 @@ extension GatewayResponder {
         return answers
     }
 
+    /// The same after a failed attempt, if there was one. An unknown outcome stays unknown if this attempt fails too.
+    func submit(_ batch: SubmissionBatch, project: String, after failure: ServiceError?) async throws(ServiceError)
+        -> [SubmissionAnswer]
+    {
+        var doubt = Doubt()
+        if let failure { _ = doubt.noting(failure) }
+        do { return try await submit(batch, project: project) } catch { throw doubt.last(error) }
+    }
+
     /// Reports the accepted scores to the anomaly detection: the first column, as it was submitted.
     func sample(_ batch: SubmissionBatch, _ answers: [SubmissionAnswer], _ project: String) {
         func score(_ index: Int) -> Double? {
-            let score = batch.submissions[index].score
-            guard answers[index].hasEntered, score.count > 0 else { return nil }
-            // Plain sorted sets may have infinite scores.
-            let value = score.value(0).double
-            return value.isFinite ? value : nil
+            guard case .success(let outcome) = answers[index].outcome else { return nil }
+            return outcome.sample(of: batch.submissions[index])
         }
         var first = 0
         while first < batch.count {
@@ -161,13 +160,18 @@ extension GatewayResponder {
     }
 }
 
-extension SubmissionAnswer {
-    /// Whether this request changed the entry, and not an earlier one with the same key.
-    fileprivate var hasEntered: Bool {
-        guard case .success(let outcome) = outcome else { return false }
-        return outcome.status == .accepted && !outcome.isReplay
+extension SubmissionOutcome {
+    /// The value for the anomaly detection. Nil unless this request changed the entry.
+    @inline(__always)
+    func sample(of submission: Submission) -> Double? {
+        guard isAccepted, !isReplay, submission.score.count > 0 else { return nil }
+        // Plain sorted sets may have infinite scores.
+        let value = submission.score.value(0).double
+        return value.isFinite ? value : nil
     }
+}
 
+extension SubmissionAnswer {
     /// The outcome, or the error that the client gets.
     ///
     /// - Parameter isKnownBySignature: see `Updates.areKnownBySignature`

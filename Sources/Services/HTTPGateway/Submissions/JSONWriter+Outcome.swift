@@ -9,26 +9,35 @@ extension JSONWriter {
     mutating func outcome(
         _ outcome: SubmissionOutcome, of submission: Submission, in batch: SubmissionBatch, at position: LogPosition
     ) {
-        object {
-            $0.name("leaderboard")
-            $0.string(batch.bytes[submission.leaderboard])
-            $0.name("user")
-            $0.user(batch.bytes[submission.user])
-            $0.members(of: outcome)
-            if outcome.isReplay { $0.member("replayed", true) }
-            $0.member("position", position)
+        batch.bytes.withUnsafeBytes { bytes in
+            object {
+                $0.name("leaderboard")
+                $0.string(bytes[submission.leaderboard])
+                $0.name("user")
+                $0.user(bytes[submission.user])
+                $0.members(of: outcome)
+                if outcome.isReplay { $0.member("replayed", true) }
+                $0.member("position", position)
+            }
         }
     }
 
     @inline(__always)
     mutating func members(of outcome: SubmissionOutcome) {
-        member("accepted", outcome.status == .accepted)
+        member("accepted", outcome.isAccepted)
         score(outcome.score)
         previousScore(outcome.previousScore, columnCount: outcome.score.count)
         member("rank", outcome.rank)
         member("previous_rank", outcome.previousRank)
         name("windows")
         array(outcome.windows) { $0.window($1) }
+    }
+}
+
+extension UnsafeRawBufferPointer {
+    @inline(__always)
+    subscript(slice: Submission.Slice) -> UnsafeRawBufferPointer {
+        part(Int(slice.offset)..<Int(slice.offset) + Int(slice.count))
     }
 }
 

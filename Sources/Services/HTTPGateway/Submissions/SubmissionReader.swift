@@ -151,7 +151,8 @@ extension SubmissionReader {
         if !leaderboard.isEmpty, !text.hasEscapes, batch.isEqual(leaderboard, text.raw) { return leaderboard }
         let start = batch.bytes.count
         let count = text.append(to: &batch.bytes)
-        guard (1...LeaderboardDefinition.idByteCountMax).contains(count), batch.bytes[start...].allSatisfy(isIDByte)
+        guard (1...LeaderboardDefinition.idByteCountMax).contains(count),
+            batch.bytes.withUnsafeBytes({ $0[start...].allSatisfy(isIDByte) })
         else {
             throw JSONError(.invalidName, "A leaderboard's id has 1 to 128 of the characters A-Z a-z 0-9 _ - . :")
         }

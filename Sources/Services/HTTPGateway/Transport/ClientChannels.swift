@@ -14,8 +14,7 @@ import NodeCalls
 struct GuardedChannel: ServerChildChannel {
     let http1: HTTP1Channel
     let refusal: RequestGuard.Refusal
-    let clock: any NodeClock
-    let begin: PlainRequestHandler.Responder
+    let exchanges: PerEventLoop<ExchangePool>
     private let outboxes = PerEventLoop { Outbox($0, byteCountMax: Self.outboxByteCountMax) }
     /// Some thirty answers.
     private static let outboxByteCountMax = 16 << 10
@@ -34,7 +33,7 @@ struct GuardedChannel: ServerChildChannel {
             try pipeline.addHandler(
                 PlainRequestHandler(
                     headerByteCountMax: limits.maxHeaderListSize, idleTimeout: http1.configuration.idleTimeout,
-                    clock: clock, passedOn: passedOn, logger: logger, outboxes: outboxes, begin: begin))
+                    passedOn: passedOn, outbox: outboxes[channel.eventLoop], pool: exchanges[channel.eventLoop]))
             try pipeline.addHandlers(
                 meter, HTTPResponseEncoder(), ByteToMessageHandler(parser),
                 RequestGuard(meter: meter, parser: parser, passedOn: passedOn, refusal: refusal),

@@ -57,12 +57,32 @@ package struct CrossOrigin: Sendable {
         response.dependsOnOrigin = true
         guard let origin = request.headers.value(of: .origin) else { return }
         guard isAllowed(origin, project) else {
-            // Pages of this server also send their origin, but need no permission.
-            if let project, request.headers.value(of: Self.fetchSite) != "same-origin" { didRefuse(origin, project) }
+            if let project { noteRefused(origin, in: project, fetchSite: request.headers.value(of: Self.fetchSite)) }
             return
         }
         response.headers[.accessControlAllowOrigin] = origin
-        response.headers[.accessControlExposeHeaders] = Self.exposedHeaders
+        response.headers[.accessControlExposeHeaders] = Self.exposedHeaders.description
+    }
+
+    /// The last result of matching an origin against a list. Matching wildcards allocates.
+    struct Decision {
+        fileprivate var origin = ""
+        fileprivate var listed: [String] = []
+        fileprivate var isAllowed = false
+    }
+
+    func allows(_ origin: UnsafeRawBufferPointer, in project: String, last: inout Decision) -> Bool {
+        let listed = origins(project)
+        if listed != last.listed || !origin.equals(text: last.origin) {
+            let text = origin.text
+            last = Decision(origin: text, listed: listed, isAllowed: OriginPatterns.allow(text) { listed.contains($0) })
+        }
+        return last.isAllowed
+    }
+
+    /// Pages of this server also send their origin, but need no permission.
+    func noteRefused(_ origin: String, in project: String, fetchSite: String?) {
+        if fetchSite != "same-origin" { didRefuse(origin, project) }
     }
 
     private func isAllowed(_ origin: String, _ project: String?) -> Bool {
@@ -75,9 +95,10 @@ package struct CrossOrigin: Sendable {
     private static let allowedHeaders =
         "Accept, Authorization, Content-Encoding, Content-Type, Idempotency-Age, Idempotency-Key, If-Match, "
         + "Laurel-Project, Laurel-Signature, X-Api-Key, X-Request-Id, baggage, traceparent, tracestate"
-    private static let exposedHeaders =
-        "ETag, RateLimit, RateLimit-Policy, RateLimit-Limit, RateLimit-Remaining, RateLimit-Reset, Retry-After, "
-        + "X-Request-Id, Idempotency-Replayed, Laurel-Age"
+    static let exposedHeaders: StaticString = """
+        ETag, RateLimit, RateLimit-Policy, RateLimit-Limit, RateLimit-Remaining, RateLimit-Reset, Retry-After, \
+        X-Request-Id, Idempotency-Replayed, Laurel-Age
+        """
 }
 
 extension Route {

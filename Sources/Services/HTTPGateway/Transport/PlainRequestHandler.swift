@@ -1,11 +1,5 @@
-import HTTPConventions
-import HTTPTypes
-import Hummingbird
-import Logging
 import NIOCore
-import NIOHTTP1
 import NodeCalls
-import Tenancy
 
 /// Answers plain requests that have arrived whole, which are nearly all, from the bytes that the socket got.
 ///
@@ -13,13 +7,11 @@ import Tenancy
 /// read while they arrive, and cost more than a small request itself. Both ways lead to the same responder. Requests are
 /// answered in their order: while Hummingbird is answering, it gets what comes, and while this handler is, the rest
 /// waits. Only this handler sees both ways, so it has the idle timer.
-final class PlainRequestHandler: ChannelDuplexHandler, RemovableChannelHandler, OutboxSender {
+final class PlainRequestHandler: ChannelDuplexHandler, RemovableChannelHandler, OutboxSender, ExchangeOwner {
     typealias InboundIn = ByteBuffer
     typealias InboundOut = ByteBuffer
     typealias OutboundIn = IOData
     typealias OutboundOut = IOData
-
-    typealias Responder = @Sendable (Request, GatewayContext, @escaping Progress.Receiver) -> Void
 
     /// The requests that Hummingbird got. Counted by `RequestGuard`.
     final class PassedOn {
@@ -33,27 +25,30 @@ final class PlainRequestHandler: ChannelDuplexHandler, RemovableChannelHandler, 
         var lastProgress = NIODeadline.distantPast
     }
 
-    private let begin: Responder
-    private let logger: Logger
-    private let outboxes: PerEventLoop<Outbox>
-    private var outbox: Outbox!
+    private let pool: ExchangePool
+    private let outbox: Outbox
+    private let eventLoop: any EventLoop
     private var context: ChannelHandlerContext?
-    private let clock: any NodeClock
     private let passedOn: PassedOn
     private let idleTimeout: TimeAmount?
     private var idleTimer: Scheduled<Void>?
     /// When this handler last answered, or the connection began.
     private var lastAnswer = NIODeadline.distantPast
-    private var reader: PlainHeadReader
-    private var date = HTTPDate()
+    private let reader: PlainHeadReader
     /// Nil until the first request: a connection learns its address late.
     private var client: GatewayContext?
-    private var actor: ConnectionActor?
 
-    /// What has arrived and belongs to nobody yet.
-    private var bytes = ByteBuffer()
-    /// The last request's body. Its memory is used again, unless that request still needs it.
-    private var body = ByteBuffer()
+    /// What has arrived and belongs to nobody yet. Nil rather than empty: all empty buffers share one reference count.
+    private var bytes: ByteBuffer?
+    private var byteCount: Int { bytes?.readableBytes ?? 0 }
+    /// Runs while a score's head waits for its body.
+    private var bodyTimer: Scheduled<Void>?
+    private var isBodyLate = false
+    /// The connection ends after the current request.
+    private var isLast = false
+    /// The write of that request's response.
+    private var lastWrite: EventLoopFuture<Void>?
+    private var isActive = true
     /// How much of the last request is still to be passed on.
     private var restByteCount = 0
     /// The parser gets everything from here on: not all requests are plain, or the server is stopping.
@@ -78,23 +73,20 @@ final class PlainRequestHandler: ChannelDuplexHandler, RemovableChannelHandler, 
     private static let byteCountMax = 64 << 10
     /// Multiplied by thousands of connections.
     private static let keptByteCount = 1 << 11
+    /// Many clients write head and body separately. A body that takes longer is left to `SlowClientGuard`.
+    private static let bodyPatience = TimeAmount.milliseconds(50)
 
-    init(
-        headerByteCountMax: Int, idleTimeout: TimeAmount?, clock: any NodeClock, passedOn: PassedOn, logger: Logger,
-        outboxes: PerEventLoop<Outbox>, begin: @escaping Responder
-    ) {
+    init(headerByteCountMax: Int, idleTimeout: TimeAmount?, passedOn: PassedOn, outbox: Outbox, pool: ExchangePool) {
         reader = PlainHeadReader(byteCountMax: headerByteCountMax)
+        eventLoop = pool.eventLoop
         self.idleTimeout = idleTimeout
-        self.clock = clock
         self.passedOn = passedOn
-        self.logger = logger
-        self.outboxes = outboxes
-        self.begin = begin
+        self.outbox = outbox
+        self.pool = pool
     }
 
     func handlerAdded(context: ChannelHandlerContext) {
         self.context = context
-        outbox = outboxes[context.eventLoop]
         lastAnswer = context.eventLoop.now
         closeWhenIdle()
     }
@@ -103,6 +95,7 @@ final class PlainRequestHandler: ChannelDuplexHandler, RemovableChannelHandler, 
         self.context = nil
         idleTimer?.cancel()
         idleTimer = nil
+        stopWaitingForBody()
     }
 
     /// Requests only note the time, which is cheaper than moving a timer.
@@ -119,13 +112,14 @@ final class PlainRequestHandler: ChannelDuplexHandler, RemovableChannelHandler, 
     // MARK: Requests
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
+        guard lastWrite == nil else { return }
         isInRead = true
-        if bytes.readableBytes == 0 {
+        if byteCount == 0 {
             bytes = unwrapInboundIn(data)
         } else {
             // Or it would keep all that was ever sent by a client that is always ahead.
-            bytes.discardReadBytes()
-            bytes.writeImmutableBuffer(unwrapInboundIn(data))
+            bytes?.discardReadBytes()
+            bytes?.writeImmutableBuffer(unwrapInboundIn(data))
         }
         proceed(context)
     }
@@ -149,6 +143,7 @@ final class PlainRequestHandler: ChannelDuplexHandler, RemovableChannelHandler, 
             if case .inputClosed? = event as? ChannelEvent { context.close(promise: nil) }
             return
         }
+        if lastWrite != nil { return closeAfterLastWrite(on: event, context) }
         events.append(event)
         if event is ChannelShouldQuiesceEvent { isOver = true }
         proceed(context)
@@ -156,6 +151,7 @@ final class PlainRequestHandler: ChannelDuplexHandler, RemovableChannelHandler, 
 
     func channelInactive(context: ChannelHandlerContext) {
         live = nil
+        isActive = false
         context.fireChannelInactive()
     }
 
@@ -165,7 +161,7 @@ final class PlainRequestHandler: ChannelDuplexHandler, RemovableChannelHandler, 
     }
 
     func read(context: ChannelHandlerContext) {
-        isReadPutOff = isAnswering && bytes.readableBytes > Self.byteCountMax
+        isReadPutOff = isAnswering && byteCount > Self.byteCountMax
         if !isReadPutOff { context.read() }
     }
 
@@ -174,14 +170,14 @@ final class PlainRequestHandler: ChannelDuplexHandler, RemovableChannelHandler, 
         // An answer may be there at once, and the loop below goes on.
         if isProceeding { return }
         isProceeding = true
-        while !isAnswering, bytes.readableBytes > 0, takeNext(context) {}
+        while !isAnswering, byteCount > 0, takeNext(context) {}
         isProceeding = false
         if isAnswering { return }
         if !events.isEmpty {
             // Hummingbird may close the connection now, and decides about a request that has only begun.
             sendOutput()
-            if bytes.readableBytes > 0 { isOver = true }
-            passOn(bytes.readableBytes, context)
+            if byteCount > 0 { isOver = true }
+            passOn(byteCount, context)
         }
         if hasPassedOn, !isInRead || !events.isEmpty {
             // Hummingbird looks at what it got only then.
@@ -203,35 +199,65 @@ final class PlainRequestHandler: ChannelDuplexHandler, RemovableChannelHandler, 
     private func takeNext(_ context: ChannelHandlerContext) -> Bool {
         if passedOn.isOver { isOver = true }
         if isOver || restByteCount > 0 {
-            passOn(isOver ? bytes.readableBytes : min(restByteCount, bytes.readableBytes), context)
+            passOn(isOver ? byteCount : min(restByteCount, byteCount), context)
             return true
         }
-        switch bytes.withUnsafeReadableBytes({ reader.read($0) }) {
+        let exchange = pool.take()
+        let outcome = bytes!.withUnsafeReadableBytes { reader.read($0, into: &exchange.request) }
+        if case .head(let head) = outcome, isAnswerable(head, exchange) {
+            start(exchange, head, context)
+            return true
+        }
+        defer { pool.give(exchange) }
+        switch outcome {
         case .incomplete: return false
         case .other: isOver = true
         case .head(let head):
-            let byteCount = head.byteCount + head.bodyByteCount
-            guard byteCount <= bytes.readableBytes, isAnswerable(head.target) else {
-                restByteCount = byteCount
-                return true
-            }
-            bytes.moveReaderIndex(forwardBy: head.byteCount)
-            // A copy, or the socket would need other memory for its next read.
-            if body.capacity <= Self.keptByteCount { body.clear() } else { body = ByteBuffer() }
-            body.writeBytes(bytes.readableBytesView.prefix(head.bodyByteCount))
-            bytes.moveReaderIndex(forwardBy: head.bodyByteCount)
-            if bytes.readableBytes == 0 { bytes = ByteBuffer() }
-            answer(head, context)
+            if waitsForBody(head, exchange, context) { return false }
+            if head.isLast { isOver = true } else { restByteCount = head.wholeByteCount }
         }
         return true
     }
 
-    private func isAnswerable(_ target: String) -> Bool {
-        // Uploads are answered while they arrive, and exports while they are read.
-        passedOn.openCount == 0 && isWritable
-            && (target.utf8.starts(with: "/v1/".utf8) || target.utf8.starts(with: "/b/".utf8))
-            && !target.utf8.starts(with: "/v1/scores/bulk".utf8) && !target.utf8.starts(with: "/v1/events/export".utf8)
-            && !target.utf8.starts(with: "/v1/users/".utf8)
+    private func isAnswerable(_ head: PlainHead, _ exchange: Exchange) -> Bool {
+        guard head.wholeByteCount <= byteCount, passedOn.openCount == 0, isWritable else { return false }
+        guard head.isLast else { return exchange.request.isAnsweredWhole }
+        return head.wholeByteCount == byteCount && ShortTarget(exchange.request) != nil
+    }
+
+    private func waitsForBody(_ head: PlainHead, _ exchange: Exchange, _ context: ChannelHandlerContext) -> Bool {
+        guard !isBodyLate, head.wholeByteCount > byteCount, head.bodyByteCount <= ScoreState.bodyByteCountMax,
+            ShortTarget(exchange.request) != nil
+        else { return false }
+        guard bodyTimer == nil else { return true }
+        bodyTimer = eventLoop.assumeIsolated().scheduleTask(in: Self.bodyPatience) {
+            (self.bodyTimer, self.isBodyLate) = (nil, true)
+            self.proceed(context)
+        }
+        return true
+    }
+
+    private func stopWaitingForBody() {
+        isBodyLate = false
+        if bodyTimer != nil { bodyTimer.take()?.cancel() }
+    }
+
+    private func start(_ exchange: Exchange, _ head: PlainHead, _ context: ChannelHandlerContext) {
+        stopWaitingForBody()
+        if head.bodyByteCount > 0 {
+            bytes?.withUnsafeReadableBytes {
+                exchange.request.appendBody($0.part(head.byteCount..<head.wholeByteCount))
+            }
+        }
+        // Releasing the buffer lets the socket use it for its next read.
+        if head.wholeByteCount == byteCount {
+            bytes = nil
+        } else {
+            bytes?.moveReaderIndex(forwardBy: head.wholeByteCount)
+        }
+        (isAnswering, isLast) = (true, head.isLast)
+        if client == nil { client = GatewayContext(connection: context.channel.remoteAddress) }
+        exchange.start(from: client!, for: self)
     }
 
     private func passOn(_ byteCount: Int, _ context: ChannelHandlerContext) {
@@ -239,64 +265,35 @@ final class PlainRequestHandler: ChannelDuplexHandler, RemovableChannelHandler, 
         // The next answer may be Hummingbird's.
         sendOutput()
         restByteCount = max(0, restByteCount - byteCount)
-        let some = bytes.readSlice(length: byteCount)!
-        if bytes.readableBytes == 0 { bytes = ByteBuffer() }
+        stopWaitingForBody()
+        let some = bytes!.readSlice(length: byteCount)!
+        if self.byteCount == 0 { bytes = nil }
         hasPassedOn = true
         context.fireChannelRead(wrapInboundOut(some))
     }
 
     // MARK: Answers
 
-    private func answer(_ head: PlainHead, _ context: ChannelHandlerContext) {
-        isAnswering = true
-        var client = client ?? newClient(context)
-        self.client = client
-        client.body = body
-        let request = Request(
-            method: head.method, target: head.target, headers: head.headers, body: RequestBody(buffer: body))
-        let eventLoop = context.eventLoop
-        let connection = NIOLoopBound((self, context), eventLoop: eventLoop)
-        begin(request, client) { progress in
-            // A shard may be on another event loop.
-            if eventLoop.inEventLoop { return connection.value.0.take(progress, connection) }
-            Courier.send(to: eventLoop) { connection.value.0.take(progress, connection) }
-        }
+    func send(_ reply: Reply, tag: Int) {
+        guard isActive, let context else { return }
+        output.write(reply, date: pool.date, isLast: isLast)
+        didAnswer(context)
     }
 
-    private func newClient(_ context: ChannelHandlerContext) -> GatewayContext {
-        var client = GatewayContext(peer: context.channel.remoteAddress)
-        client.knownKey = KnownKey()
-        return client
-    }
-
-    private func take(_ progress: Progress, _ connection: NIOLoopBound<(PlainRequestHandler, ChannelHandlerContext)>) {
-        let context = connection.value.1
-        if case .answered(let answer) = progress { return finish(answer, context) }
-        let actor = actor ?? ConnectionActor(context.eventLoop)
-        self.actor = actor
-        actor.assumeIsolated {
-            $0.end(progress) { result in
-                let (handler, context) = connection.value
-                do {
-                    handler.finish(try result.get(), context)
-                } catch {
-                    handler.logger.error("a request has failed: \(error)")
-                    handler.finish(Response(status: .internalServerError), context)
-                }
-            }
-        }
-    }
-
-    private func finish(_ answer: Response, _ context: ChannelHandlerContext) {
-        isAnswering = false
-        lastAnswer = context.eventLoop.now
+    func send(_ response: Response, tag: Int) {
+        guard isActive, let context else { return }
+        if case .live(let stream) = response.body { return watch(stream, response, context) }
         // Uploads and exports are answered with a stream, but not here.
-        if context.channel.isActive, case .live(let stream) = answer.body { return watch(stream, answer, context) }
-        guard context.channel.isActive, case .complete(let body) = answer.body else {
-            return context.close(promise: nil)
-        }
-        output.writeHead(of: answer, date: date.text(at: clock.now()))
+        guard case .complete(let body) = response.body else { return context.close(promise: nil) }
+        output.writeHead(of: response, date: pool.date, isLast: isLast)
         output.writeImmutableBuffer(body)
+        didAnswer(context)
+    }
+
+    private func didAnswer(_ context: ChannelHandlerContext) {
+        isAnswering = false
+        lastAnswer = eventLoop.now
+        if isLast { return sendLastOutput(context) }
         if output.readableBytes >= Self.byteCountMax {
             sendOutput()
         } else if !isInOutbox {
@@ -307,9 +304,8 @@ final class PlainRequestHandler: ChannelDuplexHandler, RemovableChannelHandler, 
     }
 
     private func watch(_ stream: LiveStream, _ answer: Response, _ context: ChannelHandlerContext) {
-        // What else the client has sent isn't answered.
-        isAnswering = true
-        output.writeHead(of: answer, date: date.text(at: clock.now()))
+        // `isAnswering` stays set: what else the client has sent isn't answered.
+        output.writeHead(of: answer, date: pool.date, isLast: false)
         sendOutput()
         live = LiveSender(stream, context)
         live?.begin()
@@ -322,22 +318,21 @@ final class PlainRequestHandler: ChannelDuplexHandler, RemovableChannelHandler, 
         // The kernel nearly always takes the data at once. The buffer is then used again.
         if output.capacity <= Self.keptByteCount { output.clear() } else { output = ByteBuffer() }
     }
-}
 
-/// Waits for answers on a connection's event loop. A shard on the same event loop is then called without anything being
-/// scheduled.
-private actor ConnectionActor {
-    nonisolated let eventLoop: any EventLoop
-    nonisolated var unownedExecutor: UnownedSerialExecutor { eventLoop.executor.asUnownedSerialExecutor() }
-
-    init(_ eventLoop: any EventLoop) { self.eventLoop = eventLoop }
-
-    /// Runs until it has to wait for something, and then goes on by itself.
-    func end(_ progress: Progress, _ finish: @escaping @Sendable (Result<Response, any Error>) -> Void) {
-        Task.immediate { await self.wait(for: progress, finish) }
+    /// Closes only the output: if the client sent more, a full close would reset the connection and lose the response.
+    private func sendLastOutput(_ context: ChannelHandlerContext) {
+        let (last, earlier) = (output, events)
+        (output, bytes, events) = (ByteBuffer(), nil, [])
+        let written = eventLoop.makePromise(of: Void.self)
+        lastWrite = written.futureResult
+        context.writeAndFlush(wrapOutboundOut(.byteBuffer(last)), promise: written)
+        written.futureResult.assumeIsolated().whenComplete { _ in context.close(mode: .output, promise: nil) }
+        for event in earlier { closeAfterLastWrite(on: event, context) }
+        if isReadPutOff { read(context: context) }
     }
 
-    private func wait(for progress: Progress, _ finish: @Sendable (Result<Response, any Error>) -> Void) async {
-        do { finish(.success(try await progress.end())) } catch { finish(.failure(error)) }
+    private func closeAfterLastWrite(on event: Any, _ context: ChannelHandlerContext) {
+        guard event as? ChannelEvent == .inputClosed || event is ChannelShouldQuiesceEvent else { return }
+        lastWrite?.assumeIsolated().whenComplete { _ in context.close(promise: nil) }
     }
 }

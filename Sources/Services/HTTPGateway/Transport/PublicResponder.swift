@@ -15,7 +15,7 @@ package final class PublicResponder: HTTPResponder {
     let configuration: HTTPConfiguration
     let log: AccessLog?
     /// For requests that were slow or failed.
-    private let logger: Logger?
+    let logger: Logger?
 
     init(gateway: GatewayResponder, configuration: HTTPConfiguration, logger: Logger? = nil) {
         self.logger = logger
@@ -31,7 +31,11 @@ package final class PublicResponder: HTTPResponder {
     }
 
     func begin(_ request: Request, _ context: GatewayContext, _ receiver: @escaping Progress.Receiver) {
-        let watch = RequestWatch.begin(request, isSecure: configuration.certificate != nil)
+        let watch =
+            context.watch
+            ?? RequestWatch.begin(
+                request.method, traceparent: request.headers.value(of: RequestWatch.header),
+                isSecure: configuration.certificate != nil)
         guard let traced = watch?.context else { return begin(request, context, watch, receiver) }
         RequestWatch.within(traced, receiver) { begin(request, context, watch, $0) }
     }
@@ -49,7 +53,7 @@ package final class PublicResponder: HTTPResponder {
         if log != nil || configuration.crossOrigin != nil && request.headers.contains(.origin) {
             context.exchange = RequestNotes()
         }
-        let start = log == nil ? NIODeadline.uptimeNanoseconds(0) : NIODeadline.now()
+        let start = log == nil ? NIODeadline.uptimeNanoseconds(0) : context.startTime ?? .now()
         if log != nil { context.exchange?.count(&request, context.body) }
         let (asked, surroundings) = (request, context)
 

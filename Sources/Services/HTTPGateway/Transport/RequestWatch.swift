@@ -20,19 +20,21 @@ final class RequestWatch: @unchecked Sendable {
     private static let methods: [HTTPRequest.Method] = [
         .post, .get, .put, .patch, .delete, .head, .options, .connect, .trace,
     ]
-    private static let header = HTTPField.Name("traceparent")!
+    static let header = HTTPField.Name("traceparent")!
 
     /// Nil if nothing is measured.
-    static func begin(_ request: Request, isSecure: Bool) -> RequestWatch? {
-        Stopwatch().map { RequestWatch(request, $0, isSecure: isSecure) }
+    static func begin(_ method: HTTPRequest.Method, traceparent: @autoclosure () -> String?, isSecure: Bool)
+        -> RequestWatch?
+    {
+        Stopwatch().map { RequestWatch(method, traceparent, $0, isSecure: isSecure) }
     }
 
-    private init(_ request: Request, _ stopwatch: Stopwatch, isSecure: Bool) {
+    private init(_ name: HTTPRequest.Method, _ traceparent: () -> String?, _ stopwatch: Stopwatch, isSecure: Bool) {
         self.stopwatch = stopwatch
         self.isSecure = isSecure
-        method = Self.methods.firstIndex(of: request.method) ?? Self.methods.count
+        method = Self.methods.firstIndex(of: name) ?? Self.methods.count
         if let tracer = Tracer.shared {
-            parent = request.headers.value(of: Self.header).flatMap { TraceContext(traceparent: $0) }
+            parent = traceparent().flatMap { TraceContext(traceparent: $0) }
             context = tracer.sample(parent: parent)
         }
         Instrument.httpActive.add(1, to: method, attributes)
@@ -55,10 +57,22 @@ final class RequestWatch: @unchecked Sendable {
         }
     }
 
-    func end(_ response: inout Response, _ logger: Logger?) {
-        let (seconds, status) = (stopwatch.seconds, response.status.code)
+    /// Counts a success that wasn't sampled. Returns false and does nothing if it was so slow that it needs `end`.
+    func endWithoutSpan() -> Bool {
+        let seconds = stopwatch.seconds
+        if let tracer = Tracer.shared, seconds > tracer.sampling.slowSeconds { return false }
+        count(seconds, status: 200)
+        return true
+    }
+
+    private func count(_ seconds: Double, status: Int) {
         let series = ((route?.number ?? -1) * 16 + method) * 1000 + status
         Instrument.httpDuration.add(seconds, to: series, attributes(status))
+    }
+
+    func end(_ response: inout Response, _ logger: Logger?) {
+        let (seconds, status) = (stopwatch.seconds, response.status.code)
+        count(seconds, status: status)
         guard let tracer = Tracer.shared else { return }
         // These take their time, or say with 503 what they were asked.
         let isNotable =

@@ -13,8 +13,16 @@ package struct TrustedProxies: Sendable {
     /// The client: the peer itself, unless it is a trusted proxy that names another address.
     func client(of peer: IPAddress?, _ headers: HTTPFields) -> IPAddress? {
         guard !ranges.isEmpty, let peer, contains(peer) else { return peer }
-        let forwardedFor = headers.value(of: .forwardedFor).map { client(of: peer, Self.addresses(forwardedFor: $0)) }
-        let forwarded = headers.value(of: .forwarded).map { client(of: peer, Self.addresses(forwarded: $0)) }
+        return client(
+            behind: peer, forwardedFor: headers.value(of: .forwardedFor), forwarded: headers.value(of: .forwarded))
+    }
+
+    /// The same for a peer that is a trusted proxy.
+    func client(behind peer: IPAddress, forwardedFor: String?, forwarded: String?) -> IPAddress {
+        // One proxy names one address, which needs no list.
+        if forwarded == nil, let forwardedFor, let only = IPAddress(forwardedFor[...]) { return only }
+        let forwardedFor = forwardedFor.map { client(of: peer, Self.addresses(forwardedFor: $0)) }
+        let forwarded = forwarded.map { client(of: peer, Self.addresses(forwarded: $0)) }
         switch (forwardedFor, forwarded) {
         case (nil, nil): return peer
         case (let client?, nil), (nil, let client?): return client
@@ -42,7 +50,7 @@ package struct TrustedProxies: Sendable {
         return client
     }
 
-    private func contains(_ address: IPAddress) -> Bool { ranges.contains { $0.contains(address) } }
+    func contains(_ address: IPAddress) -> Bool { ranges.contains { $0.contains(address) } }
 
     /// `203.0.113.7, 2001:db8::1`. Nil for entries that aren't addresses.
     static func addresses(forwardedFor header: String) -> [IPAddress?] {

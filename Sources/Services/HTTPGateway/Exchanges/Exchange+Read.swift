@@ -1,0 +1,147 @@
+import HTTPConventions
+import JSON
+import Leaderboards
+import NodeCalls
+import ShardEngine
+import ShardModel
+import Tenancy
+
+/// A request for rows of a ranking, and the rows.
+struct ReadState: ~Copyable {
+    /// The leaderboard's ID, decoded.
+    private(set) var id = ByteStore()
+    private(set) var user: [UInt8] = []
+    private(set) var query = Query()
+    private(set) var board = BoardSelector()
+    private(set) var options = ReadOptions()
+    private(set) var cost = 1
+    /// Nil for the rows around `user`.
+    private var limit: Int?
+    private var radius = 0
+    var viewer: [UInt8]?
+    var now = Timestamp(milliseconds: 0)
+    /// The shard overwrites it in place.
+    var page = Positioned(Page(), at: LogPosition(0))
+
+    private static let parameters: [Parameter] = [.window, .season, .dimension, .metadata, .limit, .radius]
+    private static var keptRowCount: Int { 128 }
+
+    var rows: PageRequest {
+        if let limit { .from(offset: 0, limit: limit) } else { .around(user: user, radius: radius) }
+    }
+
+    /// Returns false or throws if the request is one for the general path.
+    mutating func parse(_ target: ShortTarget) throws(Problem) -> Bool {
+        id.removeAll(keepingAtMost: 1 << 10)
+        try withPercentDecoded(target.id) { id.append($0) }
+        guard (1...Route.Match.keyByteCountMax).contains(id.count) else { return false }
+        if target.kind != .top, try !parse(user: target.user) { return false }
+        // An empty query after an empty one leaves board and options as they are.
+        if !target.query.isEmpty || !query.isEmpty, try !parse(query: target.query, target.kind.route) { return false }
+        limit = target.kind == .top ? try query.pageLimit() : nil
+        radius = target.kind == .around ? try query.pageRadius() : 0
+        cost = rows.cost
+        return true
+    }
+
+    private mutating func parse(user text: UnsafeRawBufferPointer) throws(Problem) -> Bool {
+        user.removeAll(keepingCapacity: true)
+        return try withPercentDecoded(text) { name in
+            guard UserName.isLength(name.count), name.offset(of: Unicode.Scalar(UserName.substitute)) == name.count
+            else { return false }
+            user.append(contentsOf: name)
+            return true
+        }
+    }
+
+    private mutating func parse(query text: UnsafeRawBufferPointer, _ route: Route) throws(Problem) -> Bool {
+        (board, options) = (BoardSelector(), ReadOptions())
+        try query.read(text, for: route)
+        guard query.values.allSatisfy({ Self.parameters.contains($0.parameter) }) else { return false }
+        board = try query.board()
+        options.metadata = try query.flag(.metadata)
+        return true
+    }
+
+    /// Returns the refusal, if there is one.
+    mutating func run(on shard: Shard, _ key: LeaderboardKey) -> ServiceError? {
+        let rows = rows
+        do throws(Refusal) {
+            try shard.fill(&page.value, key, board, rows, seenBy: viewer, metadata: options.metadata, now: now)
+            return nil
+        } catch {
+            return .refused(error)
+        }
+    }
+
+    mutating func trim() {
+        viewer = nil
+        if options.metadata || page.value.entries.count > Self.keptRowCount { page.value.entries = [] }
+    }
+}
+
+/// The short path of `top`, `rank` and `around`.
+extension Exchange {
+    /// Has no side effects. Returns false if the request is one for the general path.
+    func parseRead(_ target: ShortTarget) -> Bool { (try? read.parse(target)) ?? false }
+
+    /// A player who asks about someone else needs `PlayerService`.
+    func takesRead(of caller: Caller) -> Bool {
+        guard kind != .top, let player = caller.viewer else { return true }
+        return player == read.user
+    }
+
+    func ask(for caller: Caller) throws(Problem) {
+        if !read.query.isEmpty { try CallerFilter(gateway.gatekeeper, caller)?.check(read.query, sparingUser: false) }
+        setKey(id: read.id.bytes, of: caller)
+        if kind == .top, let viewer = caller.userName, gateway.service.knowsViewers(of: key) { read.viewer = viewer }
+        guard let (shards, place) = gateway.shard(of: key, forRead: true) else { return awaitPage() }
+        shards.enqueue(self, at: place)
+    }
+
+    func readDidRun() {
+        read.page.position = position
+        if gateway.nameDirectory.addCachedNames(to: &read.page.value.entries, in: key.project) {
+            return replyWithPage()
+        }
+        awaitNames { self.read.page }
+    }
+
+    func readDidFail(_ error: ServiceError) {
+        if error.endsRead { fail(error) } else { awaitPage() }
+    }
+
+    /// For a shard on another node, and for a second attempt.
+    private func awaitPage() {
+        var question = PageQuestion(key, read.board, read.rows, read.options)
+        question.viewer = read.viewer
+        awaitNames { [question] in try await self.gateway.service.answer(question) }
+    }
+
+    private func awaitNames(for page: @escaping @Sendable () async throws -> Positioned<Page>) {
+        actor.run {
+            try await self.gateway.nameDirectory.named(page(), in: self.project)
+        } then: { result in
+            do {
+                self.read.page = try result.get()
+                self.replyWithPage()
+            } catch {
+                self.fail(error)
+            }
+        }
+    }
+
+    private func replyWithPage() {
+        if kind == .rank, read.page.value.entries.isEmpty { return fail(Problem(Refusal.unknownUser)) }
+        write(read.page)
+        reply(isReplay: false)
+    }
+
+    private func write(_ page: Positioned<Page>) {
+        let isOver = gateway.isOver(page.value)
+        if kind == .rank { return json.rank(page, read.options, isOver: isOver, nil) }
+        let cursors = PageCursors(page.value, list: gateway.listName(key, read.board, read.query), board: read.board)
+        let me: OwnEntry = kind == .top ? .unasked : .entry(page.value.entries.first { $0.user == read.user })
+        json.page(page, cursors: cursors, read.options, me: me, isOver: isOver, nil)
+    }
+}

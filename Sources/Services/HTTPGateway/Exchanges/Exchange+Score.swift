@@ -1,0 +1,118 @@
+import Admission
+import ControlPlane
+import JSON
+import Leaderboards
+import NodeCalls
+import ShardEngine
+import ShardModel
+import Tenancy
+
+/// A single score and its outcome.
+struct ScoreState {
+    var batch = SubmissionBatch()
+    /// The shard overwrites them in place.
+    var outcomes: [SubmissionOutcome] = []
+
+    /// Longer bodies have an attachment or a list.
+    static var bodyByteCountMax: Int { 4 << 10 }
+
+    /// False unless the body is one valid score without an attachment.
+    mutating func parse(_ body: UnsafeRawBufferPointer, requestKey: UnsafeRawBufferPointer?) -> Bool {
+        batch.removeAll()
+        var (scanner, reader) = (JSONScanner(body), SubmissionReader())
+        do {
+            var submission = try reader.read(&scanner, into: &batch)
+            try scanner.finish()
+            if let requestKey { submission.requestKey = batch.append(requestKey) }
+            batch.submissions.append(submission)
+            return true
+        } catch {
+            return false
+        }
+    }
+
+    mutating func run(on shard: Shard, project: String, into record: inout RecordBuilder) {
+        shard.submit(batch, project: project, outcomes: &outcomes, into: &record)
+    }
+
+    func withLeaderboard(_ body: (UnsafeRawBufferPointer) -> Void) {
+        batch.bytes.withUnsafeBytes { body($0[batch.submissions[0].leaderboard]) }
+    }
+}
+
+/// The short path of `POST /v1/scores/update`.
+extension Exchange {
+    /// Has no side effects. Returns false if the request is one for the general path.
+    func parseScore() -> Bool {
+        let (body, requestKey) = (request.body, request[.idempotencyKey])
+        guard body.count <= min(ScoreState.bodyByteCountMax, gateway.configuration.bodyByteCountMax),
+            let type = request[.contentType], type.equals("application/json") || type.begins(with: "application/json;"),
+            requestKey.map(isIdempotencyKey) ?? true
+        else { return false }
+        return score.parse(body, requestKey: requestKey)
+    }
+
+    func takesScore(of caller: Caller) -> Bool {
+        if caller.areScoresRationed { return false }
+        return !caller.mustSign || request[.idempotencyKey] != nil
+    }
+
+    func submit(for caller: Caller) throws(Problem) {
+        score.batch.offlineSecondsMax = caller.offlineSecondsMax
+        try check(for: caller)
+        score.withLeaderboard { setKey(id: $0, of: caller) }
+        guard !gateway.mayAdoptNames(from: score.batch, project: key.project),
+            let (shards, place) = gateway.shard(of: key)
+        else { return awaitScore(after: nil) }
+        shards.enqueue(self, at: place)
+    }
+
+    /// In the order of `GatewayResponder.update`.
+    private func check(for caller: Caller) throws(Problem) {
+        let filter = CallerFilter(gateway.gatekeeper, caller)
+        if let key = request[.idempotencyKey] { try filter?.check(key, as: .idempotencyKey, at: "Idempotency-Key") }
+        if caller.mustSign,
+            let denial = gateway.gatekeeper.checkSignature(
+                request[.signature]?.text, of: request.body, from: caller, hasKey: true)
+        {
+            throw Problem(denial)
+        }
+        let batch = score.batch
+        if let denial = caller.denial(of: batch.submissions[0], in: batch) { throw Problem(denial) }
+        if let problem = filter?.problem(with: batch.submissions[0], in: batch) { throw problem }
+    }
+
+    func scoreDidRun() {
+        if let value = score.outcomes[0].sample(of: score.batch.submissions[0]) {
+            score.withLeaderboard { gateway.gatekeeper.scores.add(value, to: $0, of: caller.project) }
+        }
+        replyWithOutcome()
+    }
+
+    func scoreDidFail(_ error: ServiceError) {
+        if error.isFinal(isRepeatable: score.batch.isRepeatable) { fail(error) } else { awaitScore(after: error) }
+    }
+
+    /// For a shard on another node, and for a second attempt.
+    private func awaitScore(after failure: ServiceError?) {
+        actor.run {
+            try await self.gateway.submit(self.score.batch, project: self.project, after: failure)[0]
+        } then: { result in
+            do {
+                let answer = try result.get()
+                (self.score.outcomes, self.position) = ([try answer.outcome.get()], answer.position)
+                self.replyWithOutcome()
+            } catch {
+                self.fail(error)
+            }
+        }
+    }
+
+    private func replyWithOutcome() {
+        if case .refused(let refusal) = score.outcomes[0].status {
+            return fail(Problem(refusal, of: score.batch.submissions[0]))
+        }
+        json.outcome(score.outcomes[0], of: score.batch.submissions[0], in: score.batch, at: position)
+        reply(isReplay: score.outcomes[0].isReplay)
+    }
+}

@@ -1,0 +1,46 @@
+import Leaderboards
+import NIOCore
+import NodeCalls
+import ShardEngine
+import ShardModel
+
+/// The part of an exchange that runs on its shard's event loop.
+extension Exchange: ShardWork {
+    var project: String { key.project }
+    var cost: Int { kind == .score ? 1 : read.cost }
+    var isChanging: Bool { kind == .score }
+    var looksAt: LeaderboardKey? { kind == .score ? nil : key }
+
+    func touches(_ isMeant: (LeaderboardKey) -> Bool) -> Bool { isMeant(key) }
+
+    func missing(in shard: Shard) -> [MissingPiece] {
+        if kind == .score { return shard.missing(for: score.batch, project: key.project) }
+        read.now = gateway.clock.now()
+        return shard.missing(for: key, read.board, now: read.now)
+    }
+
+    func run(_ step: ShardStep, into record: inout RecordBuilder) {
+        if kind == .score {
+            score.run(on: step.shard, project: key.project, into: &record)
+        } else {
+            failure = read.run(on: step.shard, key)
+        }
+    }
+
+    func finish(_ result: Result<LogPosition, ServiceError>) {
+        switch result {
+        case .success(let durable): position = durable
+        case .failure(let error): failure = error
+        }
+        if eventLoop.inEventLoop { deliver() } else { Courier.send(self, to: eventLoop) }
+    }
+}
+
+extension Exchange: Deliverable {
+    func deliver() {
+        guard case .some = failure, let error = failure.take() else {
+            return kind == .score ? scoreDidRun() : readDidRun()
+        }
+        if kind == .score { scoreDidFail(error) } else { readDidFail(error) }
+    }
+}

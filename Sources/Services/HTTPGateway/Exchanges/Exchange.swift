@@ -1,0 +1,193 @@
+import Admission
+import ControlPlane
+import HTTPTypes
+import JSON
+import Leaderboards
+import Logging
+import NIOCore
+import NodeCalls
+import Telemetry
+import Tenancy
+
+/// The connection that gets an exchange's response: once, on its event loop, and maybe before `start` returns.
+protocol ExchangeOwner: AnyObject {
+    func send(_ reply: Reply, tag: Int)
+    func send(_ response: Response, tag: Int)
+}
+
+/// What the short path has already done for a request, and the general path must not repeat.
+indirect enum Handover: Sendable {
+    /// The request was counted against its limits.
+    case judged(Gatekeeper.Verdict)
+    /// It was also carried out, or refused.
+    case handled(Caller, RateFigures?, Progress)
+}
+
+/// One whole request, from its bytes to its response, in memory that the next request reuses (docs/decisions/0073).
+///
+/// Single scores, ranks and pages take the short path: the exchange reads them, is itself the work that their shard
+/// runs, and writes the reply. Other requests and all errors are handed over to the general path, `PublicResponder`.
+///
+/// Sendable because only its current holder accesses it: the connection's event loop, or the shard until `finish`.
+final class Exchange: @unchecked Sendable {
+    var request = RequestBytes()
+    /// Returned to the owner with the response.
+    var tag = 0
+    /// Nil while it is idle.
+    var pool: ExchangePool?
+
+    let gateway: GatewayResponder
+    let actor: LoopActor
+    let eventLoop: any EventLoop
+    let hasCrossOrigin: Bool
+    private let general: ExchangePool.GeneralPath
+    private let logger: Logger?
+
+    private var owner: (any ExchangeOwner)?
+    private var peer: IPAddress?
+    private var knownKey: KnownKey?
+    private(set) var client: IPAddress?
+    private(set) var watch: RequestWatch?
+    /// Nil without an access log.
+    private(set) var startTime: NIODeadline?
+
+    private(set) var kind = ShortTarget.Kind.score
+    /// Set once the request is admitted.
+    private(set) var caller: Caller!
+    private(set) var figures: RateFigures?
+    private(set) var key = LeaderboardKey(project: "", id: "")
+    var score = ScoreState()
+    var read = ReadState()
+    var position = LogPosition(0)
+    var failure: ServiceError?
+
+    var json = JSONWriter()
+    /// The reply's header values that aren't constant.
+    var values = ByteStore()
+    var lastOrigin = CrossOrigin.Decision()
+
+    init(_ responder: PublicResponder, _ general: @escaping ExchangePool.GeneralPath, on actor: LoopActor) {
+        gateway = responder.gateway
+        logger = responder.logger
+        hasCrossOrigin = responder.configuration.crossOrigin != nil
+        eventLoop = actor.eventLoop
+        self.general = general
+        self.actor = actor
+    }
+
+    /// The caller must not use the exchange afterwards.
+    func start(from connection: GatewayContext, for owner: any ExchangeOwner) {
+        self.owner = owner
+        (peer, knownKey) = (connection.peer, connection.knownKey)
+        guard !request.isUnusual, request.target.count <= gateway.configuration.targetByteCountMax,
+            let target = ShortTarget(request), let credential
+        else { return handOver() }
+        kind = target.kind
+        beginMeasuring()
+        // The spans of a traced request follow its task.
+        guard watch?.context == nil, kind == .score ? parseScore() : parseRead(target) else { return handOver() }
+        let verdict = judge(credential)
+        if case .unverified = verdict { return handOver() }
+        guard case .admitted(let admitted, let figures) = verdict,
+            let caller = gateway.gatekeeper.resolved(admitted, isReading: kind != .score),
+            kind == .score ? takesScore(of: caller) : takesRead(of: caller)
+        else { return handOver(.judged(verdict)) }
+        (self.caller, self.figures) = (caller, figures)
+        do {
+            if kind == .score { try submit(for: caller) } else { try ask(for: caller) }
+        } catch {
+            fail(error)
+        }
+    }
+
+    func reset() {
+        request.removeAll()
+        json.removeAll(keepingAtMost: 16 << 10)
+        if kind != .score { read.trim() }
+        (pool, knownKey, watch, caller, startTime) = (nil, nil, nil, nil, nil)
+    }
+
+    /// Keeps the last key if it is the same, because a long ID allocates.
+    func setKey(id: UnsafeRawBufferPointer, of caller: Caller) {
+        if id.equals(text: key.id), key.project == caller.project.text { return }
+        key = LeaderboardKey(project: caller.project.text, id: id.text)
+    }
+
+    private func beginMeasuring() {
+        if gateway.configuration.accessLog != nil { startTime = .now() }
+        guard Instrument.areOn else { return }
+        watch = RequestWatch.begin(
+            request.method.general, traceparent: request[.traceparent]?.text,
+            isSecure: gateway.configuration.certificate != nil)
+        watch?.route = kind.route
+    }
+
+    /// Nil if it is missing or has an unusual form.
+    private var credential: UnsafeRawBufferPointer? {
+        if let key = request[.apiKey] { return key }
+        guard let value = request[.authorization], value.count > 7, value.part(0..<7).matches("bearer ") else {
+            return nil
+        }
+        let token = value.part(from: 7)
+        return token.offset(of: " ") == token.count ? token : nil
+    }
+
+    private func judge(_ credential: UnsafeRawBufferPointer) -> Gatekeeper.Verdict {
+        var country: CountryCode?
+        client = peer
+        if let peer, gateway.configuration.trustedProxies.contains(peer) {
+            client = gateway.configuration.trustedProxies.client(
+                behind: peer, forwardedFor: request[.forwardedFor]?.text, forwarded: request[.forwarded]?.text)
+            if let name = gateway.configuration.countryHeader, let value = request.onlyValue(of: name) {
+                country = CountryCode(value.text)
+            }
+        }
+        let route = kind.route
+        let access = AccessRequest(
+            credential: nil, address: client, scope: route.scope!, country: country, known: knownKey,
+            exemption: route.exemption)
+        return gateway.gatekeeper.judge(
+            credential: credential, project: request[.project], leaderboard: kind == .score ? nil : read.id.bytes,
+            access)
+    }
+
+    // MARK: Ending
+
+    func end(with reply: Reply) {
+        owner.take()!.send(reply, tag: tag)
+        pool!.give(self)
+    }
+
+    /// Ends an admitted request with an error.
+    func fail(_ error: any Error) { handOver(.handled(caller, figures, .failed(error))) }
+
+    func handOver(_ handover: Handover? = nil) {
+        var context = GatewayContext(address: peer)
+        (context.knownKey, context.watch, context.startTime, context.handover) = (knownKey, watch, startTime, handover)
+        context.body = ByteBuffer(bytes: request.body)
+        let whole = Request(request, body: context.body)
+        general(whole, context) { progress in
+            if self.eventLoop.inEventLoop { return self.end(after: progress) }
+            Courier.send(to: self.eventLoop) { self.end(after: progress) }
+        }
+    }
+
+    private func end(after progress: Progress) {
+        if case .answered(let response) = progress { return end(with: response) }
+        actor.run {
+            try await progress.end()
+        } then: { result in
+            do {
+                self.end(with: try result.get())
+            } catch {
+                self.logger?.error("a request has failed: \(error)")
+                self.end(with: Response(status: .internalServerError))
+            }
+        }
+    }
+
+    private func end(with response: Response) {
+        owner.take()!.send(response, tag: tag)
+        pool!.give(self)
+    }
+}

@@ -1,0 +1,45 @@
+/// Encodes header fields for one version of HTTP.
+protocol FieldWriter {
+    mutating func write(_ name: StaticString, _ value: UnsafeRawBufferPointer)
+}
+
+/// A response of the short path, with status 200. It points into its exchange, and is valid only during the call that
+/// receives it.
+struct Reply {
+    let body: UnsafeRawBufferPointer
+    let length: UnsafeRawBufferPointer
+    let requestID: UnsafeRawBufferPointer
+    /// Both are empty without a rate limit.
+    let ratePolicy: UnsafeRawBufferPointer
+    let rateState: UnsafeRawBufferPointer
+    let allowedOrigin: UnsafeRawBufferPointer?
+    let isReplay: Bool
+    let dependsOnEncoding: Bool
+    let dependsOnOrigin: Bool
+
+    /// Writes all fields but `Date`, in the order of the general path.
+    @inline(__always)
+    func writeFields(to writer: inout some FieldWriter) {
+        writer.write("Content-Type", constant: "application/json")
+        if isReplay { writer.write("Idempotency-Replayed", constant: "true") }
+        if !ratePolicy.isEmpty {
+            writer.write("RateLimit-Policy", ratePolicy)
+            writer.write("RateLimit", rateState)
+        }
+        if dependsOnEncoding { writer.write("Vary", constant: "Accept-Encoding") }
+        if let allowedOrigin {
+            writer.write("Access-Control-Allow-Origin", allowedOrigin)
+            writer.write("Access-Control-Expose-Headers", constant: CrossOrigin.exposedHeaders)
+        }
+        writer.write("Content-Length", length)
+        writer.write("X-Request-Id", requestID)
+        writer.write("Cache-Control", constant: "no-store")
+        writer.write("Vary", constant: Response.privateVariants)
+        if dependsOnOrigin { writer.write("Vary", constant: "Origin") }
+    }
+}
+
+extension FieldWriter {
+    @inline(__always)
+    fileprivate mutating func write(_ name: StaticString, constant: StaticString) { write(name, constant.bytes) }
+}

@@ -609,7 +609,7 @@ let package = Package(
             name: "TenancyTests",
             dependencies: [
                 "Tenancy", "AccessSupport", "Admission", "ControlPlane", "PortConformance", "Leaderboards", logging,
-                "Cryptography", "LoggingSupport", "SigningSupport",
+                "Cryptography", "LoggingSupport", "ShardModel", "SigningSupport",
             ],
             swiftSettings: shared),
         .testTarget(

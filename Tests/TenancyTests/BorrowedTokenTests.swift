@@ -3,6 +3,7 @@ import ControlPlane
 import Cryptography
 import Foundation
 import Leaderboards
+import ShardModel
 import SigningSupport
 import Testing
 
@@ -145,6 +146,22 @@ import Testing
             try await place.changeSettings(of: "games") { $0.playerTokens?.keys = [] }
         }
         for (credential, known) in connections { #expect(!isAdmitted(credential, place, known)) }
+    }
+
+    @Test("A session can't write once the roster reports an erasure, even if it was admitted before")
+    func erased() async throws {
+        let studio = try await Studio()
+        let gatekeeper = studio.place.gatekeeper
+        let token = try await credentials(studio)[3]
+        let caller = try gatekeeper.presentCaller(of: AccessRequest(credential: token, scope: .write)).get()
+        var state = AccountState(user: Array("_guest:a".utf8))
+        #expect(gatekeeper.resolved(caller, isReading: false) == nil)
+        #expect(gatekeeper.resolved(caller, by: state) === caller)
+        #expect(gatekeeper.resolved(caller, isReading: false) === caller)
+        state.generation = 1
+        #expect(gatekeeper.resolved(caller, by: state) == nil)
+        #expect(gatekeeper.resolved(caller, isReading: false) == nil)
+        #expect(!isAdmitted(token, studio.place, KnownKey()))
     }
 
     /// One of each kind, valid for an hour. The gatekeeper has seen only the ES256 token.

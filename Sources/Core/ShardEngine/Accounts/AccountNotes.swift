@@ -13,7 +13,18 @@ enum AccountNote: UInt8 {
     /// By no bytes: the key that signs the project's device secrets.
     case signingKey = 0x93
 
-    func key(_ id: [UInt8]) -> [UInt8] { [rawValue] + Array(SHA256.digest(of: id).bytes.prefix(16)) }
+    func key(_ id: [UInt8]) -> [UInt8] { [rawValue] + Array(SHA256.digest(of: id).bytes.prefix(Self.digestByteCount)) }
+
+    private static let digestByteCount = 16
+
+    /// Whether there is a note of this kind for the id with this digest.
+    func exists(for digest: SHA256.Digest, in notes: Notes) -> Bool {
+        withUnsafeTemporaryAllocation(byteCount: 1 + Self.digestByteCount, alignment: 1) { key in
+            key[0] = rawValue
+            digest.withUnsafeBytes { for index in 0..<Self.digestByteCount { key[1 + index] = $0[index] } }
+            return notes.value(of: UnsafeRawBufferPointer(key)) != nil
+        }
+    }
 }
 
 /// Stored as varint generation, the links, optional run transfer key.

@@ -1,3 +1,4 @@
+import Cryptography
 import Leaderboards
 package import ShardModel
 
@@ -16,6 +17,13 @@ extension Shard {
         state.links = account.links.compactMap(\.login)
         state.name = profileName(of: state.user, in: project)
         return state
+    }
+
+    /// False for most guests. Their state is then the initial one, except for their name.
+    package func hasAccount(_ id: [UInt8], in project: String) -> Bool {
+        guard let notes = roster(of: project)?.members.notes else { return false }
+        let digest = id.withUnsafeBytes { SHA256.digest(of: $0) }
+        return AccountNote.player.exists(for: digest, in: notes) || AccountNote.login.exists(for: digest, in: notes)
     }
 
     package func signingKey(of project: String) -> [UInt8]? { rosterNote(AccountNote.signingKey.key([]), of: project) }

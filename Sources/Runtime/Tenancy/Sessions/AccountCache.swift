@@ -1,5 +1,6 @@
 internal import Admission
 package import ControlPlane
+package import ShardModel
 internal import Synchronization
 
 /// What the roster last said about guests and logins, so that most of their requests needn't ask it.
@@ -18,7 +19,7 @@ struct AccountCache: Sendable {
     }
 
     struct Known: Sendable {
-        let user: String
+        let user: [UInt8]
         let generation: Int
         /// False for a login that has only read so far, and so can still be linked.
         let isRegistered: Bool
@@ -36,7 +37,7 @@ struct AccountCache: Sendable {
         if let last = self[key], last.user == known.user, last.generation > known.generation { return }
         if newer.count >= Self.halfCountMax {
             older = newer
-            newer = [:]
+            newer = Dictionary(minimumCapacity: Self.halfCountMax)
         }
         newer[key] = known
     }
@@ -58,19 +59,39 @@ extension Gatekeeper {
         let isFresh = clock.uptime().nanoseconds < known.checkedAt.nanoseconds + Self.accountNanosecondsMax
         let isSettled = isSession || known.isRegistered
         guard isReading ? isFresh || isSettled : isFresh && isSettled else { return nil }
-        if id.withUnsafeBytes({ $0.equals(known.user) }) || known.user == caller.user { return caller }
-        return isSession ? nil : caller.acting(as: known.user)
+        return caller.resolved(to: known.user, generation: known.generation)
     }
 
-    package func noteAccount(_ id: String, is user: String, generation: Int, isRegistered: Bool, in project: ProjectID)
-    {
+    /// The same for a write, with the roster's answer. Nil if the session has ended, or the login must be registered first.
+    package func resolved(_ caller: Caller, by state: AccountState) -> Caller? {
+        guard let id = caller.userName else { return caller }
+        if caller.sessionGeneration == nil, !state.isRegistered(login: id) { return nil }
+        note(state, of: id, in: caller.project)
+        return caller.resolved(to: state.user, generation: state.generation)
+    }
+
+    package func note(_ state: AccountState, of id: [UInt8], in project: ProjectID) {
         let known = AccountCache.Known(
-            user: user, generation: generation, isRegistered: isRegistered, checkedAt: clock.uptime())
-        accounts.withLock { $0.insert(known, for: AccountCache.Key(project: project, id: Array(id.utf8))) }
+            user: state.user, generation: state.generation, isRegistered: state.hasLogin, checkedAt: clock.uptime())
+        accounts.withLock { $0.insert(known, for: AccountCache.Key(project: project, id: id)) }
     }
 
     func knownAccount(_ id: [UInt8], in project: ProjectID) -> AccountCache.Known? {
         let key = AccountCache.Key(project: project, id: id)
         return accounts.withLock { $0[key] }
+    }
+}
+
+extension AccountState {
+    package func isRegistered(login: [UInt8]) -> Bool {
+        hasLogin && (user == login || links.contains(String(decoding: login, as: UTF8.self)))
+    }
+}
+
+extension Caller {
+    /// Nil for a session that has ended.
+    fileprivate func resolved(to user: [UInt8], generation: Int) -> Caller? {
+        if let sessionGeneration { return user == userName && generation <= sessionGeneration ? self : nil }
+        return user == userName ? self : acting(as: String(decoding: user, as: UTF8.self))
     }
 }

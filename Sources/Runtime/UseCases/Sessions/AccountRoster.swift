@@ -31,7 +31,7 @@ struct AccountRoster: Sendable {
     /// The player of a login, which becomes one of its own unless it is linked.
     func register(login: String) async throws(ServiceError) -> AccountState {
         let known = try await state(of: login)
-        if known.hasLogin, known.user.elementsEqual(login.utf8) || known.links.contains(login) { return known }
+        if known.isRegistered(login: Array(login.utf8)) { return known }
         return try await change(.register, login)
     }
 
@@ -55,9 +55,7 @@ struct AccountRoster: Sendable {
     }
 
     func remember(_ state: AccountState, for id: String) {
-        gatekeeper.noteAccount(
-            id, is: String(decoding: state.user, as: UTF8.self), generation: state.generation,
-            isRegistered: state.hasLogin, in: project)
+        gatekeeper.note(state, of: Array(id.utf8), in: project)
     }
 
     /// Whether an id has the form of a `LoginNamespace`. Its issuer may have been removed from the settings.

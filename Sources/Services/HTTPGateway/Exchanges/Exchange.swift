@@ -46,6 +46,7 @@ final class Exchange: @unchecked Sendable {
     private var owner: (any ExchangeOwner)?
     private var peer: IPAddress?
     private var knownKey: KnownKey?
+    private lazy var accountCheck = AccountCheck()
     private(set) var client: IPAddress?
     private(set) var watch: RequestWatch?
     /// Nil without an access log.
@@ -88,10 +89,16 @@ final class Exchange: @unchecked Sendable {
         guard watch?.context == nil, kind == .score ? parseScore() : parseRead(target) else { return handOver() }
         let verdict = judge(credential)
         if case .unverified = verdict { return handOver() }
-        guard case .admitted(let admitted, let figures) = verdict,
-            let caller = gateway.gatekeeper.resolved(admitted, isReading: kind != .score),
-            kind == .score ? takesScore(of: caller) : takesRead(of: caller)
-        else { return handOver(.judged(verdict)) }
+        guard case .admitted(let admitted, let figures) = verdict else { return handOver(.judged(verdict)) }
+        if kind == .score, !takesScore(of: admitted) { return handOver(.judged(verdict)) }
+        guard let caller = gateway.gatekeeper.resolved(admitted, isReading: kind != .score) else {
+            return kind == .score ? accountCheck.start(for: self, admitted, figures) : handOver(.judged(verdict))
+        }
+        guard kind == .score || takesRead(of: caller) else { return handOver(.judged(verdict)) }
+        proceed(as: caller, figures)
+    }
+
+    func proceed(as caller: Caller, _ figures: RateFigures?) {
         (self.caller, self.figures) = (caller, figures)
         do {
             if kind == .score { try submit(for: caller) } else { try ask(for: caller) }

@@ -4,19 +4,20 @@ SHELL := /bin/bash
 
 # The Debian packages that laureld is built with, and those that its tests need too.
 packages := binutils ca-certificates curl libc6-dev libpq-dev librocksdb-dev libsqlite3-dev liburing-dev libssl-dev tzdata \
-	zlib1g-dev
+	libnghttp2-dev zlib1g-dev
 sdk_packages := libmono-system-net-http4.0-cil mono-mcs node-typescript python3-pip python3-setuptools python3-wheel python3-yaml
 test_packages := $(packages) btrfs-progs chromium-headless-shell e2fsprogs fonts-noto-core gcc gzip iproute2 libhiredis-dev mount \
 	libnss-wrapper nftables nginx-light openssl pgbouncer poppler-utils postgresql prometheus python3 python3-hiredis python3-pip python3-redis \
 	python3-jsonschema python3-openpyxl redis-server redis-tools strace systemd util-linux $(sdk_packages) \
-	golang-github-mna-redisc-dev golang-go node-redis
+	golang-github-mna-redisc-dev golang-go nghttp2-client node-redis
 deploy_packages := iproute2 lintian mmdebstrap nginx-light openssl postgresql procps prometheus python3-yaml systemd-container util-linux
 
 # Also affects the code that Swift generates: without AVX2, counting and comparing in a tree's nodes takes twice as long.
 cpu := $(shell [ "$$(uname -m)" = x86_64 ] && grep -qm1 avx2 /proc/cpuinfo && echo -Xcc -march=x86-64-v3)
 # `none` builds the same code faster, and leaves backtraces without line numbers.
 DEBUG_INFO ?= dwarf
-release := --configuration release --scratch-path .build-release -debug-info-format $(DEBUG_INFO) $(cpu)
+# Without NDEBUG, BoringSSL checks assertions in the inner loops of every handshake.
+release := --configuration release --scratch-path .build-release -debug-info-format $(DEBUG_INFO) $(cpu) -Xcxx -DNDEBUG
 strict := --scratch-path .build-check --explicit-target-dependency-import-check error
 lint := --configuration .swift-format --recursive --parallel Sources Tests loadtest sdks/swift docs/site Package.swift
 
@@ -47,7 +48,7 @@ dashboard = $(if $(LAUREL_ADMIN)$(LAUREL_CONFIG)$(findstring --admin,$(ARGS))$(f
 .PHONY: help run demo cli settings cluster test lint check format bench bench-http bench-tenants bench-leaderboards bench-redis
 .PHONY: bench-all bench-tenfold bench-cluster gossip-curves load torture tree package install image chart test-deploy test-godot sdks reference
 .PHONY: torture-analytics torture-webhooks torture-cluster drill fuzz walkthrough sheets clean quick test-tools test-build
-.PHONY: twin twin-cluster bench-launch backup-tools bench-backup bench-names bench-filter dead-disks
+.PHONY: twin twin-cluster bench-launch backup-tools bench-backup bench-names bench-tls bench-filter dead-disks
 
 help: ## List these targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-18s  %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -179,6 +180,11 @@ bench-http: ## Measure HTTP, compared with Node in front of Redis and a bare han
 	$(build) $(release) --product laurel-bare-handler
 	python3 loadtest/http/compare.py .build-release/release/laureld .build-release/release/laurel-bare-handler
 	python3 loadtest/restart/restart.py .build-release/release/laureld --members $(MEMBERS)
+
+bench-tls: ## Measure TLS, HTTP/2 and new connections, compared with nginx in front of Node and Redis
+	.ci/install $(packages) golang-go nghttp2-client nginx-light nodejs openssl procps python3 redis-server wrk
+	$(build) $(release) --product laureld
+	python3 loadtest/http/tls.py .build-release/release/laureld $(ARGS)
 
 bench-tenants: ## Measure the cost of limits, and the effect of one tenant's flood on another (ARGS="--runs 3")
 	.ci/install $(packages) wrk python3

@@ -65,7 +65,6 @@ let package = Package(
         .package(url: "https://github.com/apple/swift-http-types.git", from: "1.8.0"),
         .package(url: "https://github.com/apple/swift-nio-extras.git", from: "1.35.2"),
         .package(url: "https://github.com/apple/swift-nio-ssl.git", from: "2.37.6"),
-        .package(url: "https://github.com/apple/swift-nio-http2.git", from: "1.46.0"),
         .package(url: "https://github.com/swift-server/swift-service-lifecycle.git", from: "2.13.0"),
         // Without its support for swift-configuration, which Laurel doesn't use.
         .package(url: "https://github.com/hummingbird-project/hummingbird.git", from: "2.28.1", traits: []),
@@ -90,6 +89,7 @@ let package = Package(
         .target(name: "CPages", path: "Sources/System/CPages"),
 
         .systemLibrary(name: "CZlib", path: "Sources/System/CZlib", providers: [.apt(["zlib1g-dev"])]),
+        .systemLibrary(name: "CNghttp2", path: "Sources/System/CNghttp2", providers: [.apt(["libnghttp2-dev"])]),
         .systemLibrary(name: "CLibcrypto", path: "Sources/System/CLibcrypto", providers: [.apt(["libssl-dev"])]),
 
         // Core: pure decisions. No I/O, no clock, no randomness of its own.
@@ -142,6 +142,9 @@ let package = Package(
         .target(
             name: "Gzip", dependencies: ["CZlib", nioCore],
             path: "Sources/Core/Gzip", swiftSettings: rawMemory),
+        .target(
+            name: "HTTP2Sessions", dependencies: ["CNghttp2", deque, nioCore], path: "Sources/Core/HTTP2Sessions",
+            swiftSettings: rawMemory),
 
         .target(
             name: "JSON", dependencies: [nioCore], path: "Sources/Core/JSON",
@@ -383,13 +386,12 @@ let package = Package(
             name: "HTTPGateway",
             dependencies: [
                 "Admission", "ControlPlane", "Cryptography", "Documentation", "EventDocuments", "Feeds", "Gzip",
-                "HTTPConnections", "HTTPConventions", "JSON", "Leaderboards", "NameRules", "NodeCalls", "ShardEngine",
+                "HTTP2Sessions", "HTTPConnections", "HTTPConventions", "JSON", "Leaderboards", "NameRules", "NodeCalls",
+                "ShardEngine",
                 "ShardModel", "Sheets", "Signals", "Telemetry", "Tenancy", "UseCases", "Watching", hummingbird,
                 lifecycle, logging, nioCore, nioPosix, tls, .product(name: "HTTPTypes", package: "swift-http-types"),
                 .product(name: "HummingbirdCore", package: "hummingbird"),
-                .product(name: "HummingbirdHTTP2", package: "hummingbird"),
                 .product(name: "NIOHTTP1", package: "swift-nio"),
-                .product(name: "NIOHTTP2", package: "swift-nio-http2"),
                 .product(name: "NIOHTTPTypes", package: "swift-nio-extras"),
                 .product(name: "NIOHTTPTypesHTTP1", package: "swift-nio-extras"),
                 .product(name: "NIOTLS", package: "swift-nio"),
@@ -749,7 +751,7 @@ let package = Package(
                 "AccessSupport", "Admission", "ControlPlane", "Cryptography", "EventDocuments", "Feeds", "Gzip",
                 "HTTPConventions", "HTTPGateway", "InMemoryPorts", "JSON", "Leaderboards", "LogRecords",
                 "LoggingSupport", "NodeCalls", "ShardEngine", "ShardModel", "Sheets", "SigningSupport", "Tenancy",
-                "TestSupport", "UseCases", hummingbird, logging, nioCore, nioPosix,
+                "TestSupport", "UseCases", hummingbird, lifecycle, logging, nioCore, nioPosix,
                 .product(name: "HTTPTypes", package: "swift-http-types"),
                 .product(name: "HummingbirdTesting", package: "hummingbird"),
                 .product(name: "NIOEmbedded", package: "swift-nio"), .product(name: "NIOHTTP1", package: "swift-nio"),

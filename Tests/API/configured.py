@@ -30,7 +30,7 @@ class ConfiguredTest(unittest.TestCase):
         self.greeting = ""
         while not all(words in self.greeting for words in ("Laurel is ready.", *listeners.values())):
             self.greeting += self.node.line()
-        self.ports = {name: int(re.findall(rf"{words} http://127.0.0.1:(\d+)", self.greeting)[0]) for name, words in listeners.items()}
+        self.ports = {name: int(re.findall(rf"{words} https?://127.0.0.1:(\d+)", self.greeting)[0]) for name, words in listeners.items()}
         self.key = (self.folder / "laurel-data/admin.key").read_text().strip()
 
     def connect(self, listener: str = "http") -> http.client.HTTPConnection:

@@ -21,6 +21,7 @@ enum Purity {
         ("NIOCore", "Sources/Core/RESP/"),
         ("Glibc", "Sources/Core/RESP/"),
         ("NIOCore", "Sources/Core/Gzip/"),
+        ("NIOCore", "Sources/Core/HTTP2Sessions/"),
         ("NIOCore", "Sources/Core/JSON/"),
         // Names and values of headers, and an atomic counter.
         ("HTTPTypes", "Sources/Core/HTTPConventions/"),

@@ -273,10 +273,10 @@ private let requests: [BadRequest] = [
     @Test("The error for a missing key says how to send one")
     func missingKey() async throws {
         let gateway = Gateway()
-        let server = makeHTTPServer(
+        let server = HTTPServer(
             configuration: HTTPConfiguration(), service: gateway.service, gatekeeper: gateway.access.gatekeeper,
             logger: Gateway.quiet)
-        try await server.test(.router) { client in
+        try await server.testResponder { client in
             try await client.execute(uri: "/v1/leaderboards", method: .get) { answer in
                 #expect(answer.status == .unauthorized)
                 #expect(answer.headers[.wwwAuthenticate] == "Bearer")

@@ -23,11 +23,7 @@ import Testing
     private func ask(_ client: Gateway.Client, _ path: String, origin: String, method: String = "POST") async throws
         -> Gateway.Answer
     {
-        let answer = try await client.client.execute(
-            uri: path, method: .options,
-            headers: [.origin: origin, .accessControlRequestMethod: method], body: nil
-        ) { Gateway.Answer(status: $0.status.code, headers: $0.headers, body: String(buffer: $0.body)) }
-        return answer
+        try await client.client.send(.options, path, [.origin: origin, .accessControlRequestMethod: method], nil)
     }
 
     @Test("A preflight request needs no key")

@@ -3,8 +3,6 @@ import ControlPlane
 import Feeds
 import HTTPConventions
 import HTTPTypes
-import Hummingbird
-import HummingbirdTesting
 import InMemoryPorts
 import Logging
 import NIOCore
@@ -38,16 +36,24 @@ struct Gateway {
 
     /// Runs the story over the router, without sockets.
     func run<Value>(
-        _ setup: TestingSetup = .router, _ story: @Sendable (Client) async throws -> Value
+        _ setup: TestConnection.Setup = .router, _ story: @Sendable (Client) async throws -> Value
     ) async throws -> Value {
         _ = try await opened()
-        let server = makeHTTPServer(
-            configuration: configuration, service: service, gatekeeper: access.gatekeeper, logger: Self.quiet)
-        return try await server.test(setup) { try await story(Client(client: $0)) }
+        var configuration = configuration
+        configuration.port = 0
+        let (ports, listening) = AsyncStream<Int?>.makeStream()
+        let server = HTTPServer(
+            configuration: configuration, service: service, gatekeeper: access.gatekeeper,
+            onRunning: { listening.yield($0.localAddress?.port) }, logger: Self.quiet)
+        switch setup {
+        case .router: return try await TestConnection.direct(to: server) { try await story(Client(client: $0)) }
+        case .live:
+            return try await TestConnection.live(to: server, ports: ports) { try await story(Client(client: $0)) }
+        }
     }
 
     struct Client {
-        let client: any TestClientProtocol
+        let client: TestConnection
 
         /// Sends a key and the usual content type, unless `headers` has others.
         func send(
@@ -58,11 +64,7 @@ struct Gateway {
             if addsKey, fields[.apiKey] == nil, fields[.authorization] == nil { fields[.apiKey] = Gateway.key.text }
             if fields[.requestID] == nil { fields[.requestID] = "test" }
             if body != nil, fields[.contentType] == nil { fields[.contentType] = "application/json" }
-            return try await client.execute(
-                uri: path, method: method, headers: fields, body: body.map { ByteBuffer(bytes: $0) }
-            ) {
-                Answer(status: $0.status.code, headers: $0.headers, body: String(buffer: $0.body))
-            }
+            return try await client.send(method, path, fields, body.map { ByteBuffer(bytes: $0) })
         }
 
         func get(_ path: String, headers: HTTPFields = [:]) async throws -> Answer {

@@ -23,11 +23,11 @@ import Testing
         try await access.addProject("default", settings)
         let good = try await access.addKey(1, of: "default").text
         let token = try await PlayerTokens.make(for: "ann", in: access)
-        let server = makeHTTPServer(
+        let server = HTTPServer(
             configuration: HTTPConfiguration(), service: FakeService(), gatekeeper: access.gatekeeper, logger: logger)
         var seen = ""
         for credential in [good, AccessPlace.key(2).text, good + "x", token, token + "x", "a.b.c"] {
-            let answers = try await server.test(.router) { client in
+            let answers = try await server.testResponder { client in
                 var text = ""
                 for path in ["/v1/leaderboards", "/v1/leaderboards/race/top"] {
                     let answer = try await client.execute(

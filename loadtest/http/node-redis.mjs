@@ -36,8 +36,9 @@ function ask(...words) {
 }
 
 async function enter({ leaderboard, user, score }) {
+  const mode = leaderboard === 'total' ? 'INCR' : 'GT'
   const [, rank] = await Promise.all([
-    ask('ZADD', leaderboard, 'GT', String(score), user), ask('ZREVRANK', leaderboard, user)])
+    ask('ZADD', leaderboard, mode, String(score), user), ask('ZREVRANK', leaderboard, user)])
   return { user, score, rank: Number(rank) + 1 }
 }
 

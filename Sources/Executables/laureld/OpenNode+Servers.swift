@@ -47,7 +47,7 @@ extension OpenNode {
         transport.configure(&http, settings)
         http.crossOrigin = control.crossOrigin
         let scheme = transport.certificates == nil ? "http" : "https"
-        return makeHTTPServer(
+        return HTTPServer(
             configuration: http, service: service, gatekeeper: control.gatekeeper,
             onRunning: { [listeners] channel in
                 guard let address = channel.listeningAddress else { return }

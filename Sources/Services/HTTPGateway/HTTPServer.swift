@@ -1,53 +1,62 @@
-package import Hummingbird
-import HummingbirdCore
-import HummingbirdHTTP2
 package import Logging
 package import NIOCore
+import NIOPosix
 package import NodeCalls
+import ServiceLifecycle
 package import Tenancy
 
-/// The gateway as a service, ready to run.
-package func makeHTTPServer(
-    configuration: HTTPConfiguration, service: any LeaderboardService, gatekeeper: Gatekeeper,
-    eventLoops: EventLoopGroupProvider = .singleton,
-    onRunning: @escaping @Sendable (any Channel) async -> Void = { _ in }, logger: Logger
-) -> Application<PublicResponder> {
-    let gateway = GatewayResponder(configuration: configuration, service: service, gatekeeper: gatekeeper)
-    let publicResponder = PublicResponder(gateway: gateway, configuration: configuration, logger: logger)
-    return Application(
-        responder: publicResponder,
-        server: HTTPServerBuilder { responder in
-            let http1 = GuardedChannel(
-                http1: HTTP1Channel(responder: responder, configuration: channelConfiguration(configuration)),
-                refusal: { gateway.refusal($0) }, exchanges: PerEventLoop { ExchangePool(publicResponder, on: $0) })
-            guard let certificate = configuration.certificate else {
-                return PreparedChannel(prepare: configuration.prepare, channel: http1)
-            }
-            var http2 = HTTP2Channel.Configuration(
-                idleTimeout: .seconds(configuration.idleTimeoutSeconds), gracefulCloseTimeout: .seconds(5))
-            http2.streamConfiguration = channelConfiguration(configuration)
-            let secure = SecureChannel(
-                certificate: certificate, http1: http1, http2: HTTP2Channel(responder: responder, configuration: http2),
-                handshake: .seconds(configuration.handshakeSeconds))
-            return PreparedChannel(prepare: configuration.prepare, channel: secure)
-        },
-        configuration: ApplicationConfiguration(
-            address: .hostname(configuration.host, port: configuration.port), backlog: 1024,
-            availableConnectionsDelegate: .maximum(configuration.connectionCountMax, logger: logger)),
-        onServerRunning: onRunning, eventLoopGroupProvider: eventLoops, logger: logger)
-}
+/// The gateway as a service: it listens, and on graceful shutdown lets open connections finish their requests.
+///
+/// A connection has no task of its own. Requests that need one get a child task of `run`.
+package struct HTTPServer: Service {
+    let responder: PublicResponder
+    private let onRunning: @Sendable (any Channel) async -> Void
+    private let logger: Logger
 
-private func channelConfiguration(_ configuration: HTTPConfiguration) -> HTTP1Channel.Configuration {
-    var limits = SlowClientGuard.Limits()
-    limits.bodyBytesPerSecondMin = configuration.bodyBytesPerSecondMin
-    limits.window = .seconds(configuration.bodyWindowSeconds)
-    limits.stall = .seconds(configuration.idleTimeoutSeconds)
-    let slowClients = limits
-    var channel = HTTP1Channel.Configuration(
-        additionalChannelHandlers: [SlowClientGuard(limits: slowClients), ContinueHandler()],
-        idleTimeout: .seconds(configuration.idleTimeoutSeconds))
-    channel.httpDecoder = .init(
-        maxHeaderFieldSize: configuration.headerByteCountMax, maxHeaderListSize: configuration.headerByteCountMax,
-        maxHeaderFieldCount: 100)
-    return channel
+    package init(
+        configuration: HTTPConfiguration, service: any LeaderboardService, gatekeeper: Gatekeeper,
+        onRunning: @escaping @Sendable (any Channel) async -> Void = { _ in }, logger: Logger
+    ) {
+        let gateway = GatewayResponder(configuration: configuration, service: service, gatekeeper: gatekeeper)
+        responder = PublicResponder(gateway: gateway, configuration: configuration, logger: logger)
+        self.onRunning = onRunning
+        self.logger = logger
+    }
+
+    package func run() async throws {
+        // Bounded by the limits on connections and streams.
+        let (tasks, queue) = AsyncStream<ClientChannels.Work>.makeStream()
+        let clients = ClientChannels(responder: responder, logger: logger) { work in
+            // After cancellation, the work only has to notice that its connection is closed.
+            if case .terminated = queue.yield(work) { Task { await work() } }
+        }
+        let connections = OpenConnections(countMax: responder.configuration.connectionCountMax) { queue.finish() }
+        let listener = try await listen(clients, connections)
+        await withGracefulShutdownHandler {
+            await onRunning(listener)
+            await withDiscardingTaskGroup { group in
+                for await work in tasks { group.addTask { await work() } }
+                try? await listener.close()
+                connections.closeAll()
+            }
+        } onGracefulShutdown: {
+            listener.close(promise: nil)
+        }
+    }
+
+    private func listen(_ clients: ClientChannels, _ connections: OpenConnections) async throws -> any Channel {
+        let (host, port) = (responder.configuration.host, responder.configuration.port)
+        let listener = try await ServerBootstrap(group: MultiThreadedEventLoopGroup.singleton)
+            .serverChannelOption(.backlog, value: 1024)
+            .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
+            .serverChannelInitializer { channel in
+                channel.eventLoop.makeCompletedFuture {
+                    try channel.pipeline.syncOperations.addHandlers(AcceptBackoffHandler(), connections)
+                }
+            }
+            .childChannelInitializer { channel in channel.eventLoop.makeCompletedFuture { try clients.setUp(channel) } }
+            .bind(host: host, port: port).get()
+        logger.info("Server started and listening on \(host):\(listener.localAddress?.port ?? port)")
+        return listener
+    }
 }

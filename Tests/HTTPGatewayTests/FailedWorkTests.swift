@@ -1,16 +1,23 @@
 import HTTPTypes
 import Leaderboards
-import NodeCalls
+import NIOCore
+import NIOEmbedded
 import ShardEngine
+import ShardModel
 import Synchronization
 import Testing
+
+@testable import NodeCalls
 
 /// Shards that end all work with the same error.
 private final class FailingShards: SortedSetService {
     private let error: ServiceError
     private let count = Mutex(0)
 
-    init(_ error: ServiceError) { self.error = error }
+    private let isSilent: Bool
+
+    /// - Parameter isSilent: enqueued work never ends
+    init(_ error: ServiceError, isSilent: Bool = false) { (self.error, self.isSilent) = (error, isSilent) }
 
     /// How much work was called.
     var workCount: Int { count.withLock { $0 } }
@@ -19,7 +26,7 @@ private final class FailingShards: SortedSetService {
 
     func enqueue(_ work: any ShardWork, at place: ShardPlace) {
         count.withLock { $0 += 1 }
-        work.finish(.failure(error))
+        if !isSilent { work.finish(.failure(error)) }
     }
 
     func perform<Value: Sendable>(
@@ -33,6 +40,12 @@ private final class FailingShards: SortedSetService {
     func keys(of project: String) async throws(ServiceError) -> [LeaderboardKey] { throw error }
     func deletePlainSets(of project: String, at place: ShardPlace) async throws(ServiceError) { throw error }
     func readiness() async -> Readiness { .ready }
+}
+
+private final class CountingReader: NameReader {
+    var count = 0
+
+    func fetchDidEnd() { count += 1 }
 }
 
 /// Requests whose work failed at its shard: those that may be tried again are, by the way that is awaited.
@@ -60,6 +73,33 @@ private final class FailingShards: SortedSetService {
             #expect(shards.workCount == 2)
             return (score.status, rank.status, entered)
         }
+    }
+
+    @Test("A reader stops waiting for a silent roster, and isn't called again by its late answer")
+    func silentRoster() {
+        let (loop, directory, reader) = (EmbeddedEventLoop(), NameDirectory(FakeService()), CountingReader())
+        var lookup = NameLookup()
+        lookup.hasNames = true
+        // Current for the whole test.
+        directory.learn(
+            lookup, from: NamesQuestion(project: "p", users: [], revision: .zero),
+            at: SystemClock().uptime() + .seconds(3600))
+        var entries = [Entry(rank: Rank(1), user: [97], score: Score(), updatedAt: nil, metadata: nil)]
+        let (fetch, shards) = (NameFetch(directory, on: loop), FailingShards(.noSpace, isSilent: true))
+        func start() -> Bool {
+            fetch.start(entries, roster: LeaderboardKey(rosterOf: "p"), at: (shards, ShardPlace(index: 0)), for: reader)
+        }
+        #expect(start())
+        loop.advanceTime(by: .milliseconds(300))
+        fetch.finish(.failure(.noSpace))
+        #expect(reader.count == 1 && start())
+        loop.advanceTime(by: .milliseconds(499))
+        #expect(reader.count == 1)
+        loop.advanceTime(by: .milliseconds(1))
+        let goesOn = directory.addCachedNames(to: &entries, in: "p")
+        #expect(reader.count == 2 && goesOn)
+        fetch.finish(.failure(.noSpace))
+        #expect(reader.count == 2)
     }
 
     @Test("Nothing was done: they are tried again", arguments: retried)

@@ -120,7 +120,10 @@ struct NameCache {
     }
 
     private mutating func insert(_ slot: Slot, at key: UInt64) {
-        if recent.count >= Self.generationCountMax { (older, recent) = (recent, [:]) }
+        if recent.count >= Self.generationCountMax {
+            swap(&older, &recent)
+            recent.removeAll(keepingCapacity: true)
+        }
         recent[key] = slot
     }
 

@@ -13,7 +13,7 @@ package final class NameDirectory: Sendable {
     private static let replicaAgeMax = Duration.milliseconds(700)
 
     private let service: (any LeaderboardService)?
-    private let clock: any NodeClock
+    let clock: any NodeClock
     private let cache = Mutex(NameCache())
     private let tasks = BackgroundTasks()
 
@@ -101,7 +101,7 @@ package final class NameDirectory: Sendable {
         return await withTaskGroup(of: Void.self, returning: Value?.self) { group in
             group.addTask {
                 do { try await self.clock.sleep(for: patience) } catch { return }
-                self.cache.withLock { $0.noteFailure(of: project, at: self.clock.uptime()) }
+                self.noteFailure(of: project)
                 sink.finish()
             }
             defer { group.cancelAll() }
@@ -109,6 +109,25 @@ package final class NameDirectory: Sendable {
             return nil
         }
     }
+
+    /// The question for the names that the cache lacks. Nil unless the project's other names are current.
+    func question(about entries: [Entry], in project: String) -> NamesQuestion? {
+        withCache(of: project) { cache, state, isUsable -> NamesQuestion? in
+            guard isUsable, !state.isUnreachable, entries.count <= NamesQuestion.userCountMax else { return nil }
+            var users: [[UInt8]] = []
+            users.reserveCapacity(entries.count)
+            for index in entries.indices where cache.name(of: entries[index].user, in: state) == nil {
+                users.append(entries[index].user)
+            }
+            return NamesQuestion(project: project, users: users, revision: state.revision)
+        } ?? nil
+    }
+
+    func learn(_ lookup: NameLookup, from question: NamesQuestion, at time: Duration) {
+        cache.withLock { $0.learn(lookup, from: question, at: time) }
+    }
+
+    func noteFailure(of project: String) { cache.withLock { $0.noteFailure(of: project, at: clock.uptime()) } }
 
     /// Returns the users who aren't cached.
     private func addCachedNames(of users: [[UInt8]], in project: String, to names: inout Names) -> [[UInt8]] {
@@ -147,10 +166,10 @@ package final class NameDirectory: Sendable {
             options: ReadOptions(ageMax: state.hasNames ? nil : Self.replicaAgeMax))
         do {
             let answer = try await service.answer(question)
-            cache.withLock { $0.learn(answer.value, from: question, at: start - (answer.age ?? .zero)) }
+            learn(answer.value, from: question, at: start - (answer.age ?? .zero))
             return answer.value
         } catch {
-            cache.withLock { $0.noteFailure(of: project, at: self.clock.uptime()) }
+            noteFailure(of: project)
             return nil
         }
     }

@@ -81,7 +81,7 @@ struct ReadState: ~Copyable {
 }
 
 /// The short path of `top`, `rank` and `around`.
-extension Exchange {
+extension Exchange: NameReader {
     /// Has no side effects. Returns false if the request is one for the general path.
     func parseRead(_ target: ShortTarget) -> Bool { (try? read.parse(target)) ?? false }
 
@@ -101,10 +101,20 @@ extension Exchange {
 
     func readDidRun() {
         read.page.position = position
-        if gateway.nameDirectory.addCachedNames(to: &read.page.value.entries, in: key.project) {
-            return replyWithPage()
+        if addCachedNames() { return replyWithPage() }
+        let (roster, entries) = (LeaderboardKey(rosterOf: key.project), read.page.value.entries)
+        if let shard = gateway.shard(of: roster), nameFetch.start(entries, roster: roster, at: shard, for: self) {
+            return
         }
         awaitNames { self.read.page }
+    }
+
+    func fetchDidEnd() {
+        if addCachedNames() { replyWithPage() } else { awaitNames { self.read.page } }
+    }
+
+    private func addCachedNames() -> Bool {
+        gateway.nameDirectory.addCachedNames(to: &read.page.value.entries, in: key.project)
     }
 
     func readDidFail(_ error: ServiceError) {

@@ -59,6 +59,7 @@ final class Exchange: @unchecked Sendable {
     private(set) var key = LeaderboardKey(project: "", id: "")
     var score = ScoreState()
     var read = ReadState()
+    lazy var nameFetch = NameFetch(gateway.nameDirectory, on: eventLoop)
     var position = LogPosition(0)
     var failure: ServiceError?
 

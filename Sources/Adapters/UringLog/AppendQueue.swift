@@ -44,7 +44,7 @@ struct AppendQueue {
         self.segments = segments
         recordByteCountMax = options.recordByteCountMax
         groupBodyByteCountMax = options.groupBodyByteCountMax
-        togetherByteCountMax = options.segmentBodyByteCountMax
+        togetherByteCountMax = options.togetherByteCountMax
     }
 
     // MARK: Appending

@@ -59,6 +59,9 @@ struct GroupedAppend {
     func removeAll() {
         bodyByteCount = 0
         appends.removeAll(keepingCapacity: true)
+        guard unsafe storage.count > 2 * LogRecord.byteCountMax else { return }
+        unsafe storage.deallocate()
+        unsafe storage = Self.allocate(64 << 10)
     }
 
     private func reserve(_ byteCount: Int) {

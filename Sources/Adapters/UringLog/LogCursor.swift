@@ -95,6 +95,8 @@ final class LogCursor: @unchecked Sendable {
         guard let next, next.firstPosition <= position else { return }
         guard next.number == current.number + 1 else { throw truncated }
         segment = try open(next)
+        // It may be empty.
+        try moveToSegmentOfPosition()
     }
 
     private func skipGroupsBeforeStart() throws(ReadError) {

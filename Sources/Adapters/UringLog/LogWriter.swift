@@ -42,6 +42,8 @@ final class LogWriter {
     private var isOpenEnded: Bool
     /// The next segment while its header may or may not be durable. Nothing may be appended elsewhere.
     private var upcoming: Active?
+    /// The next segment while it has no header, because it couldn't be enlarged.
+    private var taken: PreparedSegment?
 
     init(
         queue: Monitor<AppendQueue>, preparer: SegmentPreparer, transfer: GroupTransfer, identity: LogIdentity,
@@ -123,7 +125,7 @@ final class LogWriter {
             if needed <= active.header.fileByteCount { return active }
         }
         announce()
-        let next = if let upcoming { upcoming } else { try nextSegment() }
+        let next = if let upcoming { upcoming } else { try nextSegment(for: byteCount) }
         upcoming = next
         // The header must be durable before any group, since a group without one means damage. If the disk is full, the
         // same header is written again before the next group.
@@ -133,14 +135,24 @@ final class LogWriter {
         active?.file.close()
         active = next
         queue.withLock { $0.beginSegment(next.header) }
-        return next
+        // Its header may have been made for a smaller group. The segment then stays empty.
+        return try segment(with: byteCount)
     }
 
-    private func nextSegment() throws(SystemError) -> Active {
-        let prepared = try preparer.take()
+    /// Records that were enqueued together can need a larger segment than usual.
+    private func nextSegment(for byteCount: Int) throws(SystemError) -> Active {
+        let prepared = if let taken { taken } else { try preparer.take() }
+        let needed = (SegmentHeader.byteCount + byteCount + GroupHeader.byteCount + 4095) & ~4095
+        if needed > prepared.byteCount {
+            taken = prepared
+            try prepared.file.allocate(byteCount: needed)
+            try prepared.file.sync()
+        }
+        taken = nil
         let header = SegmentHeader(
             logID: identity.logID, number: prepared.number, firstPosition: end,
-            fileByteCount: prepared.byteCount, openCount: identity.openCount, isRecycled: prepared.isRecycled)
+            fileByteCount: max(needed, prepared.byteCount), openCount: identity.openCount,
+            isRecycled: prepared.isRecycled)
         return Active(file: prepared.file, header: header)
     }
 
@@ -183,6 +195,7 @@ final class LogWriter {
         defer {
             active?.file.close()
             upcoming?.file.close()
+            taken?.file.close()
         }
         guard isOpenEnded, let active, queue.withLock({ $0.failure }) == nil else { return }
         let closing = GroupHeader.closing(at: end, queue.withLock { $0.segments.digest }, seed: active.header.groupSeed)

@@ -70,7 +70,7 @@ package final class SegmentedLog: CallableLog {
         fileSystem = opening.fileSystem
         directory = opening.directory
         segmentByteCount = options.segmentByteCount
-        togetherByteCountMax = options.segmentBodyByteCountMax
+        togetherByteCountMax = options.togetherByteCountMax
         recovery = opened.summary
         openCount = opened.identity.openCount
         self.lock = lock

@@ -18,6 +18,8 @@ package struct SegmentedLogOptions: Sendable {
     package var segmentByteCount = 64 << 20
     /// Size limit for the records of a group. Further appends wait for the next one.
     package var groupByteCountMax = 4 << 20
+    /// Size limit for records that are enqueued together. If they exceed a segment, they get a larger one.
+    package var togetherByteCountMax = 1 << 30
     package var writeMethod = WriteMethod.automatic
     /// With `.automatic`, the size in bytes from which a group is written with io_uring.
     package var ringByteCountMin = 64 << 10
@@ -30,7 +32,7 @@ package struct SegmentedLogOptions: Sendable {
     package init() {}
 
     // Every segment has room for the group that marks the log as closed.
-    var segmentBodyByteCountMax: Int {
+    private var segmentBodyByteCountMax: Int {
         segmentByteCount - SegmentHeader.byteCount - 2 * GroupHeader.byteCount
     }
 

@@ -1,0 +1,1 @@
+"""Counts what the most common requests cost a real node: allocations, instructions and system calls."""

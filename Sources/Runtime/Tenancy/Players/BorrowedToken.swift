@@ -104,12 +104,11 @@ struct BorrowedClaims: TokenClaims {
     }
 
     func user(withPrefix prefix: [UInt8]) -> [UInt8] {
-        guard let subject, !subject.hasEscapes else { return prefix + (subject?.decoded() ?? []) }
-        return [UInt8](unsafeUninitializedCapacity: prefix.count + subject.raw.count) { user, count in
-            count = user.initialize(fromContentsOf: prefix)
-            UnsafeMutableRawBufferPointer(user.extracting(count...)).copyMemory(from: subject.raw)
-            count += subject.raw.count
-        }
+        guard let subject else { return prefix }
+        var user = prefix
+        user.reserveCapacity(prefix.count + subject.raw.count)
+        subject.append(to: &user)
+        return user
     }
 
     func isIssued(by name: String) -> Bool { issuer?.matches(name) ?? name.isEmpty }

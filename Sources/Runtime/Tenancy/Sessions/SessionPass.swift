@@ -15,7 +15,10 @@ struct SessionPass {
         /// With a dot, like every player's token.
         case token = "lrl_session."
 
-        func marks(_ text: UnsafeRawBufferPointer) -> Bool { rawValue.withBytes { text.hasPrefix($0) } }
+        func marks(_ text: UnsafeRawBufferPointer) -> Bool {
+            // A JWT differs in its first byte.
+            text.first == UInt8(ascii: "l") && rawValue.withBytes { text.hasPrefix($0) }
+        }
     }
 
     /// For a secret, the login that it came from, if any. For a token, the digest of the publishable key that it depends on.

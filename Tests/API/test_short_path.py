@@ -62,6 +62,15 @@ class ShortPathTests(ConfiguredTest):
     def test_signatures_and_names_from_metadata(self) -> None:
         self.compare(3, submit_secret=SECRET, names={"from_metadata": True})
 
+    def test_a_first_name_shows_at_once(self) -> None:
+        self.start()
+        self.ask("POST", "/v1/leaderboards", {"id": "plain"})
+        self.ask("POST", "/v1/scores/update", {"leaderboard": "plain", "user": "ann", "score": 1})
+        for name in (None, "Ann the Fast"):
+            if name:
+                self.ask("PUT", "/v1/players/ann", {"name": name})
+            self.assertEqual({self.ask("GET", "/v1/leaderboards/plain/rank/ann").get("name") for _ in range(20)}, {name})
+
     def compare(self, seed: int, **settings: object) -> None:
         short = self.play(seed, settings, {})
         # This header changes nothing, but only the general path knows that.

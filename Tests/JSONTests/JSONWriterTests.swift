@@ -17,6 +17,23 @@ import Testing
         }
     }
 
+    @Test("Integers of every length have the same digits as their description")
+    func integers() {
+        var writer = JSONWriter()
+        var (powers, power) = ([Int64](), Int64(1))
+        for _ in 0..<18 {
+            power *= 10
+            powers.append(contentsOf: [power - 1, power, -power])
+        }
+        let quadruples: [Int64] = (0..<10_000).map { $0 * 10_001 }
+        for value in powers + quadruples + [Int64.min, Int64.max] {
+            writer.removeAll(keepingAtMost: 512)
+            writer.integer(value)
+            let text = writer.text
+            if text != value.description { Issue.record("\(value) is written as \(text)") }
+        }
+    }
+
     @Test("A reused writer starts a new document, and frees a large buffer")
     func reuse() {
         var writer = JSONWriter()

@@ -260,22 +260,24 @@ extension JSONWriter {
 extension JSONWriter {
     private mutating func digits(_ magnitude: UInt64, isNegative: Bool) {
         if isNegative { raw(UInt8(ascii: "-")) }
-        var length = 1
-        var bound: UInt64 = 10
-        while magnitude >= bound {
-            length += 1
-            let (next, overflow) = bound.multipliedReportingOverflow(by: 10)
-            if overflow { break }
-            bound = next
-        }
-        let target = room(length)
-        var rest = magnitude
-        for index in stride(from: length - 1, through: 0, by: -1) {
-            target.storeBytes(
-                of: UInt8(ascii: "0") + UInt8(truncatingIfNeeded: rest % 10), toByteOffset: index, as: UInt8.self)
-            rest /= 10
-        }
-        count += length
+        let isLong = magnitude >= 100_000_000
+        if isLong { digits(magnitude / 100_000_000, isNegative: false) }
+        let word = Self.eightDigits(isLong ? magnitude % 100_000_000 : magnitude)
+        let zeroCount = isLong ? 0 : min(word.trailingZeroBitCount >> 3, 7)
+        let text = (word | 0x3030_3030_3030_3030) &>> UInt64(truncatingIfNeeded: 8 &* zeroCount)
+        room(8).storeBytes(of: text.littleEndian, as: UInt64.self)
+        count &+= 8 &- zeroCount
+    }
+
+    /// The digits of a number below 10^8, the first in the lowest byte. Each step divides all lanes of the word at once,
+    /// by multiplying with a scaled reciprocal.
+    @inline(__always)
+    private static func eightDigits(_ number: UInt64) -> UInt64 {
+        let fours: UInt64 = (number / 10_000) | (number % 10_000) << 32
+        let hundreds: UInt64 = ((fours &* 10_486) >> 20) & 0x7F_0000_007F
+        let pairs: UInt64 = hundreds | (fours &- hundreds &* 100) << 16
+        let tens: UInt64 = ((pairs &* 103) >> 10) & 0xF_000F_000F_000F
+        return tens | (pairs &- tens &* 10) << 8
     }
 
     /// Writes a number with at most four decimals, as most scores are. Returns false for others.

@@ -11,10 +11,15 @@ extension GatewayResponder {
     func shard(of key: LeaderboardKey, forRead isRead: Bool = false) -> (any SortedSetService, ShardPlace)? {
         guard let shards = service.shardService, Tracer.shared == nil || Tracer.current == nil else { return nil }
         let place = shards.place(of: key)
-        guard let routing = shards.routing, routing.owner(at: place) != nil else { return (shards, place) }
+        return shards.routing?.isLocal(place, forRead: isRead) ?? true ? (shards, place) : nil
+    }
+}
+
+extension ShardRouting {
+    func isLocal(_ place: ShardPlace, forRead isRead: Bool) -> Bool {
+        if owner(at: place) == nil { return true }
         // A read that goes to the owner is counted on its way there.
-        guard isRead, routing.owner(at: place, forReads: 0) == nil else { return nil }
-        return routing.owner(at: place, forReads: 1) == nil ? (shards, place) : nil
+        return isRead && owner(at: place, forReads: 0) == nil && owner(at: place, forReads: 1) == nil
     }
 }
 

@@ -29,6 +29,9 @@ struct NameCache {
         /// Marks the project's slots. A new one drops them all.
         fileprivate var epoch: UInt64 = 0
 
+        /// Until then a reader neither finds the names too old nor has to revalidate them.
+        var quietUntil: Duration { min(nextRefresh, (checkedAt ?? .zero) + NameCache.ageMax) }
+
         func isUsable(at now: Duration) -> Bool {
             guard let checkedAt else { return false }
             return now - checkedAt <= (isUnreachable ? NameCache.outageAgeMax : NameCache.ageMax)

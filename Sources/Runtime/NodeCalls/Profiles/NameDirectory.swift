@@ -7,6 +7,12 @@ import Synchronization
 package final class NameDirectory: Sendable {
     package typealias Names = [[UInt8]: String]
 
+    /// The knowledge that a project has no names, which a reader may keep so that it needs no lock.
+    package struct NamelessPeriod {
+        fileprivate let end: Duration
+        fileprivate let namedProjectCount: Int
+    }
+
     /// How long a reader waits for the roster.
     package static let patience = Duration.milliseconds(500)
     /// A local replica of this age may confirm that a project still has no names, which saves a round trip.
@@ -15,6 +21,8 @@ package final class NameDirectory: Sendable {
     private let service: (any LeaderboardService)?
     let clock: any NodeClock
     private let cache = Mutex(NameCache())
+    /// How often a project got its first name, which ends every `NamelessPeriod`. Changed under the lock.
+    private let namedProjectCount = Atomic(0)
     private let tasks = BackgroundTasks()
 
     /// - Parameter service: nil for a directory without names, which needn't run
@@ -28,10 +36,26 @@ package final class NameDirectory: Sendable {
 
     /// Adds cached names without waiting. Returns false if some are unknown, and `named` must be awaited.
     package func addCachedNames(to entries: inout [Entry], in project: String) -> Bool {
+        var nameless: NamelessPeriod?
+        return addCachedNames(to: &entries, in: project, nameless: &nameless)
+    }
+
+    /// - Parameter nameless: kept by the caller between calls for the same project
+    package func addCachedNames(to entries: inout [Entry], in project: String, nameless: inout NamelessPeriod?) -> Bool
+    {
         if entries.isEmpty { return true }
+        if let nameless, nameless.namedProjectCount == namedProjectCount.load(ordering: .acquiring),
+            clock.uptime() < nameless.end
+        {
+            return true
+        }
         return withCache(of: project) { cache, state, isUsable in
             guard isUsable else { return state.isUnreachable }
-            guard state.hasNames else { return true }
+            guard state.hasNames else {
+                nameless = NamelessPeriod(
+                    end: state.quietUntil, namedProjectCount: namedProjectCount.load(ordering: .relaxed))
+                return true
+            }
             for index in entries.indices {
                 if let name = cache.name(of: entries[index].user, in: state) {
                     entries[index].name = name
@@ -84,7 +108,7 @@ package final class NameDirectory: Sendable {
     /// Call this after changing names, so that this node's next read shows them.
     package func invalidate(_ users: [[UInt8]], in project: String) {
         let now = clock.uptime()
-        cache.withLock { $0.invalidate(users, in: project, at: now) }
+        change(project) { $0.invalidate(users, in: project, at: now) }
     }
 
     /// Runs a call to the project's roster. Returns nil if the roster is known to be unreachable, or doesn't respond in
@@ -124,7 +148,15 @@ package final class NameDirectory: Sendable {
     }
 
     func learn(_ lookup: NameLookup, from question: NamesQuestion, at time: Duration) {
-        cache.withLock { $0.learn(lookup, from: question, at: time) }
+        change(question.project) { $0.learn(lookup, from: question, at: time) }
+    }
+
+    private func change(_ project: String, _ body: (inout NameCache) -> Void) {
+        cache.withLock { cache in
+            let hadNames = cache.project(project).hasNames
+            body(&cache)
+            if !hadNames, cache.project(project).hasNames { namedProjectCount.wrappingAdd(1, ordering: .releasing) }
+        }
     }
 
     func noteFailure(of project: String) { cache.withLock { $0.noteFailure(of: project, at: clock.uptime()) } }

@@ -18,7 +18,7 @@ final class AccountCheck: ShardWork, Deliverable, @unchecked Sendable {
     func start(for exchange: Exchange, _ caller: Caller, _ figures: RateFigures?) {
         roster = LeaderboardKey(rosterOf: caller.project.text)
         request = (exchange, caller, figures)
-        guard let (shards, place) = exchange.gateway.shard(of: roster) else { return deliver() }
+        guard let (shards, place) = exchange.shard(of: roster) else { return deliver() }
         shards.enqueue(self, at: place)
     }
 

@@ -74,6 +74,17 @@ struct ReadState: ~Copyable {
         }
     }
 
+    /// Mutating only because exclusive access spares a copy of the page.
+    mutating func write(
+        as kind: ShortTarget.Kind, of key: LeaderboardKey, _ gateway: GatewayResponder, to json: inout JSONWriter
+    ) {
+        let isOver = gateway.isOver(page.value)
+        if kind == .rank { return json.rank(page, options, isOver: isOver, nil) }
+        let cursors = PageCursors(page.value, list: gateway.listName(key, board, query), board: board)
+        let me: OwnEntry = kind == .top ? .unasked : .entry(page.value.entries.first { $0.user == user })
+        json.page(page, cursors: cursors, options, me: me, isOver: isOver, nil)
+    }
+
     mutating func trim() {
         viewer = nil
         if options.metadata || page.value.entries.count > Self.keptRowCount { page.value.entries = [] }
@@ -95,15 +106,14 @@ extension Exchange: NameReader {
         if !read.query.isEmpty { try CallerFilter(gateway.gatekeeper, caller)?.check(read.query, sparingUser: false) }
         setKey(id: read.id.bytes, of: caller)
         if kind == .top, let viewer = caller.userName, gateway.service.knowsViewers(of: key) { read.viewer = viewer }
-        guard let (shards, place) = gateway.shard(of: key, forRead: true) else { return awaitPage() }
-        shards.enqueue(self, at: place)
+        if !enqueue() { awaitPage() }
     }
 
     func readDidRun() {
         read.page.position = position
         if addCachedNames() { return replyWithPage() }
         let (roster, entries) = (LeaderboardKey(rosterOf: key.project), read.page.value.entries)
-        if let shard = gateway.shard(of: roster), nameFetch.start(entries, roster: roster, at: shard, for: self) {
+        if let shard = shard(of: roster), nameFetch.start(entries, roster: roster, at: shard, for: self) {
             return
         }
         awaitNames { self.read.page }
@@ -114,7 +124,7 @@ extension Exchange: NameReader {
     }
 
     private func addCachedNames() -> Bool {
-        gateway.nameDirectory.addCachedNames(to: &read.page.value.entries, in: key.project)
+        names.addCachedNames(to: &read.page.value.entries, in: key.project, nameless: &board.nameless)
     }
 
     func readDidFail(_ error: ServiceError) {
@@ -130,7 +140,7 @@ extension Exchange: NameReader {
 
     private func awaitNames(for page: @escaping @Sendable () async throws -> Positioned<Page>) {
         actor.run {
-            try await self.gateway.nameDirectory.named(page(), in: self.project)
+            try await self.names.named(page(), in: self.project)
         } then: { result in
             do {
                 self.read.page = try result.get()
@@ -143,15 +153,7 @@ extension Exchange: NameReader {
 
     private func replyWithPage() {
         if kind == .rank, read.page.value.entries.isEmpty { return fail(Problem(Refusal.unknownUser)) }
-        write(read.page)
+        read.write(as: kind, of: key, gateway, to: &json)
         reply(isReplay: false)
-    }
-
-    private func write(_ page: Positioned<Page>) {
-        let isOver = gateway.isOver(page.value)
-        if kind == .rank { return json.rank(page, read.options, isOver: isOver, nil) }
-        let cursors = PageCursors(page.value, list: gateway.listName(key, read.board, read.query), board: read.board)
-        let me: OwnEntry = kind == .top ? .unasked : .entry(page.value.entries.first { $0.user == read.user })
-        json.page(page, cursors: cursors, read.options, me: me, isOver: isOver, nil)
     }
 }

@@ -61,10 +61,7 @@ extension Exchange {
         score.batch.offlineSecondsMax = caller.offlineSecondsMax
         try check(for: caller)
         score.withLeaderboard { setKey(id: $0, of: caller) }
-        guard !gateway.mayAdoptNames(from: score.batch, project: key.project),
-            let (shards, place) = gateway.shard(of: key)
-        else { return awaitScore(after: nil) }
-        shards.enqueue(self, at: place)
+        if gateway.mayAdoptNames(from: score.batch, project: key.project) || !enqueue() { awaitScore(after: nil) }
     }
 
     /// In the order of `GatewayResponder.update`.

@@ -15,7 +15,7 @@ extension Exchange: ShardWork {
 
     func missing(in shard: Shard) -> [MissingPiece] {
         if kind == .score { return shard.missing(for: score.batch, project: key.project) }
-        read.now = gateway.clock.now()
+        read.now = SystemClock().now()
         return shard.missing(for: key, read.board, now: read.now)
     }
 

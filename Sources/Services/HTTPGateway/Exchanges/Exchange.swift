@@ -40,6 +40,9 @@ final class Exchange: @unchecked Sendable {
     let actor: LoopActor
     let eventLoop: any EventLoop
     let hasCrossOrigin: Bool
+    let names: NameDirectory
+    private let shards: (any SortedSetService)?
+    private let routing: (any ShardRouting)?
     private let general: ExchangePool.GeneralPath
     private let logger: Logger?
 
@@ -56,10 +59,11 @@ final class Exchange: @unchecked Sendable {
     /// Set once the request is admitted.
     private(set) var caller: Caller!
     private(set) var figures: RateFigures?
+    private(set) var board = KnownBoards.Board(LeaderboardKey(project: "", id: ""))
     private(set) var key = LeaderboardKey(project: "", id: "")
     var score = ScoreState()
     var read = ReadState()
-    lazy var nameFetch = NameFetch(gateway.nameDirectory, on: eventLoop)
+    lazy var nameFetch = NameFetch(names, on: eventLoop)
     var position = LogPosition(0)
     var failure: ServiceError?
 
@@ -72,15 +76,22 @@ final class Exchange: @unchecked Sendable {
         gateway = responder.gateway
         logger = responder.logger
         hasCrossOrigin = responder.configuration.crossOrigin != nil
+        names = gateway.nameDirectory
+        shards = gateway.service.shardService
+        routing = shards?.routing
         eventLoop = actor.eventLoop
         self.general = general
         self.actor = actor
     }
 
     /// The caller must not use the exchange afterwards.
+    @inline(__always)
     func start(from connection: GatewayContext, for owner: any ExchangeOwner) {
-        self.owner = owner
-        (peer, knownKey) = (connection.peer, connection.knownKey)
+        start(from: connection.peer, connection.knownKey, for: owner)
+    }
+
+    func start(from peer: IPAddress?, _ knownKey: KnownKey?, for owner: any ExchangeOwner) {
+        (self.owner, self.peer, self.knownKey) = (owner, peer, knownKey)
         guard !request.isUnusual, request.target.count <= gateway.configuration.targetByteCountMax,
             let target = ShortTarget(request), let credential
         else { return handOver() }
@@ -115,10 +126,26 @@ final class Exchange: @unchecked Sendable {
         (pool, knownKey, watch, caller, startTime) = (nil, nil, nil, nil, nil)
     }
 
-    /// Keeps the last key if it is the same, because a long ID allocates.
     func setKey(id: UnsafeRawBufferPointer, of caller: Caller) {
         if id.equals(text: key.id), key.project == caller.project.text { return }
-        key = LeaderboardKey(project: caller.project.text, id: id.text)
+        board = pool!.boards.board(id, in: caller.project.text)
+        key = board.key
+    }
+
+    /// Gives the exchange to its shard. Returns false if another node has that.
+    func enqueue() -> Bool {
+        guard let shards else { return false }
+        let place = board.place(among: shards)
+        if let routing, !routing.isLocal(place, forRead: kind != .score) { return false }
+        shards.enqueue(self, at: place)
+        return true
+    }
+
+    /// Where work for another key runs; nil if another node owns it.
+    func shard(of key: LeaderboardKey) -> (any SortedSetService, ShardPlace)? {
+        guard let shards else { return nil }
+        let place = pool!.boards.board(key).place(among: shards)
+        return routing?.isLocal(place, forRead: false) ?? true ? (shards, place) : nil
     }
 
     private func beginMeasuring() {

@@ -11,6 +11,7 @@ final class ExchangePool: @unchecked Sendable {
 
     static let idleCountMax = 256
 
+    var boards = KnownBoards()
     private let responder: PublicResponder
     private let general: GeneralPath
     private let actor: LoopActor

@@ -85,7 +85,9 @@ struct RequestBytes: ~Copyable {
 
     mutating func addField(name: UnsafeRawBufferPointer, value: UnsafeRawBufferPointer) {
         let known = KnownField(name)
-        if known != nil, value.endOfASCII() < value.count || value.first == 0x20 || value.last == 0x20 {
+        if known != nil,
+            value.endOfASCII() < value.count || value.count > 0 && (value[0] == 0x20 || value[value.count - 1] == 0x20)
+        {
             isUnusual = true
         }
         noteField(known, name: append(name), value: append(value))

@@ -74,7 +74,7 @@ extension JSONWriter {
     mutating func entry(_ entry: Entry, _ options: ReadOptions, _ moves: Moves? = nil) {
         object {
             $0.entryMembers(entry, options)
-            $0.move(of: entry, moves)
+            if let moves { $0.move(of: entry, moves) }
         }
     }
 

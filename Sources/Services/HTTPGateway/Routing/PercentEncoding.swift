@@ -18,7 +18,9 @@ func withPercentDecoded<Value>(
     at field: String = "",
     _ body: (UnsafeRawBufferPointer) -> Value
 ) throws(Problem) -> Value {
-    guard bytes.contains(where: { $0 == UInt8(ascii: "%") || $0 == UInt8(ascii: "+") || $0 >= 0x80 }) else {
+    if bytes.offset(of: "%") == bytes.count, !plusIsSpace || bytes.offset(of: "+") == bytes.count,
+        bytes.endOfASCII() == bytes.count
+    {
         return body(bytes)
     }
     return try unescaped(bytes, plusIsSpace, code, field).withUnsafeBytes(body)

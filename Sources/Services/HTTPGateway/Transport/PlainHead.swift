@@ -86,15 +86,16 @@ struct PlainHeadReader {
     private static func field(
         _ bytes: UnsafeRawBufferPointer, _ offset: inout Int
     ) throws(Stop) -> (name: Range<Int>, value: Range<Int>) {
-        let start = offset
-        while offset < bytes.count, isTokenByte(bytes[offset]) { offset &+= 1 }
-        let name = start..<offset
+        var end = offset
+        while end < bytes.count, isTokenByte(bytes[end]) { end &+= 1 }
+        let name = offset..<end
+        offset = end
         try skip(":", bytes, &offset)
         while offset < bytes.count, bytes[offset] == UInt8(ascii: " ") { offset &+= 1 }
         let value = offset..<bytes.endOfASCII(from: offset)
         offset = value.upperBound
         try skip("\r\n", bytes, &offset)
-        guard !name.isEmpty, bytes.part(value).last != UInt8(ascii: " ") else { throw .other }
+        guard !name.isEmpty, value.isEmpty || bytes[value.upperBound - 1] != UInt8(ascii: " ") else { throw .other }
         return (name, value)
     }
 
@@ -120,6 +121,7 @@ struct PlainHeadReader {
     /// Letters, digits and ``!#$%&'*+-.^_`|~`` (RFC 9110, 5.6.2).
     @inline(__always)
     private static func isTokenByte(_ byte: UInt8) -> Bool {
+        if (byte | 0x20) &- UInt8(ascii: "a") < 26 { return true }
         let bits: UInt64 = byte < 64 ? 0x03FF_6CFA_0000_0000 : 0x57FF_FFFF_C7FF_FFFE
         return byte < 128 && bits &>> UInt64(byte) & 1 != 0
     }

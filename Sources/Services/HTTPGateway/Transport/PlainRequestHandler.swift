@@ -1,5 +1,7 @@
+import Admission
 import NIOCore
 import NodeCalls
+import Tenancy
 
 /// Answers plain requests that have arrived whole, which are nearly all, from the bytes that the socket got.
 ///
@@ -36,7 +38,8 @@ final class PlainRequestHandler: ChannelDuplexHandler, RemovableChannelHandler, 
     private var lastAnswer = NIODeadline.distantPast
     private let reader: PlainHeadReader
     /// Nil until the first request: a connection learns its address late.
-    private var client: GatewayContext?
+    private var peer: IPAddress?
+    private let knownKey = KnownKey()
 
     /// What has arrived and belongs to nobody yet. Nil rather than empty: all empty buffers share one reference count.
     private var bytes: ByteBuffer?
@@ -256,8 +259,8 @@ final class PlainRequestHandler: ChannelDuplexHandler, RemovableChannelHandler, 
             bytes?.moveReaderIndex(forwardBy: head.wholeByteCount)
         }
         (isAnswering, isLast) = (true, head.isLast)
-        if client == nil { client = GatewayContext(connection: context.channel.remoteAddress) }
-        exchange.start(from: client!, for: self)
+        if case .none = peer { peer = IPAddress(context.channel.remoteAddress) }
+        exchange.start(from: peer, knownKey, for: self)
     }
 
     private func passOn(_ byteCount: Int, _ context: ChannelHandlerContext) {

@@ -211,6 +211,7 @@ let package = Package(
             name: "Telemetry", dependencies: ["Randomness", "Signals"], path: "Sources/Ports/Telemetry",
             swiftSettings: shared),
 
+        .target(name: "DirectSockets", path: "Sources/Ports/DirectSockets", swiftSettings: shared),
         .target(name: "TaskGroups", path: "Sources/Ports/TaskGroups", swiftSettings: shared),
 
         // Adapters: the world.
@@ -234,7 +235,8 @@ let package = Package(
             name: "UringLog", dependencies: ["CommitLogs", "Leaderboards", "LogRecords", "CUring", "CIntrinsics"],
             path: "Sources/Adapters/UringLog", swiftSettings: rawMemory),
         .target(
-            name: "UringSockets", dependencies: ["CUring", logging] + nio, path: "Sources/Adapters/UringSockets",
+            name: "UringSockets", dependencies: ["CUring", "DirectSockets", logging] + nio,
+            path: "Sources/Adapters/UringSockets",
             swiftSettings: rawMemory),
         .target(
             name: "RocksDBCheckpoints", dependencies: ["CheckpointStores", "Leaderboards", "CRocksDB", "CIntrinsics"],
@@ -385,7 +387,8 @@ let package = Package(
         .target(
             name: "HTTPGateway",
             dependencies: [
-                "Admission", "ControlPlane", "Cryptography", "Documentation", "EventDocuments", "Feeds", "Gzip",
+                "Admission", "ControlPlane", "Cryptography", "DirectSockets", "Documentation", "EventDocuments",
+                "Feeds", "Gzip",
                 "HTTP2Sessions", "HTTPConnections", "HTTPConventions", "JSON", "Leaderboards", "NameRules", "NodeCalls",
                 "ShardEngine",
                 "ShardModel", "Sheets", "Signals", "Telemetry", "Tenancy", "UseCases", "Watching", hummingbird,
@@ -401,7 +404,8 @@ let package = Package(
         .target(
             name: "RedisFrontend",
             dependencies: [
-                "Admission", "ControlPlane", "Leaderboards", "NodeCalls", "RESP", "Randomness", "ShardEngine",
+                "Admission", "ControlPlane", "DirectSockets", "Leaderboards", "NodeCalls", "RESP", "Randomness",
+                "ShardEngine",
                 "ShardModel", "TaskGroups", "Telemetry", "Tenancy", lifecycle, logging, nioCore, nioPosix, tls,
                 .product(name: "NIOExtras", package: "swift-nio-extras"),
             ],
@@ -651,7 +655,7 @@ let package = Package(
             ],
             swiftSettings: shared),
         .testTarget(
-            name: "UringSocketsTests", dependencies: ["UringSockets", "TestSupport", logging] + nio,
+            name: "UringSocketsTests", dependencies: ["DirectSockets", "UringSockets", "TestSupport", logging] + nio,
             swiftSettings: shared),
         .testTarget(
             name: "CheckpointStoresTests",
@@ -748,7 +752,8 @@ let package = Package(
         .testTarget(
             name: "HTTPGatewayTests",
             dependencies: [
-                "AccessSupport", "Admission", "ControlPlane", "Cryptography", "EventDocuments", "Feeds", "Gzip",
+                "AccessSupport", "Admission", "ControlPlane", "Cryptography", "DirectSockets", "EventDocuments",
+                "Feeds", "Gzip",
                 "HTTPConventions", "HTTPGateway", "InMemoryPorts", "JSON", "Leaderboards", "LogRecords",
                 "LoggingSupport", "NodeCalls", "ShardEngine", "ShardModel", "Sheets", "SigningSupport", "Tenancy",
                 "TestSupport", "UseCases", hummingbird, lifecycle, logging, nioCore, nioPosix,
@@ -808,7 +813,8 @@ let package = Package(
         .testTarget(
             name: "RedisFrontendTests",
             dependencies: [
-                "AccessSupport", "ControlPlane", "Leaderboards", "NodeCalls", "NodeRuntime", "RESP", "RedisFrontend",
+                "AccessSupport", "ControlPlane", "DirectSockets", "Leaderboards", "NodeCalls", "NodeRuntime", "RESP",
+                "RedisFrontend",
                 "ShardEngine", "ShardModel", "Tenancy", "TestSupport", logging, nioCore,
                 .product(name: "NIOEmbedded", package: "swift-nio"),
             ],

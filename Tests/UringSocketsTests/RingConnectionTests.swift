@@ -1,3 +1,4 @@
+import DirectSockets
 import NIOCore
 import TestSupport
 import Testing
@@ -77,6 +78,80 @@ struct RingConnectionTests {
                     let part = Flood.part(number)
                     let isSame = try await reader.read(part.count) == part
                     #expect(isSame, "part \(number)")
+                }
+            }
+            try expectRings(server)
+        }
+    }
+
+    /// Echoes by every combination of the pipeline and the direct way.
+    private final class Mixer: ChannelInboundHandler, DirectReader {
+        typealias InboundIn = ByteBuffer
+        private var random = SplitMix64(seed: 1)
+        private var context: ChannelHandlerContext?
+        private var socket: (any DirectSocket)?
+
+        func handlerAdded(context: ChannelHandlerContext) {
+            self.context = context
+            context.triggerUserOutboundEvent(DirectSocketRequest(self), promise: nil)
+        }
+
+        func handlerRemoved(context: ChannelHandlerContext) { self.context = nil }
+        func use(_ socket: any DirectSocket) { self.socket = socket }
+
+        func take(_ bytes: UnsafeRawBufferPointer) -> Bool {
+            if random.below(3) == 0 { return false }
+            echo(bytes)
+            return true
+        }
+
+        func channelRead(context: ChannelHandlerContext, data: NIOAny) {
+            unwrapInboundIn(data).withUnsafeReadableBytes(echo)
+        }
+
+        private func echo(_ bytes: UnsafeRawBufferPointer) {
+            for half in [bytes[..<(bytes.count / 2)], bytes[(bytes.count / 2)...]] {
+                if random.below(3) > 0, socket?.send(UnsafeRawBufferPointer(rebasing: half)) == true { continue }
+                context?.write(NIOAny(ByteBuffer(bytes: half)), promise: nil)
+            }
+            context?.flush()
+        }
+    }
+
+    @Test("bytes keep their order between the pipeline and the direct way")
+    func directOrder() async throws {
+        try await EchoServer.with({ Mixer() }) { server in
+            try await server.connect { reader, writer in
+                var random = SplitMix64(seed: 2)
+                for round in 0..<200 {
+                    let bytes = (0...random.below(round % 20 == 0 ? 60_000 : 100)).map { _ in UInt8(random.below(256)) }
+                    try await writer.write(ByteBuffer(bytes: bytes))
+                    let isSame = try await reader.read(bytes.count) == bytes
+                    #expect(isSame, "round \(round)")
+                }
+            }
+            try expectRings(server)
+        }
+    }
+
+    /// Echoes twice, and leaves the second copy unflushed until the next request.
+    private final class Laggard: ChannelInboundHandler {
+        typealias InboundIn = ByteBuffer
+
+        func channelRead(context: ChannelHandlerContext, data: NIOAny) {
+            context.writeAndFlush(data, promise: nil)
+            context.write(data, promise: nil)
+        }
+    }
+
+    @Test("output that NIO has when a connection joins the ring isn't overtaken")
+    func joining() async throws {
+        try await EchoServer.with({ Laggard() }) { server in
+            try await server.connect { reader, writer in
+                for number in 0...UInt8(warmUpCount) {
+                    try await writer.write(ByteBuffer(bytes: [number]))
+                    if number > 0 { try #require(try await reader.read(1) == [number - 1]) }
+                    #expect(try await reader.read(1) == [number])
                 }
             }
             try expectRings(server)

@@ -1,3 +1,4 @@
+internal import DirectSockets
 internal import Glibc
 internal import NIOCore
 
@@ -7,7 +8,7 @@ internal import NIOCore
 /// client has closed its side.
 ///
 /// Used on its event loop only, hence `@unchecked Sendable`.
-final class RingConnection: ChannelDuplexHandler, @unchecked Sendable {
+final class RingConnection: ChannelDuplexHandler, DirectSocket, @unchecked Sendable {
     typealias InboundIn = ByteBuffer
     typealias InboundOut = ByteBuffer
     typealias OutboundIn = IOData
@@ -16,6 +17,7 @@ final class RingConnection: ChannelDuplexHandler, @unchecked Sendable {
     private let ring: SocketRing
     private let connectionCountMin: Int
     private var context: ChannelHandlerContext?
+    private var reader: (any DirectReader)?
     /// Nil until the connection uses the ring.
     private(set) var place: Place?
     /// How often NIO has read.
@@ -66,6 +68,16 @@ final class RingConnection: ChannelDuplexHandler, @unchecked Sendable {
         ring.connectionCount -= 1
         leave()
         self.context = nil
+        reader = nil
+    }
+
+    func triggerUserOutboundEvent(context: ChannelHandlerContext, event: Any, promise: EventLoopPromise<Void>?) {
+        guard let request = event as? DirectSocketRequest else {
+            return context.triggerUserOutboundEvent(event, promise: promise)
+        }
+        reader = request.reader
+        request.reader.use(self)
+        promise?.succeed()
     }
 
     func channelInactive(context: ChannelHandlerContext) {
@@ -82,6 +94,8 @@ final class RingConnection: ChannelDuplexHandler, @unchecked Sendable {
         }
         place = added ?? nil
         if place == nil { readCount = .min }
+        // NIO may have earlier output. The next flush finds out.
+        isNIOSending = place != nil
         return place != nil
     }
 
@@ -139,13 +153,17 @@ final class RingConnection: ChannelDuplexHandler, @unchecked Sendable {
     /// Passes on what has arrived, as NIO does after a read.
     func deliver(from received: UnsafeRawBufferPointer) {
         isReceiving = false
-        guard let context else { return }
-        guard !input.isEmpty else { return receiveIfReady() }
+        let bytes = unsafe UnsafeRawBufferPointer(rebasing: received[input])
+        if unsafe input.isEmpty || reader?.take(bytes) == true { return receiveIfReady() }
+        if let context { unsafe passOn(bytes, context) }
+    }
+
+    private func passOn(_ received: UnsafeRawBufferPointer, _ context: ChannelHandlerContext) {
         isReadWanted = false
         let isShort = input.count <= Self.shortByteCountMax
         var bytes = (isShort ? shortInput.take() : ring.takeBuffer()) ?? ByteBuffer()
         bytes.clear()
-        unsafe bytes.writeBytes(UnsafeRawBufferPointer(rebasing: received[input]))
+        unsafe bytes.writeBytes(received)
         context.fireChannelRead(Self.wrapInboundOut(bytes))
         if isShort { shortInput = bytes } else { ring.reuse(&bytes) }
         context.fireChannelReadComplete()
@@ -159,8 +177,21 @@ final class RingConnection: ChannelDuplexHandler, @unchecked Sendable {
 
     // MARK: Sending
 
+    func send(_ bytes: UnsafeRawBufferPointer) -> Bool {
+        guard case .none = written, !hasRest, sending == nil, 1...Self.copiedByteCountMax ~= bytes.count else {
+            return false
+        }
+        return unsafe beginSending(bytes)
+    }
+
+    private func beginSending(_ bytes: UnsafeRawBufferPointer) -> Bool {
+        guard !isNIOSending, let place, let start = unsafe ring.send(bytes, place) else { return false }
+        sending = start..<start + bytes.count
+        return true
+    }
+
     func write(context: ChannelHandlerContext, data: NIOAny, promise: EventLoopPromise<Void>?) {
-        if place != nil, written == nil, !isNIOSending, case .byteBuffer(let bytes) = unwrapOutboundIn(data),
+        if place != nil, written == nil, !isNIOSending, case .byteBuffer(let bytes) = Self.unwrapOutboundIn(data),
             bytes.readableBytes > 0, bytes.readableBytes <= Self.copiedByteCountMax
         {
             written = (bytes, promise)
@@ -171,14 +202,13 @@ final class RingConnection: ChannelDuplexHandler, @unchecked Sendable {
     }
 
     func flush(context: ChannelHandlerContext) {
-        guard let (bytes, promise) = written, let place else { return flushByNIO(context) }
+        guard let (bytes, promise) = written, place != nil else { return flushByNIO(context) }
         finishSending()
-        guard !isNIOSending, let start = ring.send(bytes, place) else {
+        guard unsafe bytes.withUnsafeReadableBytes({ unsafe beginSending($0) }) else {
             passOnOutput(context)
             return flushByNIO(context)
         }
         written = nil
-        sending = start..<start + bytes.readableBytes
         sendingPromise = promise
     }
 
@@ -213,7 +243,7 @@ final class RingConnection: ChannelDuplexHandler, @unchecked Sendable {
         isNIOSending = isNIOSending || count < sending.count
     }
 
-    var hasRest: Bool { rest != nil }
+    var hasRest: Bool { if case .some = rest { true } else { false } }
 
     /// Gives NIO what the socket didn't take. NIO finds out whether it's full or broken.
     func sendRest() {

@@ -158,12 +158,10 @@ internal import Synchronization
 
     /// Sends bytes in the next round. Returns their offset in the output; nil if there is no room. Precondition: the
     /// connection is sending nothing else.
-    func send(_ bytes: ByteBuffer, _ place: Place) -> Int? {
-        let (start, count) = (outputCount, bytes.readableBytes)
+    func send(_ bytes: UnsafeRawBufferPointer, _ place: Place) -> Int? {
+        let (start, count) = (outputCount, bytes.count)
         guard start + count <= Self.byteCountMax else { return nil }
-        unsafe bytes.withUnsafeReadableBytes { bytes in
-            unsafe UnsafeMutableRawBufferPointer(rebasing: output[start...]).copyMemory(from: bytes)
-        }
+        unsafe UnsafeMutableRawBufferPointer(rebasing: output[start...]).copyMemory(from: bytes)
         outputCount += count
         sendingCount += 1
         isPrepared = true

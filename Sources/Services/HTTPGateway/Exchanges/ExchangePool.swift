@@ -11,6 +11,7 @@ final class ExchangePool: @unchecked Sendable {
 
     static let idleCountMax = 256
 
+    var plainReply = PlainReply()
     var boards = KnownBoards()
     private let responder: PublicResponder
     private let general: GeneralPath
@@ -26,6 +27,7 @@ final class ExchangePool: @unchecked Sendable {
         actor = LoopActor(eventLoop)
     }
 
+    var isSecure: Bool { responder.configuration.certificate != nil }
     var eventLoop: any EventLoop { actor.eventLoop }
 
     /// An exchange with an empty request.

@@ -1,5 +1,5 @@
 /// Encodes header fields for one version of HTTP.
-protocol FieldWriter {
+protocol FieldWriter: ~Copyable {
     mutating func write(_ name: StaticString, _ value: UnsafeRawBufferPointer)
 }
 
@@ -19,7 +19,7 @@ struct Reply {
 
     /// Writes all fields but `Date`, in the order of the general path.
     @inline(__always)
-    func writeFields(to writer: inout some FieldWriter) {
+    func writeFields(to writer: inout some FieldWriter & ~Copyable) {
         writer.write("Content-Type", constant: "application/json")
         if isReplay { writer.write("Idempotency-Replayed", constant: "true") }
         if !ratePolicy.isEmpty {
@@ -39,7 +39,7 @@ struct Reply {
     }
 }
 
-extension FieldWriter {
+extension FieldWriter where Self: ~Copyable {
     @inline(__always)
     fileprivate mutating func write(_ name: StaticString, constant: StaticString) { write(name, constant.bytes) }
 }

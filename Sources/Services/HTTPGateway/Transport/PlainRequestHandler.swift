@@ -1,4 +1,5 @@
 import Admission
+import DirectSockets
 import NIOCore
 import NodeCalls
 import Tenancy
@@ -9,7 +10,9 @@ import Tenancy
 /// read while they arrive, and cost more than a small request itself. Both ways lead to the same responder. Requests are
 /// answered in their order: while Hummingbird is answering, it gets what comes, and while this handler is, the rest
 /// waits. Only this handler sees both ways, so it has the idle timer.
-final class PlainRequestHandler: ChannelDuplexHandler, RemovableChannelHandler, OutboxSender, ExchangeOwner {
+final class PlainRequestHandler: ChannelDuplexHandler, RemovableChannelHandler, OutboxSender, ExchangeOwner,
+    DirectReader
+{
     typealias InboundIn = ByteBuffer
     typealias InboundOut = ByteBuffer
     typealias OutboundIn = IOData
@@ -31,6 +34,7 @@ final class PlainRequestHandler: ChannelDuplexHandler, RemovableChannelHandler, 
     private let outbox: Outbox
     private let eventLoop: any EventLoop
     private var context: ChannelHandlerContext?
+    private var socket: (any DirectSocket)?
     private let passedOn: PassedOn
     private let idleTimeout: TimeAmount?
     private var idleTimer: Scheduled<Void>?
@@ -92,10 +96,13 @@ final class PlainRequestHandler: ChannelDuplexHandler, RemovableChannelHandler, 
         self.context = context
         lastAnswer = context.eventLoop.now
         closeWhenIdle()
+        if !pool.isSecure { context.triggerUserOutboundEvent(DirectSocketRequest(self), promise: nil) }
     }
 
+    func use(_ socket: any DirectSocket) { self.socket = socket }
+
     func handlerRemoved(context: ChannelHandlerContext) {
-        self.context = nil
+        (self.context, socket) = (nil, nil)
         idleTimer?.cancel()
         idleTimer = nil
         stopWaitingForBody()
@@ -113,6 +120,24 @@ final class PlainRequestHandler: ChannelDuplexHandler, RemovableChannelHandler, 
     }
 
     // MARK: Requests
+
+    /// Takes exactly one whole request on a connection that has nothing else to do.
+    func take(_ received: UnsafeRawBufferPointer) -> Bool {
+        guard !isAnswering, !isProceeding, !isLast, !isOver, !passedOn.isOver, byteCount == 0, restByteCount == 0 else {
+            return false
+        }
+        let exchange = pool.take()
+        guard case .head(let head) = reader.read(received, into: &exchange.request),
+            head.wholeByteCount == received.count,
+            isAnswerable(head, exchange, among: received.count)
+        else {
+            pool.give(exchange)
+            return false
+        }
+        exchange.request.appendBody(received.part(from: head.byteCount))
+        start(exchange, head)
+        return true
+    }
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
         guard lastWrite == nil else { return }
@@ -207,8 +232,9 @@ final class PlainRequestHandler: ChannelDuplexHandler, RemovableChannelHandler, 
         }
         let exchange = pool.take()
         let outcome = bytes!.withUnsafeReadableBytes { reader.read($0, into: &exchange.request) }
-        if case .head(let head) = outcome, isAnswerable(head, exchange) {
-            start(exchange, head, context)
+        if case .head(let head) = outcome, isAnswerable(head, exchange, among: byteCount) {
+            moveBody(of: head, to: exchange)
+            start(exchange, head)
             return true
         }
         defer { pool.give(exchange) }
@@ -222,7 +248,7 @@ final class PlainRequestHandler: ChannelDuplexHandler, RemovableChannelHandler, 
         return true
     }
 
-    private func isAnswerable(_ head: PlainHead, _ exchange: Exchange) -> Bool {
+    private func isAnswerable(_ head: PlainHead, _ exchange: Exchange, among byteCount: Int) -> Bool {
         guard head.wholeByteCount <= byteCount, passedOn.openCount == 0, isWritable else { return false }
         guard head.isLast else { return exchange.request.isAnsweredWhole }
         return head.wholeByteCount == byteCount && ShortTarget(exchange.request) != nil
@@ -245,7 +271,7 @@ final class PlainRequestHandler: ChannelDuplexHandler, RemovableChannelHandler, 
         if bodyTimer != nil { bodyTimer.take()?.cancel() }
     }
 
-    private func start(_ exchange: Exchange, _ head: PlainHead, _ context: ChannelHandlerContext) {
+    private func moveBody(of head: PlainHead, to exchange: Exchange) {
         stopWaitingForBody()
         if head.bodyByteCount > 0 {
             bytes?.withUnsafeReadableBytes {
@@ -258,8 +284,11 @@ final class PlainRequestHandler: ChannelDuplexHandler, RemovableChannelHandler, 
         } else {
             bytes?.moveReaderIndex(forwardBy: head.wholeByteCount)
         }
+    }
+
+    private func start(_ exchange: Exchange, _ head: PlainHead) {
         (isAnswering, isLast) = (true, head.isLast)
-        if case .none = peer { peer = IPAddress(context.channel.remoteAddress) }
+        if case .none = peer { peer = IPAddress(context?.channel.remoteAddress) }
         exchange.start(from: peer, knownKey, for: self)
     }
 
@@ -279,7 +308,10 @@ final class PlainRequestHandler: ChannelDuplexHandler, RemovableChannelHandler, 
 
     func send(_ reply: Reply, tag: Int) {
         guard isActive, let context else { return }
-        output.write(reply, date: pool.date, isLast: isLast)
+        let encoded = pool.plainReply.encode(reply, date: pool.date, isLast: isLast)
+        // Replies to pipelined requests are collected.
+        let isAlone = !isLast && byteCount == 0 && output.readableBytes == 0
+        if !isAlone || socket?.send(encoded) != true { output.writeBytes(encoded) }
         didAnswer(context)
     }
 
@@ -299,7 +331,7 @@ final class PlainRequestHandler: ChannelDuplexHandler, RemovableChannelHandler, 
         if isLast { return sendLastOutput(context) }
         if output.readableBytes >= Self.byteCountMax {
             sendOutput()
-        } else if !isInOutbox {
+        } else if output.readableBytes > 0, !isInOutbox {
             isInOutbox = true
             outbox.add(self, byteCount: output.readableBytes)
         }

@@ -90,29 +90,13 @@ extension Column {
         }
     }
 
-    /// Maps bits to a key so that a lower key is a better value. Reversible, so the key alone is stored.
-    @inlinable package func key(ofBits bits: UInt64) -> UInt64 {
-        let magnitude = magnitude(ofBits: bits)
-        return order == .ascending ? magnitude : ~magnitude
-    }
+    @inlinable @inline(__always) package var coding: KeyCoding { KeyCoding(type, order) }
+
+    @inlinable @inline(__always) package func key(ofBits bits: UInt64) -> UInt64 { coding.key(ofBits: bits) }
+    @inlinable @inline(__always) package func bits(ofKey key: UInt64) -> UInt64 { coding.bits(ofKey: key) }
 
     /// Maps bits to an unsigned integer with the same order as the values, whatever the column's order.
-    @inlinable package func magnitude(ofBits bits: UInt64) -> UInt64 {
-        let sign: UInt64 = 1 << 63
-        return switch type {
-        case .integer: bits ^ sign
-        case .decimal: bits & sign == 0 ? bits ^ sign : ~bits
-        }
-    }
-
-    @inlinable package func bits(ofKey key: UInt64) -> UInt64 {
-        let sign: UInt64 = 1 << 63
-        let ascending = order == .ascending ? key : ~key
-        return switch type {
-        case .integer: ascending ^ sign
-        case .decimal: ascending & sign != 0 ? ascending ^ sign : ~ascending
-        }
-    }
+    package func magnitude(ofBits bits: UInt64) -> UInt64 { KeyCoding(type, .ascending).key(ofBits: bits) }
 
     package func isBetter(_ bits: UInt64, than other: UInt64) -> Bool { key(ofBits: bits) < key(ofBits: other) }
 
@@ -122,6 +106,28 @@ extension Column {
         let (low, high) = order == .descending ? (minimum, value) : (value, minimum)
         if case (.integer(let low), .integer(let high)) = (low, high) { return low <= high }
         return low.double <= high.double
+    }
+}
+
+/// Maps a column's bits to a key so that a lower key is a better value. Reversible, so the key alone is stored.
+///
+/// Unlike a column, it can be copied without counting references.
+@usableFromInline package struct KeyCoding: Sendable {
+    /// The bits that a negative value inverts, and those that every value does.
+    @usableFromInline let ifNegative: UInt64
+    @usableFromInline let always: UInt64
+
+    @inlinable @inline(__always) init(_ type: Column.ValueType, _ order: Column.Order) {
+        let sign: UInt64 = 1 << 63
+        ifNegative = if case .decimal = type { ~sign } else { 0 }
+        always = if case .ascending = order { sign } else { ~sign }
+    }
+
+    @inlinable @inline(__always) package func key(ofBits bits: UInt64) -> UInt64 { mirrored(bits) ^ always }
+    @inlinable @inline(__always) package func bits(ofKey key: UInt64) -> UInt64 { mirrored(key ^ always) }
+
+    @inlinable @inline(__always) func mirrored(_ bits: UInt64) -> UInt64 {
+        Int64(bitPattern: bits) < 0 ? bits ^ ifNegative : bits
     }
 }
 

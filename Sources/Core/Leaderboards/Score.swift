@@ -84,7 +84,8 @@ extension LeaderboardDefinition {
                 // The first `best` column with different values decides for all of them.
                 guard !bestIsDecided, submitted[index] != current[index] else { continue }
                 bestIsDecided = true
-                replacesBest = columns[index].isBetter(submitted[index], than: current[index])
+                let coding = KeyCoding(columns[index].type, columns[index].order)
+                replacesBest = coding.key(ofBits: submitted[index]) < coding.key(ofBits: current[index])
             case .latest: if isLatest { result[index] = submitted[index] }
             case .sum: result[index] = try sum(submitted[index], current[index], column: index)
             case .min, .max:

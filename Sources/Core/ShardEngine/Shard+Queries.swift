@@ -74,7 +74,7 @@ extension Shard {
         of whole: Leaderboard, _ selector: BoardSelector, now: Timestamp
     ) throws(Refusal) -> BoardView {
         if selector.isDefault {
-            return BoardView(board: whole.allTime, season: nil, sharesRanks: whole.form.definition.sharesRanks)
+            return BoardView(board: whole.allTime, season: nil, sharesRanks: !whole.form.rules.ranksAreUnique)
         }
         let now = whole.time(at: now)
         var view = try view(of: whole, in: whole, selector, now: now)
@@ -96,7 +96,7 @@ extension Shard {
     private func view(
         of whole: Leaderboard, in owner: Leaderboard?, _ selector: BoardSelector, now: Timestamp
     ) throws(Refusal) -> BoardView {
-        let sharesRanks = whole.form.definition.sharesRanks
+        let sharesRanks = !whole.form.rules.ranksAreUnique
         guard let window = selector.window else {
             if selector.season != nil { throw .unknownSeason }
             return BoardView(board: owner?.allTime, season: nil, sharesRanks: sharesRanks)
@@ -200,11 +200,13 @@ extension Entry {
 extension Board {
     /// Overwrites every field of a row.
     fileprivate func fill(_ entry: inout Entry, _ slot: UInt32, key: UInt64, rank: Rank, metadata hasMetadata: Bool) {
+        let members = members
         entry.rank = rank
         entry.updatedAt = updateTime(of: slot)
         members.copyName(of: member(of: slot), to: &entry.user)
         entry.score = score(of: slot, key: key)
-        (entry.name, entry.display) = (nil, nil)
+        entry.name = nil
+        if entry.display != nil { entry.display = nil }
         entry.metadata = hasMetadata ? metadata(of: slot) : nil
         entry.attachmentByteCount = members.attachments == nil ? nil : attachmentLink(at: slot)?.byteCount
     }

@@ -9,41 +9,6 @@ extension Shard {
         _ batch: SubmissionBatch, at indices: [Int], project: String, upload: String?,
         into record: inout RecordBuilder
     ) -> [SubmissionOutcome] {
-        enter(batch, at: indices, project: project, upload: upload, into: &record)
-    }
-
-    /// Enters a whole batch. Overwrites `outcomes` in place, so that a caller who keeps them allocates nothing.
-    package func submit(
-        _ batch: SubmissionBatch, project: String, outcomes: inout [SubmissionOutcome], into record: inout RecordBuilder
-    ) {
-        if outcomes.count > batch.count { outcomes.removeSubrange(batch.count...) }
-        while outcomes.count < batch.count { outcomes.append(SubmissionOutcome(status: .unchanged)) }
-        batch.bytes.withUnsafeBytes { bytes in
-            var lookahead = Lookahead(in: bytes)
-            for index in 0..<batch.count {
-                enter(index, of: batch, project: project, &lookahead, outcome: &outcomes[index], into: &record)
-            }
-        }
-    }
-
-    /// Enters a score that has nothing but a user and a value. The outcome is in `spareOutcome`.
-    func submit(
-        _ value: Column.Value, of user: UnsafeRawBufferPointer, known: UInt32? = nil, to leaderboard: Leaderboard,
-        into record: inout RecordBuilder
-    ) throws(Refusal) {
-        var submission = Submission()
-        submission.user = Submission.Slice(count: user.count)
-        submission.score.append(value)
-        try submit(
-            submission, in: user, to: leaderboard, offlineSecondsMax: nil, known: known, .usual,
-            outcome: &spareOutcome, into: &record)
-    }
-
-    /// Like `submit`. Only this function is generic, so that the compiler specializes it for each type of indices.
-    func enter(
-        _ batch: SubmissionBatch, at indices: some Collection<Int>, project: String, upload: String?,
-        into record: inout RecordBuilder
-    ) -> [SubmissionOutcome] {
         var outcomes = Array(repeating: SubmissionOutcome(status: .refused(.alreadyUploaded)), count: indices.count)
         var uploadName: String?
         var covered: UInt64 = 0
@@ -71,6 +36,33 @@ extension Shard {
             apply(operation)
         }
         return outcomes
+    }
+
+    /// Enters a whole batch. Overwrites `outcomes` in place, so that a caller who keeps them allocates nothing.
+    package func submit(
+        _ batch: SubmissionBatch, project: String, outcomes: inout [SubmissionOutcome], into record: inout RecordBuilder
+    ) {
+        if outcomes.count > batch.count { outcomes.removeSubrange(batch.count...) }
+        while outcomes.count < batch.count { outcomes.append(SubmissionOutcome(status: .unchanged)) }
+        batch.bytes.withUnsafeBytes { bytes in
+            var lookahead = Lookahead(in: bytes)
+            for index in 0..<batch.count {
+                enter(index, of: batch, project: project, &lookahead, outcome: &outcomes[index], into: &record)
+            }
+        }
+    }
+
+    /// Enters a score that has nothing but a user and a value. The outcome is in `spareOutcome`.
+    func submit(
+        _ value: Column.Value, of user: UnsafeRawBufferPointer, known: UInt32? = nil, to leaderboard: Leaderboard,
+        into record: inout RecordBuilder
+    ) throws(Refusal) {
+        var submission = Submission()
+        submission.user = Submission.Slice(count: user.count)
+        submission.score.append(value)
+        try submit(
+            submission, in: user, to: leaderboard, offlineSecondsMax: nil, known: known, .usual,
+            outcome: &spareOutcome, into: &record)
     }
 
     private func enter(
@@ -134,7 +126,7 @@ extension Shard {
         }
         var score = submission.score
         if passage.isChecked {
-            do { score = try leaderboard.form.definition.score(of: score) } catch { throw .score(error) }
+            do { score = try leaderboard.form.score(of: score) } catch { throw .score(error) }
         } else {
             score = try leaderboard.typed(score)
         }

@@ -81,7 +81,7 @@ final class Board {
     @inline(__always)
     func score(of slot: UInt32, key: UInt64) -> Score {
         var score = Score()
-        score.append(bits: rules.first.bits(ofKey: key), type: rules.first.type)
+        score.append(bits: rules.coding.bits(ofKey: key), type: rules.first.type)
         for index in 1..<max(rules.columns.count, 1) {
             score.append(bits: further[furtherIndex(slot, index)], type: rules.columns[index].type)
         }
@@ -124,14 +124,15 @@ final class Board {
 
     /// Adds an entry for a member, or changes its score. `values` are the member's dimension values.
     func enter(_ member: UInt32, _ content: Content, values: borrowing [UInt32]) -> Placed {
-        let key = rules.first.key(ofBits: content.score[0])
-        let nameHash = members.nameHash(of: member)
+        let key = rules.coding.key(ofBits: content.score[0])
+        // Each use of the property would count a reference.
+        let members = members
+        let (nameHash, placesAreRanks) = (members.nameHash(of: member), rules.ranksAreUnique && !members.hasMarks)
         let placed: Placed
         // If no entry has a later time, the order of arrival is also the order of times.
         let comparesTimes =
             content.isOrderedByTime && rules.ordersByTime
             && (content.isSameScore || content.at.milliseconds < latestTime)
-        let place = comparesTimes ? Ranking.Place.byTime : .byRule
         if let existing = slot(of: member) {
             let oldKey = ranking.forest.key(of: existing)!
             self.content -= hash(of: existing, nameHash: nameHash, key: oldKey, time: updatedAt[Int(existing)])
@@ -140,6 +141,7 @@ final class Board {
             drain()
             placed = comparesTimes ? moveByTime(existing, key: key, content) : move(existing, key: key, content.score)
         } else {
+            let place = comparesTimes ? Ranking.Place.byTime : .byRule
             let slot = makeSlot(for: member)
             writeFurther(content.score, to: slot)
             if comparesTimes { updatedAt[Int(slot)] = content.at.milliseconds }
@@ -187,8 +189,8 @@ final class Board {
     /// Like `enter`, but faster: for boards whose entries have only a score. Returns nil if the entry already has this
     /// score.
     func place(_ slot: UInt32, nameHash: UInt64, key: UInt64) -> RankForest.Outcome? {
-        let precedes = { [members] existing in members.isName(of: existing, before: slot) }
-        guard let placed = ranking.forest.place(slot, key: key, in: 0, orderedBy: precedes) else { return nil }
+        let placed = ranking.forest.place(slot, key: key, in: 0) { members.isName(of: $0, before: slot) }
+        guard let placed else { return nil }
         noteChange(at: placed.outcome.newRank)
         if let oldRank = placed.outcome.oldRank { noteChange(at: oldRank) } else { countRow() }
         if let oldKey = placed.oldKey { content -= Self.hash(nameHash: nameHash, key: oldKey, time: 0) }

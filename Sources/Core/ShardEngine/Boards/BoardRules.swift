@@ -11,6 +11,8 @@ final class BoardRules: Sendable {
     let limits: RankForest.Limits
     let hasOneColumn: Bool
     let first: Column
+    /// That of the first column.
+    let coding: KeyCoding
     /// The place of a new entry among equals, if it follows from the tie rule without a comparison.
     let placement: RankForest.Placement?
     /// Whether entries store the time of their last change. Plain sorted sets don't need it, which saves memory.
@@ -29,6 +31,7 @@ final class BoardRules: Sendable {
         self.limits = limits
         hasOneColumn = columns.count == 1
         first = columns[0]
+        coding = first.coding
         keepsTimes = !definition.isPlainSet
         ordersByTime = keepsTimes && tie != .member
         ranksAreUnique = !definition.sharesRanks

@@ -14,6 +14,8 @@ extension Leaderboard {
         let (form, members, allTime) = (form, members, allTime)
         let found = known ?? members.table.find(operation.user)
         let hasWindows = !form.windowNames.isEmpty
+        let open = hasWindows && operation.lateSeasons.isEmpty ? openSeasons(at: operation.at) : nil
+        if let found, let open { for index in open { seasonSlots[index].board?.slotOfMember.prefetch(Int(found)) } }
         let plan = try form.plan(operation, for: found, in: allTime)
         var isAccepted = plan.change.isAccepted
         // Nothing may change before an overflow is ruled out.
@@ -31,18 +33,18 @@ extension Leaderboard {
         outcome.previousScore = plan.old
         (outcome.rank, outcome.previousRank) = enter(plan, operation, member, into: allTime)
         var count = 0
-        if hasWindows {
-            try forEachSeason(of: operation) { season throws(ScoreError) in
-                if count == outcome.windows.count { outcome.windows.append(.late(for: "", of: "", score: Score())) }
-                switch season {
-                case .open(let board):
-                    let plan = try form.plan(operation, for: found, in: board)
-                    enter(plan, operation, member, intoSeason: board, &outcome.windows[count])
-                case .late(let window, let id):
-                    outcome.windows[count] = .late(for: id, of: window, score: operation.score)
-                }
+        for window in form.windowNames.indices {
+            guard let index = open?[window] ?? openSeason(of: operation, inWindow: window) else {
+                guard let late = lateOutcome(of: operation, inWindow: window) else { continue }
+                outcome.windows.insert(late, at: count)
                 count += 1
+                continue
             }
+            guard let board = seasonSlots[index].board else { continue }
+            if count == outcome.windows.count { outcome.windows.append(.late(for: "", of: "", score: Score())) }
+            let plan = try form.plan(operation, for: found, in: board)
+            enter(plan, operation, member, intoSeason: board, &outcome.windows[count])
+            count += 1
         }
         if outcome.windows.count > count { outcome.windows.removeSubrange(count...) }
     }
@@ -84,39 +86,31 @@ extension Leaderboard {
     ) throws(ScoreError) {
         let (form, allTime) = (form, allTime)
         body(allTime, try form.plan(operation, for: member, in: allTime))
-        try forEachSeason(of: operation) { season throws(ScoreError) in
-            if case .open(let board) = season { body(board, try form.plan(operation, for: member, in: board)) }
-        }
-    }
-
-    private enum ScoredSeason {
-        case open(Board)
-        case late(window: String, season: String)
-    }
-
-    @inline(__always)
-    private func forEachSeason(
-        of operation: SubmissionOperation, _ body: (ScoredSeason) throws(ScoreError) -> Void
-    ) throws(ScoreError) {
         let open = operation.lateSeasons.isEmpty ? openSeasons(at: operation.at) : nil
         for window in form.windowNames.indices {
-            let season: ScoredSeason? =
-                if let open {
-                    seasonSlots[open[window]].board.map { .open($0) }
-                } else {
-                    scoredSeason(of: operation, inWindow: window)
-                }
-            if let season { try body(season) }
+            guard let index = open?[window] ?? openSeason(of: operation, inWindow: window),
+                let board = seasonSlots[index].board
+            else { continue }
+            body(board, try form.plan(operation, for: member, in: board))
         }
     }
 
-    private func scoredSeason(of operation: SubmissionOperation, inWindow place: Int) -> ScoredSeason? {
+    /// The index of the season that takes a score, if the window has one.
+    private func openSeason(of operation: SubmissionOperation, inWindow place: Int) -> Int? {
+        let window = form.windowNames[place]
+        guard form.definition.windows[place].snapshotsKept == nil, operation.lateSeason(of: window) == nil,
+            let index = index(ofSeasonAt: operation.at, window: window)
+        else { return nil }
+        return seasonSlots[index].isClosed || seasonSlots[index].board == nil ? nil : index
+    }
+
+    /// The outcome in a window without such a season. Nil if the window isn't mentioned.
+    private func lateOutcome(of operation: SubmissionOperation, inWindow place: Int) -> WindowOutcome? {
         guard form.definition.windows[place].snapshotsKept == nil else { return nil }
         let window = form.windowNames[place]
-        if let season = operation.lateSeason(of: window) { return .late(window: window, season: season) }
-        guard let index = index(ofSeasonAt: operation.at, window: window) else { return nil }
-        if let board = seasons[index].board, !seasons[index].isClosed { return .open(board) }
-        return operation.goesByTime ? .late(window: window, season: seasons[index].season.id) : nil
+        let sealed = operation.goesByTime ? index(ofSeasonAt: operation.at, window: window) : nil
+        let season = operation.lateSeason(of: window) ?? sealed.map { seasonSlots[$0].season.id }
+        return season.map { .late(for: $0, of: window, score: operation.score) }
     }
 
     @inline(__always)

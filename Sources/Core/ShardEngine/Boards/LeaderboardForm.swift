@@ -30,4 +30,8 @@ final class LeaderboardForm {
         hasParts = !definition.runDimensions.isEmpty
         expires = definition.expiry.idleDays != nil
     }
+
+    /// Not inlined, because the caller would copy the definition.
+    @inline(never)
+    func score(of submitted: Score) throws(ScoreError) -> Score { try definition.score(of: submitted) }
 }

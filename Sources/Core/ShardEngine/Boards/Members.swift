@@ -69,9 +69,8 @@ final class Members {
     }
 
     func isName(of left: UInt32, before right: UInt32) -> Bool {
-        table.withName(of: left) { leftName in
-            table.withName(of: right) { rightName in leftName.lexicographicallyPrecedes(rightName) }
-        }
+        precondition(table.contains(left) && table.contains(right), "a slot has no name")
+        return table.name(of: left).lexicographicallyPrecedes(table.name(of: right))
     }
 
     /// The member with this name. Adds them if they are new.

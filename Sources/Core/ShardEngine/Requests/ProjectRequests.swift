@@ -24,6 +24,10 @@ final class ProjectRequests {
         var isStored = false
         /// The `scopeBit`s that its keys may have. Not stored.
         var scopes = UInt8.max
+
+        /// Not inlined, because the caller would copy the index.
+        @inline(never)
+        func mayHave(_ groupHash: UInt64) -> Bool { index?.hasEntry(near: groupHash) ?? true }
     }
 
     /// How long an evicted page stays readable, for retries whose age was checked just before.
@@ -85,12 +89,11 @@ final class ProjectRequests {
     private func mayHaveSealed(_ digest: RequestDigest) -> Bool {
         let scope = digest.isScoped ? 1 : 0
         if absentGroups[scope] == digest.group { return false }
-        var isNear = false
         for place in runs.indices where runs[place].scopes & digest.scopeBit != 0 {
-            if runs[place].index?.forEach(near: digest.groupHash, { _ in isNear = true }) == nil { return true }
+            if runs[place].mayHave(digest.groupHash) { return true }
         }
-        if !isNear { absentGroups[scope] = digest.group }
-        return isNear
+        absentGroups[scope] = digest.group
+        return false
     }
 
     /// Returns whether the receipt starts a page. Only then can `nextExpiry` become earlier.
@@ -105,7 +108,7 @@ final class ProjectRequests {
                 || open.oldest.milliseconds + Self.pageMillisecondsMax <= receipt.time.milliseconds
         {
             add(open, checksum: open.checksum, retiring: &retired)
-            open = RequestPage()
+            open = pageByteCount > 8 << 10 ? RequestPage(sizedLike: open) : RequestPage()
             evict(beyond: byteCountMax, at: receipt.time)
         }
         let isFirst = open.isEmpty

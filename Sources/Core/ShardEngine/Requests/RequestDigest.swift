@@ -85,7 +85,10 @@ struct RequestDigester: ~Copyable {
     /// Finds a final `/0` to `/999`, without leading zeros.
     private static func suffix(of key: UnsafeRawBufferPointer) -> (start: Int, index: Int)? {
         let zero = UInt8(ascii: "0")
-        guard let slash = key.suffix(4).lastIndex(of: UInt8(ascii: "/")), slash > 0 else { return nil }
+        let earliest = max(key.count - 4, 1)
+        var slash = key.count - 1
+        while slash >= earliest, key[slash] != UInt8(ascii: "/") { slash -= 1 }
+        guard slash >= earliest else { return nil }
         let digits = key[(slash + 1)...]
         guard let first = digits.first, first != zero || digits.count == 1, digits.allSatisfy({ $0 &- zero < 10 })
         else { return nil }

@@ -60,6 +60,12 @@ struct RequestIndex: Sendable {
     var memoryBytes: Int { (starts.capacity + entries.capacity) * 4 + 64 }
     private var bucketCount: Int { 1 << (RequestDigest.hashBitCount - Int(bucketShift)) }
 
+    func hasEntry(near groupHash: UInt64) -> Bool {
+        var isFound = false
+        forEach(near: groupHash) { _ in isFound = true }
+        return isFound
+    }
+
     /// Calls `body` with the entries that may belong to a group or one of its elements.
     @inline(__always)
     func forEach(near groupHash: UInt64, _ body: (Entry) -> Void) {

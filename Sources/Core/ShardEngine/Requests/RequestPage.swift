@@ -54,6 +54,13 @@ struct RequestPage: Sendable {
 
     init() {}
 
+    /// An empty page with room for a little more than another has.
+    init(sizedLike other: RequestPage) {
+        bytes.reserveCapacity(other.bytes.count + other.bytes.count / 16)
+        series.reserveCapacity(other.series.count + other.series.count / 8)
+        tags.reserveCapacity(series.capacity)
+    }
+
     var isEmpty: Bool { bytes.isEmpty }
     var byteCount: Int { bytes.count + originByteCount }
     var memoryBytes: Int { bytes.capacity + series.capacity * 10 + origins.count * 128 }

@@ -48,7 +48,7 @@ dashboard = $(if $(LAUREL_ADMIN)$(LAUREL_CONFIG)$(findstring --admin,$(ARGS))$(f
 .PHONY: help run demo cli settings cluster test lint check format bench bench-http bench-tenants bench-leaderboards bench-redis
 .PHONY: bench-all bench-tenfold bench-cluster gossip-curves load torture tree package install image chart test-deploy test-godot sdks reference
 .PHONY: torture-analytics torture-webhooks torture-cluster drill fuzz walkthrough sheets clean quick test-tools test-build
-.PHONY: twin twin-cluster bench-launch backup-tools bench-backup bench-names bench-tls bench-filter dead-disks
+.PHONY: twin twin-cluster bench-launch backup-tools bench-backup bench-names bench-tls bench-device bench-filter dead-disks
 
 help: ## List these targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-18s  %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -180,6 +180,11 @@ bench-http: ## Measure HTTP, compared with Node in front of Redis and a bare han
 	$(build) $(release) --product laurel-bare-handler
 	python3 loadtest/http/compare.py .build-release/release/laureld .build-release/release/laurel-bare-handler
 	python3 loadtest/restart/restart.py .build-release/release/laureld --members $(MEMBERS)
+
+bench-device: ## Measure a score from a player's device, compared with a plain score (ARGS="--runs 3")
+	.ci/install $(packages) wrk python3
+	$(build) $(release) --product laureld
+	python3 loadtest/http/device.py .build-release/release/laureld $(ARGS)
 
 bench-tls: ## Measure TLS, HTTP/2 and new connections, compared with nginx in front of Node and Redis
 	.ci/install $(packages) golang-go nghttp2-client nginx-light nodejs openssl procps python3 redis-server wrk

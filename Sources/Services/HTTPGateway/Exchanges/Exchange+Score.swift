@@ -35,6 +35,7 @@ struct ScoreState {
         shard.submit(batch, project: project, outcomes: &outcomes, into: &record)
     }
 
+    @inline(__always)
     func withLeaderboard(_ body: (UnsafeRawBufferPointer) -> Void) {
         batch.bytes.withUnsafeBytes { body($0[batch.submissions[0].leaderboard]) }
     }
@@ -61,7 +62,10 @@ extension Exchange {
         score.batch.offlineSecondsMax = caller.offlineSecondsMax
         try check(for: caller)
         score.withLeaderboard { setKey(id: $0, of: caller) }
-        if gateway.mayAdoptNames(from: score.batch, project: key.project) || !enqueue() { awaitScore(after: nil) }
+        let hasMetadata = !score.batch.submissions[0].metadata.isEmpty
+        if hasMetadata && gateway.mayAdoptNames(from: score.batch, project: key.project) || !enqueue() {
+            awaitScore(after: nil)
+        }
     }
 
     /// In the order of `GatewayResponder.update`.

@@ -64,7 +64,7 @@ struct Query {
     private mutating func add(_ pair: UnsafeRawBufferPointer, for route: Route) throws(Problem) {
         let sign = pair.offset(of: "=")
         let name = try withPercentDecoded(pair.part(0..<sign), plusIsSpace: true, .invalidParameter) { $0.text }
-        guard let parameter = Parameter(rawValue: name), route.parameters.contains(parameter) else {
+        guard let parameter = route.parameters.first(where: { $0.rawValue == name }) else {
             let known = route.parameters.map(\.rawValue).joined(separator: ", ")
             throw Problem(
                 .unknownParameter, at: name,

@@ -166,7 +166,8 @@ extension SubmissionReader {
         guard text.raw.count <= LeaderboardDefinition.userByteCountMax * 8 else { throw UserName.problem }
         let count = text.append(to: &batch.bytes)
         let isValid = batch.bytes.withUnsafeBytes {
-            UserName.isEnterable(UnsafeRawBufferPointer(rebasing: $0[start...]))
+            $0.endOfASCII(from: start) == $0.count
+                ? UserName.isLength(count) : UserName.isEnterable($0.part(from: start))
         }
         if isValid, !text.isCut { return Submission.Slice(offset: start, count: count) }
         return try unusualUser(text, &batch, from: start)

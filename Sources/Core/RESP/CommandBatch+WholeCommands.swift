@@ -42,6 +42,27 @@ extension CommandBatch {
         return position
     }
 
+    /// Reads one such command without a batch, and moves `position` past it. Nil if `arguments` is too short for it.
+    @unsafe package static func readCommand(
+        in bytes: UnsafeRawBufferPointer, at position: inout Int,
+        into arguments: UnsafeMutableBufferPointer<ArgumentRange>, _ limits: CommandParser.Limits
+    ) -> UnsafeBufferPointer<ArgumentRange>? {
+        var end = position
+        guard let count = unsafe header(UInt8(ascii: "*"), in: bytes, at: &end), count >= 1,
+            count <= min(arguments.count, limits.argumentCountMax)
+        else { return nil }
+        for index in 0..<count {
+            guard let length = unsafe header(UInt8(ascii: "$"), in: bytes, at: &end), length <= limits.bulkBytesMax,
+                bytes.count - end >= length + 2
+            else { return nil }
+            unsafe arguments[index] = ArgumentRange(start: end, count: length)
+            end += length + 2
+        }
+        guard end - position <= limits.commandBytesMax else { return nil }
+        position = end
+        return unsafe UnsafeBufferPointer(rebasing: arguments[..<count])
+    }
+
     /// Reads a line `mark digits \r\n` with up to 9 digits and no leading zero, and moves `position` past it.
     @inline(__always)
     private static func header(_ mark: UInt8, in bytes: UnsafeRawBufferPointer, at position: inout Int) -> Int? {

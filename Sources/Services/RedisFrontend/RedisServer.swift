@@ -100,13 +100,14 @@ final class ClientCount: Sendable {
 }
 
 /// What all sessions share.
-struct SessionContext: Sendable {
+final class SessionContext: Sendable {
     let service: any SortedSetService
     let gatekeeper: Gatekeeper
     let configuration: RedisConfiguration
     let logger: Logger
     let keyCaches: PerEventLoop<KeyCache>
-    let outboxes = PerEventLoop { Outbox($0, byteCountMax: Self.outboxByteCountMax) }
+    let sharedRuns: PerEventLoop<SharedRuns>
+    let outboxes = PerEventLoop { Outbox($0, byteCountMax: SessionContext.outboxByteCountMax) }
     let clients = ClientCount()
     let holdingTimes: HoldingTimes
     /// Runs the commands that need a task.
@@ -126,6 +127,7 @@ struct SessionContext: Sendable {
         forwarder = CommandForwarder(service, configuration, background)
         holdingTimes = HoldingTimes(configuration.holdingBack)
         keyCaches = PerEventLoop { _ in KeyCache(service: service) }
+        sharedRuns = PerEventLoop { SharedRuns(service, on: $0, replyByteCountMax: configuration.replyByteCountMax) }
     }
 
     var execution: CommandExecution { CommandExecution(service: service, configuration: configuration) }

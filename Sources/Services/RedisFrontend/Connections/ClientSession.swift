@@ -50,11 +50,6 @@ struct ClientSession: Sendable {
         (pass, transaction) = (nil, Transaction())
     }
 
-    /// How many of `count` commands the client's rate limits allow, and the reason if not all.
-    func charge(commands count: Int) -> (count: Int, denial: Denial?) {
-        pass.map { context.gatekeeper.charge($0, upTo: count) } ?? (count, nil)
-    }
-
     enum Routed {
         case answered(ByteBuffer)
         case prepared(PreparedCommand, ShardPlace)

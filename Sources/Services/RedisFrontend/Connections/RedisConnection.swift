@@ -1,4 +1,6 @@
 internal import Admission
+internal import ControlPlane
+internal import DirectSockets
 internal import Logging
 internal import NIOCore
 internal import NIOExtras
@@ -18,13 +20,17 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
     typealias OutboundIn = ByteBuffer
     typealias OutboundOut = ByteBuffer
 
-    private let shared: SessionContext
+    let shared: SessionContext
     private let eventLoop: any EventLoop
-    private let keyCache: KeyCache
+    let keyCache: KeyCache
     private let outbox: Outbox
+    let sharedRuns: SharedRuns
+    var socket: (any DirectSocket)?
+    /// The result of a charge for commands that then couldn't join a shared run.
+    var earlyCharge: (count: Int, denial: Denial?)?
     private var isInOutbox = false
-    private var parser: CommandParser
-    private var session: ClientSession
+    private(set) var parser: CommandParser
+    var session: ClientSession
     private let batch = CommandBatch()
     /// Index of the batch's next command, and whether there is one.
     private var next = 0
@@ -40,10 +46,10 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
     /// The command that is waiting for entries, if any.
     private var blockedPop: BlockedPop?
     /// Replies that haven't been sent yet.
-    private var output = ByteBuffer()
+    var output = ByteBuffer()
     private var context: ChannelHandlerContext?
     /// A run or a task is in progress.
-    private var isBusy = false
+    var isBusy = false
     /// The run continues once the client has read enough replies.
     private var isRunPaused = false
     private var isWorking = false
@@ -52,7 +58,7 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
     private var isWritable = true
     /// The connection closes once everything is sent.
     private var isEnding = false
-    private var progressTimeout = ProgressTimeout()
+    var progressTimeout = ProgressTimeout()
     /// The client exceeded its rate limit, so reading pauses briefly. Otherwise the node would be busy refusing
     /// commands.
     private var isReadingPaused = false
@@ -63,6 +69,7 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
         keyCache = shared.keyCaches[eventLoop]
         run = CommandRun(batch, replyByteCountMax: shared.configuration.replyByteCountMax, shared.forwarder)
         outbox = shared.outboxes[eventLoop]
+        sharedRuns = shared.sharedRuns[eventLoop]
         session = ClientSession(context: shared)
         var limits = CommandParser.Limits()
         limits.bulkBytesMax = shared.configuration.argumentByteCountMax
@@ -77,6 +84,7 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
         session.address = IPAddress(context.channel.remoteAddress)
         session.localHost = context.channel.localAddress?.ipAddress
         if shared.clients.enter(atMost: shared.configuration.connectionCountMax) {
+            requestSocket(context)
             watch()
         } else {
             output.writeString("-ERR max number of clients reached\r\n")
@@ -206,6 +214,12 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
 
     private var isAuthenticated: Bool { parser.limits.isAuthenticated }
 
+    /// Whether nothing is left to run or to send, and the connection reads on.
+    var isAtRest: Bool {
+        !isBusy && !isBatchLeft && !isReadWanted && mayRead && parser.pendingByteCount == 0
+            && output.readableBytes == 0 && context != nil
+    }
+
     // MARK: Commands
 
     /// Processes what has arrived, until no complete command is left or there is something to wait for.
@@ -233,7 +247,9 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
 
     /// Checks the rate limits once for all remaining commands of the batch.
     private func charge() {
-        let (count, denial) = session.charge(commands: batch.count - next)
+        let wanted = batch.count - next
+        let (count, denial) =
+            earlyCharge.take() ?? session.pass.map { shared.gatekeeper.charge($0, upTo: wanted) } ?? (wanted, nil)
         allowedCount = next + count
         guard let denial else { return }
         var writer = ReplyWriter(version: session.version)
@@ -265,11 +281,13 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
             progressTimeout.noteProgress()
             // Checked each time, because the previous commands may have taken long.
             session.revalidate()
-            parser.limits.isAuthenticated = session.isAuthenticated
+            parser.limits.isAuthenticated = session.pass != nil
         }
         keyCache.refresh()
         if isAtTransaction, startTransactions() { return }
-        run.begin(project: session.project ?? "", version: session.version, ageMax: session.ageMax)
+        run.begin(
+            project: session.pass?.caller.project.text ?? "", version: session.version,
+            ageMax: session.isReadOnly ? session.ageMax : nil)
         var alone: ClientSession.Routed?
         let count = batch.count
         let first = next
@@ -324,7 +342,7 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
     }
 
     /// Counts direct reads and errors, and those that the session has counted.
-    private func note(reads: Int = 0, errors: Int = 0) {
+    func note(reads: Int = 0, errors: Int = 0) {
         let (reads, errors) = (reads + session.readCount, errors + session.errorCount)
         guard reads > 0 || errors > 0 else { return }
         (session.readCount, session.errorCount) = (0, 0)
@@ -335,7 +353,7 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
 
     /// Direct commands that may run without further checks.
     private var directRights: DirectRights {
-        session.transaction.isOpen ? .none : session.caller?.directRights ?? .none
+        session.transaction.isOpen ? .none : session.pass?.caller.directRights ?? .none
     }
 
     private func answer(_ reply: ByteBuffer) {
@@ -454,7 +472,7 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
     }
 
     /// Called when whatever the connection waited for is complete. Inside `work`, its loop continues by itself.
-    private func resume() {
+    func resume() {
         isBusy = false
         if isWorking { return }
         work()

@@ -1,0 +1,52 @@
+internal import DirectSockets
+internal import ControlPlane
+internal import NIOCore
+internal import RESP
+internal import Tenancy
+
+// The commonest reads of a busy event loop go from the socket straight into a `SharedRun`, and their replies straight
+// back. Every error that arises before the shard is left to the connection's own run.
+extension RedisConnection: DirectReader {
+    func requestSocket(_ context: ChannelHandlerContext) {
+        guard shared.forwarder == nil, shared.configuration.certificate == nil else { return }
+        context.triggerUserOutboundEvent(DirectSocketRequest(self), promise: nil)
+    }
+
+    func use(_ socket: any DirectSocket) { self.socket = socket }
+
+    func take(_ bytes: UnsafeRawBufferPointer) -> Bool {
+        guard isAtRest, !session.transaction.isOpen, !session.isReadOnly,
+            let request = sharedRuns.parse(bytes, parser.limits), let subject = admit(request)
+        else { return false }
+        progressTimeout.noteProgress()
+        isBusy = true
+        sharedRuns.add(request, about: subject, of: self)
+        return true
+    }
+
+    /// Checks the API key, its rights and its limits, and counts the commands. Nil unless all of them may run.
+    private func admit(_ request: SharedRuns.Request) -> SharedRun.Subject? {
+        let (first, count) = (request.commands[0], request.commands.count)
+        session.revalidate()
+        keyCache.refresh()
+        guard let pass = session.pass, pass.caller.directRights.allow(first),
+            let reference = keyCache.reference(request.key, project: pass.caller.project.text)
+        else { return nil }
+        let charge = shared.gatekeeper.charge(pass, upTo: count)
+        guard charge.count == count, case .none = charge.denial else {
+            earlyCharge = charge
+            return nil
+        }
+        if !first.isDirectWrite { shared.gatekeeper.note(reads: count, of: pass) }
+        shared.clients.noteCommands(count)
+        return SharedRun.Subject(reference: reference, isChanging: first.isDirectWrite, version: session.version)
+    }
+
+    func sharedRunEnded(_ replies: UnsafeRawBufferPointer, errorCount: Int) {
+        if errorCount > 0 { note(errors: errorCount) }
+        isBusy = false
+        if isAtRest, socket?.send(replies) == true { return }
+        output.writeBytes(replies)
+        resume()
+    }
+}

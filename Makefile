@@ -48,7 +48,7 @@ dashboard = $(if $(LAUREL_ADMIN)$(LAUREL_CONFIG)$(findstring --admin,$(ARGS))$(f
 .PHONY: help run demo cli settings cluster test lint check format bench bench-http bench-tenants bench-leaderboards bench-redis
 .PHONY: bench-all bench-tenfold bench-cluster gossip-curves load torture tree package install image chart test-deploy test-godot sdks reference
 .PHONY: torture-analytics torture-webhooks torture-cluster drill fuzz walkthrough sheets clean quick test-tools test-build
-.PHONY: twin twin-cluster bench-launch backup-tools bench-backup bench-names bench-tls bench-device bench-filter dead-disks
+.PHONY: costs twin twin-cluster bench-launch backup-tools bench-backup bench-names bench-tls bench-device bench-filter dead-disks
 
 help: ## List these targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-18s  %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -173,6 +173,12 @@ bench: ## Measure the engine and simple references (ARGS="--members 1000000")
 	.ci/install $(packages)
 	$(build) $(release) --product laurel-bench
 	.build-release/release/laurel-bench $(ARGS)
+
+costs: ## Count allocations and system calls per request, or instructions (ARGS="--only score --profile FOLDER")
+	.ci/install $(packages) gcc python3 strace valgrind
+	$(build) $(release) --product laureld
+	.ci/strip .build-release/release/laureld $(bin)
+	PYTHONPATH=Tests/API:Tests/SDKs:cluster /usr/bin/python3 -B -m costs $(ARGS)
 
 bench-http: ## Measure HTTP, compared with Node in front of Redis and a bare handler, and restarts (MEMBERS=1000000)
 	.ci/install $(packages) wrk nodejs python3 redis-server

@@ -1,4 +1,4 @@
-"""Prints the allocations per request, or with --profile the instructions and system calls."""
+"""Prints the allocations and system calls per request, or with --profile the instructions."""
 
 import argparse
 import contextlib
@@ -6,7 +6,7 @@ import statistics
 import tempfile
 from pathlib import Path
 
-from costs.allocations import CountedNode
+from costs.counts import CountedNode
 from costs.profiles import ProfiledNode
 from costs.workloads import WORKLOADS
 
@@ -30,11 +30,12 @@ def main() -> None:
 def measure(node: CountedNode | ProfiledNode, name: str, options: argparse.Namespace) -> str:
     if isinstance(node, CountedNode):
         counts = node.allocations(WORKLOADS[name], options.bursts)
-        return f"{statistics.median(counts):6.1f} allocations, {statistics.mean(counts):6.1f} with periodic work"
+        calls = node.system_calls(WORKLOADS[name], options.bursts)
+        return f"{statistics.median(counts):6.1f} allocations, {statistics.mean(counts):6.1f} with periodic work, {calls:4.1f} system calls"
     profile = node.profile(WORKLOADS[name], options.bursts)
     options.profile.mkdir(parents=True, exist_ok=True)
     (options.profile / f"{name}.txt").write_text(profile.report())
-    return f"{profile.instructions:8,.0f} instructions, {profile.system_calls:4.1f} system calls"
+    return f"{profile.instructions:8,.0f} instructions"
 
 
 main()

@@ -1,4 +1,4 @@
-"""Counts a node's instructions and system calls with callgrind, and finds the callers of malloc."""
+"""Counts a node's instructions with callgrind, and finds the callers of malloc."""
 
 import collections
 import re
@@ -9,7 +9,7 @@ from stage import Document, run
 from costs.node import BURSTS_PER_PASS, GameNode
 from costs.workloads import Workload
 
-CALLGRIND = ["valgrind", "--tool=callgrind", "--instr-atstart=no", "--collect-systime=yes", "--compress-strings=no",
+CALLGRIND = ["valgrind", "--tool=callgrind", "--instr-atstart=no", "--compress-strings=no",
              "--separate-callers7=malloc", "--callgrind-out-file=profile"]
 
 
@@ -17,7 +17,7 @@ class Profile:
     """One dump of callgrind, divided by its number of requests."""
 
     def __init__(self, dump: Path, requests: int) -> None:
-        self.requests, self.system_calls = requests, 0.0
+        self.requests = requests
         self.own: collections.Counter[str] = collections.Counter()
         self.with_callees: collections.Counter[str] = collections.Counter()
         self.allocations: collections.Counter[str] = collections.Counter()
@@ -28,12 +28,11 @@ class Profile:
     def add(self, block: str) -> None:
         name, _, lines = block.partition("\n")
         function = name.partition("'")[0]
-        for callee, calls, instructions, system_calls in re.findall(r"(?m)^(?:cfn=(.*)\ncalls=(\d+).*\n)?[-+*\d]\S* (\d+) ?(\d*)", lines):
+        for callee, calls, instructions in re.findall(r"(?m)^(?:cfn=(.*)\ncalls=(\d+).*\n)?[-+*\d]\S* (\d+)", lines):
             if name == function:
                 self.with_callees[function] += int(instructions)
             if not callee:
                 self.own[function] += int(instructions)
-                self.system_calls += int(system_calls or 0) / self.requests
             elif callee.startswith("malloc'"):
                 callers = [each for each in callee.split("'")[1:] if not re.match(r"_?swift_|\d", each)]
                 self.allocations[" < ".join(callers)] += int(calls)

@@ -1,9 +1,11 @@
-"""Counts a node's allocations with a preloaded library."""
+"""Counts a node's allocations with a preloaded library, and its system calls with strace."""
 
+import re
+import subprocess
 import sys
 from pathlib import Path
 
-from stage import run
+from stage import PATIENCE, Child, run
 
 from costs.node import BURSTS_PER_PASS, GameNode
 from costs.workloads import Workload
@@ -29,3 +31,13 @@ class CountedNode(GameNode):
             counts.append((after - before) / requests)
             before = after
         return counts
+
+    def system_calls(self, workload: Workload, bursts: int) -> float:
+        """Per request. Includes one call per thread and burst, because suspending the node interrupts each thread's wait."""
+        summary = self.folder / "system-calls"
+        with Child("strace", "-fc", "--summary-columns=calls", "-o", summary, "-p", str(self.pid), stderr=subprocess.STDOUT) as tracer:
+            tracer.line("attached")
+            requests = self.send(workload, bursts)
+            tracer.process.terminate()
+            tracer.process.wait(PATIENCE)
+        return int(re.findall(r"(\d+) total", summary.read_text())[0]) / requests

@@ -193,7 +193,9 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
     }
 
     private func write(_ context: ChannelHandlerContext) {
-        context.writeAndFlush(wrapOutboundOut(output), promise: nil)
+        if output.withUnsafeReadableBytes({ socket?.send($0) }) != true {
+            context.writeAndFlush(Self.wrapOutboundOut(output), promise: nil)
+        }
         // The kernel nearly always takes the data at once. The buffer is then reused for the next replies.
         if output.capacity <= Self.keptByteCount { output.clear() } else { output = ByteBuffer() }
     }

@@ -54,22 +54,21 @@ struct TransactionReader {
     mutating func read(_ range: Range<Int>, of batch: CommandBatch, by caller: Caller, weightMax: Int) -> Bool {
         removeAll()
         let (rights, project) = (caller.directRights, caller.project.text)
-        return batch.withContents { bytes, contents in
-            guard let first = range.first, Self.says("multi", contents[first], in: bytes) else { return false }
-            for index in range.dropFirst() {
-                let arguments = contents[index]
-                if Self.says("exec", arguments, in: bytes) { return !items.isEmpty }
-                if let (command, key) = PipelineCommand.parse(arguments, in: bytes), rights.allow(command) {
-                    let name = UnsafeRawBufferPointer(rebasing: bytes[key.range])
-                    guard add(command, at: index, key: name, project) else { return false }
-                    weight += arguments.reduce(0) { $0 + Int($1.count) } / Self.unitByteCount
-                } else if !add(Arguments(batch[index]), by: caller) {
-                    return false
-                }
-                if weight > weightMax { return false }
+        let (bytes, contents) = (batch.bytes, batch.contents)
+        guard let first = range.first, Self.says("multi", contents[first], in: bytes) else { return false }
+        for index in first + 1..<range.upperBound {
+            let arguments = contents[index]
+            if Self.says("exec", arguments, in: bytes) { return !items.isEmpty }
+            if let (command, key) = PipelineCommand.parse(arguments, in: bytes), rights.allow(command) {
+                let name = UnsafeRawBufferPointer(rebasing: bytes[key.range])
+                guard add(command, at: index, key: name, project) else { return false }
+                weight += arguments.reduce(0) { $0 + Int($1.count) } / Self.unitByteCount
+            } else if !add(Arguments(batch[index]), by: caller) {
+                return false
             }
-            return false
+            if weight > weightMax { return false }
         }
+        return false
     }
 
     /// Reads a transaction that the session has queued, authorised and counted.

@@ -17,9 +17,10 @@ final class TransactionRun: JointWork, Deliverable, @unchecked Sendable {
     /// So small that no limit of transactions can be reached.
     private let weightMax: Int
     private var reader: TransactionReader
-    /// The first `partCount` are in use.
+    /// The first ones are in use, one for each of `shards`.
     private var parts: [TransactionPart] = []
-    private var partCount = 0
+    private var shards: [Int] = []
+    private var partCount: Int { shards.count }
     /// The part of each command, and the number of commands of each transaction.
     private var order: [Int32] = []
     private var lengths: [Int] = []
@@ -32,6 +33,8 @@ final class TransactionRun: JointWork, Deliverable, @unchecked Sendable {
     /// Number of the batch's commands that it answers.
     private(set) var commandCount = 0
 
+    /// Each command weighs at least 1.
+    private static let lengthMax = 256
     /// Multiplied by thousands of connections.
     private static let keptPartCount = 8
 
@@ -41,12 +44,16 @@ final class TransactionRun: JointWork, Deliverable, @unchecked Sendable {
         self.eventLoop = eventLoop
         service = shared.service
         replyByteCountMax = configuration.replyByteCountMax
-        weightMax = min(256, configuration.transactionCommandCountMax, configuration.transactionByteCountMax / 8192)
+        weightMax = min(
+            Self.lengthMax, configuration.transactionCommandCountMax, configuration.transactionByteCountMax / 8192)
         reader = TransactionReader(service, shared.keyCaches[eventLoop])
     }
 
     /// Whether it answers only EXEC, because the session has queued the commands.
     var isQueued: Bool { commandCount == 1 }
+
+    /// Whether one part has the replies of one transaction, so that they needn't be taken apart.
+    private var isWhole: Bool { partCount == 1 && lengths.count == 1 }
 
     // MARK: Filling
 
@@ -54,7 +61,9 @@ final class TransactionRun: JointWork, Deliverable, @unchecked Sendable {
     func take(_ range: Range<Int>, by caller: Caller, version: ProtocolVersion) -> Bool {
         defer { reader.removeAll() }
         while commandCount < range.count,
-            reader.read(range.dropFirst(commandCount), of: batch, by: caller, weightMax: weightMax - weight)
+            reader.read(
+                range.lowerBound + commandCount..<range.upperBound, of: batch, by: caller, weightMax: weightMax - weight
+            )
         {
             addTransaction(of: caller.project.text, version)
             commandCount += reader.items.count + 2
@@ -74,7 +83,7 @@ final class TransactionRun: JointWork, Deliverable, @unchecked Sendable {
     private func addTransaction(of project: String, _ version: ProtocolVersion) {
         self.version = version
         for item in reader.items {
-            let index = parts[..<partCount].firstIndex { $0.place == item.place } ?? addPart(at: item.place, project)
+            let index = shards.firstIndex(of: item.place.index) ?? addPart(at: item.place, project)
             let part = parts[index]
             order.append(Int32(index))
             if !item.scannedKeys.isEmpty { part.scannedKeys += item.scannedKeys }
@@ -99,8 +108,8 @@ final class TransactionRun: JointWork, Deliverable, @unchecked Sendable {
         }
         let commands = parts[partCount].commands
         commands.prepare(at: place, project: project, version: version)
-        (commands.keepsEnds, commands.isAtomic) = (true, true)
-        partCount += 1
+        commands.isAtomic = true
+        shards.append(place.index)
         return partCount - 1
     }
 
@@ -110,7 +119,10 @@ final class TransactionRun: JointWork, Deliverable, @unchecked Sendable {
     func start(for connection: RedisConnection) {
         self.connection = connection
         pendingCount.store(partCount, ordering: .relaxed)
-        for part in parts[..<partCount] { (part.run, part.isMerged) = (self, lengths.count > 1) }
+        for index in 0..<partCount {
+            let part = parts[index]
+            (part.run, part.isMerged, part.commands.keepsEnds) = (self, lengths.count > 1, !isWhole)
+        }
         guard partCount == 1 else { return service.enqueue(self) }
         let part = parts[0]
         service.enqueue(part, at: part.place)
@@ -142,21 +154,30 @@ final class TransactionRun: JointWork, Deliverable, @unchecked Sendable {
         let failure = failure
         var first = 0
         for length in lengths {
-            if !isQueued {
-                output.writeStaticString("+OK\r\n")
-                for _ in 0..<length { output.writeStaticString("+QUEUED\r\n") }
-            }
+            writePreamble(ofLength: length, hasArray: failure == nil, into: &output)
             if let failure {
                 output.writeImmutableBuffer(ByteBuffer(failure))
-                continue
+            } else if isWhole {
+                parts[0].commands.takeAllReplies(into: &output)
+            } else {
+                for part in order[first..<first + length] { _ = parts[Int(part)].commands.takeReply(into: &output) }
             }
-            var writer = ReplyWriter(to: consume output, version: version)
-            writer.arrayHeader(length)
-            output = (consume writer).buffer
-            for part in order[first..<first + length] { _ = parts[Int(part)].commands.takeReply(into: &output) }
             first += length
         }
         return failure == nil ? parts[..<partCount].reduce(0) { $0 + $1.commands.errorCount } : lengths.count
+    }
+
+    /// Writes what comes before the replies to the commands.
+    private func writePreamble(ofLength length: Int, hasArray: Bool, into output: inout ByteBuffer) {
+        let preamble = Self.preambles[length]
+        let arrayStart = "+OK\r\n".utf8.count + length * "+QUEUED\r\n".utf8.count
+        let range = (isQueued ? arrayStart : 0)..<(hasArray ? preamble.count : arrayStart)
+        preamble.withUnsafeBytes { _ = output.writeBytes(UnsafeRawBufferPointer(rebasing: $0[range])) }
+    }
+
+    /// By the number of commands.
+    private static let preambles = (0...lengthMax).map { length in
+        Array("+OK\r\n\(String(repeating: "+QUEUED\r\n", count: length))*\(length)\r\n".utf8)
     }
 
     /// Parts that change something fail together. One that only reads can fail while they succeed.
@@ -172,6 +193,7 @@ final class TransactionRun: JointWork, Deliverable, @unchecked Sendable {
         if parts.count > Self.keptPartCount { parts.removeLast(parts.count - Self.keptPartCount) }
         order.removeAll(keepingCapacity: true)
         lengths.removeAll(keepingCapacity: true)
-        (partCount, weight, readCount, commandCount) = (0, 0, 0, 0)
+        shards.removeAll(keepingCapacity: true)
+        (weight, readCount, commandCount) = (0, 0, 0)
     }
 }

@@ -121,6 +121,22 @@ extension MemberTable {
         #expect(table.contents().isCounted && table.depth < 32)
     }
 
+    @Test("A table with thousands of segments keeps its slots while they move within huge pages")
+    func pooled() {
+        var table = SlotTable(linesMax: 3)
+        var random = SplitMix64(seed: 5)
+        let hashes = (0..<60_000).map { _ in random.next() }
+        for (slot, hash) in zip(UInt32(0)..., hashes) {
+            while !table.insert(slot, hash: hash) {
+                let slots = table.slots(inSegmentOf: hash)
+                table.grow(at: hash, slots: slots, hashes: slots.map { hashes[Int($0)] })
+            }
+        }
+        let found = hashes.indices.count { slot in table.find(hash: hashes[slot]) { $0 == slot } != nil }
+        let (contents, segmentCount) = (table.contents(), table.segmentCount)
+        #expect(found == hashes.count && contents.slots.count == found && contents.isCounted && segmentCount > 1024)
+    }
+
     @Test("Slots that don't fit in a segment's cells make them wider")
     func greatSlots() {
         var table = SlotTable(linesMax: 4)

@@ -91,6 +91,33 @@ struct Leaf {
         count = last
     }
 
+    /// Moves the last `moved` entries to the front of `right`.
+    func moveLast(_ moved: Int, toFrontOf right: Leaf) {
+        right.copy(right.count, from: right, at: 0, to: moved)
+        right.copy(moved, from: self, at: count - moved, to: 0)
+        right.count += moved
+        removeLast(moved)
+    }
+
+    /// Moves the first `moved` entries of `right` to the end.
+    func takeFirst(_ moved: Int, of right: Leaf) {
+        copy(moved, from: right, at: 0, to: count)
+        count += moved
+        right.copy(right.count - moved, from: right, at: moved, to: 0)
+        right.removeLast(moved)
+    }
+
+    @inline(__always) private func copy(_ moved: Int, from other: Leaf, at source: Int, to place: Int) {
+        unsafe (keys + place).update(from: other.keys + source, count: moved)
+        unsafe (slots + place).update(from: other.slots + source, count: moved)
+    }
+
+    @inline(__always) private func removeLast(_ removed: Int) {
+        count -= removed
+        unsafe (keys + count).update(repeating: .max, count: removed)
+        unsafe (slots + count).update(repeating: .max, count: removed)
+    }
+
     /// Replaces all entries.
     func fill(keys newKeys: UnsafePointer<UInt64>, slots newSlots: UnsafePointer<UInt32>, count newCount: Int) {
         unsafe keys.update(from: newKeys, count: newCount)

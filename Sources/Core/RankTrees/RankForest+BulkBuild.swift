@@ -72,7 +72,7 @@ extension RankForest {
 
     private func requireOrder(of keys: UnsafeBufferPointer<UInt64>, behind last: UInt64) {
         var disorders = unsafe keys[0] < last ? 1 : 0
-        for index in 1..<keys.count { disorders &+= unsafe keys[index] < keys[index &- 1] ? 1 : 0 }
+        for index in 0..<keys.count - 1 { disorders &+= unsafe keys[index &+ 1] < keys[index] ? 1 : 0 }
         precondition(disorders == 0, "keys must be in ascending order")
     }
 

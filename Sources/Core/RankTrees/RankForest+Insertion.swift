@@ -123,9 +123,8 @@ extension RankForest {
         let place = twig.place(of: leafNode)
         let left = place > 0 ? twig.entryCount(at: place - 1) : Int.max
         let right = place + 1 < twig.count ? twig.entryCount(at: place + 1) : Int.max
-        let pair = left <= right ? max(place - 1, 0)..<(place + 1) : place..<(place + 2)
         if min(left, right) <= limits.leaf - 2 * max(1, limits.leaf / 16) {
-            spread(pair, of: twigNode, over: 2)
+            balance(at: left <= right ? place - 1 : place, of: twigNode)
             return true
         }
         let window = window(around: place, in: twig, width: Self.splitWidth)

@@ -1,4 +1,21 @@
 extension RankForest {
+    /// Like `spread` for the leaf at `place` and the next one, without a copy of both.
+    mutating func balance(at place: Int, of twigNode: UInt32) {
+        willChange(twig: twigNode)
+        let twig = twig(twigNode)
+        let (left, right) = (leaf(twig.child(at: place)), leaf(twig.child(at: place + 1)))
+        let count = twig.entryCount(at: place)
+        let half = (count + twig.entryCount(at: place + 1) + 1) / 2
+        let (source, moved, target) = half < count ? (left, half..<count, place + 1) : (right, 0..<half - count, place)
+        for entry in moved { leafOf.prefetch(source.slot(at: entry)) }
+        if half < count { right.prefetchAll() }
+        for entry in moved { leafOf[source.slot(at: entry)] = twig.child(at: target) }
+        if half < count { left.moveLast(moved.count, toFrontOf: right) } else { left.takeFirst(moved.count, of: right) }
+        twig.setCount(left.count, at: place)
+        twig.setCount(right.count, at: place + 1)
+        twig.setFirst(key: right.key(at: 0), slot: right.slot(at: 0), at: place + 1)
+    }
+
     /// Spreads the entries of adjacent leaves of a twig evenly over the same number of leaves, one more, or one fewer.
     ///
     /// Doesn't change anything above the twig, neither its count nor its first entry.

@@ -18,9 +18,12 @@ extension SlotTable {
         /// Number of top bits of the hash that all slots of this segment share.
         let depth: UInt8
         private(set) var slotBits: UInt8
+        private let isPooled: Bool
 
-        init(lines: Int, depth: UInt8, slotBits: UInt8) {
-            let memory = UnsafeMutableRawPointer.allocate(byteCount: lines * 64, alignment: 64)
+        init(lines: Int, depth: UInt8, slotBits: UInt8, in pool: LinePool?) {
+            let pool = lines * 64 <= HugePages.byteCount ? pool : nil
+            let memory = unsafe pool?.allocate(byteCount: lines * 64) ?? .allocate(byteCount: lines * 64, alignment: 64)
+            isPooled = pool != nil
             unsafe base = memory.bindMemory(to: UInt32.self, capacity: lines * Self.lineCells)
             unsafe base.initialize(repeating: Self.empty, count: lines * Self.lineCells)
             self.lines = UInt32(lines)
@@ -28,7 +31,9 @@ extension SlotTable {
             self.slotBits = slotBits
         }
 
-        func free() { unsafe base.deallocate() }
+        func free(in pool: LinePool?) {
+            if isPooled { unsafe pool?.release(base, byteCount: Int(lines) * 64) } else { unsafe base.deallocate() }
+        }
 
         @inline(__always) var slotMask: UInt32 { UInt32(1) &<< UInt32(slotBits) &- 1 }
 

@@ -12,6 +12,8 @@ import CIntrinsics
 @safe
 package struct SlotTable: ~Copyable {
     private static let slotBitsMin: UInt8 = 20
+    /// With this many bits in the directory, a table has about two million names and fills several huge pages.
+    private static let pooledDepthMin: UInt8 = 10
 
     let linesMax: Int
     private var directory: UnsafeMutablePointer<UInt32>
@@ -20,6 +22,7 @@ package struct SlotTable: ~Copyable {
     private(set) var segmentCount = 0
     private var segmentCapacity = 1
     private(set) var lineCount = 0
+    private var pool: LinePool?
 
     /// - Parameter linesMax: maximum number of lines, of 16 slots each, in a segment
     package init(linesMax: Int = 256) {
@@ -31,7 +34,7 @@ package struct SlotTable: ~Copyable {
     }
 
     deinit {
-        for index in 0..<segmentCount { unsafe segments[index].free() }
+        for index in 0..<segmentCount { unsafe segments[index].free(in: nil) }
         unsafe segments.deallocate()
         unsafe directory.deallocate()
     }
@@ -137,7 +140,7 @@ package struct SlotTable: ~Copyable {
     package mutating func grow(at hash: UInt64, slots: [UInt32], hashes: [UInt64]) {
         let number = number(of: hash)
         let old = unsafe segments[number]
-        old.free()
+        old.free(in: pool)
         lineCount -= Int(old.lines)
         let lines = linesNeeded(for: slots.count)
         let bit = UInt64(63 - old.depth)
@@ -186,7 +189,8 @@ package struct SlotTable: ~Copyable {
 
     private mutating func makeSegment(lines: Int, depth: UInt8, slotBits: UInt8) -> Segment {
         lineCount += lines
-        return Segment(lines: lines, depth: depth, slotBits: slotBits)
+        if pool == nil, depth >= Self.pooledDepthMin { pool = LinePool() }
+        return Segment(lines: lines, depth: depth, slotBits: slotBits, in: pool)
     }
 
     private mutating func addSegment(lines: Int, depth: UInt8, slotBits: UInt8) {
@@ -204,7 +208,7 @@ package struct SlotTable: ~Copyable {
 
     /// Prepares an empty table for a number of names, so that it needn't grow while they are added.
     mutating func prepare(for names: Int, slotsBelow slots: Int) {
-        for index in 0..<segmentCount { unsafe segments[index].free() }
+        for index in 0..<segmentCount { unsafe segments[index].free(in: pool) }
         unsafe directory.deallocate()
         (segmentCount, lineCount, depth) = (0, 0, 0)
         // With thousands of names in a segment, random variation stays below a sixteenth.

@@ -79,7 +79,7 @@ final class BoardRestoration {
     {
         UnsafeMutableRawBufferPointer(keys).copyMemory(from: chunk.keys)
         var disorders = keys[0] < lastKey ? 1 : 0
-        for index in 1..<keys.count { disorders &+= keys[index] < keys[index &- 1] ? 1 : 0 }
+        for index in 0..<keys.count - 1 { disorders &+= keys[index &+ 1] < keys[index] ? 1 : 0 }
         guard disorders == 0 else { throw .invalid("entries out of order") }
         lastKey = keys[keys.count - 1]
     }

@@ -4,7 +4,7 @@ internal import Synchronization
 
 /// Stores a node's checkpoints in RocksDB, in a directory of their own.
 ///
-/// The write-ahead log is disabled. A commit is one write batch and one flush: the batch becomes one file, which is
+/// The write-ahead log is disabled. A commit is one memtable and one flush: the batch becomes one file, which is
 /// synced and then added by a single edit of RocksDB's manifest. So after a crash the batch is either complete or
 /// absent, and each byte is written only once before compaction.
 ///
@@ -25,7 +25,7 @@ package final class RocksDBCheckpointStore: CheckpointStore {
     let configuration: Configuration
     let condition: ReadWriteLock<Condition>
     /// Held during a commit, without blocking readers. Lock order: this one first, then `condition`.
-    private let committing = Mutex(())
+    private let committing = Mutex(CompactionPace())
 
     /// Opens the store, or creates a new one.
     ///
@@ -52,7 +52,11 @@ package final class RocksDBCheckpointStore: CheckpointStore {
     ) throws(CheckpointStoreError) -> [UInt64] {
         try reading { database throws(CheckpointStoreError) in
             var serials: [UInt64] = []
-            let keys = database.keys(.listing, from: PieceListingKey.prefix(shard, kind))
+            let prefix = PieceListingKey.prefix(shard, kind)
+            if database.gap.withLock({ $0?.covers(prefix: prefix) }) == true { return serials }
+            let keys = database.keys(.listing, from: prefix)
+            let gap = KeyGap(start: prefix, next: try keys.key())
+            database.gap.withLock { $0 = gap }
             while let key = try keys.key(), let listed = PieceListingKey(decoding: key)?.piece {
                 guard listed.kind == kind, listed.shard == shard else { break }
                 serials.append(listed.serial)
@@ -64,18 +68,25 @@ package final class RocksDBCheckpointStore: CheckpointStore {
 
     package func commit(_ batch: CheckpointBatch) throws(CheckpointStoreError) {
         try batch.validate()
-        try committing.withLock { _ throws(CheckpointStoreError) in
+        try committing.withLock { pace throws(CheckpointStoreError) in
             let database = try databaseForWriting()
             guard !batch.isEmpty else { return }
-            try checkRoom(for: batch, in: database)
+            do throws(CheckpointStoreError) { try checkRoom(for: batch, in: database) } catch {
+                database.allowCompaction(true)
+                throw error
+            }
+            let isLarge = batch.byteCount >= CheckpointBatch.byteCountTarget
+            let mayCompact = pace.allows(batchIsLarge: isLarge, waitingFiles: database.filesBeforeCompaction)
+            if !mayCompact { database.allowCompaction(false) }
             do throws(CheckpointStoreError) {
-                try database.writeAndFlush(WriteBatch(batch))
+                try database.commit(batch)
             } catch {
                 database.stopBackgroundWork()
                 condition.writing { $0 = .suspended(database) }
                 throw error
             }
             condition.writing { _ in database.publish() }
+            if mayCompact { database.allowCompaction(true) }
         }
     }
 
@@ -165,23 +176,40 @@ extension RocksDBCheckpointStore.Condition {
     }
 }
 
-extension WriteBatch {
-    /// Writes each piece in its envelope, and its listing.
-    init(_ batch: CheckpointBatch) {
-        self.init()
+extension Database {
+    /// Hands a batch over in slices, which stay in the processor's cache. Only a batch that might fill the memtable goes in one
+    /// piece, because RocksDB would flush a part of it.
+    fileprivate func commit(_ batch: CheckpointBatch) throws(CheckpointStoreError) {
+        let sliceByteCount = batch.byteCount <= CheckpointBatch.byteCountMax / 2 ? 256 << 10 : Int.max
+        let slice = WriteBatch()
+        var byteCount = 0
         for (key, bytes) in batch.writes {
-            let pieceKey = key.encodedPieceKey
-            let header = Envelope.header(key: pieceKey, bytes: bytes)
-            put(pieceKey, header: header, bytes: bytes)
-
-            let listingKey = PieceListingKey(key).encoded
-            let listing = PieceListing(byteCount: UInt32(bytes.count), checksum: UInt32(bigEndianBytes: header[4...]))
-            let listingBytes = listing.encoded
-            put(listingKey, header: Envelope.header(key: listingKey, bytes: listingBytes), bytes: listingBytes)
+            if byteCount >= sliceByteCount {
+                try write(slice)
+                slice.removeAll()
+                byteCount = 0
+            }
+            slice.put(bytes, as: key)
+            byteCount += bytes.count
         }
         for key in batch.removals {
-            delete(key.encodedPieceKey)
-            delete(PieceListingKey(key).encoded)
+            slice.delete(key.encodedPieceKey)
+            slice.delete(PieceListingKey(key).encoded)
         }
+        try writeAndFlush(slice)
+    }
+}
+
+extension WriteBatch {
+    /// Writes a piece in its envelope, and its listing.
+    fileprivate func put(_ bytes: [UInt8], as key: CheckpointKey) {
+        let pieceKey = key.encodedPieceKey
+        let header = Envelope.header(key: pieceKey, bytes: bytes)
+        put(pieceKey, header: header, bytes: bytes)
+
+        let listingKey = PieceListingKey(key).encoded
+        let listing = PieceListing(byteCount: UInt32(bytes.count), checksum: UInt32(bigEndianBytes: header[4...]))
+        let listingBytes = listing.encoded
+        put(listingKey, header: Envelope.header(key: listingKey, bytes: listingBytes), bytes: listingBytes)
     }
 }

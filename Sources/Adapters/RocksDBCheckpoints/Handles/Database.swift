@@ -1,5 +1,6 @@
 internal import CRocksDB
 import CheckpointStores
+internal import Synchronization
 
 /// Owns an open `rocksdb_t` and the snapshot that readers use.
 ///
@@ -16,6 +17,9 @@ import CheckpointStores
     private let listingReads: ReadOptions
     private let writes = WriteOptions()
     private let flushes = FlushOptions()
+    private let compacts = Atomic(false)
+    /// The last range of keys that was found empty in the snapshot. Recovery lists each kind of each shard, and most have none.
+    let gap = Mutex<KeyGap?>(nil)
 
     init(_ configuration: RocksDBCheckpointStore.Configuration) throws(CheckpointStoreError) {
         let options = try DatabaseOptions(configuration)
@@ -40,6 +44,7 @@ import CheckpointStores
 
     /// Makes everything flushed so far visible to readers.
     func publish() {
+        gap.withLock { $0 = nil }
         let previous = unsafe snapshot
         unsafe snapshot = rocksdb_create_snapshot(handle)
         unsafe rocksdb_readoptions_set_snapshot(pieceReads.handle, snapshot)
@@ -91,9 +96,25 @@ extension Database {
 extension Database {
     /// Returns when the batch is on disk. After an error it may remain in memory until `close`.
     func writeAndFlush(_ batch: borrowing WriteBatch) throws(CheckpointStoreError) {
+        try write(batch)
+        try unsafe rocksDB("flushing a batch") { unsafe rocksdb_flush(handle, flushes.handle, $0) }
+    }
+
+    /// Adds to the memtable. The batch is neither visible nor on disk before the next flush.
+    func write(_ batch: borrowing WriteBatch) throws(CheckpointStoreError) {
         let batchHandle = unsafe batch.handle
         try unsafe rocksDB("writing a batch") { unsafe rocksdb_write(handle, writes.handle, batchHandle, $0) }
-        try unsafe rocksDB("flushing a batch") { unsafe rocksdb_flush(handle, flushes.handle, $0) }
+    }
+
+    /// If compaction can't be resumed, the next call tries again.
+    func allowCompaction(_ isAllowed: Bool) {
+        if compacts.load(ordering: .relaxed) == isAllowed { return }
+        let isSet: Void? = try? unsafe rocksDB("setting options") { message in
+            unsafe "disable_auto_compactions".withCString { name in
+                unsafe "\(!isAllowed)".withCString { unsafe rocksdb_set_options(handle, 1, [name], [$0], message) }
+            }
+        }
+        compacts.store(isAllowed && isSet != nil, ordering: .relaxed)
     }
 
     /// Stops background work permanently, or RocksDB would flush a failed batch once there is space again. Reads still
@@ -108,4 +129,15 @@ extension Database {
 
     /// Compaction starts at 8 files. If there are this many, it is failing, for example because of a damaged file.
     static let filesBeforeCompactionMax: UInt64 = 400
+}
+
+/// A range without keys.
+struct KeyGap {
+    let start: [UInt8]
+    /// The first key after it, if there is one.
+    let next: [UInt8]?
+
+    func covers(prefix: [UInt8]) -> Bool {
+        !prefix.lexicographicallyPrecedes(start) && next.map { prefix.lexicographicallyPrecedes($0.prefix(prefix.count)) } ?? true
+    }
 }

@@ -34,6 +34,8 @@ import CheckpointStores
     /// times the files). LZ4 halves typical chunks and doesn't enlarge incompressible ones.
     private borrowing func setFiles() {
         unsafe rocksdb_options_set_level0_file_num_compaction_trigger(handle, 8)
+        // Until the first commit, so that it doesn't compete with loading leaderboards.
+        unsafe rocksdb_options_set_disable_auto_compactions(handle, 1)
         unsafe rocksdb_options_set_target_file_size_base(handle, 64 << 20)
         unsafe rocksdb_options_set_max_bytes_for_level_base(handle, 512 << 20)
         unsafe rocksdb_options_set_compression(handle, CInt(rocksdb_lz4_compression))

@@ -24,6 +24,8 @@ import CheckpointStores
         }
     }
 
+    func removeAll() { unsafe rocksdb_writebatch_clear(handle) }
+
     func delete(_ key: [UInt8]) {
         unsafe key.withUnsafeBytes { key in unsafe rocksdb_writebatch_delete(handle, key.characters, key.count) }
     }

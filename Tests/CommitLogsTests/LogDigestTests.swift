@@ -34,6 +34,21 @@ struct LogDigestTests {
         }
     }
 
+    @Test("a reader gets every hash across the ends of its batches")
+    func batches() async throws {
+        let log = try scenario.open(SimulatedDisk())
+        var chains = (0..<2).map { RecordChain(shard: ShardID(UInt16($0))) }
+        var last: [LogPosition?] = [nil, nil]
+        var hashes: [ChainHash] = []
+        for step in 0..<520 {
+            let record = chains[step % 2].next([UInt8](repeating: 1, count: 200))
+            last[step % 2] = try await log.append(record, after: last[step % 2])
+            hashes.append(record.hash)
+        }
+        #expect(try await collect(log, from: .start).map(\.hash) == hashes)
+        await log.close()
+    }
+
     @Test("a replaced record is found although all its checksums are valid")
     func replaced() async throws {
         let empty = SimulatedDisk()

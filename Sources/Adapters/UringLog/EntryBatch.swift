@@ -16,6 +16,18 @@ struct EntryBatch {
 
     var count: Int { entries.count }
 
+    init(after heldBack: LogEntry?) {
+        guard let heldBack else { return }
+        entries = [heldBack]
+        unhashed = Array(repeating: nil, count: Int(heldBack.record.shard.number)) + [0]
+    }
+
+    /// Removes the last entry if it has no hash yet. It must begin the next batch.
+    mutating func holdBack() -> LogEntry? {
+        guard let last = entries.last, unhashed[Int(last.record.shard.number)].take() != nil else { return nil }
+        return entries.removeLast()
+    }
+
     /// Precondition: `bytes` are one valid record.
     mutating func add(_ bytes: UnsafeRawBufferPointer, at position: LogPosition) throws(LogRecord.DecodingError) {
         let record = try unsafe LogRecord(validated: bytes)
@@ -28,8 +40,13 @@ struct EntryBatch {
         entries.append(LogEntry(position: position, record: record, hash: hash))
     }
 
-    mutating func finish() -> [LogEntry] {
-        for case let index? in unhashed { setHash(entries[index].record.encoded().hash, at: index) }
+    /// - Parameter tails: the shards' last records, whose hashes are known
+    mutating func finish(tails: ShardTails) -> [LogEntry] {
+        for case let index? in unhashed {
+            let entry = entries[index]
+            let known = tails[entry.record.shard].flatMap { $0.position == entry.position ? $0.hash : nil }
+            setHash(known ?? entry.record.encoded().hash, at: index)
+        }
         return entries
     }
 

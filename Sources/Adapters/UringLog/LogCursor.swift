@@ -8,17 +8,22 @@ final class LogCursor: @unchecked Sendable {
     private let log: SegmentedLog
     private let start: UInt64
     private let end: UInt64
+    private let tails: ShardTails
+    private var heldBack: LogEntry?
     private var position: UInt64
     private var segment: (reader: SegmentReader, header: SegmentHeader)?
 
     init(_ log: SegmentedLog, from start: LogPosition) throws(ReadError) {
         self.log = log
         self.start = start.value
-        let (first, found, end) = log.queue.withLock { queue in
-            (queue.segments.firstPosition, queue.segments.start(for: start.value), queue.segments.durableEnd)
+        let (first, found, end, tails) = log.queue.withLock { queue in
+            (
+                queue.segments.firstPosition, queue.segments.start(for: start.value), queue.segments.durableEnd,
+                queue.tails
+            )
         }
         guard start.value >= first else { throw .truncated(first: LogPosition(first)) }
-        self.end = end
+        (self.end, self.tails) = (end, tails)
         position = end
         guard let found, start.value < end else { return }
         position = found.group
@@ -59,9 +64,9 @@ final class LogCursor: @unchecked Sendable {
     func batch() throws(ReadError) -> [LogEntry] {
         let countMin = 256
         let byteCountMin = 1 << 20
-        var entries = EntryBatch()
+        var entries = EntryBatch(after: heldBack.take())
         var byteCount = 0
-        while entries.count < countMin, byteCount < byteCountMin {
+        while entries.count < countMin, byteCount < byteCountMin || entries.count < 2 {
             let isFound = try unsafe visitGroup { position, bytes in
                 byteCount += bytes.count
                 do throws(LogRecord.DecodingError) {
@@ -73,7 +78,8 @@ final class LogCursor: @unchecked Sendable {
             }
             if !isFound { break }
         }
-        return entries.finish()
+        if position < end, entries.count > 1 { heldBack = entries.holdBack() }
+        return entries.finish(tails: tails)
     }
 
     // MARK: Segments

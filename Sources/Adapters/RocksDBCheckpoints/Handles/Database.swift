@@ -138,6 +138,7 @@ struct KeyGap {
     let next: [UInt8]?
 
     func covers(prefix: [UInt8]) -> Bool {
-        !prefix.lexicographicallyPrecedes(start) && next.map { prefix.lexicographicallyPrecedes($0.prefix(prefix.count)) } ?? true
+        !prefix.lexicographicallyPrecedes(start)
+            && next.map { prefix.lexicographicallyPrecedes($0.prefix(prefix.count)) } ?? true
     }
 }

@@ -21,9 +21,10 @@ package struct FeedEvent: Hashable, Sendable {
 
     package var type: EventType { id.type }
 
-    package enum Content: Hashable, Sendable {
+    /// Indirect, because an event is copied several times on its way to the history, and a run has hundreds of bytes.
+    package indirect enum Content: Hashable, Sendable {
         case score(Run)
-        indirect case strike(StrikeResult)
+        case strike(StrikeResult)
         case leader(Lead)
         case review(ScoreReview)
         case removal(Removal)

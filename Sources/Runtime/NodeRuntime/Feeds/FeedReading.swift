@@ -28,6 +28,8 @@ enum FeedBatch {
     static let boardCountMax = 10_000
     /// Places without events are stored this often.
     static let placesInterval = Duration.seconds(10)
+    /// They are also stored after this much log, which a restart would read again.
+    static let placesByteCount = 8 << 20
     /// In a long round, events are stored this often.
     static let eventsInterval = Duration.milliseconds(500)
 }
@@ -39,6 +41,7 @@ struct OwnFeedReading: FeedReading {
     /// Everything before was read.
     private var position: LogPosition
     private var eventCount = 0
+    private var byteCount = 0
     private var lastStored: Duration
     private var hasUnstored = true
     private var load: FeedLoad
@@ -66,7 +69,9 @@ struct OwnFeedReading: FeedReading {
     mutating func readToEnd() async throws(FeedError) {
         if await environment.log.end >= position { try await readLog() }
         guard hasUnstored else { return }
-        let isDue = environment.clock.uptime() - lastStored >= FeedBatch.placesInterval
+        let isDue =
+            environment.clock.uptime() - lastStored >= FeedBatch.placesInterval
+            || byteCount >= FeedBatch.placesByteCount
         if eventCount > 0 || isDue || shards.values.contains(where: \.hasNews) { try await store() }
     }
 
@@ -99,6 +104,7 @@ struct OwnFeedReading: FeedReading {
                 if shards[entry.record.shard]?.skipIfSilent(entry) != true { try await take(entry) }
                 position = LogPosition(entry.position.value + 1)
                 hasUnstored = true
+                byteCount += entry.record.payload.count
                 if eventCount >= FeedBatch.eventCountMax { try await store() }
             }
             if environment.clock.uptime() - max(begun, lastStored) >= FeedBatch.eventsInterval { try await store() }
@@ -144,7 +150,7 @@ struct OwnFeedReading: FeedReading {
     /// Stores what was read since the last time.
     private mutating func store() async throws(FeedError) {
         _ = try await keeper.store(&shards, upTo: position)
-        (eventCount, hasUnstored, lastStored) = (0, false, environment.clock.uptime())
+        (eventCount, byteCount, hasUnstored, lastStored) = (0, 0, false, environment.clock.uptime())
         moveHold()
     }
 

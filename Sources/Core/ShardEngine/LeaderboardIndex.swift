@@ -15,6 +15,8 @@ struct LeaderboardIndex: ~Copyable {
         let project: UInt32
     }
 
+    /// A bit for each key that was ever here. In a shard with few keys, most searches for other keys end with it.
+    private var hashBits: UInt64 = 0
     /// Nil for a free slot.
     private var entries: [Entry?] = []
     private var freeSlots: [UInt32] = []
@@ -56,7 +58,9 @@ struct LeaderboardIndex: ~Copyable {
     }
 
     private func slot(of id: UnsafeRawBufferPointer, project: String) -> UInt32? {
-        table.find(hash: KeyHash.of(id, project: project)) { slot in
+        let hash = KeyHash.of(id, project: project)
+        guard hashBits & (1 &<< hash) != 0 else { return nil }
+        return table.find(hash: hash) { slot in
             guard var other = entries[Int(slot)]?.key.id, entries[Int(slot)]?.key.project == project else {
                 return false
             }
@@ -75,6 +79,7 @@ struct LeaderboardIndex: ~Copyable {
             let slots = table.slots(inSegmentOf: key.tableHash)
             table.grow(at: key.tableHash, slots: slots, hashes: slots.map { entries[Int($0)]!.key.tableHash })
         }
+        hashBits |= 1 &<< key.tableHash
         trash.insert(key, number: number)
         // Parts are neither listed nor counted.
         if key.isPart { return }

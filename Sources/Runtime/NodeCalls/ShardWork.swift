@@ -33,6 +33,13 @@ package protocol ShardWork: AnyObject, Sendable {
     /// False if its result needn't be durable.
     var waitsForLog: Bool { get }
 
+    /// For one of many small pieces of work for different shards: the scan place of the value that it reads first. Such
+    /// work waits until the event loop has taken all requests, and then runs in groups whose cache misses overlap.
+    var scatteredValue: UInt64? { get }
+
+    /// Called shortly before such work runs.
+    func prefetch()
+
     /// What `run` needs and isn't in memory.
     func missing(in shard: Shard) -> [MissingPiece]
 
@@ -47,6 +54,8 @@ package protocol ShardWork: AnyObject, Sendable {
 extension ShardWork {
     package var ageMax: Duration? { nil }
     package var looksAt: LeaderboardKey? { nil }
+    package var scatteredValue: UInt64? { nil }
+    package func prefetch() {}
     package var holder: UInt64? { nil }
     package var isForOwner: Bool { false }
     package var waitsForLog: Bool { true }

@@ -10,8 +10,20 @@ extension ShardActor: @preconcurrency WorkReceiver {
     /// project runs in the order in which it was passed on.
     nonisolated func enqueue(_ work: any ShardWork, at place: ShardPlace) {
         let receiver: any WorkReceiver = self
+        if let value = work.scatteredValue {
+            return Courier.send(work, at: place, reading: value, to: receiver, on: eventLoop)
+        }
         if eventLoop.inEventLoop { return receiver.arrive(work, at: place) }
         Courier.send(work, at: place, to: receiver, on: eventLoop)
+    }
+
+    func lookAhead(toValueAt scanPlace: UInt64) -> ValueLookahead {
+        Prefetch.property(&commits)
+        Prefetch.property(&parking)
+        Prefetch.property(&stepCount)
+        Prefetch.object(ObjectIdentifier(waiting))
+        turns.prefetch()
+        return ValueLookahead(scanPlace: scanPlace, in: .passUnretained(shard))
     }
 
     /// Runs work whose turn has come. If it must wait for the disk, a reload or a hold, it is attempted again later.

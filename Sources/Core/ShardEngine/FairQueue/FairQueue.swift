@@ -65,6 +65,8 @@ package struct FairQueue: Sendable {
 
     // MARK: Arriving
 
+    package mutating func prefetch() { Prefetch.elements(of: flows, from: lastPlace) }
+
     /// Whether work can run at once. Work that costs more than what is left must wait, as must all later work of the
     /// project.
     package mutating func admits(_ project: String, cost: Int) -> Bool {

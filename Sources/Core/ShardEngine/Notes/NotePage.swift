@@ -61,6 +61,15 @@ struct NotePage {
         return (start..<start, nil)
     }
 
+    /// Fetches the start of a lead's section.
+    @inline(__always)
+    func prefetch(_ lead: UInt64) {
+        let section = min(section(of: lead), marks.count - 1)
+        let start = Int(marks[section])
+        let count = section + 1 < marks.count ? Int(marks[section + 1]) - start : 256
+        Prefetch.elements(of: bytes, from: start, count: min(count + 16, 512))
+    }
+
     /// The sum of the hashes of the notes in a range.
     @inline(__always)
     func hash(of range: Range<Int>) -> ContentHash { Self.hash(of: Bytes(rebasing: memory[range])) }
@@ -80,7 +89,7 @@ struct NotePage {
         let count = value.map { Runs.byteCount(of: key) + Runs.byteCount(of: $0) } ?? 0
         let (new, growth) = (place.lowerBound..<place.lowerBound + count, count - place.count)
         content -= hash(of: place)
-        if growth != 0 { resize(place, to: count) }
+        if growth != 0 { resize(min(new.upperBound, place.upperBound)..<place.upperBound, to: max(growth, 0)) }
         if let value {
             bytes.withUnsafeMutableBytes { bytes in
                 var writer = FixedWriter(UnsafeMutableRawBufferPointer(rebasing: bytes[new]))

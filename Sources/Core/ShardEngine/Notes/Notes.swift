@@ -15,30 +15,9 @@ struct Notes {
         let value: Bytes?
     }
 
-    private struct Book {
-        var pages: [NotePage]
-        /// Those of the pages, close together for the search.
-        var leads: [UInt64]
-        /// That of the first page.
-        var lead: UInt64
-
-        init(_ pages: [NotePage]) { (self.pages, leads, lead) = (pages, pages.map(\.lead), pages[0].lead) }
-
-        mutating func replace(_ range: Range<Int>, with new: [NotePage]) {
-            // Grows in small steps: an array would double.
-            if case let count = pages.count - range.count + new.count, count > pages.capacity {
-                pages.reserveCapacity(count + count / 8)
-                leads.reserveCapacity(count + count / 8)
-            }
-            pages.replaceSubrange(range, with: new)
-            leads.replaceSubrange(range, with: new.lazy.map { $0.lead })
-            lead = leads.first ?? 0
-        }
-    }
-
     private static let bookPageCountMax = 256
 
-    private var books: [Book] = []
+    private var books: [NoteBook] = []
     private(set) var pageCount = 0
     private(set) var byteCount = 0
     private(set) var content = ContentHash.zero
@@ -67,13 +46,10 @@ struct Notes {
     func locate(_ key: Bytes) -> Location {
         if isEmpty { return Location(spot: (0, 0), place: 0..<0, value: nil) }
         let lead = NotePage.lead(of: key)
-        let book = Self.last(of: books.count) {
+        let book = NoteBook.last(from: 0, through: books.count - 1) {
             books[$0].lead != lead ? books[$0].lead > lead : books[$0].pages[0].begins(after: key)
         }
-        let leads = books[book].leads.withUnsafeBufferPointer { $0 }
-        let page = Self.last(of: leads.count) {
-            leads[$0] != lead ? leads[$0] > lead : books[book].pages[$0].begins(after: key)
-        }
+        let page = books[book].page(withLead: lead) { books[book].pages[$0].begins(after: key) }
         let (place, value) = books[book].pages[page].find(key, lead: lead)
         return Location(spot: (book, page), place: place, value: value)
     }
@@ -83,7 +59,7 @@ struct Notes {
     /// Writes a note, or removes it. Precondition: neither key nor value points into a page.
     mutating func set(_ key: Bytes, to value: Bytes?, at location: Location) {
         if value == nil, location.value == nil { return }
-        if isEmpty { (books, pageCount) = ([Book([NotePage([])])], 1) }
+        if isEmpty { (books, pageCount) = ([NoteBook([NotePage([])])], 1) }
         let (book, page) = location.spot
         let growth = books[book].pages[page].set(key, to: value, at: location.place, content: &content)
         byteCount += growth
@@ -138,17 +114,6 @@ struct Notes {
 
     // MARK: Pages
 
-    /// The last index that isn't after what is searched, or the first.
-    @inline(__always)
-    private static func last(of count: Int, isAfter: (Int) -> Bool) -> Int {
-        var (low, high) = (0, count - 1)
-        while low < high {
-            let middle = (low &+ high &+ 1) >> 1
-            if isAfter(middle) { high = middle &- 1 } else { low = middle }
-        }
-        return low
-    }
-
     private func spot(after spot: Spot) -> Spot? {
         if spot.page + 1 < books[spot.book].pages.count { return (spot.book, spot.page + 1) }
         return spot.book + 1 < books.count ? (spot.book + 1, 0) : nil
@@ -165,9 +130,8 @@ struct Notes {
         } else if page > 0, length < half, length + books[book].pages[page - 1].bytes.count < half {
             let joined = NotePage(books[book].pages[page - 1].bytes + books[book].pages[page].bytes)
             replace(page - 1..<page + 1, of: book, with: [joined])
-        } else if case let lead = books[book].pages[page].lead, lead != books[book].leads[page] {
-            books[book].leads[page] = lead
-            if page == 0 { books[book].lead = lead }
+        } else {
+            books[book].noteLead(ofPage: page)
         }
     }
 
@@ -179,7 +143,40 @@ struct Notes {
             books.remove(at: book)
         } else if pages.count > Self.bookPageCountMax {
             let middle = pages.count / 2
-            books.replaceSubrange(book...book, with: [Book(Array(pages[..<middle])), Book(Array(pages[middle...]))])
+            books.replaceSubrange(
+                book...book, with: [NoteBook(Array(pages[..<middle])), NoteBook(Array(pages[middle...]))])
+        }
+    }
+}
+
+extension Notes {
+    /// A search that only fetches memory, a step at a time. Valid until the notes change.
+    struct Probe {
+        let lead: UInt64
+        fileprivate var spot: Spot = (0, 0)
+
+        init(lead: UInt64) { self.lead = lead }
+
+        enum Step: CaseIterable {
+            case books, leads, page, notes
+
+            static let allCases: [Step] = [.books, .leads, .page, .notes]
+        }
+    }
+
+    @inline(__always)
+    func prefetch(_ step: Probe.Step, for probe: inout Probe) {
+        guard pageCount > 0 else { return }
+        let lead = probe.lead
+        switch step {
+        case .books: Prefetch.elements(of: books, count: 4)
+        case .leads:
+            probe.spot.book = NoteBook.last(from: 0, through: books.count - 1) { books[$0].lead > lead }
+            books[probe.spot.book].prefetchLeads(near: lead)
+        case .page:
+            probe.spot.page = books[probe.spot.book].page(withLead: lead) { _ in false }
+            Prefetch.elements(of: books[probe.spot.book].pages, from: probe.spot.page)
+        case .notes: books[probe.spot.book].pages[probe.spot.page].prefetch(lead)
         }
     }
 }
@@ -210,7 +207,7 @@ extension Notes {
         if let count = books.last?.pages.count, count < Self.bookPageCountMax / 2 {
             books[books.count - 1].replace(count..<count, with: [page])
         } else {
-            books.append(Book([page]))
+            books.append(NoteBook([page]))
         }
         pageCount += 1
         byteCount += bytes.count

@@ -1,6 +1,7 @@
 internal import Glibc
 package import NIOCore
 internal import NIOPosix
+package import ShardEngine
 internal import Synchronization
 
 /// An object that continues on another event loop. Unlike a closure, it can be sent without an allocation.
@@ -12,6 +13,7 @@ package protocol Deliverable: AnyObject, Sendable {
 /// A shard, as code on its event loop calls it.
 package protocol WorkReceiver: AnyObject, Sendable {
     func arrive(_ work: any ShardWork, at place: ShardPlace)
+    func lookAhead(toValueAt scanPlace: UInt64) -> ValueLookahead
 }
 
 /// Takes work from one event loop to another, where it runs in the order in which it was sent.
@@ -33,6 +35,18 @@ package final class Courier: @unchecked Sendable {
         _ work: any ShardWork, at place: ShardPlace, to shard: any WorkReceiver, on destination: any EventLoop
     ) {
         send(.work(work, place, shard), to: destination)
+    }
+
+    /// For work with a `scatteredValue`. It runs after the rest of its hand-over, and the destination may be
+    /// the current event loop.
+    package static func send(
+        _ work: any ShardWork, at place: ShardPlace, reading scanPlace: UInt64, to shard: any WorkReceiver,
+        on destination: any EventLoop
+    ) {
+        guard let courier = Routes.current?.courier(to: destination) else {
+            return send(work, at: place, to: shard, on: destination)
+        }
+        (courier.filling ?? courier.beginLoad()).scattered.add(work, at: place, reading: scanPlace, to: shard)
     }
 
     private let home: any EventLoop
@@ -87,11 +101,13 @@ extension Courier {
     /// The items of one hand-over. Sendable because only its current holder accesses it.
     private final class Load: @unchecked Sendable {
         var items: [Item] = []
+        var scattered = ScatteredWork()
         var courier: Courier?
 
         func deliver() {
             for item in items { item.deliver() }
             items.removeAll(keepingCapacity: items.count <= keptItemCount)
+            scattered.deliver()
             courier.take()?.spares.withLock { if $0.count < spareCountMax { $0.append(self) } }
         }
     }

@@ -157,10 +157,11 @@ final class CommandRun: Deliverable, @unchecked Sendable {
     func startRound(_ service: any SortedSetService) {
         // Keeps the round open until every part has been handed over.
         pendingCount.store(1, ordering: .relaxed)
+        let mayForward = forwarder != nil
         for part in parts where !part.isDone && part.isTaken {
             pendingCount.add(1, ordering: .relaxed)
             part.run = self
-            if !part.forwardIfOwnedElsewhere() { service.enqueue(part, at: part.place) }
+            if !mayForward || !part.forwardIfOwnedElsewhere() { service.enqueue(part, at: part.place) }
         }
         finished()
     }
@@ -192,6 +193,8 @@ final class CommandRun: Deliverable, @unchecked Sendable {
         if parts.count == 1 {
             parts[0].takeAllReplies(into: &output)
         } else {
+            for index in parts.indices { ShardPart.prefetch(ObjectIdentifier(parts[index])) }
+            for part in parts { part.prefetch() }
             while takenCount < order.count, parts[Int(order[takenCount])].takeReply(into: &output) { takenCount += 1 }
         }
     }

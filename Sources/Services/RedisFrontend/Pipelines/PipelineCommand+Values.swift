@@ -1,4 +1,6 @@
+internal import Leaderboards
 internal import RESP
+internal import ShardModel
 
 /// What a direct command does with a value. In the order of the scope that it needs: read, write, admin.
 enum ValueVerb: UInt8 {
@@ -19,8 +21,10 @@ extension PipelineCommand {
             bytes[arguments[1]].reduce(0, |) < 0x80
         else { return nil }
         // As `DataCommand.cost`.
-        return PipelineCommand(
+        var command = PipelineCommand(
             verb, operand: operand, cost: verb == .hgetall ? 8 : verb == .expire ? 1 : 1 + arguments.count / 2)
+        command.scanPlace = LeaderboardKey.scanPlace(of: bytes[arguments[1]])
+        return command
     }
 
     private static func verb(of arguments: Ranges, _ bytes: UnsafeRawBufferPointer) -> (ValueVerb, operand: Int)? {

@@ -47,6 +47,12 @@ struct PipelineCommand {
     /// For a value: the increment, or the lifetime in milliseconds, where 0 stands for none.
     var operand: Int { first }
 
+    /// For a value: that of its key. Shares its storage with the score.
+    var scanPlace: UInt64 {
+        get { score.bitPattern }
+        set { score = Double(bitPattern: newValue) }
+    }
+
     static func prepared(_ index: Int) -> PipelineCommand {
         var command = PipelineCommand(.prepared)
         command.index = Int32(index)

@@ -35,6 +35,8 @@ final class ShardPart: ShardWork, @unchecked Sendable {
     private var replies: ReplyWriter
     /// Stands in while a runner has the replies. Kept, because all threads count references to one empty buffer.
     private var placeholder: ReplyWriter?
+    /// Where the last reply was. Only for prefetching, because the memory may be gone.
+    private var replyAddress: UnsafeRawPointer?
     /// Notified when a round has ended.
     var run: CommandRun?
 
@@ -134,6 +136,20 @@ final class ShardPart: ShardWork, @unchecked Sendable {
     /// After the first round, the number of remaining commands.
     var cost: Int { max(1, doneCount == 0 ? filledCost : commands.count - doneCount) }
 
+    var scatteredValue: UInt64? {
+        keepsEnds && !isDone && commands[doneCount].kind == .value ? commands[doneCount].scanPlace : nil
+    }
+
+    /// Another core has usually had the part's memory last.
+    func prefetch() {
+        Prefetch.elements(of: commands, from: doneCount)
+        Prefetch.elements(of: ends)
+        Prefetch.bytes(at: replyAddress)
+    }
+
+    /// Precedes `prefetch`.
+    static func prefetch(_ part: ObjectIdentifier) { Prefetch.object(part, byteCount: 320) }
+
     func touches(_ isMeant: (LeaderboardKey) -> Bool) -> Bool {
         rest.contains { $0.isDirect && isMeant(key(of: $0)) }
             || prepared.contains { $0.keys.contains(where: isMeant) }
@@ -188,7 +204,9 @@ final class ShardPart: ShardWork, @unchecked Sendable {
     private func runValues(_ shard: Shard, _ record: inout RecordBuilder, since first: Int) -> Bool {
         guard let shelf = OpenShelf(of: project, in: shard, at: record.time) else { return false }
         let (bytes, contents) = (batch.bytes, batch.contents)
+        var fetchedCount = doneCount
         repeat {
+            if doneCount == fetchedCount { fetchedCount += prefetchValues(on: shelf) }
             let next = commands[doneCount]
             let command = DirectValueCommand(
                 verb: next.verb, operand: next.operand, arguments: contents[Int(next.index)], bytes: bytes,
@@ -198,6 +216,16 @@ final class ShardPart: ShardWork, @unchecked Sendable {
             if keepsEnds { ends.append(replies.buffer.writerIndex) }
         } while mayContinue(replies.buffer.readableBytes, record, since: first) && commands[doneCount].kind == .value
         return true
+    }
+
+    /// Returns how many of the next commands it has covered.
+    private func prefetchValues(on shelf: OpenShelf) -> Int {
+        var count = 1
+        while doneCount + count < commands.count, count < ValueLookahead.groupSize,
+            commands[doneCount + count].kind == .value
+        { count += 1 }
+        if count > 1 { shelf.prefetch(count: count) { commands[doneCount + $0].scanPlace } }
+        return count
     }
 
     /// Runs the next command, and those up to a direct command on a value.
@@ -362,7 +390,10 @@ final class ShardPart: ShardWork, @unchecked Sendable {
         guard takenCount < doneCount else { return false }
         let place = ends.count - (doneCount - takenCount)
         let count = ends[place] - replies.buffer.readerIndex
-        replies.buffer.readWithUnsafeReadableBytes { output.writeBytes(UnsafeRawBufferPointer(rebasing: $0[..<count])) }
+        replies.buffer.readWithUnsafeReadableBytes { bytes in
+            replyAddress = bytes.baseAddress
+            return output.writeBytes(UnsafeRawBufferPointer(rebasing: bytes[..<count]))
+        }
         takenCount += 1
         if isTaken { clearReplies() }
         return true

@@ -4,7 +4,13 @@ struct SpareParts {
 
     static let countMax = 1024
 
-    mutating func take() -> ShardPart? { parts.popLast() }
+    mutating func take() -> ShardPart? {
+        if parts.count >= 3 {
+            ShardPart.prefetch(ObjectIdentifier(parts[parts.count - 3]))
+            parts[parts.count - 2].prefetch()
+        }
+        return parts.popLast()
+    }
 
     mutating func put(_ part: consuming ShardPart) {
         guard parts.count < Self.countMax else { return }

@@ -75,10 +75,13 @@ enum ValueNote {
         key.write(bytes: name)
     }
 
+    /// The first 8 bytes of a visible key's note.
+    static func lead(ofHeadAt scanPlace: UInt64) -> UInt64 { UInt64(UInt8(ascii: "k")) << 56 | scanPlace }
+
     /// For a visible key.
     @inline(__always)
     static func write(headOf id: Notes.Bytes, to key: inout FixedWriter) {
-        key.write((UInt64(UInt8(ascii: "k")) << 56 | LeaderboardKey.scanPlace(of: id)).byteSwapped)
+        key.write(lead(ofHeadAt: LeaderboardKey.scanPlace(of: id)).byteSwapped)
         key.write(bytes: id)
     }
 

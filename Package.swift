@@ -843,6 +843,7 @@ let package = Package(
                 "Leaderboards", "ObjectStorage", "ObjectStores", "TestSupport",
                 .product(name: "NIOHTTP1", package: "swift-nio"),
             ], swiftSettings: shared),
+        .testTarget(name: "HTTP2SessionsTests", dependencies: ["HTTP2Sessions", nioCore], swiftSettings: shared),
         .testTarget(name: "BackupArchivesTests", dependencies: ["BackupArchives"], swiftSettings: shared),
         .testTarget(
             name: "ArchitectureTests", dependencies: ["LaureldSettings", "TestSupport"], swiftSettings: shared),

@@ -5,6 +5,7 @@ import https from 'node:https'
 import { once } from 'node:events'
 import { buffer } from 'node:stream/consumers'
 import { setTimeout } from 'node:timers/promises'
+import { gunzipSync } from 'node:zlib'
 
 const [url, certificate] = process.argv.slice(2)
 const ca = fs.readFileSync(certificate)
@@ -12,7 +13,12 @@ const session = http2.connect(url, { ca })
 const agent = new https.Agent({ ca, keepAlive: true, maxSockets: 1 })
 
 async function describe(status, { date, ...headers }, body) {
-  return { status, hasDate: Boolean(date), headers, body: (await buffer(body)).toString('latin1') }
+  let bytes = await buffer(body)
+  if (headers['content-encoding'] && bytes.length > 0) bytes = gunzipSync(bytes)
+  // Background work changes the position, and so tags and lengths. Node compares the length with the body.
+  headers['content-length'] &&= 'present'
+  headers.etag &&= headers.etag.split('.')[0]
+  return { status, hasDate: Boolean(date), headers, body: bytes.toString().replace(/"position":"\d+"/, '') }
 }
 
 async function askHTTP2({ method, path, headers, body, pause }) {

@@ -58,6 +58,22 @@ class Clients(SecureTest):
             text = run("nghttp", "--window-bits=8", "--padding=20", "-H", f"x-api-key: {self.key}", self.url + path)
             self.assertEqual(text, self.curl(path, "--http1.1"))
 
+    def test_responses_wait_for_a_full_socket(self) -> None:
+        self.serve()
+        self.upload(1000)
+        client = self.client(window=1 << 30)
+        bodies = dict.fromkeys(range(1, 201, 2), b"")
+        client.send(Frame(h2.WINDOW_UPDATE, 0, 0, (1 << 30).to_bytes(4)), *(client.head(n, f"GET {TOP}?limit=1000") for n in bodies))
+        # Waits behind those pages, which have several megabytes.
+        self.totals()
+        while bodies:
+            frame = client.until(DATA)
+            bodies[frame.stream] += frame.payload
+            if frame.flags & END_STREAM:
+                self.assertEqual(len(json.loads(bodies.pop(frame.stream))["entries"]), 1000)
+        client.send(client.head(201, f"GET {TOP}"))
+        self.assertIn("entries", json.loads(client.body()))
+
     def test_each_of_many_concurrent_scores_counts_once(self) -> None:
         self.serve()
         (self.folder / "score").write_bytes(SCORE)
@@ -80,6 +96,17 @@ class Clients(SecureTest):
             }
         }""", [self.key, SCORE.decode(), PATIENCE])
         self.assertEqual(protocol, "h2")
+
+    def test_a_live_board_ends_completely_when_the_node_stops(self) -> None:
+        self.serve("shutdown-seconds=10")
+        client = self.client()
+        client.send(client.head(1, "GET /v1/leaderboards/race/live"))
+        client.until(DATA)
+        self.node.process.terminate()
+        client.send(client.until(PING)._replace(flags=h2.ACK))
+        client.body()
+        client.connection.close()
+        self.assertEqual(self.node.process.wait(PATIENCE), 0)
 
     def test_sessions_are_resumed(self) -> None:
         self.serve()

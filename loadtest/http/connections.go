@@ -5,12 +5,12 @@ package main
 
 import (
 	"bufio"
-	"crypto/tls"
 	"flag"
 	"fmt"
 	"io"
 	"log"
 	"math/rand"
+	"net"
 	"net/http"
 	"os"
 	"time"
@@ -63,21 +63,14 @@ func askHTTP2(server io.Writer, replies *bufio.Reader, path string) {
 }
 
 func connectUntil(end time.Time) (count int) {
-	config := &tls.Config{
-		InsecureSkipVerify: true, MinVersion: tls.VersionTLS13, CurvePreferences: []tls.CurveID{tls.X25519},
-		NextProtos: []string{*protocol},
-	}
-	replies := bufio.NewReader(nil)
+	var resumed *ticket
+	dialer := net.Dialer{KeepAlive: -1}
+	records, replies := bufio.NewReader(nil), bufio.NewReader(nil)
 	for ; time.Now().Before(end); count++ {
-		isResuming := *resume && count > 0
-		if !isResuming {
-			// A first visit asks for tickets, too.
-			config.ClientSessionCache = tls.NewLRUClientSessionCache(1)
-		}
-		server := must(tls.Dial("tcp", fmt.Sprint("127.0.0.1:", *port), config))
-		if state := server.ConnectionState(); state.DidResume != isResuming || state.NegotiatedProtocol != *protocol {
-			log.Fatal("unexpected handshake: resumed ", state.DidResume, ", protocol ", state.NegotiatedProtocol)
-		}
+		socket := must(dialer.Dial("tcp", fmt.Sprint("127.0.0.1:", *port)))
+		records.Reset(socket)
+		server := &session{socket: socket, records: records}
+		server.shakeHands(*protocol, resumed)
 		replies.Reset(server)
 		path := fmt.Sprintf("/v1/leaderboards/bench/rank/player-%08d", 1+rand.Intn(*users))
 		if *protocol == "h2" {
@@ -85,7 +78,13 @@ func connectUntil(end time.Time) (count int) {
 		} else {
 			askHTTP1(server, replies, path)
 		}
-		server.Close()
+		server.closeNotify()
+		socket.Close()
+		if *resume {
+			if resumed = server.ticket; resumed == nil {
+				log.Fatal("the server sent no ticket")
+			}
+		}
 	}
 	return count
 }

@@ -1,14 +1,13 @@
 #!/usr/bin/env python3
 """Scores, ranks and new connections over TLS, beside nginx in front of Node and Redis.
 
-    tls.py LAURELD [LAURELD ...] [--runs 3] [--seconds 2] [--only REGEX] [--set NAME=VALUE]
+    tls.py LAURELD [LAURELD ...] [--runs 3] [--seconds 2] [--only REGEX] [--set NAME=VALUE] [--shared]
 
 All servers use the same P-256 certificate, TLS 1.3, X25519, AES-128-GCM and session tickets, and take turns. Redis syncs before
 it replies. Nobody keeps an access log or a history. h2load sends only one body, so its scores add to one player's total.
 
 Prints a Markdown table of medians: the rate, the servers' processor time for a request, and both as ratios to nginx, Node and
-Redis. Clients share the cores, and a handshake costs a client about as much as a server, so the second ratio is closer to what a
-dedicated machine would show.
+Redis. The servers get half of the cores and the clients the rest, as if they were on separate machines.
 """
 
 import argparse
@@ -28,7 +27,7 @@ from compare import HERE, free_port
 
 USERS = 100_000
 NGINX = """
-daemon off; worker_processes auto; pid nginx.pid;
+daemon off; worker_processes {workers}; pid nginx.pid;
 events {{ worker_connections 1024; }}
 http {{
     access_log off;
@@ -83,17 +82,23 @@ class Server:
 class Bench(contextlib.ExitStack):
     """Starts servers, and runs clients that return how many requests succeeded."""
 
-    def __init__(self, folder: Path, seconds: int) -> None:
+    def __init__(self, folder: Path, seconds: int, *, is_shared: bool = False) -> None:
         super().__init__()
         self.folder, self.seconds = folder, seconds
         self.users = [f"player-{number:08d}" for number in range(1, USERS + 1)]
         run("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-subj", "/CN=localhost",
             "-keyout", folder / "key.pem", "-out", folder / "certificate.pem")
-        run("go", "build", "-o", folder / "connections", HERE / "connections.go")
+        run("go", "build", "-o", folder / "connections", HERE / "connections.go", HERE / "handshake.go")
         (folder / "score").write_text(json.dumps({"leaderboard": "total", "user": self.users[0], "score": 1}))
         (folder / "ranks").write_text("".join(f"/v1/leaderboards/bench/rank/{user}\n" for user in self.users[::10]))
+        cores = sorted(os.sched_getaffinity(0))
+        self.server_cores = cores if is_shared else cores[len(cores) // 2:]
+        # SwiftNIO counts the machine's cores, whatever the affinity is.
+        os.environ["NIO_SINGLETON_GROUP_LOOP_COUNT"] = str(len(self.server_cores))
+        os.sched_setaffinity(0, set(cores) - set(self.server_cores) or cores)
 
     def start(self, *command: str | Path) -> int:
+        command = ("taskset", "--cpu-list", ",".join(map(str, self.server_cores)), *command)
         process = self.enter_context(subprocess.Popen(command, cwd=self.folder, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL))
         self.callback(process.terminate)
         return process.pid
@@ -105,7 +110,7 @@ class Bench(contextlib.ExitStack):
         wait_for("redis-cli", "-p", redis, "PING")
         run("redis-cli", "-p", redis, "--pipe", text="".join(f"ZADD bench 0 {user}\r\n" for user in self.users))
         server.processes.append(self.start("node", HERE / "node-redis.mjs", node, redis))
-        (self.folder / "nginx.conf").write_text(NGINX.format(node=node, port=server.port))
+        (self.folder / "nginx.conf").write_text(NGINX.format(workers=len(self.server_cores), node=node, port=server.port))
         master = self.start("/usr/sbin/nginx", "-p", self.folder, "-e", "stderr", "-c", "nginx.conf")
         wait_for(*server.curl(f"/v1/leaderboards/bench/rank/{self.users[0]}"))
         server.processes += map(int, run("pgrep", "--parent", str(master)).split())
@@ -156,7 +161,8 @@ class Bench(contextlib.ExitStack):
     def measure(self, server: Server, load: Callable[[Server], int]) -> tuple[float, float]:
         """Requests in a second, and in a second of processor time."""
         before = server.processor_seconds()
-        count = load(server)
+        if not (count := load(server)):
+            raise SystemExit(f"{server.name} completed no request. Is the machine busy?")
         return count / self.seconds, count / (server.processor_seconds() - before)
 
 
@@ -174,11 +180,13 @@ def main() -> None:
     parser.add_argument("--seconds", type=int, default=2)
     parser.add_argument("--only", default="", help="the rows to measure")
     parser.add_argument("--set", action="append", default=["history=off"], help="a setting of laureld")
+    parser.add_argument("--shared", action="store_true", help="let clients and servers use all cores")
     options = parser.parse_args()
-    with tempfile.TemporaryDirectory(prefix="laurel-tls-") as folder, Bench(Path(folder), options.seconds) as bench:
+    with tempfile.TemporaryDirectory(prefix="laurel-tls-") as folder, Bench(Path(folder), options.seconds, is_shared=options.shared) as bench:
         servers = [bench.start_peer()] + [bench.start_laurel(program, options.set) for program in options.laureld]
         # Lets Node compile its hot functions.
-        bench.wrk(servers[0], "rank.lua")
+        for script in ("rank.lua", "single.lua"):
+            bench.wrk(servers[0], script)
         print("| 64 at a time |", " | ".join(server.name for server in servers), "|\n|---|" + "---|" * len(servers))
         for name, load in bench.loads().items():
             if re.search(options.only, name):

@@ -1,5 +1,6 @@
 import HTTP2Sessions
 import NIOCore
+import NIOSSL
 import NodeCalls
 
 /// An HTTP/2 connection: moves bytes between TLS and the session, and keeps the timers. Each stream is an `HTTP2Request`.
@@ -89,7 +90,7 @@ final class HTTP2Handler: ChannelDuplexHandler, OutboxSender, @unchecked Sendabl
     }
 
     func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
-        if case .inputClosed? = event as? ChannelEvent { return close() }
+        if case .inputClosed? = event as? ChannelEvent { return closeSocket(context) }
         if event is ChannelShouldQuiesceEvent { shutDown() }
     }
 
@@ -185,6 +186,13 @@ final class HTTP2Handler: ChannelDuplexHandler, OutboxSender, @unchecked Sendabl
         wake(at: closing)
         session.shutDown()
         sendSoon()
+    }
+
+    /// Closes without a TLS alert, for a client that has left. Frames show by themselves whether a response is complete.
+    private func closeSocket(_ context: ChannelHandlerContext) {
+        self.context = nil
+        let tls = try? context.pipeline.syncOperations.context(handlerType: NIOSSLServerHandler.self)
+        (tls ?? context).close(promise: nil)
     }
 
     private func close(_ reason: HTTP2Session.Reason? = nil) {

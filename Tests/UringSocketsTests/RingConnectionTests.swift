@@ -266,4 +266,4 @@ struct RingConnectionTests {
 }
 
 /// Requests after which a connection uses the ring.
-private let warmUpCount = 5
+private let warmUpCount = 10

@@ -46,8 +46,8 @@ final class RingConnection: ChannelDuplexHandler, DirectSocket, @unchecked Senda
     /// NIO has something to send, and must get all that follows.
     private var isNIOSending = false
 
-    /// Joining the ring costs more than a request or two.
-    private static let readCountMin = 3
+    /// Joining the ring costs more than a request or two. With TLS, one request takes up to six reads.
+    private var readCountMin: Int { reader == nil ? 8 : 3 }
     /// Longer answers are sent from where they are.
     private static let copiedByteCountMax = 16 << 10
     private static let receivedByteCountMaxMax = 128 << 10
@@ -86,7 +86,7 @@ final class RingConnection: ChannelDuplexHandler, DirectSocket, @unchecked Senda
     }
 
     private func join(_ context: ChannelHandlerContext) -> Bool {
-        guard readCount >= Self.readCountMin, ring.connectionCount >= connectionCountMin, !isInputOver else {
+        guard readCount >= readCountMin, ring.connectionCount >= connectionCountMin, !isInputOver else {
             return false
         }
         let added = try? context.pipeline.syncOperations.withUnsafeTransportIfAvailable(of: NIOBSDSocket.Handle.self) {

@@ -29,30 +29,22 @@ extension MemberTable {
         hashes: UnsafeMutablePointer<UInt64>, into slots: UnsafeMutablePointer<UInt32>
     ) {
         for place in ranges.indices {
-            let range = unsafe ranges[place]
-            guard 1...Self.nameBytesMax ~= range.count else { continue }
-            unsafe hashes[place] = hash(of: UnsafeRawBufferPointer(rebasing: bytes[range]))
-            unsafe index.prefetch(hash: hashes[place])
+            unsafe hashes[place] = hash(of: UnsafeRawBufferPointer(rebasing: bytes[ranges[place]]))
         }
+        // In a loop of their own, more of these page walks overlap.
+        for place in ranges.indices { unsafe index.prefetch(hash: hashes[place]) }
         for place in ranges.indices {
-            guard unsafe 1...Self.nameBytesMax ~= ranges[place].count else { continue }
-            unsafe slots[place] = index.guess(hash: hashes[place])
-            guard unsafe slots[place] != none else { continue }
-            unsafe intrinsic_prefetch(offsets.address(of: Int(slots[place])))
+            let guess = unsafe ranges[place].isEmpty ? none : index.guess(hash: hashes[place])
+            unsafe slots[place] = guess
+            if guess < SlotTable.unsure { unsafe intrinsic_prefetch(offsetAddress(of: guess)) }
         }
-        for place in ranges.indices {
-            guard unsafe 1...Self.nameBytesMax ~= ranges[place].count && slots[place] != none else { continue }
+        for place in ranges.indices where unsafe slots[place] < SlotTable.unsure {
             unsafe intrinsic_prefetch(names.address(of: offset(of: slots[place])))
         }
-        for place in ranges.indices {
-            let range = unsafe ranges[place]
-            guard 1...Self.nameBytesMax ~= range.count else {
-                unsafe slots[place] = none
-                continue
-            }
-            let name = unsafe UnsafeRawBufferPointer(rebasing: bytes[range])
+        for place in ranges.indices where unsafe slots[place] != none {
+            let name = unsafe UnsafeRawBufferPointer(rebasing: bytes[ranges[place]])
             let guess = unsafe slots[place]
-            if guess != none, unsafe isName(name, of: guess) { continue }
+            if guess != SlotTable.unsure, unsafe isName(name, of: guess) { continue }
             unsafe slots[place] = find(name, hash: hashes[place]) ?? none
         }
     }
@@ -75,7 +67,7 @@ extension MemberTable {
         return unsafe [UInt64](unsafeUninitializedCapacity: slots.count) { hashes, initialized in
             for place in slots.indices {
                 if place &+ 2 * ahead < slots.count {
-                    unsafe intrinsic_prefetch(offsets.address(of: Int(slots[place &+ 2 * ahead])))
+                    unsafe intrinsic_prefetch(offsetAddress(of: slots[place &+ 2 * ahead]))
                     unsafe intrinsic_prefetch(names.address(of: offset(of: slots[place &+ ahead])))
                 }
                 unsafe hashes[place] = hash(of: name(of: slots[place]))

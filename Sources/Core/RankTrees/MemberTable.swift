@@ -15,7 +15,8 @@ package struct MemberTable: ~Copyable {
     let seed: UInt64
     var names: NameArena
     var index: SlotTable
-    var offsets = ChunkedMemory(stride: 4, chunkShift: 19, fill: 0xFF)
+    private static let offsetsShift = 19
+    var offsets = ChunkedMemory(stride: 4, chunkShift: offsetsShift, fill: 0xFF)
     /// Slots below this have been used at some time.
     package internal(set) var slotCapacity = 0
     /// Number of names.
@@ -176,11 +177,15 @@ extension MemberTable {
     }
 
     @inline(__always)
+    func offsetAddress(of slot: UInt32) -> UnsafeMutableRawPointer {
+        unsafe offsets.address(of: Int(truncatingIfNeeded: slot), stride: 4, shift: Self.offsetsShift)
+    }
+    @inline(__always)
     func offset(of slot: UInt32) -> UInt32 {
-        unsafe offsets.address(of: Int(truncatingIfNeeded: slot)).load(as: UInt32.self)
+        unsafe offsetAddress(of: slot).load(as: UInt32.self)
     }
     @inline(__always)
     func setOffset(_ offset: UInt32, of slot: UInt32) {
-        unsafe offsets.address(of: Int(truncatingIfNeeded: slot)).storeBytes(of: offset, as: UInt32.self)
+        unsafe offsetAddress(of: slot).storeBytes(of: offset, as: UInt32.self)
     }
 }

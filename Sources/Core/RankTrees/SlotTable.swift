@@ -71,20 +71,24 @@ package struct SlotTable: ~Copyable {
         }
     }
 
-    /// The first slot in the hash's first line that is likely the right one; `none` if there is none. Prefetches
-    /// the next line if a search will need it.
+    /// The first slot in the hash's first line that is likely the right one. Otherwise `none`, or `unsure` if a
+    /// search must go on, whose next line is then prefetched.
     @inline(__always)
     func guess(hash: UInt64) -> UInt32 {
         let segment = segment(of: hash)
         let line = segment.firstLine(of: hash)
         let candidates = segment.candidates(inLine: line, for: hash)
         guard candidates != 0 else {
-            unsafe intrinsic_prefetch(segment.address(ofLine: line &+ (segment.hasEmpty(inLine: line) ? 0 : 1)))
-            return none
+            let isFull = !segment.hasEmpty(inLine: line)
+            unsafe intrinsic_prefetch(segment.address(ofLine: line &+ (isFull ? 1 : 0)))
+            return isFull ? Self.unsure : none
         }
         let cell = segment[line, candidates.trailingZeroBitCount]
-        return cell < Segment.tombstone ? cell & segment.slotMask : none
+        return cell < Segment.tombstone ? cell & segment.slotMask : Self.unsure
     }
+
+    /// Greater than every slot, and less than `none`.
+    static var unsure: UInt32 { .max - 1 }
 
     @inline(__always)
     func prefetch(hash: UInt64) {

@@ -67,10 +67,15 @@ extension CommandBatch {
     @inline(__always)
     private static func header(_ mark: UInt8, in bytes: UnsafeRawBufferPointer, at position: inout Int) -> Int? {
         var index = position
-        guard index + 4 <= bytes.count, unsafe bytes[index] == mark else { return nil }
-        let first = unsafe bytes[index + 1] &- UInt8(ascii: "0")
+        guard index &+ 4 <= bytes.count, unsafe bytes[index] == mark else { return nil }
+        let first = unsafe bytes[index &+ 1] &- UInt8(ascii: "0")
         guard first <= 9 else { return nil }
         var value = Int(first)
+        // Most have one digit.
+        if unsafe bytes.loadUnaligned(fromByteOffset: index &+ 2, as: UInt16.self) == UInt16(0x0D0A).bigEndian {
+            position = index &+ 4
+            return value
+        }
         index += 2
         let digitsEnd = min(bytes.count - 1, index + 8)
         while index < digitsEnd {

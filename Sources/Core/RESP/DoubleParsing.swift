@@ -14,21 +14,26 @@ private func parseShortDecimal(_ bytes: borrowing Span<UInt8>) -> Double? {
     guard !bytes.isEmpty, bytes.count <= 17 else { return nil }
     let isNegative = bytes[0] == UInt8(ascii: "-")
     var digits: Int64 = 0
-    var digitCount = 0
-    var digitsBeforePoint: Int?
-    for index in (isNegative ? 1 : 0)..<bytes.count {
-        if bytes[index] == UInt8(ascii: "."), digitsBeforePoint == nil {
-            digitsBeforePoint = digitCount
-            continue
-        }
-        let digit = bytes[index] &- UInt8(ascii: "0")
-        guard digit <= 9 else { return nil }
-        digits = digits &* 10 &+ Int64(digit)
-        digitCount += 1
-    }
-    guard (1...15).contains(digitCount) else { return nil }
-    let magnitude = Double(digits) / powersOfTen[digitCount - (digitsBeforePoint ?? digitCount)]
+    var index = isNegative ? 1 : 0
+    let wholeCount = readDigits(of: bytes, at: &index, into: &digits)
+    if index < bytes.count, bytes[index] == UInt8(ascii: ".") { index += 1 }
+    let fractionCount = readDigits(of: bytes, at: &index, into: &digits)
+    guard index == bytes.count, (1...15).contains(wholeCount + fractionCount) else { return nil }
+    let magnitude = Double(digits) / powersOfTen[fractionCount]
     return isNegative ? -magnitude : magnitude
+}
+
+/// Returns how many there are.
+@inline(__always)
+private func readDigits(of bytes: borrowing Span<UInt8>, at index: inout Int, into number: inout Int64) -> Int {
+    let start = index
+    while index < bytes.count {
+        let digit = unsafe bytes[unchecked: index] &- UInt8(ascii: "0")
+        if digit > 9 { break }
+        number = number &* 10 &+ Int64(digit)
+        index &+= 1
+    }
+    return index &- start
 }
 
 private let powersOfTen: InlineArray<16, Double> = [

@@ -50,6 +50,19 @@ package struct ReplyWriter: Sendable {
 
     package mutating func integer(_ value: Int) { header(":", Int64(value)) }
 
+    /// The integer 0 or 1 for each of the lowest `count` bits. Returns the length of one such reply.
+    package mutating func integers(bits: UInt32, count: Int) -> Int {
+        let zero: UInt32 = 0x3A30_0D0A  // ":0\r\n"
+        unsafe buffer.writeWithUnsafeMutableBytes(minimumWritableBytes: 4 * count) { bytes in
+            for index in 0..<count {
+                let reply = zero | (bits >> index & 1) << 16
+                unsafe bytes.storeBytes(of: reply.bigEndian, toByteOffset: 4 * index, as: UInt32.self)
+            }
+            return 4 * count
+        }
+        return 4
+    }
+
     package mutating func bulk(_ text: String) {
         header("$", Int64(text.utf8.count))
         buffer.writeString(text)

@@ -18,12 +18,14 @@ struct SetEntryOperation {
         self.bits = bits
     }
 
+    @inline(__always)
     func write(to writer: inout ByteWriter) {
         writer.writeVarint(UInt64(leaderboard))
         writer.writeRun(member)
         writer.write(bits)
     }
 
+    @inline(__always)
     init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         leaderboard = UInt32(truncatingIfNeeded: try reader.readVarint())
         member = try reader.readRun()

@@ -60,9 +60,12 @@ extension CommandRunner {
         }
         guard run.count > 0 else { return nil }
         var goesOn = !record.isFull
-        for index in 0..<run.count {
-            reply.integer(Int(run.added &>> UInt32(index) & 1))
-            if !done(reply.buffer) { goesOn = false }
+        let start = reply.buffer.writerIndex
+        let length = reply.integers(bits: run.added, count: run.count)
+        var written = reply.buffer
+        for count in 1...run.count {
+            written.moveWriterIndex(to: start + count * length)
+            if !done(written) { goesOn = false }
         }
         return goesOn
     }

@@ -72,7 +72,7 @@ struct JointWorkTests {
             let neighbour = Everywhere("ann", node, project: "neighbour")
             place.log.decide()
             await place.log.arrival()
-            #expect(flood.count { $0.parts[0].work.runCount == 1 } == 256)
+            #expect(flood.count { $0.parts[0].work.runCount == 1 } == 128)
             place.log.decide()
             #expect(await neighbour.ends() == [nil, nil, nil, nil])
             place.log.run()

@@ -24,9 +24,9 @@ final class JointQueue: Sendable {
         func isDue(_ entry: Entry) -> Bool { !(entry.needsTie && isTiePending) }
     }
 
-    /// What a round takes: a record has room for all of it, and one project leaves room for others.
-    private static let weightMax = 4096
-    private static let projectWeightMax = 1024
+    /// What a round takes: a record that admits writes has room for 2 MiB more, and one project leaves room for others.
+    private static let weightMax = 1792
+    private static let projectWeightMax = 512
 
     let log: any CallableLog
     private let table: ShardTable

@@ -17,6 +17,7 @@ final class TransactionPart: JointPart, @unchecked Sendable {
 
     /// Other projects wait for a round, so it scans no larger key.
     private static let scannedCountMax = 1024
+    private static let scannedByteCountMax = 64 << 10
 
     init(_ commands: ShardPart) { self.commands = commands }
 
@@ -40,7 +41,7 @@ final class TransactionPart: JointPart, @unchecked Sendable {
         if isMerged, hasBlockedClients { return false }
         for key in scannedKeys {
             if let set = shard.sortedSet(key, at: shard.time), set.count > Self.scannedCountMax { return false }
-            if let value = shard.value(key, at: shard.time), value.isLarge, value.count > Self.scannedCountMax {
+            if let value = shard.value(key, at: shard.time), value.byteCount > Self.scannedByteCountMax {
                 return false
             }
         }

@@ -12,7 +12,7 @@ struct TransactionReader {
         let command: PipelineCommand
         let reference: KeyReference?
         let place: ShardPlace
-        /// The keys of which it may visit every member.
+        /// The keys of which it may visit or return everything.
         var scannedKeys: [LeaderboardKey] = []
     }
 
@@ -22,6 +22,14 @@ struct TransactionReader {
     private(set) var readCount = 0
     /// As `JointWork.weight`.
     private(set) var weight = 0
+
+    /// Whether its replies can be much longer than its commands.
+    var hasLongReplies: Bool {
+        items.contains { item in
+            if item.scannedKeys.isEmpty { return false }
+            return item.command.isDirect || !prepared[Int(item.command.index)].trims
+        }
+    }
 
     private let service: any SortedSetService
     private let keys: KeyCache
@@ -128,15 +136,18 @@ struct TransactionReader {
 }
 
 extension PipelineCommand {
-    fileprivate var scans: Bool { kind == .range ? (first < 0) != (last < 0) : kind == .value && verb == .hgetall }
+    fileprivate var scans: Bool {
+        kind == .range ? (first < 0) != (last < 0) : kind == .value && [.get, .hget, .hmget, .hgetall].contains(verb)
+    }
 }
 
 extension PreparedCommand {
     /// Whether its time may grow with the size of its keys.
     fileprivate var scans: Bool {
         switch name {
-        case .del, .unlink, .rename, .renamenx: true
-        case .zadd, .zrem, .zmscore, .hset, .hmset, .hmget, .hdel, .sadd, .srem: false
+        case .del, .unlink, .rename, .renamenx, .get, .mget, .getex, .getrange, .hget, .hmget: true
+        case .set: arguments[3...].contains { $0.says("get") }
+        case .zadd, .zrem, .zmscore, .hset, .hmset, .hdel, .sadd, .srem: false
         default: command.cost >= 8
         }
     }

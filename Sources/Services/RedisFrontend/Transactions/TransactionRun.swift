@@ -67,6 +67,8 @@ final class TransactionRun: JointWork, Deliverable, @unchecked Sendable {
         {
             addTransaction(of: caller.project.text, version)
             commandCount += reader.items.count + 2
+            // The client must read them before more is run.
+            if reader.hasLongReplies { break }
         }
         return commandCount > 0
     }

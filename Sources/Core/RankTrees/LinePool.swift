@@ -1,6 +1,7 @@
 /// Memory for the segments of a large `SlotTable`, in huge pages. In small pages, nearly every look-up would wait for a page walk.
 ///
-/// First fit: there are few holes, and a segment is rebuilt only after hundreds of insertions.
+/// First fit: there are few holes, and a segment is rebuilt only after hundreds of insertions. Tables don't shrink,
+/// so pages are kept to the end.
 /// Invariant: `holes` are sorted, and neither overlap nor touch.
 @safe
 final class LinePool {

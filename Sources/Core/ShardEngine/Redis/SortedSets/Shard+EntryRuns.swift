@@ -21,7 +21,7 @@ extension Shard {
         guard set.isPlain, leaderboard.allTime.takesScoresOnly, admitsAll(entries, in: leaderboard) else {
             return (0, 0)
         }
-        let (board, members, column) = (leaderboard.allTime, leaderboard.members, leaderboard.rules.first)
+        let (board, members, coding) = (leaderboard.allTime, leaderboard.members, leaderboard.rules.coding)
         return withUnsafeTemporaryAllocation(of: UInt32.self, capacity: Self.entryRunCountMax) { slots in
             set.lookUp(entries, in: bytes, into: slots)
             var (count, changeCount, added) = (0, 0, UInt32(0))
@@ -32,7 +32,7 @@ extension Shard {
                 let slot = slots[count] == SortedSet.noSlot ? members.member(named: member) : slots[count]
                 guard
                     let outcome = board.place(
-                        slot, nameHash: members.table.hash(of: member), key: column.key(ofBits: bits))
+                        slot, nameHash: members.table.hash(of: member), key: coding.key(ofBits: bits))
                 else { continue }
                 log(SetEntryOperation(leaderboard: leaderboard.number, member: member, bits: bits), outcome, &record)
                 if outcome.oldRank == nil { added |= 1 &<< UInt32(count) }

@@ -88,7 +88,7 @@ extension Shard {
         if board.takesScoresOnly {
             outcome = board.place(
                 slot, nameHash: leaderboard.members.table.hash(of: member),
-                key: leaderboard.rules.first.key(ofBits: bits))
+                key: leaderboard.rules.coding.key(ofBits: bits))
         } else {
             outcome = enterWithDetours(slot, bits: bits, into: board)
         }
@@ -170,7 +170,6 @@ extension Shard {
         if set.leaderboard.form.isTournament { throw .leaderboardExists }
         if set.leaderboard.isTrashed { throw .unknownLeaderboard }
         try submit(score, of: member, to: set.leaderboard, into: &record)
-        if case .refused(let refusal) = spareOutcome.status { throw refusal }
         guard spareOutcome.isAccepted else { return .unchanged }
         guard let previous = spareOutcome.previousScore else { return .added }
         // A later run with the same score changes only the time.

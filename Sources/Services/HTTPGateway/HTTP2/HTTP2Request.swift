@@ -112,11 +112,8 @@ final class HTTP2Request: ExchangeOwner, @unchecked Sendable {
         let body = HTTP2Body(stream, on: connection)
         (phase, hasTask, self.body) = (.working, true, body)
         let request = Request(stream.fields, body: RequestBody(asyncSequence: body))
-        var context = connection.client
-        // The connection's cache belongs to its event loop.
-        context.knownKey = nil
-        connection.clients.startTask { [connection, context] in
-            let response = try? await connection.clients.response(to: request, context)
+        connection.clients.startTask { [connection] in
+            let response = try? await connection.clients.response(to: request, connection.client)
             connection.eventLoop.execute { self.send(response ?? Response(status: .badRequest), tag: 0) }
         }
     }

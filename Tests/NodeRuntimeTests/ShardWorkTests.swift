@@ -48,6 +48,14 @@ struct ShardWorkTests {
         }
     }
 
+    @Test("nothing looks ahead into memory that another thread has")
+    func lentMemory() async throws {
+        try await NodePlace().run { node async throws in
+            let shard = try node.shard(of: .a)
+            #expect(await shard.looksAhead(after: [.lend, .takeBack]) == [false, true])
+        }
+    }
+
     @Test("answers that bring the next command at once don't lead to two appends at a time")
     func chains() async throws {
         let place = NodePlace()
@@ -243,5 +251,11 @@ struct ShardWorkTests {
             #expect(await works[3].end() != nil)
         }
         #expect(works.map(\.endCount) == [1, 1, 1, 1])
+    }
+}
+
+extension ShardActor {
+    fileprivate func looksAhead(after events: [ShardLifecycle.Event]) -> [Bool] {
+        events.map { transition($0) && lookAhead(toValueAt: 1) != nil }
     }
 }

@@ -17,13 +17,13 @@ extension ShardActor: @preconcurrency WorkReceiver {
         Courier.send(work, at: place, to: receiver, on: eventLoop)
     }
 
-    func lookAhead(toValueAt scanPlace: UInt64) -> ValueLookahead {
+    func lookAhead(toValueAt scanPlace: UInt64) -> ValueLookahead? {
         Prefetch.property(&commits)
         Prefetch.property(&parking)
         Prefetch.property(&stepCount)
         Prefetch.object(ObjectIdentifier(waiting))
         turns.prefetch()
-        return ValueLookahead(scanPlace: scanPlace, in: .passUnretained(shard))
+        return state.isLent ? nil : ValueLookahead(scanPlace: scanPlace, in: .passUnretained(shard))
     }
 
     /// Runs work whose turn has come. If it must wait for the disk, a reload or a hold, it is attempted again later.

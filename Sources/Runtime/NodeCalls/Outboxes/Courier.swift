@@ -13,7 +13,8 @@ package protocol Deliverable: AnyObject, Sendable {
 /// A shard, as code on its event loop calls it.
 package protocol WorkReceiver: AnyObject, Sendable {
     func arrive(_ work: any ShardWork, at place: ShardPlace)
-    func lookAhead(toValueAt scanPlace: UInt64) -> ValueLookahead
+    /// Nil while another thread has the shard's memory.
+    func lookAhead(toValueAt scanPlace: UInt64) -> ValueLookahead?
 }
 
 /// Takes work from one event loop to another, where it runs in the order in which it was sent.

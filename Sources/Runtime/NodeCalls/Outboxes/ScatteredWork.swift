@@ -36,11 +36,14 @@ struct ScatteredWork {
             Prefetch.object(ObjectIdentifier(items[index].shard), byteCount: 192)
         }
         withUnsafeTemporaryAllocation(of: ValueLookahead.self, capacity: group.count) { lookaheads in
+            var count = 0
             for index in group {
                 items[index].work.prefetch()
-                lookaheads[index - group.lowerBound] = items[index].shard.lookAhead(toValueAt: items[index].scanPlace)
+                guard let lookahead = items[index].shard.lookAhead(toValueAt: items[index].scanPlace) else { continue }
+                lookaheads[count] = lookahead
+                count += 1
             }
-            ValueLookahead.fetch(UnsafeMutableBufferPointer(rebasing: lookaheads[..<group.count]))
+            ValueLookahead.fetch(UnsafeMutableBufferPointer(rebasing: lookaheads[..<count]))
         }
     }
 }

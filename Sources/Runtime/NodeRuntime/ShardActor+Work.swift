@@ -7,7 +7,7 @@ import ShardEngine
 // The conformance checks at run time that its caller is on the event loop. `assumeIsolated` would allocate twice.
 extension ShardActor: @preconcurrency WorkReceiver {
     /// Runs work, immediately if the caller is on the shard's event loop and nothing must be waited for. Work of one
-    /// project runs in the order in which it was passed on.
+    /// project runs in the order in which it was passed on, except for work with a `scatteredValue`.
     nonisolated func enqueue(_ work: any ShardWork, at place: ShardPlace) {
         let receiver: any WorkReceiver = self
         if let value = work.scatteredValue {

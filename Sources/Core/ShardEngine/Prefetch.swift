@@ -22,11 +22,32 @@ internal import CIntrinsics
         withUnsafeMutablePointer(to: &value) { bytes(at: $0, count: min(MemoryLayout<Value>.size, 128)) }
     }
 
-    /// An array's header and some elements. Asking the array for their address would wait for the header.
+    /// The object that a property's first word refers to, if it does.
     @inlinable @inline(__always)
-    package static func elements<Element>(of array: [Element], from index: Int = 0, count: Int = 1) {
-        let (header, stride) = (unsafeBitCast(array, to: UnsafeRawPointer.self), MemoryLayout<Element>.stride)
-        bytes(at: header, count: 32)
-        bytes(at: header + (32 &+ index &* stride), count: count &* stride)
+    package static func storage<Value>(of value: inout Value, byteCount: Int = 64) {
+        bytes(at: withUnsafeMutableBytes(of: &value) { $0.load(as: UnsafeRawPointer?.self) }, count: byteCount)
+    }
+
+    /// The addresses of an array's header and of some elements.
+    ///
+    /// Compute them first and fetch afterwards. The compiler retains an array that is borrowed during a prefetch, and
+    /// that waits for the very memory.
+    struct Elements {
+        private let header: UnsafeRawPointer
+        private let offset: Int
+        private let byteCount: Int
+
+        @inline(__always)
+        init<Element>(of array: [Element], from index: Int = 0, count: Int) {
+            header = unsafeBitCast(array, to: UnsafeRawPointer.self)
+            offset = 32 &+ index &* MemoryLayout<Element>.stride
+            byteCount = count &* MemoryLayout<Element>.stride
+        }
+
+        @inline(__always)
+        func fetch() {
+            bytes(at: header, count: 32)
+            bytes(at: header + offset, count: byteCount)
+        }
     }
 }

@@ -65,7 +65,7 @@ package struct FairQueue: Sendable {
 
     // MARK: Arriving
 
-    package mutating func prefetch() { Prefetch.elements(of: flows, from: lastPlace) }
+    package mutating func prefetch() { Prefetch.Elements(of: flows, from: lastPlace, count: 1).fetch() }
 
     /// Whether work can run at once. Work that costs more than what is left must wait, as must all later work of the
     /// project.

@@ -53,9 +53,9 @@ struct NoteBook {
     }
 
     @inline(__always)
-    func prefetchLeads(near wanted: UInt64) {
+    func leads(near wanted: UInt64) -> Prefetch.Elements {
         let (low, high) = guess(wanted)
-        Prefetch.elements(of: leads, from: low, count: high - low + 1)
+        return Prefetch.Elements(of: leads, from: low, count: high - low + 1)
     }
 
     /// The pages between which a lead is, if leads are spread evenly.

@@ -61,13 +61,13 @@ struct NotePage {
         return (start..<start, nil)
     }
 
-    /// Fetches the start of a lead's section.
+    /// The start of a lead's section.
     @inline(__always)
-    func prefetch(_ lead: UInt64) {
+    func memory(near lead: UInt64) -> Prefetch.Elements {
         let section = min(section(of: lead), marks.count - 1)
         let start = Int(marks[section])
         let count = section + 1 < marks.count ? Int(marks[section + 1]) - start : 256
-        Prefetch.elements(of: bytes, from: start, count: min(count + 16, 512))
+        return Prefetch.Elements(of: bytes, from: start, count: min(count + 16, 512))
     }
 
     /// The sum of the hashes of the notes in a range.

@@ -164,19 +164,20 @@ extension Notes {
         }
     }
 
+    /// Takes a step, and returns the memory that the next one reads.
     @inline(__always)
-    func prefetch(_ step: Probe.Step, for probe: inout Probe) {
-        guard pageCount > 0 else { return }
+    func advance(_ probe: inout Probe, to step: Probe.Step) -> Prefetch.Elements? {
+        guard pageCount > 0 else { return nil }
         let lead = probe.lead
         switch step {
-        case .books: Prefetch.elements(of: books, count: 4)
+        case .books: return Prefetch.Elements(of: books, count: 4)
         case .leads:
             probe.spot.book = NoteBook.last(from: 0, through: books.count - 1) { books[$0].lead > lead }
-            books[probe.spot.book].prefetchLeads(near: lead)
+            return books[probe.spot.book].leads(near: lead)
         case .page:
             probe.spot.page = books[probe.spot.book].page(withLead: lead) { _ in false }
-            Prefetch.elements(of: books[probe.spot.book].pages, from: probe.spot.page)
-        case .notes: books[probe.spot.book].pages[probe.spot.page].prefetch(lead)
+            return Prefetch.Elements(of: books[probe.spot.book].pages, from: probe.spot.page, count: 1)
+        case .notes: return books[probe.spot.book].pages[probe.spot.page].memory(near: lead)
         }
     }
 }

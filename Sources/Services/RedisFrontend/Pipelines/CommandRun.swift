@@ -85,6 +85,7 @@ final class CommandRun: Deliverable, @unchecked Sendable {
         if command.kind == .value {
             guard let part = part(at: cache.place(of: key, project: project), cache) else { return false }
             lastKey = UnsafeRawBufferPointer(start: nil, count: 0)
+            parts[part].keyAddress = key.baseAddress
             add(to: part).add(command, nil)
             return true
         }

@@ -37,6 +37,8 @@ final class ShardPart: ShardWork, @unchecked Sendable {
     private var placeholder: ReplyWriter?
     /// Where the last reply was. Only for prefetching, because the memory may be gone.
     private var replyAddress: UnsafeRawPointer?
+    /// The same for the key of the last value.
+    var keyAddress: UnsafeRawPointer?
     /// Notified when a round has ended.
     var run: CommandRun?
 
@@ -142,8 +144,10 @@ final class ShardPart: ShardWork, @unchecked Sendable {
 
     /// Another core has usually had the part's memory last.
     func prefetch() {
-        Prefetch.elements(of: commands, from: doneCount)
-        Prefetch.elements(of: ends)
+        Prefetch.storage(of: &commands, byteCount: 80)
+        Prefetch.storage(of: &ends, byteCount: 40)
+        Prefetch.storage(of: &replies.buffer, byteCount: 32)
+        Prefetch.bytes(at: keyAddress, count: 32)
         Prefetch.bytes(at: replyAddress)
     }
 
@@ -209,7 +213,8 @@ final class ShardPart: ShardWork, @unchecked Sendable {
             if doneCount == fetchedCount { fetchedCount += prefetchValues(on: shelf) }
             let next = commands[doneCount]
             let command = DirectValueCommand(
-                verb: next.verb, operand: next.operand, arguments: contents[Int(next.index)], bytes: bytes,
+                verb: next.verb, operand: next.operand, scanPlace: next.scanPlace, arguments: contents[Int(next.index)],
+                bytes: bytes,
                 replyByteCountMax: replyByteCountMax)
             guard command.run(on: shelf, &replies, &record) else { return false }
             doneCount += 1

@@ -11,6 +11,7 @@ struct DirectValueCommand {
 
     let verb: ValueVerb
     let operand: Int
+    let scanPlace: UInt64
     let arguments: PipelineCommand.Ranges
     let bytes: Bytes
     let replyByteCountMax: Int
@@ -20,7 +21,8 @@ struct DirectValueCommand {
     /// False if it declines. It has then changed and written nothing.
     func run(on shelf: OpenShelf, _ reply: inout ReplyWriter, _ record: inout RecordBuilder) -> Bool {
         withUnsafeTemporaryAllocation(byteCount: PreparedCommand.keyByteCountMax + 8, alignment: 8) { memory in
-            guard !record.isFull, let slot = shelf.slot(of: self[1], using: memory), suits(slot.kind) else {
+            guard !record.isFull, let slot = shelf.slot(of: self[1], at: scanPlace, using: memory), suits(slot.kind)
+            else {
                 return false
             }
             return verb.isWrite ? change(slot, shelf, &reply, &record) : read(slot, shelf, &reply)

@@ -53,10 +53,10 @@ package struct OpenShelf {
     /// - Parameters:
     ///   - id: that of a visible key
     ///   - memory: 8 bytes more than the id, which the slot uses
-    package func slot(of id: Bytes, using memory: UnsafeMutableRawBufferPointer) -> Slot? {
+    package func slot(of id: Bytes, at scanPlace: UInt64, using memory: UnsafeMutableRawBufferPointer) -> Slot? {
         if shard.numbers.number(of: id, project: shelf.key.project) != nil { return nil }
         var key = FixedWriter(memory)
-        ValueNote.write(headOf: id, to: &key)
+        ValueNote.write(headOf: id, at: scanPlace, to: &key)
         let location = members.notes.locate(key.bytes)
         guard let note = location.value else { return Slot(key: key.bytes, location: location, value: nil) }
         guard let value = ValueView(note), value.deadline?.milliseconds ?? .max > now.milliseconds else { return nil }

@@ -38,7 +38,8 @@ package struct ValueLookahead {
         }
         for step in Notes.Probe.Step.allCases {
             for index in group.indices {
-                group[index].members?._withUnsafeGuaranteedRef { $0.notes.prefetch(step, for: &group[index].probe) }
+                group[index].members?._withUnsafeGuaranteedRef { $0.notes.advance(&group[index].probe, to: step) }?
+                    .fetch()
             }
         }
     }
@@ -51,7 +52,7 @@ extension OpenShelf {
         withUnsafeTemporaryAllocation(of: Notes.Probe.self, capacity: count) { probes in
             for index in 0..<count { probes[index] = Notes.Probe(lead: ValueNote.lead(ofHeadAt: scanPlace(index))) }
             for step in Notes.Probe.Step.allCases where step != .books {
-                for index in 0..<count { notes.prefetch(step, for: &probes[index]) }
+                for index in 0..<count { notes.advance(&probes[index], to: step)?.fetch() }
             }
         }
     }

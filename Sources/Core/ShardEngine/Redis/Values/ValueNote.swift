@@ -80,8 +80,8 @@ enum ValueNote {
 
     /// For a visible key.
     @inline(__always)
-    static func write(headOf id: Notes.Bytes, to key: inout FixedWriter) {
-        key.write(lead(ofHeadAt: LeaderboardKey.scanPlace(of: id)).byteSwapped)
+    static func write(headOf id: Notes.Bytes, at scanPlace: UInt64, to key: inout FixedWriter) {
+        key.write(lead(ofHeadAt: scanPlace).byteSwapped)
         key.write(bytes: id)
     }
 

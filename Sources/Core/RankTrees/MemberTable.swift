@@ -22,6 +22,7 @@ package struct MemberTable: ~Copyable {
     /// Number of names.
     package internal(set) var count = 0
     var firstFree = FreeLink.end
+    private let inPlace = BorrowedInPlace()
     var compaction: (chunk: Int, position: Int)?
     var snapshot = ChunkSnapshotState()
 

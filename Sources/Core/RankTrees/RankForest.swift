@@ -20,6 +20,7 @@ package struct RankForest: ~Copyable {
     var trees: [Tree] = []
     var snapshot = SnapshotState()
     let distinctKeys: DistinctKeys?
+    private let inPlace = BorrowedInPlace()
 
     /// - Parameters:
     ///   - countsDistinct: enables `distinctCount(below:in:)`. Costs memory and time for each distinct key.

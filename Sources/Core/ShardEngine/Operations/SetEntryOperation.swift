@@ -8,6 +8,9 @@ import ShardModel
 //   varint  number of entries before it afterwards
 //
 struct SetEntryOperation {
+    /// Upper bound of its bytes in a record, apart from the member's.
+    static let overheadMax = 24
+
     var leaderboard: UInt32
     var member: UnsafeRawBufferPointer
     var bits: UInt64

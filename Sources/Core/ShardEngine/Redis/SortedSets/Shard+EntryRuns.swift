@@ -8,8 +8,8 @@ extension Shard {
     /// Maximum length of a run: enough to hide the memory's latency, few enough for the cache.
     package static var entryRunCountMax: Int { 32 }
 
-    /// Sets scores until the record is full. Returns how many it has set, and a bit for each member that was new. Sets none if
-    /// one might be refused, or if the set has more than scores: then use `set`.
+    /// Sets all scores or none. Returns how many it has set, and a bit for each member that was new. Sets none if one might be
+    /// refused or fill the record, or if the set has more than scores: then use `set`.
     ///
     /// Precondition: each entry has a score, and there are at most `entryRunCountMax`.
     package func set(
@@ -18,37 +18,45 @@ extension Shard {
     ) -> (count: Int, added: UInt32) {
         precondition(entries.count <= Self.entryRunCountMax)
         let leaderboard = set.leaderboard
-        guard set.isPlain, leaderboard.allTime.takesScoresOnly, admitsAll(entries, in: leaderboard) else {
+        guard set.isPlain, leaderboard.allTime.takesScoresOnly, admitsAll(entries, in: leaderboard, record) else {
             return (0, 0)
         }
         let (board, members, coding) = (leaderboard.allTime, leaderboard.members, leaderboard.rules.coding)
         return withUnsafeTemporaryAllocation(of: UInt32.self, capacity: Self.entryRunCountMax) { slots in
-            set.lookUp(entries, in: bytes, into: slots)
-            var (count, changeCount, added) = (0, 0, UInt32(0))
-            while count < entries.count, !record.isFull {
-                defer { count += 1 }
-                let member = UnsafeRawBufferPointer(rebasing: bytes[entries[count].member])
-                let bits = set.bits(of: entries[count].newScore!)
-                let slot = slots[count] == SortedSet.noSlot ? members.member(named: member) : slots[count]
+            set.find(entries, in: bytes, into: slots)
+            // Before the trees push the table's lines out of the cache.
+            for index in entries.indices where slots[index] == SortedSet.noSlot {
+                slots[index] = members.member(named: UnsafeRawBufferPointer(rebasing: bytes[entries[index].member]))
+            }
+            set.prefetch(entries, at: UnsafeBufferPointer(slots))
+            var (changeCount, added) = (0, UInt32(0))
+            for index in entries.indices {
+                let member = UnsafeRawBufferPointer(rebasing: bytes[entries[index].member])
+                let (slot, bits) = (slots[index], set.bits(of: entries[index].newScore!))
                 guard
                     let outcome = board.place(
                         slot, nameHash: members.table.hash(of: member), key: coding.key(ofBits: bits))
                 else { continue }
                 log(SetEntryOperation(leaderboard: leaderboard.number, member: member, bits: bits), outcome, &record)
-                if outcome.oldRank == nil { added |= 1 &<< UInt32(count) }
+                if outcome.oldRank == nil { added |= 1 &<< UInt32(index) }
                 changeCount += 1
             }
             if changeCount > 0 { noteChanges(ofEntries: changeCount, in: leaderboard) }
-            return (count, added)
+            return (entries.count, added)
         }
     }
 
-    private func admitsAll(_ entries: UnsafeBufferPointer<SortedSet.Lookup>, in leaderboard: Leaderboard) -> Bool {
+    private func admitsAll(
+        _ entries: UnsafeBufferPointer<SortedSet.Lookup>, in leaderboard: Leaderboard, _ record: borrowing RecordBuilder
+    ) -> Bool {
+        var recordBytes = record.byteCount
         var storedBytes = entries.count * leaderboard.rules.entryBytes
         for entry in entries {
             guard admits(memberOf: entry.member.count) else { return false }
             storedBytes += StoredBytes.ofMember(nameByteCount: entry.member.count)
+            recordBytes += entry.member.count + SetEntryOperation.overheadMax
         }
+        guard recordBytes <= settings.records.fullByteCount else { return false }
         return leaderboard.account?.admits(entries: entries.count, storedBytes: storedBytes) ?? true
     }
 

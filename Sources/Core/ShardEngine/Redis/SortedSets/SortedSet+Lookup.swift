@@ -23,10 +23,21 @@ extension SortedSet {
         _ lookups: UnsafeBufferPointer<Lookup>, in bytes: UnsafeRawBufferPointer,
         into slots: UnsafeMutableBufferPointer<UInt32>
     ) {
+        find(lookups, in: bytes, into: slots)
+        prefetch(lookups, at: UnsafeBufferPointer(slots))
+    }
+
+    func find(
+        _ lookups: UnsafeBufferPointer<Lookup>, in bytes: UnsafeRawBufferPointer,
+        into slots: UnsafeMutableBufferPointer<UInt32>
+    ) {
         withUnsafeTemporaryAllocation(of: Range<Int>.self, capacity: lookups.count) { names in
             for index in lookups.indices { names[index] = lookups[index].member }
             leaderboard.members.table.find(bytes, at: UnsafeBufferPointer(names), into: slots)
         }
+    }
+
+    func prefetch(_ lookups: UnsafeBufferPointer<Lookup>, at slots: UnsafeBufferPointer<UInt32>) {
         withUnsafeTemporaryAllocation(of: RankForest.Change.self, capacity: lookups.count) { changes in
             withUnsafeTemporaryAllocation(of: UInt32.self, capacity: lookups.count) { read in
                 let (column, newSlot) = (leaderboard.rules.first, newSlot)

@@ -190,6 +190,7 @@ let package = Package(
             name: "CommitLogs", dependencies: ["Leaderboards", "LogRecords"], path: "Sources/Ports/CommitLogs",
             swiftSettings: busy),
         .target(name: "ObjectStores", dependencies: [], path: "Sources/Ports/ObjectStores", swiftSettings: shared),
+        .target(name: "Mailing", dependencies: [], path: "Sources/Ports/Mailing", swiftSettings: shared),
         .target(
             name: "CheckpointStores", dependencies: ["Leaderboards", "ShardModel"],
             path: "Sources/Ports/CheckpointStores",

@@ -98,7 +98,8 @@ extension OpenNode {
             clock: { SystemClock().now() }, random: DataDirectory.randomBytes)
         let dashboard = try dashboard(administration, token, isSecure: configuration.certificate != nil)
         return makeAdminServer(
-            configuration: configuration, administration: administration, token: token, pages: dashboard.answer,
+            configuration: configuration, administration: administration, token: token,
+            pages: { await dashboard.answer($0) },
             onRunning: { [listeners] channel in
                 guard let address = channel.listeningAddress.map({ "\(scheme)://\($0)" }) else { return }
                 defer { listeners.add() }

@@ -4,7 +4,7 @@ import UseCases
 
 /// What a form shows after it was refused: the reason, and what was typed. All of it is empty for other forms.
 struct Mistake {
-    fileprivate let problem: AdminProblem?
+    let problem: AdminProblem?
     /// The fields as they were sent.
     let typed: Form
 

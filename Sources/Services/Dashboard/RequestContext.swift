@@ -3,6 +3,7 @@ import ControlPlane
 import EventDocuments
 import Feeds
 import HTTPConventions
+import HummingbirdCore
 import Leaderboards
 import NodeCalls
 import PageParts
@@ -12,9 +13,12 @@ import UseCases
 
 /// One request of a signed-in user, with access to the services. Pages get it to load data and handle forms.
 struct RequestContext: RequestScoped, Sendable {
-    let dashboard: DashboardResponder
+    let visit: Visit
     var state: PageState
 
+    var dashboard: DashboardResponder { visit.dashboard }
+    /// A multipart form whose body hasn't been read.
+    var upload: Request? { visit.isUpload ? visit.request : nil }
     var admin: Administration { dashboard.administration }
     var actions: LeaderboardActions { dashboard.actions }
     var service: any LeaderboardService { dashboard.service }

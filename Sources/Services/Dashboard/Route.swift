@@ -1,14 +1,13 @@
 import ControlPlane
 import Feeds
 import HTTPConventions
-import HTTPTypes
 import HummingbirdCore
 import NodeCalls
 import PageParts
 import ShardModel
 import UseCases
 
-/// A page below `/p/{project}`, and the path to which its forms are posted. `*` matches any one segment.
+/// A page that needs a session, and the path to which its forms are posted. `*` matches any one segment.
 struct Route: Sendable {
     let get: String
     let page: any Resource.Type
@@ -16,7 +15,14 @@ struct Route: Sendable {
     /// The values of the field `do` that belong to this page, where pages share a target. Nil for all others.
     var actions: [String]?
 
-    /// The first match wins.
+    /// The pages outside of a project.
+    static let outside = [
+        Route(get: "/p", page: ProjectsPage.self),
+        Route(get: "/service", page: ServicePage.self, post: "/service"),
+        Route(get: "/deleted-projects", page: DeletedProjectsPage.self, post: "/deleted-projects"),
+    ]
+
+    /// The pages below `/p/{project}`. The first match wins.
     static let all = [
         Route(get: "", page: TodayPage.self),
         Route(get: "/pulse", page: Pulse.self),
@@ -64,15 +70,15 @@ struct Route: Sendable {
     }
 
     /// A form that no page accepts matches the page at its path, which then shows the refusal.
-    static func match(_ path: ArraySlice<String>, form: Form?) -> Match? {
-        for route in all where form == nil || route.actions?.contains(form?["do"] ?? "") != false {
+    static func match(_ path: ArraySlice<String>, form: Form?, in routes: [Route] = all) -> Match? {
+        for route in routes where form == nil || route.actions?.contains(form?["do"] ?? "") != false {
             guard let pattern = (form == nil ? route.get : route.post)?.split(separator: "/"),
                 pattern.elementsEqual(path, by: { $0 == "*" || $0 == $1 })
             else { continue }
             let id = zip(pattern, path).first { $0.0 == "*" }?.1
             return Match(page: route.page, id: id ?? "", acceptsForm: form != nil)
         }
-        return form == nil ? nil : match(path, form: nil)
+        return form == nil ? nil : match(path, form: nil, in: routes)
     }
 }
 
@@ -95,15 +101,12 @@ extension RequestContext {
             }
             return .redirect(to: "/p/\(first.id.text)")
         }
-        if path == ["p"], !isChange { return try await ProjectsPage.respond(self) }
-        var match: Route.Match? = Route.Match(page: ServicePage.self)
-        if path == ["deleted-projects"] {
-            match = Route.Match(page: DeletedProjectsPage.self)
-        } else if path != ["service"] {
+        var match = Route.match(path[...], form: isChange ? form : nil, in: Route.outside)
+        if match == nil {
             state.project = try await project(at: path)
             match = Route.match(path.dropFirst(2), form: isChange ? form : nil)
-            state.id = match?.id ?? ""
         }
+        state.id = match?.id ?? ""
         return try await isChange ? submit(match) : show(match)
     }
 
@@ -155,10 +158,9 @@ extension RequestContext {
             state.refusal = problem
             state.query = match?.page.query(afterRefusing: form) ?? Form()
             // If the page fails too, the form's error is the one to report.
-            guard var response = try? await show(match) else { throw error }
+            guard let response = try? await show(match) else { throw error }
             dashboard.log(problem, of: error)
-            response.status = .init(code: problem.code.status)
-            return response
+            return response.refusing(with: problem)
         }
     }
 }

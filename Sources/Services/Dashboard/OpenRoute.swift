@@ -1,0 +1,52 @@
+import HTTPConventions
+import HTTPTypes
+import HummingbirdCore
+import UseCases
+
+/// A path that needs no session. If `post` throws, `get` shows the page again with the reason.
+struct OpenRoute: Sendable {
+    typealias Handler = @Sendable (Visit) async throws -> Response
+
+    let path: String
+    private let get: Handler?
+    private let post: Handler?
+    /// False if `post` reads and authenticates the body itself.
+    private let readsForm: Bool
+
+    static let all = [
+        OpenRoute("/sign-in", get: SignInPage.show, post: SignInPage.submit),
+        OpenRoute("/sign-out", post: SignInPage.signOut),
+        OpenRoute("/enter", get: SignInLink.follow),
+        OpenRoute("/enter", post: SignInLink.create),
+    ]
+
+    init(_ path: String, get: Handler? = nil, post: Handler? = nil, readsForm: Bool = true) {
+        self.path = path
+        self.get = get
+        self.post = post
+        self.readsForm = readsForm
+    }
+
+    static func match(_ segments: [String], isChange: Bool) -> OpenRoute? {
+        all.first { route in
+            (isChange ? route.post : route.get) != nil
+                && route.path.split(separator: "/").elementsEqual(segments) { $0 == $1 }
+        }
+    }
+
+    func respond(to visit: Visit) async throws -> Response {
+        guard let handler = visit.isChange ? post : get else { throw AdminProblem.notFound }
+        guard visit.isChange, readsForm else { return try await handler(visit) }
+        var visit = visit
+        try await visit.readForm()
+        do {
+            return try await handler(visit)
+        } catch {
+            let problem = AdminProblem(explaining: error)
+            visit.refusal = problem
+            guard let response = try? await get?(visit) else { throw error }
+            visit.dashboard.log(problem, of: error)
+            return response.refusing(with: problem)
+        }
+    }
+}

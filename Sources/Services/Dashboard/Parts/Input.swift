@@ -1,0 +1,47 @@
+import HTTPConventions
+import Leaderboards
+import PageParts
+import UseCases
+
+/// A required text field. After a refusal it keeps its value, unless it is a password.
+struct Input {
+    let name: String
+    let label: String
+    let type: String
+    let autocomplete: String
+    var hint: HTML?
+    var value = ""
+    /// Differs from the name where several forms of a page have the field.
+    var id: String
+
+    static let email = Input("email", "E-mail address", type: "email", autocomplete: "username")
+    static let password = Input("password", "Password", type: "password", autocomplete: "current-password")
+    static let newPassword = Input(
+        "password", "New password", type: "password", autocomplete: "new-password",
+        hint: "At least 12 characters. A few unrelated words work well.")
+
+    init(_ name: String, _ label: String, type: String = "text", autocomplete: String = "off", hint: HTML? = nil) {
+        self.name = name
+        self.label = label
+        self.type = type
+        self.autocomplete = autocomplete
+        self.hint = hint
+        id = name
+    }
+
+    /// Shows the refusal if it names this field.
+    ///
+    /// - Parameter isMain: whether it also shows a refusal that names no field
+    func render(_ mistake: Mistake, isMain: Bool = false) -> HTML {
+        let named = mistake.problem?.fields.first
+        let problem = named.map { AdminProblem(.invalidFields, $0.message) } ?? mistake.problem
+        let isOwn = named.map { $0.field == name } ?? isMain
+        let own = Mistake(problem: isOwn ? problem : nil, typed: mistake.typed)
+        let kept: HTML? = type == "password" ? nil : " value=\"\(mistake.typed[name] ?? value)\""
+        let note: HTML? = hint.map { "<p class=\"hint\" id=\"\(id)-hint\">\($0)</p>" }
+        return """
+            <div class="input\(own.mark)"><label for="\(id)">\(label)</label>
+            <input id="\(id)" name="\(name)" type="\(type)" autocomplete="\(autocomplete)" spellcheck="false" required\(kept)\(own.state(hint: hint == nil ? nil : "\(id)-hint"))>\(own.message)\(note)</div>
+            """
+    }
+}

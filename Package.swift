@@ -371,6 +371,10 @@ let package = Package(
             dependencies: ["Leaderboards", "NodeCalls", "ShardModel", lifecycle, logging, nioCore],
             path: "Sources/Runtime/Watching", swiftSettings: shared),
 
+        .target(
+            name: "OpenIDConnect", dependencies: ["Admission", "Cryptography", "Leaderboards", "PageParts", "Tenancy"],
+            path: "Sources/Runtime/OpenIDConnect", swiftSettings: shared),
+
         // What all HTTP listeners share.
         .target(
             name: "HTTPConnections",
@@ -444,7 +448,8 @@ let package = Package(
             name: "Dashboard",
             dependencies: [
                 "Admission", "Analytics", "Charges", "CommitLogs", "ControlPlane", "Cryptography", "EventDocuments",
-                "Feeds", "HTTPConventions", "Invoices", "JSON", "Leaderboards", "NodeCalls", "PageParts", "Placement",
+                "Feeds", "HTTPConventions", "Invoices", "JSON", "Leaderboards", "NodeCalls", "OpenIDConnect",
+                "PageParts", "Placement",
                 "ShardModel", "Sheets", "TaskGroups", "Tenancy", "UseCases", logging, nioCore,
                 .product(name: "HTTPTypes", package: "swift-http-types"),
                 .product(name: "HummingbirdCore", package: "hummingbird"),
@@ -465,7 +470,7 @@ let package = Package(
         .target(
             name: "KeyFetching",
             dependencies: [
-                "Admission", "HTTPConnections", "Tenancy", nioCore, nioPosix,
+                "Admission", "HTTPConnections", "OpenIDConnect", "Tenancy", nioCore, nioPosix,
                 .product(name: "AsyncHTTPClient", package: "async-http-client"),
                 .product(name: "NIOHTTP1", package: "swift-nio"),
             ],
@@ -518,7 +523,8 @@ let package = Package(
                 "Clustering", "CommitLogs", "ControlPlane", "Dashboard", "Feeds", "Gossip", "HTTPConnections",
                 "HTTPGateway", "HostProcess", "JetStreamEvents", "JetStreamLog", "Jobs", "KeyFetching",
                 "LaureldSettings", "Leaderboards", "LogRecords", "NodeCalls", "NodeLink", "NodeRuntime", "NodeStorage",
-                "OTLPExport", "Placement", "PublicPages", "RedisFrontend", "RegionalServices", "Regions",
+                "OTLPExport", "OpenIDConnect", "Placement", "PublicPages", "RedisFrontend", "RegionalServices",
+                "Regions",
                 "RocksDBCheckpoints", "Routing", "SQLDatabases", "ShardEngine", "ShardModel", "Signals", "StuckThreads",
                 "TLSCertificates", "TaskGroups", "Telemetry", "Tenancy", "UDPGossip", "UringLog", "UringSockets",
                 "UseCases", "Watching", "Webhooks", hummingbird, lifecycle, logging, nioCore, nioPosix,

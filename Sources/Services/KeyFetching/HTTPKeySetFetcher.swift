@@ -45,33 +45,21 @@ package struct HTTPKeySetFetcher: KeySetFetcher {
             makeClient(resolving: host, to: $0, among: $0 == addresses.last ? 1 : addresses.count)
         }
         defer { for client in clients { client.shutdown { _ in } } }
-        // The client's own deadline wouldn't cover the body.
-        return try await withThrowingTaskGroup(of: [UInt8].self) { group in
-            group.addTask {
-                var request = HTTPClientRequest(url: query.map { "\(url)?\($0)" } ?? url)
-                request.headers = ["Accept": "application/json", "User-Agent": "laurel", "Connection": "close"]
-                let response = try await HostAddresses.firstReachable(of: clients) {
-                    try await $0.execute(request, deadline: .distantFuture)
-                }
-                guard response.status == .ok else { throw KeySetFetchError.status(Int(response.status.code)) }
-                return Array(try await response.body.collect(upTo: byteCountMax).readableBytesView)
+        return try await withTimeout(timeout) {
+            var request = HTTPClientRequest(url: query.map { "\(url)?\($0)" } ?? url)
+            request.headers = HTTPClient.jsonHeaders
+            let response = try await HostAddresses.firstReachable(of: clients) {
+                try await $0.execute(request, deadline: .distantFuture)
             }
-            group.addTask {
-                try await Task.sleep(for: timeout)
-                throw KeySetFetchError.timeout
-            }
-            defer { group.cancelAll() }
-            return try await group.next()!
+            guard response.status == .ok else { throw KeySetFetchError.status(Int(response.status.code)) }
+            return Array(try await response.body.collect(upTo: byteCountMax).readableBytesView)
         }
     }
 
     private func makeClient(resolving host: String, to ip: IPAddress, among count: Int) -> HTTPClient {
-        var configuration = HTTPClient.Configuration(
-            tlsConfiguration: trust.configuration, redirectConfiguration: .disallow)
+        var configuration = HTTPClient.Configuration.oneRequest(trust: trust)
         configuration.dnsOverride = [host: ip.description]
         if count > 1 { configuration.timeout.connect = TimeAmount(timeout / count) }
-        configuration.httpVersion = .http1Only
-        configuration.connectionPool.retryConnectionEstablishment = false
         return HTTPClient(eventLoopGroupProvider: .singleton, configuration: configuration)
     }
 }

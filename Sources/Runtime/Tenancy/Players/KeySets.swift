@@ -1,5 +1,4 @@
 internal import Admission
-internal import Foundation
 internal import Logging
 internal import ServiceLifecycle
 internal import Synchronization
@@ -144,20 +143,10 @@ final class KeySets: Sendable {
         }
     }
 
-    /// Nil if the body isn't a key set. Ignores keys of unsupported kinds and those that aren't for signatures.
+    /// Nil if the body isn't a key set. Ignores keys without an ID.
     static func keys(in body: [UInt8]) -> [String: VerifyingKey]? {
-        struct Document: Decodable { var keys: [Entry] }
-        struct Entry: Decodable {
-            var key: PublishedKey?
-            init(from decoder: any Decoder) { key = try? PublishedKey(from: decoder) }
-        }
-        guard let document = try? JSONDecoder().decode(Document.self, from: Data(body)) else { return nil }
-        var keys: [String: VerifyingKey] = [:]
-        for entry in document.keys.prefix(keyCountMax) {
-            guard let published = entry.key, let id = published.kid, let key = VerifyingKey(published) else { continue }
-            keys[id] = key
-        }
-        return keys
+        guard let set = PublishedKeySet(body) else { return nil }
+        return Dictionary(set.keys.compactMap { id, key in id.map { ($0, key) } }) { _, last in last }
     }
 
     /// Refreshes all sets regularly until the service shuts down.

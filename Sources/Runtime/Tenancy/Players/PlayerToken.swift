@@ -44,12 +44,12 @@ extension PlayerClaims: TokenClaims {
 }
 
 /// The audience of a token: one name, or a list, which may be empty.
-struct Audience: Hashable, Codable, Sendable {
-    var names: [String]
+package struct Audience: Hashable, Codable, Sendable {
+    package var names: [String]
 
     init(_ names: [String]) { self.names = names }
 
-    init(from decoder: any Decoder) throws {
+    package init(from decoder: any Decoder) throws {
         let container = try decoder.singleValueContainer()
         if let name = try? container.decode(String.self) {
             names = [name]
@@ -58,7 +58,7 @@ struct Audience: Hashable, Codable, Sendable {
         }
     }
 
-    func encode(to encoder: any Encoder) throws {
+    package func encode(to encoder: any Encoder) throws {
         var container = encoder.singleValueContainer()
         if names.count == 1 { try container.encode(names[0]) } else { try container.encode(names) }
     }

@@ -9,8 +9,8 @@ struct SignedToken: Sendable {
     let signature: [UInt8]
 
     /// Nil unless the text has three parts, the first two with JSON.
-    init?(_ text: String) {
-        guard text.utf8.count <= PlayerToken.byteCountMax else { return nil }
+    init?(_ text: String, byteCountMax: Int = PlayerToken.byteCountMax) {
+        guard text.utf8.count <= byteCountMax else { return nil }
         let parts = text.utf8.split(separator: UInt8(ascii: "."), omittingEmptySubsequences: false)
         let decoder = JSONDecoder()
         guard parts.count == 3, let header = Data(base64URL: parts[0]), let claims = Data(base64URL: parts[1]),

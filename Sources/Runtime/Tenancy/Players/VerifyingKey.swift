@@ -46,9 +46,10 @@ enum VerifyingKey: Sendable {
     }
 
     /// Whether this key signed the token, with the algorithm that the token names.
-    func verifies(_ parsed: PlayerTokens.ParsedToken) -> Bool {
-        let token = parsed.signed
-        switch (self, parsed.algorithm) {
+    func verifies(_ parsed: PlayerTokens.ParsedToken) -> Bool { verifies(parsed.signed, with: parsed.algorithm) }
+
+    func verifies(_ token: SignedToken, with algorithm: PlayerTokens.Algorithm) -> Bool {
+        switch (self, algorithm) {
         case (.secret(let secret), .hs256):
             return token.signed.withUnsafeBytes { secret.code(appending: $0) } == token.signature
         case (.publicKey(let key), .es256): return key.verifies(token.signature, of: token.signed)

@@ -30,6 +30,8 @@ struct Route: Sendable {
         Route(get: "/names", page: PlayerNamesPage.self, post: "/names"),
         Route(get: "/members", page: MembersPage.self, post: "/members"),
         Route(get: "/new", page: NewLeaderboardPage.self, post: "/leaderboards"),
+        Route(get: "/define", page: DefinitionPage.self, post: "/define"),
+        Route(get: "/leaderboards/*/definition", page: DefinitionPage.self, post: "/leaderboards/*/definition"),
         Route(get: "/leaderboards", page: LeaderboardsPage.self),
         Route(get: "/leaderboards/*/table.csv", page: RankingTable.self),
         Route(get: "/leaderboards/*/attachment", page: AttachmentDownload.self),

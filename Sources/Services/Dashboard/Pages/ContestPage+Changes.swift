@@ -36,7 +36,28 @@ extension ContestPage {
             + [button("Send 100 made-up scores", to: boardPath, [("do", "fill")], kind: "button")]
         return """
             <section><h2>Try it out</h2><p>Its clock shows <strong>\(moment(definition.time(at: now)))</strong>. It can’t go back once there are scores.</p>
-            \(mayChange ? "<div class=\"acts\">\(buttons)</div>" : nil)</section>
+            \(mayChange ? "<div class=\"acts\">\(buttons)\(seasonSkip)</div>\(clockForm)" : nil)</section>
+            """
+    }
+
+    /// Moves the clock to the moment when the running season closes.
+    private var seasonSkip: HTML? {
+        let contest = definition.contest
+        let name = contest.tournament?.window ?? contest.rewards.first?.window ?? definition.usualBoard.window
+        guard let window = definition.windows.first(where: { $0.name == name }),
+            let closing = window.season(at: definition.time(at: now)).flatMap(window.closing)
+        else { return nil }
+        let time = FieldFormat.time(in: .utc).text(closing)
+        return button("Skip to the end of the season", to: boardPath, [("do", "advance"), ("to", time)])
+    }
+
+    private var clockForm: HTML {
+        let mistake = mistake(if: form["do"] == "advance" && form.has("to"))
+        return """
+            <form class="stack" method="post" action="\(boardPath)"><input type="hidden" name="do" value="advance">
+              <div class="input\(mistake.mark)"><label for="clock">Date and time (UTC)</label>\
+            <input type="datetime-local" id="clock" name="to" value="\(mistake.typed["to"] ?? "")" required\(mistake.state())>\(mistake.message)</div>
+              <button class="button">Set the clock</button></form>
             """
     }
 
@@ -50,11 +71,24 @@ extension ContestPage {
             var filling = Filling()
             filling.seed = UInt64(truncatingIfNeeded: context.now.milliseconds)
             try await context.actions.fill(context.id, with: filling, by: context.principal)
+        } else if context.form.has("to") {
+            try await setClock(context)
         } else {
             guard let seconds = context.form.integer("seconds", in: 1...604_800) else { throw AdminProblem.notFound }
             try await context.actions.setClock(of: context.id, advancedBy: seconds, by: context.principal)
         }
         return .redirect(to: "\(context.boardPath)/contest?done=\(action)")
+    }
+
+    private static func setClock(_ context: RequestContext) async throws {
+        let time = try context.form.time("to")
+        do {
+            try await context.actions.setClock(of: context.id, to: time, advancedBy: 0, by: context.principal)
+        } catch ServiceError.refused(.objection(.clockGoesBack)) {
+            throw AdminProblem(.invalidFields, "The clock can’t go back once there are scores.")
+        } catch ServiceError.refused(.limitReached) {
+            throw AdminProblem(.invalidFields, "Choose a time in the years 1970 to 2099.")
+        }
     }
 
     private static func setBuild(_ context: RequestContext, isRefused: Bool) async throws {

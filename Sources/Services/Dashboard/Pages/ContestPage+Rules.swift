@@ -23,7 +23,8 @@ extension ContestPage {
         }
         if sentences.isEmpty { return nil }
         let warnings: [HTML] = definition.warnings().map { "<p class=\"error\">\($0.message)</p>" }
-        return "<section><h2>Prize rules</h2>\(warnings)<p>\(sentences.joined(separator: " "))</p></section>"
+        let edit: HTML? = mayChange ? "<p><a href=\"\(boardPath)/definition#rewards\">Edit the rewards</a></p>" : nil
+        return "<section><h2>Prize rules</h2>\(warnings)<p>\(sentences.joined(separator: " "))</p>\(edit)</section>"
     }
 
     /// One for each window with fixed dates that isn't final.
@@ -77,12 +78,6 @@ extension ContestPage {
 }
 
 extension Form {
-    /// The value of a `datetime-local` field, as UTC. Browsers omit zero seconds.
-    fileprivate func time(_ name: String) throws(AdminProblem) -> Timestamp {
-        let text = trimmed(name) ?? ""
-        guard let time = Timestamp(rfc3339: text + "Z") ?? Timestamp(rfc3339: text + ":00Z") else {
-            throw AdminProblem(.invalidFields, "“\(text)” isn’t a time such as 2031-03-03T18:00.")
-        }
-        return time
-    }
+    /// The value of a `datetime-local` field, as UTC.
+    func time(_ name: String) throws -> Timestamp { try FieldFormat.time(in: .utc).parse(trimmed(name) ?? "") }
 }

@@ -40,6 +40,11 @@ struct NewBoard: Sendable {
         (holdsClaims, sumsExactly) = (form["hold"] != nil, form["exact"] != nil)
     }
 
+    static func problem(withID id: String) -> String? {
+        if !LeaderboardDefinition.isID(Array(id.utf8)) { return "A name has 1 to 128 letters, digits and _ - . :" }
+        return id == "." || id == ".." ? "Browsers drop “\(id)” from addresses. Choose another name." : nil
+    }
+
     var definition: LeaderboardDefinition {
         let decimals = sumsExactly && operation == .sum ? Self.sumDecimals : nil
         let column = Column(name: "score", type: .decimal, order: order, operator: operation, decimals: decimals)
@@ -110,6 +115,13 @@ struct NewLeaderboardPage: DashboardPage {
             "<p class=\"also\">This is the project <bdi>\(project.name)</bdi>. Your scores may be in another: \(links).</p>"
     }
 
+    private var templates: HTML {
+        let items: [HTML] = Template.allCases.map {
+            "<li><a href=\"\(home)/define?template=\($0.rawValue)\">\($0.about.title)</a><p class=\"hint\">\($0.about.summary)</p></li>"
+        }
+        return "<section><h2>Start from a template</h2><ul class=\"templates\">\(items)</ul></section>"
+    }
+
     private func questions(_ heading: HTML) -> HTML {
         let mistake = mistake()
         var new = NewBoard(mistake.isMade ? mistake.typed : query)
@@ -139,8 +151,8 @@ struct NewLeaderboardPage: DashboardPage {
             "New leaderboard", in: "Leaderboards",
             """
             <header class="field"><div class="wide">\(heading)</div></header>
-            <div class="wide page split">
-              <form method="post" action="\(home)/leaderboards" class="stack" id="new">
+            <div class="wide page split">\(templates)
+              <form method="post" action="\(home)/leaderboards" class="stack" id="new"><h2>Or answer four questions</h2>
                 <div class="input\(mistake.mark)">
                   <label for="id">Name, as your game will send it</label>
                   <input id="id" name="id" required maxlength="128" pattern="[A-Za-z0-9_.:\\-]+" title="Letters, digits and the signs _-.: without spaces" placeholder="race" value="\(new.id ?? "")" autocomplete="off"\(mistake.state(hint: "id-hint"))>\(mistake.message)
@@ -166,15 +178,18 @@ struct NewLeaderboardPage: DashboardPage {
     }
 
     static func submit(_ context: RequestContext) async throws -> Response {
-        guard let id = context.form["id"], LeaderboardDefinition.isID(Array(id.utf8)) else {
-            throw AdminProblem(.invalidFields, "A name has 1 to 128 letters, digits and _ - . :")
-        }
-        if id == "." || id == ".." {
-            throw AdminProblem(.invalidFields, "Browsers drop “\(id)” from addresses. Choose another name.")
-        }
+        let id = context.form["id"] ?? ""
+        if let problem = NewBoard.problem(withID: id) { throw AdminProblem(.invalidFields, problem) }
         try context.form.checkFormats()
-        try await context.actions.create(id, NewBoard(context.form).definition, by: context.principal)
+        return .redirect(to: try await create(id, NewBoard(context.form).definition, context))
+    }
+
+    /// Returns the path of the page to show next.
+    static func create(_ id: String, _ definition: LeaderboardDefinition, _ context: RequestContext) async throws
+        -> String
+    {
+        try await context.actions.create(id, definition, by: context.principal)
         let isFirst = try await context.service.list(project: context.project.id.text, after: nil, limit: 2).count == 1
-        return .redirect(to: isFirst ? context.home : "\(context.home)/leaderboards/\(Form.encoded(id))")
+        return isFirst ? context.home : "\(context.home)/leaderboards/\(Form.encoded(id))"
     }
 }

@@ -71,6 +71,7 @@ struct RulesPage: DashboardPage {
                   \(minimums)\(closing)\(hold)
                   <p class="acts"><button class="button\(changes.isEmpty ? " first" : "")">See what would change</button></p></form></section>
               <div class="beside">\(proposal(changes, wanted, definition.version))
+                <section><h2>More rules</h2><p><a href="\(boardPath)/definition">Edit seasons, the tournament and rewards</a></p></section>
                 <section><h2>Not needed any more?</h2><p><a class="button danger" href="#delete">Delete \(id)…</a></p></section></div>
             </div>
             \(deletion(id))

@@ -146,21 +146,10 @@ struct BoardRules: Equatable, Sendable {
 
 extension Form {
     fileprivate func value(_ name: String, on definition: LeaderboardDefinition) throws(AdminProblem) -> Column.Value? {
-        guard let text = self[name]?.filter({ !$0.isWhitespace }) else { return nil }
-        let type = definition.columns.first?.type
-        if let duration = definition.notations[0]?.format?.value(ofDuration: text) {
-            if type == .decimal { return .decimal(duration.double) }
-            if case .integer = duration { return duration }
+        guard let text = self[name], let column = definition.columns.first else { return nil }
+        do { return try FieldFormat.score(of: column, definition.notations[0]).parse(text) } catch {
+            throw AdminProblem(explaining: error)
         }
-        if type == .integer, let number = Int64(text) { return .integer(number) }
-        if type == .decimal, let number = Double(text), number.isFinite { return .decimal(number) }
-        if let second = definition.formatter().unitsPerSecond,
-            let example = definition.formatter().exactDuration(.decimal(65 * second))
-        {
-            throw AdminProblem(.invalidFields, "“\(text)” isn’t a time such as \(example).")
-        }
-        let example = type == .integer ? "1000" : "38.5"
-        throw AdminProblem(.invalidFields, "“\(text)” isn’t a number such as \(example).")
     }
 
     fileprivate func count(_ name: String, upTo maximum: Int) throws(AdminProblem) -> Int? {

@@ -1,0 +1,63 @@
+import Leaderboards
+
+/// A starting point for a new leaderboard. Raw values appear in links.
+enum Template: String, CaseIterable {
+    case timeTrial = "time-trial"
+    case weeklyLeague = "weekly-league"
+    case clanWar = "clan-war"
+    case blank
+
+    static let points = Column(name: "score", type: .integer, order: .descending, operator: .best)
+
+    static var leagues: Leagues {
+        var leagues = Leagues(names: ["bronze", "silver", "gold"])
+        (leagues.promoted, leagues.demoted) = (5, 5)
+        return leagues
+    }
+
+    var about: (id: String, title: String, summary: String) {
+        switch self {
+        case .timeTrial: ("time-trial", "Time trial", "The fastest lap on each track, weekly and all-time.")
+        case .weeklyLeague: ("league", "Weekly league", "Cohorts of 30 play for prizes and promotion.")
+        case .clanWar: ("clan-war", "Clan war", "Each week, clans add up their ten best members.")
+        case .blank: ("", "From scratch", "Every option, including events and tournaments.")
+        }
+    }
+
+    func definition(in timeZone: String) -> LeaderboardDefinition {
+        var definition = LeaderboardDefinition(columns: [Self.points])
+        definition.contest.claimHold = .reviews
+        switch self {
+        case .blank: return definition
+        case .timeTrial:
+            definition.columns = [
+                Column(name: "time", type: .integer, order: .ascending, operator: .best, minimum: .integer(1))
+            ]
+            definition.notations[0] = Notation(format: .milliseconds, unit: nil)
+            (definition.dimensions, definition.runDimensions) = (["track"], ["track"])
+        case .weeklyLeague:
+            var tournament = Tournament(window: Self.window)
+            (tournament.cohortSize, tournament.leagues) = (30, Self.leagues)
+            (definition.columns[0].operator, definition.contest.tournament) = (.sum, tournament)
+            definition.contest.rewards = [
+                reward("champion", rank: 1, coins: 500), reward("podium", rank: 3, coins: 100),
+            ]
+        case .clanWar:
+            var clans = GroupRule(dimension: "clan")
+            (clans.top, clans.switchesNextSeason) = (10, true)
+            (definition.columns[0].operator, definition.dimensions) = (.sum, [clans.dimension])
+            definition.contest.groups = [clans]
+        }
+        definition.title = about.title
+        definition.windows = [WindowDefinition(name: Self.window, schedule: .every(.weekly), timeZone: timeZone)]
+        return definition
+    }
+
+    private static let window = "weekly"
+
+    private func reward(_ name: String, rank: Int, coins: Int) -> Reward {
+        var reward = Reward(name: name, window: Self.window)
+        (reward.rank, reward.prize) = (rank, Array("{\"coins\":\(coins)}".utf8))
+        return reward
+    }
+}

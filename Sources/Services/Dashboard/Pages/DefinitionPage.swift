@@ -1,0 +1,174 @@
+import ControlPlane
+import HTTPConventions
+import HummingbirdCore
+import Leaderboards
+import NodeCalls
+import PageParts
+import ShardModel
+import UseCases
+
+/// Edits a whole definition: of the leaderboard in the path, or of a new one that starts as a template or a copy.
+struct DefinitionPage: DashboardPage {
+    let state: PageState
+    /// What the form started with.
+    let original: LeaderboardDefinition
+    var originalID = ""
+    /// The hidden field that identifies the original.
+    let source: (name: String, value: String)
+
+    private var exists: Bool { !id.isEmpty }
+    /// Row keys refer to the version that the form was made from, so it can't be applied to another.
+    private var isOutdated: Bool { exists && source.value != String(original.version) }
+
+    static func load(_ context: RequestContext) async throws -> any View { try await read(context) }
+
+    private static func read(_ context: RequestContext) async throws -> Self {
+        if !context.id.isEmpty {
+            let current = try await definition(of: context.id, context)
+            let version = context.form["version"] ?? String(current.version)
+            return Self(state: context.state, original: current, originalID: context.id, source: ("version", version))
+        }
+        if let id = context.form["copy"] ?? context.query["copy"] {
+            var copy = try await definition(of: id, context)
+            copy.dimensions = copy.dimensions.filter { !copy.isCohort($0) }
+            copy.clockOffsetMilliseconds = 0
+            return Self(state: context.state, original: copy, source: ("copy", id))
+        }
+        let name = context.form["template"] ?? context.query["template"] ?? Template.blank.rawValue
+        guard let template = Template(rawValue: name) else { throw AdminProblem.notFound }
+        return Self(
+            state: context.state, original: template.definition(in: context.project.settings.zone.id),
+            originalID: template.about.id, source: ("template", name))
+    }
+
+    private static func definition(of id: String, _ context: RequestContext) async throws -> LeaderboardDefinition {
+        guard LeaderboardDefinition.isID(Array(id.utf8)) else { throw AdminProblem.notFound }
+        let definition = try await context.service.describe(context.key(id)).value.definition
+        if definition.isPlainSet { throw ServiceError.refused(.objection(.plainSet)) }
+        return definition
+    }
+
+    /// The original with the submitted fields applied.
+    private struct Draft {
+        let id: String
+        let definition: LeaderboardDefinition
+        let problems: [DefinitionProblem]
+        let fields: HTML
+    }
+
+    private func draft(_ binder: FormBinder) -> Draft {
+        var (id, definition) = (originalID, original)
+        let fields = DefinitionFields(
+            form: binder, exists: exists, now: original.time(at: now), timeZone: project.settings.zone.id)
+        let html = binder.capture { binder.locked(if: !mayChange) { fields.bind(&id, &definition) } }
+        return Draft(id: id, definition: definition, problems: binder.failures + definition.problems(), fields: html)
+    }
+
+    // MARK: Rendering
+
+    func render() -> HTML {
+        let isChecked = state.refusal != nil || form["edit"] == "preview"
+        let binder = FormBinder(form, showing: isChecked ? draft(FormBinder(form)).problems : [])
+        let draft = draft(binder)
+        let buttons: HTML = """
+            <p class="acts"><button class="button first">\(exists ? "Save" : "Create")</button> \
+            <button class="button" name="edit" value="preview">Preview</button></p>
+            """
+        // Enter presses a form's first button, which would otherwise remove a row.
+        return frame(
+            exists ? "Definition of \(thisBoardText)" : "New leaderboard", in: "Leaderboards",
+            """
+            <header class="field"><div class="wide">\(heading)</div></header>
+            <div class="wide page split">
+              <form class="editor" method="post" action="\(exists ? boardPath + "/definition" : home + "/define")" autocomplete="off">
+                <button hidden></button><input type="hidden" name="\(source.name)" value="\(source.value)">
+                \(problems(binder))\(draft.fields)\(mayChange ? buttons : nil)</form>
+              <div class="beside">\(preview(draft))\(lockedFields)</div></div>
+            \(query["done"] == "save" && !form.has("edit") ? toast("Saved.") : nil)
+            """)
+    }
+
+    private var heading: HTML {
+        let parent: HTML = exists ? link(toBoard: id) : "<a href=\"\(home)/new\">New</a>"
+        let title: HTML =
+            exists ? "How <strong>\(thisBoard)</strong> is played." : "<strong>New leaderboard</strong>: make it yours."
+        let advice =
+            mayChange
+            ? "Nothing changes until you press \(exists ? "Save" : "Create")." : "Your role can’t change this."
+        return """
+            <p class="when"><a href="\(home)/leaderboards">Leaderboards</a> / \(parent)</p>
+            <h1 class="say">\(title)</h1><p class="also">\(advice)</p>
+            """
+    }
+
+    private func problems(_ binder: FormBinder) -> HTML? {
+        if isOutdated {
+            return """
+                <p class="error" id="\(Mistake.id)" role="alert">Somebody else has changed this leaderboard, so your changes \
+                can’t be saved. <a href="\(boardPath)/definition">Open the current definition</a> and make them again.</p>
+                """
+        }
+        let lines: [HTML] = binder.problemLinks + binder.unplaced.map { "\($0.message)" }
+        if lines.isEmpty { return mistake().message }
+        let items: [HTML] = lines.map { "<li>\($0)</li>" }
+        return """
+            <div class="error" id="\(Mistake.id)" role="alert" tabindex="-1" autofocus>\
+            <p><strong>\(state.refusal?.detail ?? "Check these fields.")</strong></p><ul class="stack">\(items)</ul></div>
+            """
+    }
+
+    private func preview(_ draft: Draft) -> HTML? {
+        guard draft.problems.allSatisfy({ $0.field == "id" }) else { return nil }
+        let definition = draft.definition
+        let warnings: [HTML] = definition.warnings().map { "<p class=\"error\">\($0.message)</p>" }
+        let starts: [HTML] = definition.windows.flatMap { window in
+            window.upcoming(3, after: definition.time(at: now)).map { season -> HTML in
+                "<li><bdi>\(window.name)</bdi> <strong>\(Words.date(season.start)), \(Words.clock(season.start))</strong></li>"
+            }
+        }
+        let seasons: HTML = "<section><h2>Next seasons (UTC)</h2><ul class=\"marks\">\(starts)</ul></section>"
+        let focus: HTML = form["edit"] == "preview" ? " tabindex=\"-1\" autofocus" : ""
+        return
+            "<section\(focus)><h2>How it counts</h2>\(warnings)<p>\(definition.inSentences)</p></section>\(starts.isEmpty ? nil : seasons)"
+    }
+
+    private var lockedFields: HTML {
+        let ways: HTML = """
+            <p>To use other rules, <a href="\(boardPath)/replay">rank all scores again</a>, or \
+            <a href="\(home)/define?copy=\(Form.encoded(id))">start a new leaderboard from this one</a>.</p>
+            """
+        return """
+            <section><h2>What stays fixed</h2><p>Once created, a leaderboard keeps its ID, columns, ties, dimensions, \
+            the schedule of each repeating window, and whether it has cohorts.</p>\(exists && mayChange ? ways : nil)</section>
+            """
+    }
+
+    // MARK: Saving
+
+    static func submit(_ context: RequestContext) async throws -> Response {
+        if context.form.has("edit") { return try await respond(context) }
+        let page = try await read(context)
+        if page.isOutdated {
+            throw ServiceError.refused(.versionConflict(current: page.original.version))
+        }
+        let draft = page.draft(FormBinder(context.form))
+        guard draft.problems.isEmpty else {
+            throw AdminProblem(.invalidFields, "Nothing was saved. Check these fields.")
+        }
+        let saved = "\(context.home)/leaderboards/\(Form.encoded(draft.id))/definition?done=save"
+        guard page.exists else {
+            let next = try await NewLeaderboardPage.create(draft.id, draft.definition, context)
+            return .redirect(to: draft.definition.warnings().isEmpty ? next : saved)
+        }
+        do {
+            try await context.actions.change(draft.id, from: page.original, to: draft.definition, by: context.principal)
+        } catch ServiceError.refused(.immutable(let field)) where field.hasPrefix("windows.") {
+            throw AdminProblem(
+                .invalidFields,
+                "The window \(field.trimmingPrefix("windows.")) must keep its schedule. An event’s start is fixed once "
+                    + "it has a score, and its end once it is over. For another schedule, add a window with a new name."
+            )
+        }
+        return .redirect(to: saved)
+    }
+}

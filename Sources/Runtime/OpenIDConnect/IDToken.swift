@@ -32,12 +32,11 @@ struct IDToken: Decodable {
 struct Profile: Decodable {
     let subject: String
     let email: String?
-    let name: String?
     /// Nil if the provider doesn't say.
     let isEmailVerified: Bool?
 
     private enum CodingKeys: String, CodingKey {
-        case sub, email, name
+        case sub, email
         case isEmailVerified = "email_verified"
     }
 
@@ -45,7 +44,6 @@ struct Profile: Decodable {
         let claims = try decoder.container(keyedBy: CodingKeys.self)
         subject = try claims.decode(String.self, forKey: .sub)
         email = try claims.decodeIfPresent(String.self, forKey: .email)
-        name = try? claims.decode(String.self, forKey: .name)
         // Some providers send the Boolean as a string.
         let word = try? claims.decode(String.self, forKey: .isEmailVerified)
         isEmailVerified = try word.map { $0 == "true" } ?? claims.decodeIfPresent(Bool.self, forKey: .isEmailVerified)
@@ -67,6 +65,6 @@ struct Profile: Decodable {
         guard isEmailVerified ?? isListed else {
             throw .refused("Your identity provider hasn’t verified your email address.")
         }
-        return RelyingParty.Identity(issuer: client.issuer.text, subject: subject, email: email, name: name)
+        return RelyingParty.Identity(issuer: client.issuer.text, subject: subject, email: email)
     }
 }

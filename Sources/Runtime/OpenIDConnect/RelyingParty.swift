@@ -31,7 +31,6 @@ package final class RelyingParty: Sendable {
         package let issuer: String
         package let subject: String
         package let email: String
-        package let name: String?
     }
 
     /// The provider's name on the sign-in button.

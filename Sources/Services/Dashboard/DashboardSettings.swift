@@ -1,4 +1,5 @@
 package import Leaderboards
+package import OpenIDConnect
 
 extension DashboardResponder {
     package struct Settings: Sendable {
@@ -14,6 +15,8 @@ extension DashboardResponder {
         package var firstKeys: [String: String] = [:]
         /// Addresses of panels that the page Service shows in frames.
         package var panels: [String] = []
+        /// Nil if single sign-on is off.
+        package var singleSignOn: RelyingParty?
         package var now: @Sendable () -> Timestamp
         /// Returns that many bytes from a secure generator.
         package var random: @Sendable (Int) -> [UInt8]

@@ -83,6 +83,7 @@ let package = Package(
         .target(
             name: "CUring", path: "Sources/System/CUring", linkerSettings: [.linkedLibrary("uring")]),
         .target(name: "CThreads", path: "Sources/System/CThreads", linkerSettings: [.linkedLibrary("z")]),
+        .target(name: "CCurl", path: "Sources/System/CCurl", linkerSettings: [.linkedLibrary("curl")]),
         .target(name: "CIntrinsics", path: "Sources/System/CIntrinsics"),
 
         // The documentation, inside the program.
@@ -190,7 +191,7 @@ let package = Package(
             name: "CommitLogs", dependencies: ["Leaderboards", "LogRecords"], path: "Sources/Ports/CommitLogs",
             swiftSettings: busy),
         .target(name: "ObjectStores", dependencies: [], path: "Sources/Ports/ObjectStores", swiftSettings: shared),
-        .target(name: "Mailing", dependencies: [], path: "Sources/Ports/Mailing", swiftSettings: shared),
+        .target(name: "Mailing", dependencies: ["Leaderboards"], path: "Sources/Ports/Mailing", swiftSettings: shared),
         .target(
             name: "CheckpointStores", dependencies: ["Leaderboards", "ShardModel"],
             path: "Sources/Ports/CheckpointStores",
@@ -246,10 +247,14 @@ let package = Package(
             name: "SQLDatabases",
             dependencies: [
                 "Analytics", "CPostgres", "CSQLite", "Charges", "ControlPlane", "Cryptography", "EventDocuments",
-                "Feeds", "Gzip", "JSON", "Leaderboards", "LogRecords", "Randomness", "ShardModel", "Signals",
+                "Feeds", "Gzip", "JSON", "Leaderboards", "LogRecords", "Mailing", "Randomness", "ShardModel", "Signals",
                 "Telemetry", deque, nioCore,
             ],
             path: "Sources/Adapters/SQLDatabases", swiftSettings: rawMemory),
+
+        .target(
+            name: "SMTPClient", dependencies: ["CCurl", "Mailing"], path: "Sources/Adapters/SMTPClient",
+            swiftSettings: rawMemory),
 
         // Backups as directories of files.
         .target(
@@ -364,6 +369,13 @@ let package = Package(
                 "Leaderboards", "NodeCalls", "ShardModel", lifecycle, logging,
             ],
             path: "Sources/Runtime/Jobs", swiftSettings: shared),
+        .target(
+            name: "MailDelivery",
+            dependencies: [
+                "Charges", "ControlPlane", "Cryptography", "Feeds", "JSON", "Jobs", "Leaderboards", "Mailing",
+                "NodeCalls", lifecycle, logging,
+            ],
+            path: "Sources/Runtime/MailDelivery", swiftSettings: shared),
 
         // Connections that follow boards.
         .target(
@@ -482,8 +494,8 @@ let package = Package(
         .target(
             name: "LaureldSettings",
             dependencies: [
-                "Admission", "ControlPlane", "HostProcess", "Leaderboards", "NATSClient", "ObjectStores", "Regions",
-                "Yams", logging, .product(name: "HTTPTypes", package: "swift-http-types"),
+                "Admission", "ControlPlane", "HostProcess", "Leaderboards", "Mailing", "NATSClient", "ObjectStores",
+                "Regions", "Yams", logging, .product(name: "HTTPTypes", package: "swift-http-types"),
             ],
             path: "Sources/Executables/LaureldSettings", swiftSettings: shared),
         .target(
@@ -522,12 +534,12 @@ let package = Package(
                 "AdminAPI", "Admission", "BackupArchives", "BackupFiles", "BackupTools", "Charges", "CheckpointStores",
                 "Clustering", "CommitLogs", "ControlPlane", "Dashboard", "Feeds", "Gossip", "HTTPConnections",
                 "HTTPGateway", "HostProcess", "JetStreamEvents", "JetStreamLog", "Jobs", "KeyFetching",
-                "LaureldSettings", "Leaderboards", "LogRecords", "NodeCalls", "NodeLink", "NodeRuntime", "NodeStorage",
-                "OTLPExport", "OpenIDConnect", "Placement", "PublicPages", "RedisFrontend", "RegionalServices",
-                "Regions",
-                "RocksDBCheckpoints", "Routing", "SQLDatabases", "ShardEngine", "ShardModel", "Signals", "StuckThreads",
-                "TLSCertificates", "TaskGroups", "Telemetry", "Tenancy", "UDPGossip", "UringLog", "UringSockets",
-                "UseCases", "Watching", "Webhooks", hummingbird, lifecycle, logging, nioCore, nioPosix,
+                "LaureldSettings", "Leaderboards", "LogRecords", "MailDelivery", "Mailing", "NodeCalls", "NodeLink",
+                "NodeRuntime", "NodeStorage", "OTLPExport", "OpenIDConnect", "Placement", "PublicPages",
+                "RedisFrontend", "RegionalServices", "Regions", "RocksDBCheckpoints", "Routing", "SMTPClient",
+                "SQLDatabases", "ShardEngine", "ShardModel", "Signals", "StuckThreads", "TLSCertificates", "TaskGroups",
+                "Telemetry", "Tenancy", "UDPGossip", "UringLog", "UringSockets", "UseCases", "Watching", "Webhooks",
+                hummingbird, lifecycle, logging, nioCore, nioPosix,
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
                 .product(name: "UnixSignals", package: "swift-service-lifecycle"),
             ],

@@ -39,7 +39,7 @@ extension Setting {
     }
 
     /// Nil if the text isn't a URL for clients. Trailing slashes are removed, so that paths can be appended.
-    private static func publicURL(_ text: String) -> String? {
+    static func publicURL(_ text: String) -> String? {
         guard let url = URLComponents(string: text), ["http", "https"].contains(url.scheme?.lowercased()),
             let host = url.host, !host.isEmpty, url.port.map({ 1...65_535 ~= $0 }) ?? true,
             url.user == nil, url.password == nil, url.query == nil, url.fragment == nil

@@ -44,15 +44,17 @@ package struct Setting: Sendable {
     /// Stores the value. Returns what is wrong with the text, or nil if it was accepted.
     let apply: @Sendable (_ text: String, inout Settings) -> String?
 
-    package static let all = node + restore + names + transport + telemetry + backup + cluster
+    package static let all: [Setting] = [
+        node, restore, names, transport, dashboard, mail, singleSignOn, payments, telemetry, backup, cluster,
+    ].flatMap(\.self)
 
     /// `integer, bytes`
     package var type: String { unit.map { "\(kind.rawValue), \($0.rawValue)" } ?? kind.rawValue }
 
-    /// Whether the value is never printed, not even in an error. A database's URL may contain a password.
+    /// Whether the value is never printed, not even in an error. A server's URL may contain a password.
     package var isSecret: Bool {
-        ["pepper", "keys-seed", "backup-key", "control", "history"].contains(key) || key.hasSuffix("-password")
-            || key == "cluster-log-token"
+        ["pepper", "keys-seed", "backup-key", "control", "history", "smtp", "cluster-log-token"].contains(key)
+            || ["-password", "-secret", "-secret-key"].contains(where: key.hasSuffix)
     }
 
     package var environmentName: String { "LAUREL_" + key.uppercased().replacing("-", with: "_") }

@@ -20,12 +20,14 @@ extension Settings {
 
     /// Lowers the number of connections if they could use up the open files that the log and the checkpoints need.
     package mutating func adaptConnections(to limit: Int = OpenFiles.raiseLimit()) {
+        if dashboard != nil { dashboardConnectionsMax = min(dashboardConnectionsMax, max(1, limit / 16)) }
+        let available = limit - (dashboard == nil ? 0 : dashboardConnectionsMax)
         let wanted = [httpConnectionsMax] + (redis == nil ? [] : [redisConnectionsMax])
         // Configured numbers take precedence over defaults.
         let kept = ["http-connections-max", "redis-connections-max"].enumerated().filter {
             $0.offset < wanted.count && sources[$0.element] != nil
         }
-        let granted = OpenFiles.connections(wanted, keeping: Set(kept.map(\.offset)), within: limit)
+        let granted = OpenFiles.connections(wanted, keeping: Set(kept.map(\.offset)), within: available)
         guard granted != wanted else { return }
         httpConnectionsMax = granted[0]
         if granted.count > 1 { redisConnectionsMax = granted[1] }

@@ -45,6 +45,18 @@ package struct Settings: Sendable {
     package var isAdminURLSecure: Bool?
     /// Whether the admin API may listen on an address that other machines reach, although tokens travel in clear text.
     package var isAdminInsecure = false
+    /// Nil if the public dashboard is off.
+    package var dashboard: Address?
+    package var isDashboardSecure = false
+    package var dashboardConnectionsMax = 1000
+    /// URL at which browsers reach the dashboard, without a trailing slash. Nil: the address it listens on.
+    package var dashboardURL: String?
+    package var signUp = SignUp.closed
+    package var mail = MailSettings()
+    package var singleSignOn = SingleSignOnSettings()
+    package var stripeSecretKey: String?
+    package var stripeWebhookSecret: String?
+    package var stripeURL = "https://api.stripe.com"
     package var durability = Durability.durable
     /// Nil: SQLite in the data directory.
     package var controlURL: String?

@@ -24,6 +24,8 @@ package struct SettingsReader {
         }
         reader.settings.applyAdminURL()
         reader.problems += reader.settings.transportProblems + reader.settings.clusterProblems
+        reader.problems += reader.settings.dashboardProblems + reader.settings.mailProblems
+        reader.problems += reader.settings.singleSignOn.problems + reader.settings.paymentProblems
         guard reader.problems.isEmpty else { throw SettingsError(problems: reader.problems) }
         return reader.settings
     }

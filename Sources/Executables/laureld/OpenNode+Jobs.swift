@@ -3,6 +3,7 @@ import Feeds
 import Jobs
 import LaureldSettings
 import Leaderboards
+import MailDelivery
 import NodeCalls
 import NodeLink
 import NodeRuntime
@@ -104,7 +105,11 @@ extension OpenNode {
             // Totals never fall, so a later reading brings what the history can't say now.
             webhooks: { (try? await history?.deliveredTotals()) ?? [:] })
         return Bookkeeper(
-            control.store, control.store, reading: meters, post: { try await sender?.post($0) },
+            control.store, control.store, reading: meters,
+            post: { [warnings] in
+                try await sender?.post($0)
+                try await warnings?.post($0)
+            },
             isResponsible: isResponsible,
             clock: SystemClock(), logger: context.logger)
     }
@@ -121,14 +126,19 @@ extension OpenNode {
     var sender: WebhookSender? {
         let (directory, traces) = (control.directory, EventTraces(node, links: peers?.links))
         return history.map { history in
-            WebhookSender(
+            var sender = WebhookSender(
                 history.store, changes: { [store = history.store] in store.observeChanges() },
                 endpoints: { directory.endpoints }, leaderboards: service, names: names, rules: webhookRules,
                 trust: trust,
                 trace: { await traces.context(of: $0) }, clock: SystemClock(),
                 isResponsible: isResponsible, logger: context.logger)
+            sender.warn = { [warnings] in try await warnings?.post($0) }
+            return sender
         }
     }
+
+    /// Nil without a mail server.
+    var warnings: WarningMailer? { mailer.map { WarningMailer($0, store: control.store, dashboardURL: dashboardURL) } }
 
     private func job<State: Sendable>(
         _ name: String, every interval: Duration, state: State,

@@ -1,4 +1,3 @@
-import Jobs
 import Admission
 import BackupArchives
 import Clustering
@@ -6,9 +5,11 @@ import ControlPlane
 import HTTPConnections
 import HTTPGateway
 import HostProcess
+import Jobs
 import KeyFetching
 import LaureldSettings
 import Leaderboards
+import MailDelivery
 import NIOCore
 import NIOPosix
 import NodeCalls
@@ -16,6 +17,7 @@ import NodeRuntime
 import NodeStorage
 import RedisFrontend
 import RocksDBCheckpoints
+import SQLDatabases
 import ServiceLifecycle
 import StuckThreads
 import Tenancy
@@ -38,7 +40,10 @@ struct OpenNode {
     let peers: PeerTransport?
     /// Nil without a continuous backup.
     let shipper: BackupShipper?
+    /// Nil without a mail server.
+    let mailer: MailOutbox?
     let servedAddress = ServedAddress()
+    let dashboardAddress = ServedAddress()
     let listeners = ReadyAnnouncement.Listeners()
     let liveBoards: LiveBoards
     let names: NameDirectory
@@ -63,6 +68,7 @@ struct OpenNode {
         let control = try await OpenControlPlane(
             context, key: key, keySets: HTTPKeySetFetcher(trust: trust), closing: &closer)
         self.control = control
+        mailer = try MailOutbox(context, queue: control.store)
         if isNew {
             context.console.say(
                 "Admin key for project 'default', shown only once and kept in \(context.directory.keyPath):")
@@ -129,14 +135,15 @@ struct OpenNode {
         ]
         services += (historyJobs + retentionJobs + [settler, crossingFinisher]).map(Self.configuration)
         if history != nil { services.append(.init(service: backpressure)) }
+        if let mailer { services.append(.init(service: mailer.job)) }
         services.append(.init(service: liveBoards))
         if let demonstration = try await demonstrationService(isResponsible: isResponsible) {
             services.append(.init(service: demonstration))
         }
         let addresses = context.settings.listeningAddresses
         let (http, redis) = (httpServer(), redisServer())
-        let admin = try await adminServer(anomalies)
-        let servers = [("http", http), ("redis", redis), ("admin", admin)]
+        let (admin, dashboard) = try adminServers(anomalies)
+        let servers = [("http", http), ("redis", redis), ("admin", admin), ("dashboard", dashboard)]
         let announcement = ReadyAnnouncement(
             service: service, listeners: listeners, serverCount: servers.count { $0.1 != nil }, console: context.console
         ) { [watchdog, node, context] in watchdog.watch(node, logger: context.logger) }

@@ -1,6 +1,6 @@
 import Synchronization
 
-/// Where games reach the HTTP server, which is known once it listens.
+/// Where clients reach a server, which is known once it listens.
 final class ServedAddress: Sendable {
     private let value = Mutex("")
 

@@ -49,8 +49,10 @@ struct Transport {
         if settings.isRedisSecure, let certificates { redis.certificate = { certificates.context } }
     }
 
-    func configure(_ admin: inout AdminConfiguration, _ settings: Settings) {
-        if settings.isAdminSecure, let certificates { admin.certificate = { certificates.http1Context } }
+    func configure(_ admin: inout AdminConfiguration, _ settings: Settings, isSecure: Bool) {
+        let proxies = TrustedProxies(settings.trustedProxies)
+        admin.client = { proxies.client(of: $0, $1) }
+        if isSecure, let certificates { admin.certificate = { certificates.http1Context } }
     }
 
     /// They start before the listeners and stop after them, so that the last request is logged too.

@@ -33,6 +33,9 @@ package struct WebhookSender: Service {
     private static let keptTime = Duration.seconds(7 * 86_400)
     private static let keptCountMax = 10_000
 
+    /// Also gets the notice of a paused endpoint.
+    package var warn: Notice.Post = { _ in }
+
     private let history: any History
     private let changes: @Sendable () -> Wakeup
     private let endpoints: @Sendable () -> Endpoints
@@ -216,6 +219,7 @@ package struct WebhookSender: Service {
                 "endpoint": .string(key.id), "url": .string(ended.shownURL), "reason": .string(pause.reason.rawValue),
             ])
         try await post([notice], to: [key.project: all.filter { $0.id != ended.id }])
+        try await warn([notice])
     }
 
     // MARK: Notices

@@ -1,3 +1,5 @@
+package import Admission
+package import HTTPTypes
 package import NIOSSL
 
 /// How the admin API listens, and its limits.
@@ -21,6 +23,10 @@ package struct AdminConfiguration: Sendable {
     /// The public address of the node's HTTP API, with which links to the documentation begin. Nil for links without a
     /// host, which work too, since the admin API also serves the pages.
     package var publicURL: String?
+    /// False for the public dashboard, which serves only pages and the manual.
+    package var servesAPI = true
+    /// Returns the client's address, which differs from the peer's behind a trusted proxy.
+    package var client: @Sendable (_ peer: IPAddress?, HTTPFields) -> IPAddress? = { peer, _ in peer }
 
     package init() {}
 }

@@ -1,3 +1,4 @@
+package import Admission
 import Documentation
 import HTTPConnections
 import HTTPConventions
@@ -13,7 +14,7 @@ package import UseCases
 /// - Parameter pages: answers whatever isn't below `/admin/v1` or `/docs`
 package func makeAdminServer(
     configuration: AdminConfiguration, administration: Administration, token: OperatorToken,
-    pages: (@Sendable (Request) async -> Response)? = nil, eventLoops: EventLoopGroupProvider = .singleton,
+    pages: (@Sendable (Request, IPAddress?) async -> Response)? = nil, eventLoops: EventLoopGroupProvider = .singleton,
     onRunning: @escaping @Sendable (any Channel) async -> Void = { _ in }, logger: Logger
 ) -> Application<RouterResponder<AdminContext>> {
     var limits = HTTP1Channel.Configuration(idleTimeout: .seconds(configuration.idleTimeoutSeconds))
@@ -39,19 +40,21 @@ package func makeAdminServer(
 /// All routes, and an error for the other methods of their paths.
 func makeAdminRouter(
     configuration: AdminConfiguration, administration: Administration, token: OperatorToken,
-    pages: (@Sendable (Request) async -> Response)? = nil, logger: Logger
+    pages: (@Sendable (Request, IPAddress?) async -> Response)? = nil, logger: Logger
 ) -> Router<AdminContext> {
     let router = Router(context: AdminContext.self)
     var publicURL = configuration.publicURL ?? ""
     while publicURL.last == "/" { publicURL.removeLast() }
     router.add(middleware: ProblemMiddleware(documentation: "\(publicURL)/docs/admin-api", logger: logger))
+    router.add(middleware: ClientMiddleware(configuration: configuration))
     // The wildcard doesn't match `/docs/` itself.
     for path in ["docs", "docs/**"] as [RouterPath] {
         router.get(path) { request, _ in try await document(at: request.uri.path, for: request) }
     }
     let authenticator = Authenticator(
         token: token, administration: administration, configuration: configuration, logger: logger)
-    for route in AdminRoute.all {
+    let routes = configuration.servesAPI ? AdminRoute.all : []
+    for route in routes {
         router.on(RouterPath(route.template), method: route.method) { request, context in
             let call = try await authenticator.call(request, context)
             let exchange = try await Exchange(
@@ -60,7 +63,7 @@ func makeAdminRouter(
             return try await route.answer(exchange).response
         }
     }
-    for (template, routes) in Dictionary(grouping: AdminRoute.all, by: \.template) {
+    for (template, routes) in Dictionary(grouping: routes, by: \.template) {
         let methods = routes.map(\.method)
         for method in [.get, .post, .put, .patch, .delete] as [HTTPRequest.Method] where !methods.contains(method) {
             router.on(RouterPath(template), method: method) { _, _ -> Response in
@@ -70,13 +73,20 @@ func makeAdminRouter(
             }
         }
     }
+    if !configuration.servesAPI {
+        for method in [.get, .post, .put, .patch, .delete] as [HTTPRequest.Method] {
+            router.on("admin/**", method: method) { _, _ -> Response in
+                throw AdminProblem(.notFound, "This address serves only the dashboard, not the admin API.")
+            }
+        }
+    }
     if let pages {
         for path in ["/", "**"] as [RouterPath] {
             for method in [.get, .post] as [HTTPRequest.Method] {
                 router.on(path, method: method) { request, context in
                     // Programs that mistype a path of the API get its error, and not a page.
                     if request.uri.path.hasPrefix("/admin/") { throw HTTPError(.notFound) }
-                    let response = await pages(request)
+                    let response = await pages(request, context.client)
                     let isSignIn = ["/sign-in", "/enter"].contains(request.uri.path)
                     if isSignIn, [401, 403].contains(response.status.code) { try authenticator.noteFailure(context) }
                     return response

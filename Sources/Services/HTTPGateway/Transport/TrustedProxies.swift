@@ -1,5 +1,5 @@
 package import Admission
-import HTTPTypes
+package import HTTPTypes
 
 /// The proxies whose `X-Forwarded-For` or `Forwarded` header counts.
 ///
@@ -11,7 +11,7 @@ package struct TrustedProxies: Sendable {
     package init(_ ranges: [AddressRange] = []) { self.ranges = ranges }
 
     /// The client: the peer itself, unless it is a trusted proxy that names another address.
-    func client(of peer: IPAddress?, _ headers: HTTPFields) -> IPAddress? {
+    package func client(of peer: IPAddress?, _ headers: HTTPFields) -> IPAddress? {
         guard !ranges.isEmpty, let peer, contains(peer) else { return peer }
         return client(
             behind: peer, forwardedFor: headers.value(of: .forwardedFor), forwarded: headers.value(of: .forwarded))

@@ -1,0 +1,167 @@
+import AdminAPI
+import BackupArchives
+import BackupTools
+import ControlPlane
+import Dashboard
+import Glibc
+import Hummingbird
+import Jobs
+import LaureldSettings
+import Leaderboards
+import NIOCore
+import NodeCalls
+import NodeLink
+import NodeRuntime
+import NodeStorage
+import ServiceLifecycle
+import Tenancy
+import UseCases
+
+/// The admin listener, with the admin API and the dashboard, and the public one, with only the customers' dashboard.
+extension OpenNode {
+    /// The base of links to the dashboard. It never comes from a request, whose Host header is untrusted.
+    var dashboardURL: @Sendable () -> String {
+        { [url = context.settings.dashboardURL, dashboardAddress] in url ?? dashboardAddress.text }
+    }
+
+    /// Each is nil if the settings turn it off. Prints the operator's token if it is new.
+    func adminServers(_ anomalies: AnomalyWatch) throws -> (admin: (any Service)?, dashboard: (any Service)?) {
+        let (settings, directory, console) = (context.settings, context.directory, context.console)
+        guard settings.admin != nil || settings.dashboard != nil else { return (nil, nil) }
+        let (token, isNew) = try directory.operatorToken()
+        if isNew {
+            console.say(
+                "Operator's token for the admin API, shown only once and kept in \(directory.operatorTokenPath):")
+            console.say("  \(token.text)")
+        }
+        let administration = Administration(
+            store: control.store, billing: control.store, pepper: try directory.pepper(settings),
+            hooks: hooks(anomalies), clock: { SystemClock().now() }, random: DataDirectory.randomBytes)
+        return (try adminServer(administration, token, isNew: isNew), try dashboardServer(administration, token))
+    }
+
+    private func adminServer(_ administration: Administration, _ token: OperatorToken, isNew: Bool) throws -> (
+        any Service
+    )? {
+        let (settings, console) = (context.settings, context.console)
+        guard let address = settings.admin else { return nil }
+        var pages = pageSettings
+        pages.isSecure = settings.isAdminSecure
+        pages.firstKeys = ["default": try context.directory.adminKey().key.text]
+        let dashboard = try dashboard(administration, token, pages)
+        return makeAdminServer(
+            configuration: listener(at: address, isSecure: settings.isAdminSecure), administration: administration,
+            token: token, pages: { await dashboard.answer($0, from: $1) },
+            onRunning: { [listeners, dashboardAddress] channel in
+                guard let url = channel.url(isSecure: settings.isAdminSecure) else { return }
+                defer { listeners.add() }
+                if settings.dashboard == nil { dashboardAddress.text = url.browsable }
+                console.say("Laurel is administered on \(url)")
+                // Nobody should find the operator's rights in a log.
+                guard isNew || isatty(STDOUT_FILENO) == 1 else { return }
+                let path = dashboard.signInPath(for: token.text, lifetime: .seconds(600))
+                console.say("The dashboard, for whoever opens this within ten minutes: \(url.browsable)\(path)")
+            }, logger: context.logger)
+    }
+
+    private func dashboardServer(_ administration: Administration, _ token: OperatorToken) throws -> (any Service)? {
+        let (settings, console) = (context.settings, context.console)
+        guard let address = settings.dashboard else { return nil }
+        var configuration = listener(at: address, isSecure: settings.isDashboardSecure)
+        configuration.servesAPI = false
+        configuration.connectionCountMax = settings.dashboardConnectionsMax
+        var pages = pageSettings
+        pages.isSecure = settings.isDashboardHTTPS
+        pages.admitsOperator = false
+        let dashboard = try dashboard(administration, token, pages)
+        return makeAdminServer(
+            configuration: configuration, administration: administration, token: token,
+            pages: { await dashboard.answer($0, from: $1) },
+            onRunning: { [listeners, dashboardAddress] channel in
+                guard let url = channel.url(isSecure: settings.isDashboardSecure) else { return }
+                defer { listeners.add() }
+                dashboardAddress.text = url.browsable
+                console.say("The public dashboard is on \(url)")
+            }, logger: context.logger)
+    }
+
+    private func listener(at address: Settings.Address, isSecure: Bool) -> AdminConfiguration {
+        var configuration = AdminConfiguration()
+        (configuration.host, configuration.port) = address
+        configuration.idleTimeoutSeconds = Int64(context.settings.httpIdleSeconds)
+        configuration.publicURL = context.settings.publicURL
+        transport.configure(&configuration, context.settings, isSecure: isSecure)
+        return configuration
+    }
+
+    private var pageSettings: DashboardResponder.Settings {
+        var settings = DashboardResponder.Settings(now: { SystemClock().now() }, random: DataDirectory.randomBytes)
+        settings.panels = context.settings.grafanaPanels
+        settings.address = { [servedAddress] in servedAddress.text }
+        settings.dashboardURL = dashboardURL
+        settings.singleSignOn = makeRelyingParty()
+        return settings
+    }
+
+    private func dashboard(
+        _ administration: Administration, _ token: OperatorToken, _ settings: DashboardResponder.Settings
+    ) throws -> DashboardResponder {
+        let actions = LeaderboardActions(
+            service: service, history: history?.store, gatekeeper: control.gatekeeper, audit: control.audit,
+            publications: Publications(store: control.store, directory: control.directory), names: names)
+        let pepper = try context.directory.pepper(context.settings)
+        return DashboardResponder(
+            administration: administration, actions: actions, operatorToken: token, service: service,
+            history: history?.store, secret: pepper.digest(of: "dashboard").bytes,
+            settings: settings, logger: context.logger)
+    }
+
+    /// What the admin API asks of this node.
+    private func hooks(_ anomalies: AnomalyWatch) -> Administration.Hooks {
+        let (service, control, node) = (service, control, node)
+        var hooks = Administration.Hooks()
+        hooks.backup = BackupHooks(engine.origin(context, checkpoints, control.store, node))
+        if let origin = history.map({ engine.historyOrigin($0.store, node) }) {
+            hooks.backup?.history = { try await origin.send($0) }
+        }
+        hooks.cluster = ClusterInspector(node, routed: peers?.service, clusterName: context.settings.cluster.name)
+        hooks.backupStatus = { [shipper] in shipper?.status }
+        hooks.partialRestore = PartialRestoreHooks(service, history: history?.store)
+        hooks.regions = peers?.regions
+        hooks.purgeDelay = .seconds(context.settings.purgeAfterSeconds)
+        hooks.history = history.map { HistoryHooks($0.store) { await node.feedStatus() } }
+        hooks.history?.lag = { await node.historyLag() }
+        hooks.history?.areScoresPaused = { [directory = control.directory] in directory.areScoresPaused(in: $0) }
+        hooks.history?.areNodesCurrent = { node.areNodesCurrent }
+        hooks.webhooks = history.map {
+            WebhookHooks($0.store, rules: webhookRules) { project, leaderboard in
+                try await service.seasonEnd(ofProject: project, leaderboard, at: SystemClock().now())
+            }
+        }
+        if let history, let sampler {
+            hooks.analytics = AnalyticsHooks(history.store) {
+                try await sampler.spread(of: $0, at: SystemClock().now())
+            }
+        }
+        // If it fails, the change is read a quarter of a second later.
+        hooks.didChange = { try? await control.directory.refresh() }
+        hooks.refusals = { [links = peers?.links, otherNodes = peers?.otherNodes] project in
+            await RefusalExchange(gatekeeper: control.gatekeeper).report(
+                of: project, asking: otherNodes?() ?? [], through: links)
+        }
+        hooks.loginRanges = context.settings.loginRanges
+        hooks.areNodesCurrent = { node.areNodesCurrent }
+        hooks.filtered = { control.gatekeeper.filterCounts(of: $0) }
+        hooks.use = { project in try await service.usage(of: project.text).value.metrics }
+        hooks.auditWriter = control.audit
+        hooks.logger = context.logger
+        hooks.anomalies = { anomalies.recent(project: $0, tenant: $1, limit: $2) }
+        return hooks
+    }
+}
+
+extension Channel {
+    fileprivate func url(isSecure: Bool) -> String? {
+        listeningAddress.map { "\(isSecure ? "https" : "http")://\($0)" }
+    }
+}

@@ -1,0 +1,15 @@
+import KeyFetching
+import LaureldSettings
+import OpenIDConnect
+
+extension OpenNode {
+    /// Nil if single sign-on is off.
+    func makeRelyingParty() -> RelyingParty? {
+        let settings = context.settings.singleSignOn
+        guard let issuer = settings.issuer, let id = settings.clientID else { return nil }
+        return RelyingParty(
+            name: settings.name ?? "SSO",
+            client: .init(issuer: issuer, id: id, secret: settings.clientSecret, domains: settings.domains),
+            transport: HTTPProviderTransport(trust: trust))
+    }
+}

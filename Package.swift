@@ -79,6 +79,9 @@ let package = Package(
         // System: C libraries, as module maps and thin shims.
         .systemLibrary(name: "CRocksDB", path: "Sources/System/CRocksDB", providers: [.apt(["librocksdb-dev"])]),
         .systemLibrary(name: "CSQLite", path: "Sources/System/CSQLite", providers: [.apt(["libsqlite3-dev"])]),
+        .systemLibrary(
+            name: "CPasswords", path: "Sources/System/CPasswords",
+            providers: [.apt(["libargon2-dev", "libzxcvbn-dev"])]),
         .systemLibrary(name: "CPostgres", path: "Sources/System/CPostgres", providers: [.apt(["libpq-dev"])]),
         .target(
             name: "CUring", path: "Sources/System/CUring", linkerSettings: [.linkedLibrary("uring")]),
@@ -234,6 +237,9 @@ let package = Package(
                 .product(name: "NIOHTTP1", package: "swift-nio"),
             ], path: "Sources/Adapters/ObjectStorage", swiftSettings: shared),
         .target(
+            name: "Argon2Passwords", dependencies: ["CLibcrypto", "CPasswords", "ControlPlane"],
+            path: "Sources/Adapters/Argon2Passwords", swiftSettings: shared + [.strictMemorySafety()]),
+        .target(
             name: "UringLog", dependencies: ["CommitLogs", "Leaderboards", "LogRecords", "CUring", "CIntrinsics"],
             path: "Sources/Adapters/UringLog", swiftSettings: rawMemory),
         .target(
@@ -357,7 +363,7 @@ let package = Package(
             name: "UseCases",
             dependencies: [
                 "Admission", "Analytics", "Charges", "CommitLogs", "ControlPlane", "Cryptography", "EventDocuments",
-                "Feeds", "HTTPConventions", "JSON", "Leaderboards", "LogRecords", "NameRules", "NodeCalls",
+                "Feeds", "HTTPConventions", "JSON", "Leaderboards", "LogRecords", "Mailing", "NameRules", "NodeCalls",
                 "ObjectStores", "Placement", "Regions", "ShardModel", "Tenancy", lifecycle, logging,
             ], path: "Sources/Runtime/UseCases", swiftSettings: shared),
 

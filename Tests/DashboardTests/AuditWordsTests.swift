@@ -13,7 +13,9 @@ import Testing
         for folder in ["Runtime/UseCases", "Runtime/Jobs", "Services/Dashboard", "Executables"] {
             let root = Self.sources + "/" + folder
             for path in try FileManager.default.subpathsOfDirectory(atPath: root) where path.hasSuffix(".swift") {
-                let isChange = ["Decisions/", "Administration/", "Leaderboards/"].contains { path.hasPrefix($0) }
+                let isChange = ["Accounts/", "Decisions/", "Administration/", "Leaderboards/"].contains {
+                    path.hasPrefix($0)
+                }
                 for line in try String(contentsOfFile: root + "/" + path, encoding: .utf8).split(separator: "\n")
                 where isChange || line.contains("note(") || line.contains("action: ") {
                     for match in line.matches(of: action) {

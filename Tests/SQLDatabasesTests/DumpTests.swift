@@ -83,7 +83,9 @@ struct DumpTests {
             }
         }
         let dumped = Dictionary(uniqueKeysWithValues: DumpTable.all.map { ($0.name, $0.columns) })
-        #expect(dumped == columns)
+        // A restore must not revive a link or a session, nor send mail again.
+        let transient = ["account_attempts", "account_tickets", "mail_outbox"]
+        #expect(dumped == columns.filter { !transient.contains($0.key) })
     }
 
     @Test func `A truncated or changed dump is refused`() async throws {

@@ -72,6 +72,7 @@ extension SQLControlStore: RetentionStore {
                 "UPDATE tenants SET revision = $1 WHERE id = $2 AND revision = $3 RETURNING id", .integer(revision), id,
                 .integer(tenant.version))
             if changed.isEmpty { throw .refused(.conflict("tenant \(tenant.id)")) }
+            try connection.purgeAccounts(of: tenant.id, revision)
             try connection.run(
                 "UPDATE members SET email = '', email_key = '', removed = 1, revision = $1 WHERE tenant = $2",
                 .integer(revision), id)

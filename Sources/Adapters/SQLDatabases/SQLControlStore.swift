@@ -21,7 +21,9 @@ package final class SQLControlStore: ControlStore {
     ) async throws(ControlError) {
         do throws(SQLError) {
             try await migrator.migrate(database)
+            try await AccountSchema.migrator.migrate(database)
             try await BillingSchema.migrator.migrate(database)
+            try await MailSchema.migrator.migrate(database)
             try await Self.pepperMigrator.migrate(database)
         } catch {
             await database.close()
@@ -99,13 +101,14 @@ extension SQLConnection {
         return try row.integer()
     }
 
-    fileprivate func apply(_ write: ControlWrite, _ revision: Int64) throws(SQLError) {
+    func apply(_ write: ControlWrite, _ revision: Int64) throws(SQLError) {
         let record = write.record
         do throws(SQLError) {
             switch write {
             case .insert: try insert(record, revision)
             case .replace: try replace(record, revision)
             }
+            if case .member(let member) = record, member.isRemoved { try unlinkAccount(of: member, revision) }
         } catch .exists {
             throw .refused(.exists(record.whatIsUnique))
         } catch .ownerMissing {

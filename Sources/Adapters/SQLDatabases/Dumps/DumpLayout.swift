@@ -46,6 +46,10 @@ struct DumpTable: Sendable {
         ),
         DumpTable(
             "member_tokens", "id member name digest hint #created_at #expires_at #revoked_at replaced_by #revision"),
+        DumpTable(
+            "accounts",
+            "id email #created_at #verified password_hash second_factor recovery_codes issuer subject #revision"),
+        DumpTable("account_members", "id account #created_at #revision"),
         DumpTable("cluster_orders", "id cluster kind #shard node state reason given_by #at #revision"),
         DumpTable("revision_counter", "#id #value"),
         DumpTable("audit_log", "#revision #at actor action target tenant request_id detail", by: "revision"),

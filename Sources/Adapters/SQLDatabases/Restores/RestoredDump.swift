@@ -19,6 +19,7 @@ package struct RestoredDump {
     private static let records: [(table: String, owner: (column: String, table: String)?)] = [
         ("plans", nil), ("tenants", nil), ("projects", ("tenant", "tenants")), ("members", ("tenant", "tenants")),
         ("api_keys", ("project", "projects")), ("member_tokens", ("member", "members")), ("cluster_orders", nil),
+        ("accounts", nil), ("account_members", ("id", "members")),
     ]
 
     package init(_ bytes: [UInt8]) throws(ControlError) {

@@ -63,7 +63,7 @@ extension Administration {
         }
     }
 
-    private func allMembers(of tenant: TenantID) async throws -> [Member] {
+    func allMembers(of tenant: TenantID) async throws -> [Member] {
         try await all(\.id.text) { after, limit in
             try await store.members(of: tenant, after: after.map(MemberID.init(unchecked:)), limit: limit)
         }

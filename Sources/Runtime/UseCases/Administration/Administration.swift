@@ -47,6 +47,7 @@ package struct Administration: Sendable {
         package var webhooks: WebhookHooks?
         /// Nil if there is no history.
         package var analytics: AnalyticsHooks?
+        package var accounts: AccountHooks?
         /// Produces backups; nil if there is nothing to back up.
         package var backup: BackupHooks?
         /// Returns nil if there is no continuous backup.

@@ -1,0 +1,80 @@
+import ControlPlane
+import HTTPConventions
+
+/// The outcome of a correct first factor.
+package enum SignIn: Sendable {
+    /// The value of the session's cookie.
+    case session(String)
+    case secondFactor(challenge: String)
+}
+
+/// A person whose address an identity provider has verified.
+package struct ExternalIdentity: Sendable {
+    let issuer: String
+    let subject: String
+    let email: String
+
+    package init(issuer: String, subject: String, email: String) {
+        self.issuer = issuer
+        self.subject = subject
+        self.email = email
+    }
+}
+
+extension Accounts {
+    package func signIn(email: String, password: String, from visitor: Visitor) async throws -> SignIn {
+        let email = try normalized(email: email)
+        let account = try await account(.email(email))
+        guard try await isPassword(password, of: account, email: email, from: visitor), let account else {
+            throw AdminProblem(.forbidden, "The e-mail address or password is incorrect.")
+        }
+        return try await admit(account, from: visitor)
+    }
+
+    /// Without an invitation's code, a person who belongs to no tenant accepts their latest invitation.
+    package func signIn(_ identity: ExternalIdentity, invitation code: String? = nil, from visitor: Visitor)
+        async throws -> SignIn
+    {
+        let account = try await account(for: identity)
+        if let code {
+            let ticket = try await pendingInvitation(code)
+            guard ticket.email == account.email else {
+                throw AdminProblem(.forbidden, "This invitation is for another e-mail address.")
+            }
+            return try await admit(join(ticket, as: account), from: visitor)
+        }
+        if try await memberships(of: account).isEmpty,
+            let ticket = try await tickets(.email(account.email, .invitation)).first
+        {
+            return try await admit(join(ticket, as: account), from: visitor)
+        }
+        return try await admit(account, from: visitor)
+    }
+
+    /// Finds or links the identity's account. A new one isn't stored until it joins a tenant.
+    private func account(for identity: ExternalIdentity) async throws -> UserAccount {
+        if let known = try await account(.identity(issuer: identity.issuer, subject: identity.subject)) { return known }
+        let email = try normalized(email: identity.email)
+        let existing = try await account(.email(email))
+        var account = existing ?? UserAccount(id: administration.newID(), email: email, createdAt: now)
+        guard account.issuer != identity.issuer else {
+            throw AdminProblem(.forbidden, "This address is linked to another user of the identity provider.")
+        }
+        // Somebody else may have registered an unverified address.
+        let revocations = account.isVerified ? [] : account.revocations()
+        if !account.isVerified { account.passwordHash = nil }
+        (account.issuer, account.subject, account.isVerified) = (identity.issuer, identity.subject, true)
+        guard existing != nil else { return account }
+        account.version = try await commit([.save(account)] + revocations, note("account.link", by: account))
+        await notify(account, "Your account was linked to single sign-on at \(identity.issuer).")
+        return account
+    }
+
+    /// Continues after the first factor.
+    func admit(_ account: UserAccount, from visitor: Visitor) async throws -> SignIn {
+        guard account.hasSecondFactor else { return .session(try await startSession(account, from: visitor)) }
+        let (ticket, code) = newTicket(.challenge, for: account.email)
+        try await commit([.expect(account), .issue(ticket)])
+        return .secondFactor(challenge: code)
+    }
+}

@@ -1,0 +1,3 @@
+// Password hashing and strength estimation.
+#include <argon2.h>
+#include <zxcvbn.h>

@@ -194,6 +194,9 @@ let package = Package(
             name: "CommitLogs", dependencies: ["Leaderboards", "LogRecords"], path: "Sources/Ports/CommitLogs",
             swiftSettings: busy),
         .target(name: "ObjectStores", dependencies: [], path: "Sources/Ports/ObjectStores", swiftSettings: shared),
+        .target(
+            name: "ScoreImports", dependencies: ["Leaderboards", "ShardModel", "Sheets"],
+            path: "Sources/Ports/ScoreImports", swiftSettings: shared),
         .target(name: "Mailing", dependencies: ["Leaderboards"], path: "Sources/Ports/Mailing", swiftSettings: shared),
         .target(
             name: "CheckpointStores", dependencies: ["Leaderboards", "ShardModel"],
@@ -273,7 +276,8 @@ let package = Package(
         .target(
             name: "ScoreFiles",
             dependencies: [
-                "Cryptography", "Gzip", "HTTPConventions", "JSON", "Leaderboards", "RESP", "Sheets", nioCore,
+                "Cryptography", "Gzip", "HTTPConventions", "JSON", "Leaderboards", "RESP", "ScoreImports", "ShardModel",
+                "Sheets", nioCore, nioPosix,
             ],
             path: "Sources/Adapters/ScoreFiles", swiftSettings: shared),
 
@@ -468,7 +472,7 @@ let package = Package(
                 "Admission", "Analytics", "Charges", "CommitLogs", "ControlPlane", "Cryptography", "EventDocuments",
                 "Feeds", "HTTPConventions", "Invoices", "JSON", "Leaderboards", "NodeCalls", "OpenIDConnect",
                 "PageParts", "Placement",
-                "ShardModel", "Sheets", "TaskGroups", "Tenancy", "UseCases", logging, nioCore,
+                "ScoreImports", "ShardModel", "Sheets", "TaskGroups", "Tenancy", "UseCases", logging, nioCore,
                 .product(name: "HTTPTypes", package: "swift-http-types"),
                 .product(name: "HummingbirdCore", package: "hummingbird"),
             ],
@@ -543,7 +547,8 @@ let package = Package(
                 "LaureldSettings", "Leaderboards", "LogRecords", "MailDelivery", "Mailing", "NodeCalls", "NodeLink",
                 "NodeRuntime", "NodeStorage", "OTLPExport", "OpenIDConnect", "Placement", "PublicPages",
                 "RedisFrontend", "RegionalServices", "Regions", "RocksDBCheckpoints", "Routing", "SMTPClient",
-                "SQLDatabases", "ShardEngine", "ShardModel", "Signals", "StuckThreads", "TLSCertificates", "TaskGroups",
+                "SQLDatabases", "ScoreFiles", "ShardEngine", "ShardModel", "Signals", "StuckThreads", "TLSCertificates",
+                "TaskGroups",
                 "Telemetry", "Tenancy", "UDPGossip", "UringLog", "UringSockets", "UseCases", "Watching", "Webhooks",
                 hummingbird, lifecycle, logging, nioCore, nioPosix,
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
@@ -555,7 +560,8 @@ let package = Package(
             name: "laurel",
             dependencies: [
                 "BackupArchives", "BackupFiles", "Cryptography", "EventDocuments", "HostProcess", "JSON",
-                "Leaderboards", "NodeCalls", "NodeRuntime", "RedisFrontend", "ScoreFiles", "ShardModel", "Sheets",
+                "Leaderboards", "NodeCalls", "NodeRuntime", "RedisFrontend", "ScoreFiles", "ScoreImports", "ShardModel",
+                "Sheets",
                 nioCore, tls,
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
                 .product(name: "AsyncHTTPClient", package: "async-http-client"),

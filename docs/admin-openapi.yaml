@@ -1365,6 +1365,7 @@ components:
         leaderboard: {$ref: "#/components/schemas/ID"}
         title: {type: string, maxLength: 200}
         window: {type: string, maxLength: 64, description: "The window to show, or `all-time`. Defaults to the first window."}
+        dimension: {type: string, maxLength: 200, pattern: "^[^:]+:.+$", description: "Shows one value of a dimension, such as `country:NO`."}
         rows: {type: integer, minimum: 1, maximum: 100, default: 10}
         colour: {type: string, pattern: "^#[0-9A-Fa-f]{6}$"}
         accent: {type: string, pattern: "^#[0-9A-Fa-f]{6}$"}

@@ -2,6 +2,7 @@ import Cryptography
 import Foundation
 import JSON
 import Leaderboards
+package import ScoreImports
 import Sheets
 
 /// A whole source, checked and turned into the lines of an upload before anything is sent. They wait in a temporary file.
@@ -18,21 +19,37 @@ package final class PreparedImport {
         package var dayFractions: Set<Int> = []
         /// The minutes since 1970 in which rows are dated. No season is shorter.
         package var minutes: Set<Int64> = []
+
+        /// Why the rows don't fit the formats of a leaderboard's columns, as the end of a sentence about it.
+        package func formatMisfit(_ isDuration: (_ column: Int) -> Bool) -> String? {
+            if durations.contains(where: { !isDuration($0) }) {
+                return
+                    "takes plain numbers, and the rows have durations. Set the column's format to duration_ms or duration_s."
+            }
+            if dayFractions.contains(where: { isDuration($0) }) {
+                return "takes durations, which a workbook stores as fractions of a day. Save the sheet as CSV."
+            }
+            return nil
+        }
     }
 
     package static let partLineCount = 5000
-    private static let shownCountMax = 10
+    static let shownCountMax = 10
 
     /// What was understood, for people.
     package private(set) var report: [(String, String)]
+    /// The first rows, as they are sent.
+    package private(set) var samples: [(String, String)] = []
     package private(set) var boards: [String: Board] = [:]
     /// For each line, its row in the source.
     package private(set) var rows: [Int] = []
     package private(set) var badRowCount = 0
     /// Of the first bad rows.
-    package private(set) var problems: [String] = []
+    package private(set) var problems: [ImportProblem] = []
     /// The first name that begins or ends with a space.
     package private(set) var paddedUser: String?
+    /// Whether one leaderboard was chosen, and the rows name several.
+    private(set) var mixesBoards = false
     package var columnCount: Int { reader.map.scores.count }
     package var dimensions: [String] { reader.map.dimensions.map(\.name) }
 
@@ -44,11 +61,17 @@ package final class PreparedImport {
     private var firstBoard: String?
     private var sum = 0.0
 
-    /// - Parameter usualName: the leaderboard, if neither the options nor the rows name one
-    package init(_ source: any ScoreSource, _ options: ImportOptions, usualName: String) throws {
+    /// - Parameters:
+    ///   - usualName: the leaderboard, if neither the options nor the rows name one
+    ///   - memoryByteCount: room for the lines in memory, for a server that may have no temporary directory
+    package init(_ source: any ScoreSource, _ options: ImportOptions, usualName: String, memoryByteCount: Int? = nil)
+        throws
+    {
         reader = try RowReader(source, options)
         columnsInSeconds = options.columnsInSeconds
-        guard let file = tmpfile() else { throw systemProblem("There is no room for a temporary file") }
+        guard let file = memoryByteCount.map({ fmemopen(nil, $0, "w+") }) ?? tmpfile() else {
+            throw systemProblem("There is no room for a temporary file")
+        }
         spool = file
         report = [("format", source.kind)] + reader.map.report
         if reader.marks.count == 1 { report.append(("numbers", "with a decimal \(reader.marks[0].rawValue)")) }
@@ -66,7 +89,7 @@ package final class PreparedImport {
                 as ImportProblem
             {
                 badRowCount += 1
-                if problems.count < Self.shownCountMax { problems.append("row \(number): \(problem)") }
+                if problems.count < Self.shownCountMax { problems.append(problem.prefixed("row \(number): ")) }
             }
         }
         // Among lap times, 59.870 is seconds and 59870 is milliseconds.
@@ -101,6 +124,7 @@ package final class PreparedImport {
         let own = reader.map.leaderboard.map { row[cell: $0].text } ?? usual
         firstBoard = firstBoard ?? own
         if chosen != nil, own != firstBoard {
+            mixesBoards = true
             throw ImportProblem(
                 "It is of another leaderboard, \(quoted(own)). Without --leaderboard, each keeps its name.")
         }
@@ -132,7 +156,7 @@ package final class PreparedImport {
         let line = JSONValue.object(
             [.init("leaderboard", .string(id)), members[0], .init("scores", .array(scores))] + members.dropFirst()
         ).description
-        if rows.count < 3 { report.append(("row \(number)", line)) }
+        if rows.count < 3 { samples.append(("row \(number)", line)) }
         if rows.count.isMultiple(of: Self.partLineCount) { partSizes.append(0) }
         rows.append(number)
         let bytes = Array(line.utf8) + [10]

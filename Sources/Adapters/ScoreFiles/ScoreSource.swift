@@ -1,6 +1,5 @@
 import Foundation
-package import Leaderboards
-package import Sheets
+package import ScoreImports
 
 /// Scores as another program keeps them: rows of named cells.
 package protocol ScoreSource {
@@ -35,51 +34,44 @@ package enum Cell: Hashable {
     }
 }
 
-/// What the person has said about a source. Everything else is found out, or refused as ambiguous.
-package struct ImportOptions {
-    package var leaderboard: String?
-    package var user: String?
-    package var scores: [String] = []
-    package var time: String?
-    package var dimensions: [String] = []
-    package var metadata: [String] = []
-    package var encoding: String?
-    package var sheet: String?
-    package var decimalMark: DecimalMark?
-    package var dateOrder: DateOrder?
-    package var timeZone = TimeZoneRules.utc
-    /// By leaderboard, the columns that take `1:23.456` in seconds. Others take it in milliseconds.
-    package var columnsInSeconds: [String: Set<Int>] = [:]
-
-    package init() {}
-}
-
 /// Names the cause, and what to do about it.
 package struct ImportProblem: Error, CustomStringConvertible {
     package let description: String
+    /// The same without the command's flags.
+    let inDashboard: String
 
-    init(_ description: String) { self.description = description }
+    init(_ description: String, inDashboard: String? = nil) {
+        (self.description, self.inDashboard) = (description, inDashboard ?? description)
+    }
+
+    func prefixed(_ text: String) -> Self { Self(text + description, inDashboard: text + inDashboard) }
 }
 
 /// Opens a file by its content, whatever its name.
 package func scoreSource(atPath path: String, _ options: ImportOptions) throws -> any ScoreSource {
-    var bytes = try contents(of: path)
-    if bytes.starts(with: [0x1F, 0x8B]) { bytes = try gunzipped(bytes) }
-    if bytes.starts(with: "PK\u{3}\u{4}".utf8) { return try Workbook(ZipArchive(bytes), options) }
+    try scoreSource(contents(of: path), options, .unlimited)
+}
+
+func scoreSource(_ content: consuming [UInt8], _ options: ImportOptions, _ budget: ReadBudget) throws -> any ScoreSource
+{
+    var bytes = consume content
+    if bytes.starts(with: [0x1F, 0x8B]) { bytes = try gunzipped(bytes, budget) }
+    guard bytes.count <= budget.textByteCountMax else { throw ReadBudget.exceeded }
+    if bytes.starts(with: "PK\u{3}\u{4}".utf8) { return try Workbook(ZipArchive(bytes, budget), options) }
     if bytes.starts(with: [0xD0, 0xCF, 0x11, 0xE0]) {
         throw ImportProblem("The file is an old .xls workbook, or has a password. Save it as .xlsx or CSV.")
     }
     bytes = try utf8(bytes, from: options.encoding)
     switch bytes.first(where: { $0 > 0x20 }) {
     case nil: throw ImportProblem("The file is empty.")
-    case UInt8(ascii: "{"), UInt8(ascii: "["): return try JSONRecords(bytes)
+    case UInt8(ascii: "{"), UInt8(ascii: "["): return try JSONRecords(bytes, budget)
     default:
         let table = try DelimitedText(bytes, options)
         // JSON below a comment gets the message of its own reader.
         let isJSON =
             ColumnMap.missing(in: table.names, options) != nil && bytes.prefix(1024).firstRange(of: "\":".utf8) != nil
             && bytes.prefix(1024).split(separator: 10).contains { "{[".utf8.contains($0[$0.startIndex]) }
-        return isJSON ? try JSONRecords(bytes) : table
+        return isJSON ? try JSONRecords(bytes, budget) : table
     }
 }
 

@@ -1,5 +1,6 @@
 package import Leaderboards
 package import OpenIDConnect
+package import ScoreImports
 
 extension DashboardResponder {
     package struct Settings: Sendable {
@@ -17,6 +18,8 @@ extension DashboardResponder {
         package var panels: [String] = []
         /// Nil if single sign-on is off.
         package var singleSignOn: RelyingParty?
+        /// Reads the files that members import.
+        package var scoreFiles: (any ScoreFileReader)?
         package var now: @Sendable () -> Timestamp
         /// Returns that many bytes from a secure generator.
         package var random: @Sendable (Int) -> [UInt8]

@@ -34,6 +34,9 @@ struct Route: Sendable {
         Route(get: "/leaderboards/*/definition", page: DefinitionPage.self, post: "/leaderboards/*/definition"),
         Route(get: "/leaderboards", page: LeaderboardsPage.self),
         Route(get: "/leaderboards/*/table.csv", page: RankingTable.self),
+        Route(get: "/leaderboards/*/winners.csv", page: WinnersTable.self),
+        Route(get: "/leaderboards/*/import", page: ImportPage.self, post: "/leaderboards/*/import"),
+        Route(get: "/leaderboards/*/public", page: PublicationPage.self, post: "/leaderboards/*/public"),
         Route(get: "/leaderboards/*/attachment", page: AttachmentDownload.self),
         Route(get: "/leaderboards/*/display", page: DisplayPage.self, post: "/leaderboards/*/display"),
         Route(

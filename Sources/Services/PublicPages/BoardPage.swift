@@ -129,7 +129,7 @@ extension PublicBoard {
 
     /// The ranking that it shows.
     func selector(_ definition: LeaderboardDefinition) -> BoardSelector {
-        guard let window else { return definition.usualBoard }
-        return BoardSelector(window: window == WindowDefinition.allTimeName ? nil : window)
+        let shown = window == WindowDefinition.allTimeName ? nil : window ?? definition.usualBoard.window
+        return BoardSelector(window: shown, dimension: filter?.dimension, value: filter?.value)
     }
 }

@@ -86,11 +86,13 @@ package final class BoardPages: Sendable {
     /// The ranking that a slug shows. Nil if there is none.
     package func ranking(
         of slug: String
-    ) async throws(ServiceError) -> (project: ProjectID, key: LeaderboardKey, window: String?, isPlainSet: Bool)? {
+    ) async throws(ServiceError) -> (
+        project: ProjectID, key: LeaderboardKey, window: String?, dimension: String?, isPlainSet: Bool
+    )? {
         guard let (project, board) = lookup(slug) else { return nil }
         let key = LeaderboardKey(project: project.id.text, id: board.leaderboard)
         let definition = try await service.describe(key).value.definition
-        return (project.id, key, board.selector(definition).window, definition.isPlainSet)
+        return (project.id, key, board.selector(definition).window, board.dimension, definition.isPlainSet)
     }
 
     private func demonstrate(_ parts: [String]) async throws -> Answer? {
@@ -168,6 +170,8 @@ extension Palette {
     /// Nil if the board has Laurel's colours.
     init?(_ board: PublicBoard) {
         if board.colour == nil, board.accent == nil { return nil }
-        self.init(field: Colour(board.colour ?? "#0f3d2e"), accent: Colour(board.accent ?? "#ece45f"))
+        self.init(
+            field: Colour(board.colour ?? PublicBoard.defaultColour),
+            accent: Colour(board.accent ?? PublicBoard.defaultAccent))
     }
 }

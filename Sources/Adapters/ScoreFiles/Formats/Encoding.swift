@@ -9,7 +9,9 @@ func utf8(_ bytes: [UInt8], from encoding: String?) throws -> [UInt8] {
     if text.withUnsafeBytes(isUTF8) { return text }
     let line =
         text.split(separator: 10, omittingEmptySubsequences: false).firstIndex { !$0.withUnsafeBytes(isUTF8) } ?? 0
-    throw ImportProblem("Line \(line + 1) isn't UTF-8. Name the file's encoding, such as --encoding windows-1252.")
+    throw ImportProblem(
+        "Name the file's encoding, such as --encoding windows-1252.", inDashboard: "Choose its encoding."
+    ).prefixed("Line \(line + 1) isn't UTF-8. ")
 }
 
 private func wideEncoding(of bytes: [UInt8]) -> String? {

@@ -1,3 +1,5 @@
+import ScoreImports
+
 /// The row with the names of a table's columns: the first that names a user and a score, or else the widest of the first rows.
 struct Header {
     private(set) var names: [String] = []

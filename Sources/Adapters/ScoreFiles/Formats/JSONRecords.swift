@@ -8,6 +8,7 @@ struct JSONRecords: ScoreSource {
     private(set) var names: [String] = []
     private var indices: [String: Int] = [:]
     private let bytes: [UInt8]
+    private let budget: ReadBudget
 
     private typealias Record = [(name: String, cell: Cell)]
     private static let nameCountMax = 1000
@@ -17,8 +18,8 @@ struct JSONRecords: ScoreSource {
         "updates",
     ]
 
-    init(_ bytes: [UInt8]) throws {
-        self.bytes = bytes
+    init(_ bytes: [UInt8], _ budget: ReadBudget) throws {
+        (self.bytes, self.budget) = (bytes, budget)
         var indices = indices
         try forEachRecord { record in
             for (name, _) in record where indices[name] == nil { indices[name] = indices.count }
@@ -96,6 +97,7 @@ struct JSONRecords: ScoreSource {
     }
 
     private func flatten(_ scanner: inout JSONScanner, as name: String, into record: inout Record) throws {
+        try budget.spend(name.utf8.count)
         var isFirst = true
         switch try scanner.kind() {
         case .object where name.lowercased() != "metadata":

@@ -1,29 +1,39 @@
+import ScoreImports
+
 /// One sheet of an .xlsx file: the named one, or the only one with scores. Formulas have the values that were saved with them.
 struct Workbook: ScoreSource {
+    private var budget: ReadBudget
     private var title = ""
     private var sheet: [UInt8] = []
     private var header = Header()
     private var strings: [String] = []
     private var epoch = -25_569
 
+    /// The limit of Excel.
+    private static let columnCountMax = 16_384
+
     var hasTexts: Bool { true }
     var names: [String] { header.names }
     var kind: String { "sheet \(quoted(title)) of a workbook, names in row \(header.number)" }
 
     init(_ archive: ZipArchive, _ options: ImportOptions) throws {
+        budget = archive.budget
         guard let index = try archive.file("xl/workbook.xml") else {
             throw ImportProblem("The file is an archive, and no .xlsx workbook. Unpack it, or save it as .xlsx or CSV.")
         }
         if XMLTags(index).contains(where: { $0["date1904"] == "1" || $0["date1904"] == "true" }) { epoch = -24_107 }
         var texts = CellText()
         for tag in XMLTags(try archive.file("xl/sharedStrings.xml")) {
-            if let text = texts.take(tag, until: "si") { strings.append(text) }
+            guard let text = texts.take(tag, until: "si") else { continue }
+            try budget.spend(MemoryLayout<String>.stride)
+            strings.append(text)
         }
-        let sheets = XMLTags(index).filter { $0.name == "sheet" && $0.opens }
-        let relations = Array(XMLTags(try archive.file("xl/_rels/workbook.xml.rels")))
+        let sheets = XMLTags(index).lazy.filter { $0.name == "sheet" && $0.opens }
+        var targets: [String?: String] = [:]
+        for tag in XMLTags(try archive.file("xl/_rels/workbook.xml.rels")) { targets[tag["Id"]] = tag["Target"] }
         var candidates: [Workbook] = []
         for tag in sheets where options.sheet == nil || options.sheet == tag["name"] {
-            guard let path = relations.first(where: { $0["Id"] == tag["id"] })?["Target"],
+            guard let path = targets[tag["id"]],
                 let content = try archive.file(path.hasPrefix("/") ? String(path.dropFirst()) : "xl/" + path)
             else { throw damaged }
             (title, sheet) = (tag["name"] ?? "", content)
@@ -32,9 +42,10 @@ struct Workbook: ScoreSource {
         }
         if candidates.count > 1 { candidates.removeAll { ColumnMap.missing(in: $0.names, options) != nil } }
         guard candidates.count == 1 else {
+            let titles = sheets.prefix(100).compactMap { $0["name"].map(quoted) }.joined(separator: ", ")
             throw ImportProblem(
-                "Say with --sheet which has the scores: \(sheets.compactMap { $0["name"].map(quoted) }.joined(separator: ", "))."
-            )
+                "Say with --sheet which has the scores: \(titles).",
+                inDashboard: "Enter the sheet that has the scores: \(titles).")
         }
         self = candidates[0]
     }
@@ -67,10 +78,19 @@ struct Workbook: ScoreSource {
                 let column = (tag["r"] ?? "").utf8.prefix(3).prefix { 65...90 ~= $0 }.reduce(0) {
                     $0 * 26 + Int($1) - 64
                 }
-                row += repeatElement(.text(""), count: max(0, column - 1 - row.count))
+                let gap = max(0, column - 1 - row.count)
+                try budget.spend(gap)
+                row += repeatElement(.text(""), count: gap)
             }
-            if let text = texts.take(tag, until: "c") { row.append(try cell(text, type)) }
-            if tag.name == "row", tag.closes, try !goesOn(number, row) { return }
+            if let text = texts.take(tag, until: "c") {
+                let cell = try cell(text, type)
+                try budget.spend(cell.text.utf8.count)
+                guard row.count < Self.columnCountMax else { throw damaged }
+                row.append(cell)
+            }
+            guard tag.name == "row", tag.closes else { continue }
+            guard try goesOn(number, row) else { return }
+            row = []
         }
     }
 

@@ -17,6 +17,8 @@ struct XMLTags: Sequence, IteratorProtocol {
         var text: String { unescaped(before) }
     }
 
+    private static let attributeCountMax = 100
+
     private var rest: ArraySlice<UInt8>
 
     init(_ bytes: [UInt8]?) { rest = (bytes ?? [])[...] }
@@ -31,7 +33,8 @@ struct XMLTags: Sequence, IteratorProtocol {
         while let byte = rest.popFirst(), byte != UInt8(ascii: ">") {
             isEmpty = byte == UInt8(ascii: "/")
             if byte == UInt8(ascii: "\"") || byte == UInt8(ascii: "'") {
-                attributes.append((attribute, take { $0 != byte }))
+                let value = take { $0 != byte }
+                if attributes.count < Self.attributeCountMax { attributes.append((attribute, value)) }
                 rest = rest.dropFirst()
             } else if case let next = word(), !next.isEmpty {
                 attribute = next

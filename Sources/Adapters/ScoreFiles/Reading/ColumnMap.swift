@@ -1,3 +1,5 @@
+package import ScoreImports
+
 /// Which column is what. Names are compared by their letters and digits alone, so `Player ID` is `player_id`.
 package struct ColumnMap {
     package enum Role: String {
@@ -32,8 +34,10 @@ package struct ColumnMap {
         let list = "The columns are \(names.filter { !$0.isEmpty }.prefix(30).map(quoted).joined(separator: ", "))."
         func column(_ given: String?, or usual: [String] = [], _ option: String) throws -> Int {
             guard let index = Self.find(given.map { [$0] } ?? usual, in: names) else {
+                if let given { throw ImportProblem("There is no column \(quoted(given)). \(list)") }
                 throw ImportProblem(
-                    (given.map { "There is no column \(quoted($0)). " } ?? "Name a column with --\(option). ") + list)
+                    "Name a column with --\(option). \(list)",
+                    inDashboard: "Choose the \(option == "user" ? "player" : option) column. \(list)")
             }
             if names.count(where: { $0 == names[index] }) > 1 {
                 throw ImportProblem("Two columns are named \(quoted(names[index])). Rename one.")
@@ -48,9 +52,11 @@ package struct ColumnMap {
             try options.scores.isEmpty
             ? [column(nil, or: Self.scores, "score")] + further : options.scores.map { try column($0, "score") }
         leaderboard = Self.find(["leaderboard", "leaderboardid"], in: names)
+        // Outside the dashboard's download, "last score" may well be a score.
+        let times = names.starts(with: ["place", "player"]) ? Self.times + ["last score"] : Self.times
         time =
             options.time == "none"
-            ? nil : try options.time.map { try column($0, "at") } ?? Self.find(Self.times, in: names)
+            ? nil : try options.time.map { try column($0, "at") } ?? Self.find(times, in: names)
         metadata = Self.find(["metadata"], in: names)
         let shown =
             Self.find(Self.displayNames, in: names).flatMap { $0 == user ? nil : [(name: "name", index: $0)] } ?? []
@@ -84,7 +90,7 @@ package struct ColumnMap {
         return lines.filter { !$1.isEmpty }
     }
 
-    private static func find(_ wanted: [String], in names: [String]) -> Int? {
+    static func find(_ wanted: [String], in names: [String]) -> Int? {
         func key(_ name: String) -> String { name.lowercased().filter { $0.isLetter || $0.isNumber } }
         let keys = names.map(key)
         return wanted.lazy.compactMap { names.firstIndex(of: $0) ?? keys.firstIndex(of: key($0)) }.first

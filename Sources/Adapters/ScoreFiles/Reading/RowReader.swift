@@ -1,5 +1,6 @@
 import JSON
 import Leaderboards
+import ScoreImports
 import Sheets
 
 /// Turns rows into submissions. A value that could mean two things is read as the file's other values show, or refused.
@@ -10,6 +11,11 @@ struct RowReader {
     private var prefersPoints = false
     private let times: WrittenTime
     private let rounded = /\d([.,]\d+)?E\+\d\d/
+
+    private static let markAdvice = ImportProblem(
+        "Add --decimal point or --decimal comma.", inDashboard: "Choose the decimal mark.")
+    private static let orderAdvice = ImportProblem(
+        "Add --dates day-first or --dates month-first.", inDashboard: "Choose the date order.")
 
     init(_ source: any ScoreSource, _ options: ImportOptions) throws {
         map = try ColumnMap(source.names, options)
@@ -50,12 +56,14 @@ struct RowReader {
                 switch format.value(ofDuration: row[index].text.filter { !$0.isWhitespace }) {
                 case .integer(let whole)?: return .integer(whole)
                 case .decimal(let decimal)?: return .decimal(decimal)
-                case nil: return try value(row, index, "a number, or a duration such as 1:23.456", "", [JSONValue]())
+                case nil:
+                    return try value(
+                        row, index, "a number, or a duration such as 1:23.456", Self.markAdvice, [JSONValue]())
                 }
             }
             let marks = prefersPoints && !row[cell: index].text.contains(",") ? [.point] : marks
             return try value(
-                row, index, "a number", "--decimal point or --decimal comma",
+                row, index, "a number", Self.markAdvice,
                 marks.compactMap { number(row[cell: index], $0) })
         }
     }
@@ -65,7 +73,7 @@ struct RowReader {
         var members = [JSONValue.Member("user", .string(try user(row[cell: map.user])))]
         if let index = map.time, !row[cell: index].text.isEmpty {
             let time = try value(
-                row, index, "a time such as 2026-11-23 19:59", "--dates day-first or --dates month-first",
+                row, index, "a time such as 2026-11-23 19:59", Self.orderAdvice,
                 orders.compactMap { times.read(row[index], $0) })
             members.append(JSONValue.Member("at", .string(CivilTime(time).iso8601)))
         }
@@ -77,11 +85,12 @@ struct RowReader {
     }
 
     private func value<Value: Equatable>(
-        _ row: [Cell], _ index: Int, _ kind: String, _ advice: String, _ readings: [Value]
+        _ row: [Cell], _ index: Int, _ kind: String, _ advice: ImportProblem, _ readings: [Value]
     ) throws -> Value {
         if let first = readings.first, first == readings.last { return first }
         let cell = "\(quoted(row[cell: index].text)) in column \(quoted(map.names[index]))"
-        throw ImportProblem(readings.isEmpty ? "\(cell) isn't \(kind)." : "\(cell) can mean two things. Add \(advice).")
+        throw readings.isEmpty
+            ? ImportProblem("\(cell) isn't \(kind).") : advice.prefixed("\(cell) can mean two things. ")
     }
 
     private func user(_ cell: Cell) throws -> String {

@@ -1,9 +1,5 @@
 import Leaderboards
-
-package enum DateOrder: String, Sendable, CaseIterable {
-    case dayFirst = "day-first"
-    case monthFirst = "month-first"
-}
+import ScoreImports
 
 /// Times as people and programs write them.
 struct WrittenTime {

@@ -3,6 +3,7 @@ import Foundation
 import HostProcess
 import Leaderboards
 import ScoreFiles
+import ScoreImports
 import Sheets
 
 struct Import: AsyncParsableCommand {
@@ -80,7 +81,9 @@ struct Import: AsyncParsableCommand {
         let counts =
             boards.prefix(10).map { "\($0.value.rowCount) for \($0.key)" }
             + (boards.count > 10 ? ["and \(boards.count - 10) more leaderboards"] : [])
-        for (name, text) in prepared.report + [("scores", boards.isEmpty ? "none" : counts.joined(separator: ", "))] {
+        for (name, text) in prepared.report + prepared.samples + [
+            ("scores", boards.isEmpty ? "none" : counts.joined(separator: ", "))
+        ] {
             Output.say(Output.printable("\(name):".padding(toLength: 13, withPad: " ", startingAt: 0) + text))
         }
         if let user = prepared.paddedUser {
@@ -88,7 +91,7 @@ struct Import: AsyncParsableCommand {
         }
         if prepared.badRowCount > 0 {
             let count = "\(prepared.badRowCount) of \(prepared.badRowCount + prepared.rows.count) rows can't be read"
-            let causes = prepared.problems.map { "\n  " + Output.printable($0) }.joined()
+            let causes = prepared.problems.map { "\n  " + Output.printable($0.description) }.joined()
             guard skipBadRows else {
                 throw Failure(
                     .refused, "\(count), so nothing is imported. --skip-bad-rows imports the others.\(causes)")

@@ -69,13 +69,7 @@ struct ImportUpload {
             return
                 "takes \(board.columns.count) values a score, and the rows have \(prepared.columnCount). Name their columns with --score."
         }
-        if found.durations.contains(where: { !board.columns[$0].isDuration }) {
-            return
-                "takes plain numbers, and the rows have durations. Set the column's format to duration_ms or duration_s."
-        }
-        if found.dayFractions.contains(where: { board.columns[$0].isDuration }) {
-            return "takes durations, which a workbook stores as fractions of a day. Save the sheet as CSV."
-        }
+        if let reason = found.formatMisfit({ board.columns[$0].isDuration }) { return reason }
         if found.fractions.contains(where: { board.columns[$0].type == "integer" }) {
             return "takes whole numbers, and some scores have fractions."
         }

@@ -7,6 +7,8 @@ package struct PublicBoard: Hashable, Sendable {
     package var title: String?
     /// A window's name, or `all-time`. Nil for the leaderboard's first window.
     package var window: String?
+    /// A dimension and its value, as in `track:harbour`. Nil for all players.
+    package var dimension: String?
     /// 1 to 100.
     package var rows = 10
     /// The ground of the page, as `#0f3d2e`. Text on it is made readable.
@@ -21,6 +23,14 @@ package struct PublicBoard: Hashable, Sendable {
 
     package static let slugByteCountMax = 64
     package static let rowsAccepted = 1...100
+    package static let defaultColour = "#0f3d2e"
+    package static let defaultAccent = "#ece45f"
+
+    /// The two parts of `dimension`.
+    package var filter: (dimension: String, value: String)? {
+        guard let dimension, let colon = dimension.firstIndex(of: ":") else { return nil }
+        return (String(dimension[..<colon]), String(dimension[colon...].dropFirst()))
+    }
 
     package static func isSlug(_ text: some StringProtocol) -> Bool {
         1...slugByteCountMax ~= text.utf8.count
@@ -44,6 +54,7 @@ extension PublicBoard: Codable {
         leaderboard = try members.decode(String.self, forKey: .leaderboard)
         title = try members.decodeIfPresent(String.self, forKey: .title)
         window = try members.decodeIfPresent(String.self, forKey: .window)
+        dimension = try members.decodeIfPresent(String.self, forKey: .dimension)
         rows = try members.decodeIfPresent(Int.self, forKey: .rows) ?? 10
         colour = try members.decodeIfPresent(String.self, forKey: .colour)
         accent = try members.decodeIfPresent(String.self, forKey: .accent)

@@ -1,4 +1,5 @@
 import ControlPlane
+import JSON
 import NameRules
 package import NodeCalls
 package import ShardModel
@@ -21,6 +22,42 @@ extension LeaderboardActions {
         try principal.authorizeAllLeaderboards()
         return try await audited("player.rename", nil, player: change.user, by: principal, if: { $0 == .done }) {
             try await setNames([change], in: principal.project.text, from: .moderator)[0]
+        }
+    }
+
+    /// Makes `metadata.name` the name of each player whose score wasn't refused, if the project asks for that.
+    ///
+    /// The scores are durable by now, so a name that can't be set doesn't fail them. The player's next score retries.
+    package func adoptNames(from batch: SubmissionBatch, _ answers: [SubmissionAnswer], project: String, isImport: Bool)
+        async
+    {
+        guard gatekeeper.namePolicy(of: ProjectID(unchecked: project)).isFromMetadata else { return }
+        var wanted: [Profile] = []
+        for (submission, answer) in zip(batch.submissions, answers) where !submission.metadata.isEmpty {
+            guard case .success(let outcome) = answer.outcome, !outcome.isReplay else { continue }
+            if case .refused = outcome.status { continue }
+            let user = Array(batch.text(submission.user))
+            let metadata = batch.text(submission.metadata).withUnsafeBytes {
+                try? JSONValue($0, allowsRepeatedNames: true)
+            }
+            guard case .string(let name)? = metadata?["name"], !user.contains(0) else { continue }
+            wanted.append(Profile(user: user, name: name))
+        }
+        var current = await names.names(of: wanted.map(\.user), in: project)
+        let changes = wanted.compactMap { profile -> NameChange? in
+            guard profile.name != current[profile.user], let name = try? Nickname(profile.name) else { return nil }
+            let former = current.updateValue(name.text, forKey: profile.user)
+            return former == name.text ? nil : NameChange(user: profile.user, name: name)
+        }
+        if changes.isEmpty { return }
+        let adopt: @Sendable () async -> [NamingOutcome]? = {
+            try? await setNames(changes, in: project, from: .metadata)
+        }
+        // An import has no next score to retry with, so it waits as long as it takes.
+        if isImport || changes.count > NamingRequest.countMax {
+            _ = await adopt()
+        } else {
+            _ = await names.attempt(in: project, adopt)
         }
     }
 

@@ -7,7 +7,9 @@ extension PublicBoard {
 
     package var json: JSONValue {
         var members = [JSONValue.Member("slug", .string(slug)), JSONValue.Member("leaderboard", .string(leaderboard))]
-        for (name, text) in [("title", title), ("window", window), ("colour", colour), ("accent", accent)] {
+        for (name, text) in [
+            ("title", title), ("window", window), ("dimension", dimension), ("colour", colour), ("accent", accent),
+        ] {
             if let text { members.append(JSONValue.Member(name, .string(text))) }
         }
         members.append(JSONValue.Member("rows", .integer(Int64(rows))))
@@ -36,6 +38,11 @@ extension PublicBoard {
         var board = PublicBoard(slug: slug ?? "", leaderboard: id ?? "")
         board.title = reader.name("title")
         board.window = reader.text("window", byteCount: 1...WindowDefinition.nameByteCountMax)
+        board.dimension = reader.name("dimension")
+        if board.dimension != nil, board.filter.map({ $0.dimension.isEmpty || $0.value.isEmpty }) ?? true {
+            reader.findings.add(
+                reader.field("dimension"), .value, "Expected a dimension and its value, such as country:NO.")
+        }
         let rows = Int64(rowsAccepted.lowerBound)...Int64(rowsAccepted.upperBound)
         board.rows = reader.integer("rows", in: rows).map { Int($0) } ?? board.rows
         board.colour = colour(reader, "colour")

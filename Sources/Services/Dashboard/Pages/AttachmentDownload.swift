@@ -13,7 +13,8 @@ enum AttachmentDownload: Resource {
 
     static func respond(_ context: RequestContext) async throws -> Response {
         let user = try context.player(context.query).name
-        let board = BoardSelector(window: context.query["window"], season: context.query["season"])
+        let board = BoardSelector(window: context.query["window"], season: context.query["season"]).filtered(
+            by: context.query)
         guard let bytes = try await context.service.attachment(of: user, in: context.key, board) else {
             throw AdminProblem.notFound
         }

@@ -2,6 +2,7 @@ import ControlPlane
 import EventDocuments
 import HTTPConventions
 import HummingbirdCore
+import Leaderboards
 import PageParts
 import UseCases
 
@@ -93,7 +94,7 @@ struct ConnectionsPage: DashboardPage {
         }
         return """
             <section aria-labelledby="new"><h2 id="new">New key</h2>
-              <form class="stack" method="post" action="\(home)/connections"><input type="hidden" name="do" value="make">
+              <form class="stack" method="post" action="\(home)/connections"><input type="hidden" name="do" value="make"><input type="hidden" name="shown" value="\(Int(now.milliseconds))">
                 <div class="input\(mistake.mark)"><label for="name">Who will use it?</label>
                 <input id="name" name="name" required maxlength="\(KeyRecord.nameByteCountMax / 4)" placeholder="game servers" value="\(mistake.typed["name"] ?? "")" autocomplete="off"\(mistake.state())>\(mistake.message)</div>
                 <fieldset class="choices"><legend>It can</legend>\(choices)</fieldset>
@@ -135,6 +136,7 @@ struct ConnectionsPage: DashboardPage {
                 throw AdminProblem(.invalidFields, "A key needs a name, so that you know later whose it is.")
             }
             let name = try NamePage.name(in: context.form)
+            try await refuseRepetition(context, ofKey: name)
             let new = NewKey(name: name, grant: KeyGrant(scopes: use.scopes))
             let fresh = try await context.admin.createKey(new, in: context.project.id, context.call)
             return try await reveal(context, fresh.key.text, of: name)
@@ -151,6 +153,15 @@ struct ConnectionsPage: DashboardPage {
             _ = try await context.admin.revokeKey(key.id, context.call)
             return .redirect(to: "\(context.home)/connections?done=revoke")
         default: throw AdminProblem.notFound
+        }
+    }
+
+    /// Reloading the page that shows a new key sends its form again.
+    private static func refuseRepetition(_ context: RequestContext, ofKey name: String) async throws {
+        guard let shown = context.form.integer("shown", in: 0...Int.max) else { return }
+        let keys = try await validKeys(context).map(\.record)
+        if keys.contains(where: { $0.name == name && $0.createdAt.milliseconds >= shown }) {
+            throw AdminProblem(.exists, "You have just made this key. If you didn’t copy it, replace it.")
         }
     }
 

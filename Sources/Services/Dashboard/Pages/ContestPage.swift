@@ -10,12 +10,12 @@ struct ContestPage: DashboardPage {
     let standing: TournamentStanding?
     /// One for each group rule.
     let groups: [GroupPage]
-    let rewards: [RewardPage]
+    /// The first winners of the current and previous seasons.
+    let rewards: [SeasonResult]
     let results: [ResultLinks]
-    /// The first places of the seasons with cohorts, by season.
-    let cohortPlaces: [String: [SeasonResult.Place]]
 
     private static let contestRowCount = 10
+    private static let winnerCount = 20
 
     static func load(_ context: RequestContext) async throws -> any View {
         let definition = try await context.leaderboard().definition
@@ -26,32 +26,24 @@ struct ContestPage: DashboardPage {
         for rule in definition.contest.groups {
             var board = definition.usualBoard
             board.dimension = rule.dimension
-            let question = GroupQuestion(context.key, board, offset: 0, limit: contestRowCount)
+            let question = GroupQuestion(context.key, board, offset: context.groupOffset, limit: contestRowCount)
             groups.append(try await context.service.answer(question).value)
         }
-        var rewards: [RewardPage] = []
+        var rewards: [SeasonResult] = []
         for window in definition.windows where definition.contest.rewards.map(\.window).contains(window.name) {
             for season in [BoardSelector.currentSeason, BoardSelector.previousSeason] {
                 let board = BoardSelector(window: window.name, season: season)
-                let question = RewardQuestion(context.key, board, offset: 0, limit: contestRowCount)
-                do throws(ServiceError) { rewards.append(try await context.service.answer(question).value) } catch {
+                do { rewards.append(try await context.winners(of: board, limit: winnerCount)) } catch let error
+                    as ServiceError
+                {
                     guard error == .refused(.unknownSeason) else { throw error }
                 }
             }
         }
-        var cohortPlaces: [String: [SeasonResult.Place]] = [:]
-        for page in rewards {
-            guard let season = page.season, let window = definition.cohortWindow,
-                page.winners.first?.claim.reward.window == window
-            else { continue }
-            let board = BoardSelector(window: window, season: season)
-            let question = ResultQuestion(context.key, board, offset: 0, limit: contestRowCount)
-            cohortPlaces[season] = try await context.service.answer(question).value.places
-        }
         let results = try await ResultLinks.load(context, definition)
         return Self(
             state: context.state, definition: definition, standing: standing, groups: groups, rewards: rewards,
-            results: results, cohortPlaces: cohortPlaces)
+            results: results)
     }
 
     func render() -> HTML {
@@ -77,7 +69,7 @@ struct ContestPage: DashboardPage {
     private func terms(of definition: LeaderboardDefinition, _ standing: TournamentStanding?) -> HTML {
         guard let rules = definition.contest.tournament, let standing else {
             return
-                "Tournaments, leagues, rewards and clans are <a href=\"/docs/build/leaderboards\">part of its rules</a>."
+                "Tournaments, leagues, rewards and clans are <a href=\"\(definition.isPlainSet ? "/docs/build/leaderboards" : boardPath + "/definition")\">part of its rules</a>."
         }
         let (joining, play) = (moment(standing.endOfJoining), moment(standing.endOfPlay))
         var sentences = [
@@ -97,15 +89,17 @@ struct ContestPage: DashboardPage {
     private func section(_ rule: GroupRule, _ page: GroupPage) -> HTML {
         let format = ScoreFormat(page.groups.map(\.score), of: definition)
         let rows: [HTML] = page.groups.map { group in
-            """
-            <tr><td class="place">\(group.rank)</td><th scope="row"><bdi>\(text(of: group.name))</bdi></th>\
-            <td class="num extra soft">\(Words.number(group.memberCount))</td><td class="num score">\(format.text(group.score))</td></tr>
-            """
+            let members = BoardSelector(
+                window: definition.usualBoard.window, dimension: rule.dimension, value: text(of: group.name))
+            return """
+                <tr><td class="place">\(group.rank)</td><th scope="row"><a href="\(boardPath)?\(members.query)"><bdi>\(text(of: group.name))</bdi></a></th>\
+                <td class="num extra soft">\(Words.number(group.memberCount))</td><td class="num score">\(format.text(group.score))</td></tr>
+                """
         }
+        let end = groupOffset + page.groups.count
         let more: HTML? =
-            page.total > page.groups.count
-            ? "<p class=\"small\">These are the first \(page.groups.count). <code>laurel groups list</code> prints the others too.</p>"
-            : nil
+            end < page.total
+            ? "<p><a class=\"more\" href=\"\(boardPath)/contest?offset=\(end)\">More groups</a></p>" : nil
         let counted = rule.top.map { "its best \(Words.count($0, "member"))" } ?? "all its members"
         return """
             <section><h2>By \(rule.dimension)\(page.season.map { ", \($0)" } ?? "")</h2>
@@ -115,25 +109,26 @@ struct ContestPage: DashboardPage {
             """
     }
 
-    private func winners(_ page: RewardPage) -> HTML? {
-        guard let season = page.season, !page.winners.isEmpty else { return nil }
-        let isHeld = results.contains { $0.window == page.winners[0].claim.reward.window && $0.held.contains(season) }
-        let places = page.winners[0].claim.reward.window == definition.cohortWindow ? cohortPlaces[season] : nil
-        let cohortHeading: HTML? = places == nil ? nil : "<th scope=\"col\" class=\"num\">Cohort</th>"
-        let rows: [HTML] = page.winners.map { winner in
-            let number: String = places?.first { $0.user == winner.user }?.cohort.map { String($0) } ?? ""
-            let cohort: HTML? = places == nil ? nil : "<td class=\"num\">\(number)</td>"
-            let claimed =
-                winner.claim.claimedAt.map(Words.shortDay) ?? (page.isFinal ? "not yet" : isHeld ? "on hold" : "")
+    private func winners(_ result: SeasonResult) -> HTML? {
+        guard let season = result.season, let window = result.rewards.first?.window, !result.places.isEmpty else {
+            return nil
+        }
+        let hasCohorts = window == definition.cohortWindow
+        let cohortHeading: HTML? = hasCohorts ? "<th scope=\"col\" class=\"num\">Cohort</th>" : nil
+        let unclaimed = result.state == .settled ? "not yet" : result.state == .held ? "on hold" : ""
+        let rows: [HTML] = result.places.compactMap { place in
+            guard let award = place.award else { return nil }
+            let cohort: HTML? = hasCohorts ? "<td class=\"num\">\(place.cohort.map { String($0) } ?? "")</td>" : nil
             return """
-                <tr><td class="place">\(winner.claim.rank)</td><th scope="row">\(link(to: text(of: winner.user)))</th>\
-                <td>\(winner.claim.reward.name)</td>\(cohort)<td class="num soft">\(claimed)</td></tr>
+                <tr><td class="place">\(award.rank)</td><th scope="row">\(link(to: text(of: place.user)))</th>\
+                <td>\(award.reward.name)</td>\(cohort)<td class="num extra soft">\(award.claimedAt.map(Words.shortDay) ?? unclaimed)</td></tr>
                 """
         }
+        let all = SeasonResultPage.address(boardPath, window: window, season: season)
         return """
-            <section><h2>\(page.isFinal || isHeld ? "Rewards of \(season)" : "Rewards if \(season) ended now")</h2>
-            <table class="ranking"><thead><tr><th scope="col" class="place">Place</th><th scope="col">Player</th><th scope="col">Reward</th>\(cohortHeading)<th scope="col" class="num">Claimed</th></tr></thead>
-            <tbody>\(rows)</tbody></table>\(page.next == nil ? nil : "<p class=\"small\"><code>laurel rewards list</code> prints all winners.</p>")</section>
+            <section><h2>\(result.state == .open ? "Rewards if \(season) ended now" : "Rewards of \(season)")</h2>
+            <table class="list"><thead><tr><th scope="col" class="place">Place</th><th scope="col">Player</th><th scope="col">Reward</th>\(cohortHeading)<th scope="col" class="num extra">Claimed</th></tr></thead>
+            <tbody>\(rows)</tbody></table><p><a class="more" href="\(all)&show=winners">All winners of \(season)</a></p></section>
             """
     }
 
@@ -147,4 +142,8 @@ struct ContestPage: DashboardPage {
         let list: HTML = items.isEmpty ? "<p>There are none.</p>" : "<ul class=\"marks\">\(items)</ul>"
         return "<section><h2>The next seasons</h2>\(list)</section>"
     }
+}
+
+extension RequestScoped {
+    fileprivate var groupOffset: Int { query.integer("offset", in: 0...Int(UInt32.max)) ?? 0 }
 }

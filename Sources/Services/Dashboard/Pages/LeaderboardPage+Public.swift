@@ -1,44 +1,58 @@
 import ControlPlane
 import HTTPConventions
 import HummingbirdCore
-import JSON
 import PageParts
 import UseCases
 
 /// A leaderboard for everybody, with one switch.
 extension LeaderboardPage {
-    func publication(_ id: String) -> HTML? {
-        guard let board = project.settings.publicBoards.first(where: { $0.leaderboard == id }) else {
+    func publication() -> HTML? {
+        if publicPages.isEmpty {
             guard mayChange else { return nil }
             return """
                 <section><h2>Only your team sees it</h2><p>Players can have a page of it, which moves by itself.</p>\
                 \(button("Make a public page", to: boardPath, [("do", "publish")]))</section>
                 """
         }
-        let link = "\(state.publicURL)/b/\(board.slug)"
-        let end = mayChange ? button("Take it down", to: boardPath, [("do", "unpublish")], kind: "quiet") : nil
+        let another: HTML? =
+            mayChange ? "<p class=\"links\"><a href=\"\(boardPath)/public\">Add another page</a></p>" : nil
+        return "<section><h2>Everybody can see it</h2>\(publicPages.map(links))\(publicHeading)\(another)</section>"
+    }
+
+    private func links(to page: PublicBoard) -> HTML {
+        let link = "\(state.publicURL)/b/\(page.slug)"
+        let controls: HTML = """
+            <p class="links"><a href="\(boardPath)/public?page=\(page.slug)">Address, title and colours</a></p>\
+            \(button("Take it down", to: boardPath, [("do", "unpublish"), ("page", page.slug)], kind: "quiet"))
+            """
         return """
-            <section><h2>Everybody can see it</h2><p><a href="\(link)">\(link)</a></p>\
-            <p class="small"><a href="\(link)?overlay&rows=5">For streams</a>, and <a href="/docs/build/live-boards">for your own site</a></p>\(publicHeading)\(end)</section>
+            <p><a href="\(link)">\(link)</a></p>\
+            <p class="small"><a href="\(link)?overlay&rows=5">For streams</a>, and <a href="/docs/build/live-boards">for your own site</a></p>\(mayChange ? controls : nil)
             """
     }
 
-    static func setPublic(_ context: RequestContext, _ isPublic: Bool) async throws -> Response {
-        var boards = context.project.settings.publicBoards.filter { $0.leaderboard != context.id }
-        if isPublic { boards.append(PublicBoard(slug: slug(of: context.id), leaderboard: context.id)) }
-        do { try await save(context, boards) } catch let problem as AdminProblem {
-            // Another project has that address.
-            guard isPublic, problem.code.status == 422 else { throw problem }
-            boards[boards.count - 1].slug = slug(of: "\(context.id)-\(context.project.id.text)")
-            try await save(context, boards)
+    /// Restores the page that the field `former` describes, or else makes the first one.
+    static func publish(_ context: RequestContext) async throws -> Response {
+        let former = context.form["former"].map { PublicBoard(Form($0), of: context.id) }
+        var page =
+            former ?? context.publicPages.first
+            ?? PublicBoard(slug: PublicBoard.slug(of: context.id), leaderboard: context.id)
+        do {
+            if !context.publicPages.contains(page) { try await context.replacePublicPage(nil, with: page) }
+        } catch let problem as AdminProblem where former == nil && problem.code.status == 422 {
+            // The address is taken.
+            page.slug = PublicBoard.slug(of: "\(context.id)-\(context.project.id.text)")
+            try await context.replacePublicPage(nil, with: page)
         }
-        return .redirect(to: "\(context.boardPath)?done=\(isPublic ? "publish" : "unpublish")")
+        return .redirect(to: "\(context.boardPath)?done=publish&page=\(page.slug)")
     }
 
-    /// `the-race` for `The race`.
-    private static func slug(of id: String) -> String {
-        let characters = id.lowercased().map { PublicBoard.isSlug(String($0)) ? $0 : "-" }
-        return String(String(characters).prefix(PublicBoard.slugByteCountMax))
+    static func unpublish(_ context: RequestContext) async throws -> Response {
+        guard let page = context.publicPages.first(where: { $0.slug == context.form["page"] ?? $0.slug }) else {
+            return .redirect(to: context.boardPath)
+        }
+        try await context.replacePublicPage(page, with: nil)
+        return .redirect(to: "\(context.boardPath)?done=unpublish&former=\(Form.encoded(page.formText))")
     }
 
     /// Says so, and takes it back.
@@ -46,10 +60,12 @@ extension LeaderboardPage {
         switch query["done"] {
         case "publish":
             toast(
-                "Everybody who has the link can see it now.", undo: button("Undo", to: boardPath, [("do", "unpublish")])
-            )
+                "Everybody who has the link can see it now.",
+                undo: button("Undo", to: boardPath, [("do", "unpublish"), ("page", query["page"] ?? "")]))
         case "unpublish":
-            toast("Only your team sees it now.", undo: button("Undo", to: boardPath, [("do", "publish")]))
+            toast(
+                publicPages.isEmpty ? "Only your team sees it now." : "That page is taken down.",
+                undo: button("Undo", to: boardPath, [("do", "publish"), ("former", query["former"] ?? "")]))
         default: nil
         }
     }
@@ -59,10 +75,5 @@ extension LeaderboardPage {
         guard may(.manage) else { return nil }
         return
             "<p class=\"small\">It is headed “<bdi>\(project.name)</bdi>”. <a href=\"\(home)/name\">Rename the project</a></p>"
-    }
-
-    private static func save(_ context: RequestContext, _ boards: [PublicBoard]) async throws {
-        let patch: JSONValue = ["public_boards": .array(boards.map(\.json))]
-        _ = try await context.admin.configureProject(context.project.id, by: patch, context.call)
     }
 }

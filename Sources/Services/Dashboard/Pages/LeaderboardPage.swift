@@ -23,7 +23,7 @@ struct LeaderboardPage: DashboardPage {
     static func load(_ context: RequestContext) async throws -> any View {
         let description = try await context.leaderboard()
         let definition = description.definition
-        let board = context.board(of: definition)
+        let board = context.board(of: definition).filtered(by: context.query)
         guard let summary = try await context.summary(description, at: board) else { throw AdminProblem.notFound }
         var wanted: String?
         var request = PageRequest.from(
@@ -61,14 +61,14 @@ struct LeaderboardPage: DashboardPage {
 
     func render() -> HTML {
         let definition = summary.definition
-        let place = Self.seasonQuery(board)
+        let place = board.query
         return frame(
             thisBoardText, in: "Leaderboards", scripts: ["live.js"],
             """
             <header class="field"><div class="wide">
               <p class="when" data-live><a href="\(home)/leaderboards">Leaderboards</a> / \(id)</p>
               <h1 class="say" data-fresh="lead">\(whoLeads())</h1>
-              <p class="also" data-fresh="count">\(howMany())</p>\(figures())</div>\(ground())
+              <p class="also" data-fresh="count">\(filterNote)\(howMany())</p>\(figures())</div>\(ground())
             </header>
             <div class="wide page split">
               <section aria-labelledby="ranking"><h2 id="ranking" class="unseen">Ranking</h2>
@@ -82,11 +82,11 @@ struct LeaderboardPage: DashboardPage {
                 <section><h2>Find a player</h2>
                   <form class="input joined" action="\(boardPath)"><label class="unseen" for="who">Name or id</label>\(rankingFields)
                   <input id="who" name="user" value="\(wanted.map { displayName(of: $0) ?? $0 } ?? "")" placeholder="Name or id" autocomplete="off"><button class="button">Find</button></form></section>
-                \(marks())
+                \(dimensionFilter(definition, board, at: boardPath))\(marks())
                 <section><h2>How it counts</h2><p>\(definition.shownInSentences)</p>\(expiry(definition))\(missingSnapshots(summary.description))\(mayChange ? "<p><a href=\"\(boardPath)/rules\">Change the rules</a>, or see what <a href=\"\(boardPath)/replay\">other rules</a> would have made of it</p>\(displayLink)" : nil)</section>
-                <section><h2>The end</h2><p class="links"><a href="\(boardPath)/end">Who would win if it ended now?</a></p><p class="links"><a href="\(boardPath)/contest">Rewards, groups and the next seasons</a></p></section>
-                \(publication(id))
-                <section><h2>Take it with you</h2><p><a href="\(boardPath)/table.csv?\(place)">This ranking as a table</a>, for spreadsheets</p></section>
+                <section><h2>The end</h2><p class="links"><a href="\(boardPath)/end">Who would win if it ended now?</a></p><p class="links"><a href="\(boardPath)/contest">Rewards, groups and the next seasons</a></p>\(winnersLink)</section>
+                \(publication())
+                <section><h2>Import and export</h2><p><a href="\(boardPath)/table.csv?\(place)">This ranking as a table</a>, for spreadsheets</p>\(importLink)</section>
               </div>
             </div>
             \(done(place))\(changeDone())\(endDone())\(publicationDone())
@@ -95,12 +95,27 @@ struct LeaderboardPage: DashboardPage {
 
     private var displayLink: HTML? {
         summary.definition.isPlainSet
-            ? nil : "<p class=\"links\"><a href=\"\(boardPath)/display\">Title and score format</a></p>"
+            ? nil
+            : "<p class=\"links\"><a href=\"\(boardPath)/display\">Title and score format</a></p><p class=\"links\"><a href=\"\(boardPath)/definition\">Seasons, tournament and rewards</a></p>"
     }
 
-    /// Keeps a search in the season that is shown.
+    private var importLink: HTML? {
+        mayChange && !summary.definition.isPlainSet
+            ? "<p class=\"links\"><a href=\"\(boardPath)/import\">Import a file</a></p>" : nil
+    }
+
+    private var winnersLink: HTML? {
+        board.window == nil
+            ? nil : "<p class=\"links\"><a href=\"\(boardPath)/result?\(board.query)\">Winners and results</a></p>"
+    }
+
+    private var filterNote: HTML? {
+        board.value.map { "Filtered by \(board.dimension ?? "") <strong><bdi>\($0)</bdi></strong>. " }
+    }
+
+    /// Keeps a search in the ranking that is shown.
     private var rankingFields: [HTML] {
-        ["window", "season"].compactMap { name -> HTML? in
+        ["window", "season", "dimension", "value"].compactMap { name -> HTML? in
             query[name].map { "<input type=\"hidden\" name=\"\(name)\" value=\"\($0)\">" }
         }
     }
@@ -168,9 +183,12 @@ struct LeaderboardPage: DashboardPage {
 
     // MARK: Seasons
 
-    /// A ranking as part of an address.
-    private static func seasonQuery(_ board: BoardSelector) -> String {
-        "window=\(Form.encoded(board.window ?? "all"))" + (board.season.map { "&season=\(Form.encoded($0))" } ?? "")
+    /// The query of another ranking, with this page's filter if it applies there.
+    private func selection(window: String?, season: String? = nil) -> String {
+        let other = BoardSelector(window: window, season: season)
+        return
+            (summary.definition.dimensions(in: window).contains(board.dimension ?? "")
+            ? other.filtered(by: query) : other).query
     }
 
     private static func window(of board: BoardSelector, in definition: LeaderboardDefinition) -> WindowDefinition? {
@@ -190,25 +208,25 @@ struct LeaderboardPage: DashboardPage {
                 "<li class=\"\(isExtra ? "extra" : "")\"><a href=\"\(boardPath)?\(selection)\"\(mark)>\(words)</a></li>"
         }
         var tabs: [HTML] = found.enumerated().map { index, season in
-            let selector = BoardSelector(window: window.name, season: season.season.id)
             let isCurrent = board.window == window.name && page.season == season.season.id
             // A season that is over stays open for late scores, or until the shard closes it.
             let isNow = start + index == 0 && !season.isClosed
             return tab(
-                Self.seasonQuery(selector), isNow ? "Now, \(season.season.id)" : season.season.id,
+                selection(window: window.name, season: season.season.id),
+                isNow ? "Now, \(season.season.id)" : season.season.id,
                 isCurrent: isCurrent, isExtra: index == 2 && all.count == 3)
         }
         func step(_ words: String, to index: Int) -> HTML {
             tab(
-                Self.seasonQuery(BoardSelector(window: window.name, season: all[index].season.id)), words,
+                selection(window: window.name, season: all[index].season.id), words,
                 isCurrent: false)
         }
         if start > 0 { tabs.insert(step("Later", to: start - 1), at: 0) }
         if start + 3 < all.count { tabs.append(step("Earlier", to: start + 3)) }
         for other in definition.windows where other.name != window.name {
-            tabs.append(tab("window=\(Form.encoded(other.name))", other.name, isCurrent: false))
+            tabs.append(tab(selection(window: other.name), other.name, isCurrent: false))
         }
-        tabs.append(tab("window=all", "All time", isCurrent: board.window == nil))
+        tabs.append(tab(selection(window: nil), "All time", isCurrent: board.window == nil))
         let rest: HTML? = page.nextReset.map(definition.realTime).flatMap { end in
             end <= now
                 ? nil
@@ -247,7 +265,10 @@ struct LeaderboardPage: DashboardPage {
     private func attachmentLink(_ entry: Entry) -> HTML? {
         guard let size = entry.attachmentByteCount else { return nil }
         let user = text(of: entry.user)
-        let address = boardPath + AttachmentDownload.path(user: user, window: board.window, season: page.season)
+        let filter =
+            board.value == nil ? "" : "&" + queryString([("dimension", board.dimension), ("value", board.value)])
+        let address =
+            boardPath + AttachmentDownload.path(user: user, window: board.window, season: page.season) + filter
         let label = "Download the attachment of \(playerLabel(user)), \(Words.size(size))"
         return "<a class=\"attachment\" href=\"\(address)\" title=\"\(label)\" aria-label=\"\(label)\" download>↓</a>"
     }
@@ -262,7 +283,7 @@ struct LeaderboardPage: DashboardPage {
         }
         let matches: [HTML] = search.entries.map { entry in
             let user = text(of: entry.user)
-            let address = "\(boardPath)?\(Self.seasonQuery(board))&user=\(Form.encoded(user))"
+            let address = "\(boardPath)?\(board.query)&user=\(Form.encoded(user))"
             return
                 "<li><a href=\"\(address)\"><bdi>\(playerLabel(user))</bdi></a> \(Words.ordinal(entry.rank.number))</li>"
         }
@@ -321,7 +342,8 @@ struct LeaderboardPage: DashboardPage {
     static func submit(_ context: RequestContext) async throws -> Response {
         switch context.form["do"] {
         case "hide", "show": try await hideOrShow(context)
-        case "publish", "unpublish": try await setPublic(context, context.form["do"] == "publish")
+        case "publish": try await publish(context)
+        case "unpublish": try await unpublish(context)
         default: throw AdminProblem.notFound
         }
     }
@@ -331,10 +353,10 @@ struct LeaderboardPage: DashboardPage {
         let isHidden = context.form["do"] == "hide"
         try await context.actions.setHidden(isHidden, user: name, on: context.id, by: context.principal)
         let place = Form(context.form["place"] ?? "")
-        let board = BoardSelector(window: place["window"], season: place["season"])
+        let board = BoardSelector(window: place["window"], season: place["season"]).filtered(by: place)
         return .redirect(
             to:
-                "\(context.boardPath)?\(seasonQuery(board))&done=\(isHidden ? "hide" : "show")&who=\(Form.encoded(text))"
+                "\(context.boardPath)?\(board.query)&done=\(isHidden ? "hide" : "show")&who=\(Form.encoded(text))"
         )
     }
 

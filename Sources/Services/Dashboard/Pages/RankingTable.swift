@@ -15,7 +15,7 @@ enum RankingTable: Resource {
     static func respond(_ context: RequestContext) async throws -> Response {
         let description = try await context.leaderboard()
         let definition = description.definition
-        let board = context.board(of: definition)
+        let board = context.board(of: definition).filtered(by: context.query)
         guard let first = try await context.page(of: description, board, .from(offset: 0, limit: rowsAtOnce)) else {
             throw AdminProblem.notFound
         }
@@ -25,32 +25,22 @@ enum RankingTable: Resource {
         var headings: [String] = ["place", "player"] + first.columns.map(TableCell.text) + ["last score"]
         if hasNames { headings.append("name") }
         if hasDisplay { headings.append("display") }
-        let header = headings.joined(separator: ",") + "\r\n"
-        return Response(
-            status: .ok,
-            headers: [
-                .contentType: "text/csv; charset=utf-8", .xContentTypeOptions: "nosniff",
-                .contentDisposition: "attachment; filename=\"\(context.id.replacing(":", with: "_")).csv\"",
-            ],
-            body: ResponseBody { writer in
-                // Excel takes UTF-8 only with a byte order mark.
-                try await writer.write(ByteBuffer(string: "\u{FEFF}" + header))
-                var part = first
-                while !part.entries.isEmpty {
-                    if hasNames {
-                        part.entries = try await context.actions.names.withAllNames(part.entries, in: project)
-                    }
-                    let rows = part.entries.map { row($0, hasName: hasNames, hasDisplay: hasDisplay) }
-                    try await writer.write(ByteBuffer(string: rows.joined()))
-                    let next = part.offset + part.entries.count
-                    guard next < part.total,
-                        let more = try await context.page(
-                            of: description, board, .from(offset: next, limit: rowsAtOnce))
-                    else { break }
-                    part = more
+        return .table(named: context.id, headings.joined(separator: ",")) { writer in
+            var part = first
+            while !part.entries.isEmpty {
+                if hasNames {
+                    part.entries = try await context.actions.names.withAllNames(part.entries, in: project)
                 }
-                try await writer.finish(nil)
-            })
+                let rows = part.entries.map { row($0, hasName: hasNames, hasDisplay: hasDisplay) }
+                try await writer.write(ByteBuffer(string: rows.joined()))
+                let next = part.offset + part.entries.count
+                guard next < part.total,
+                    let more = try await context.page(
+                        of: description, board, .from(offset: next, limit: rowsAtOnce))
+                else { break }
+                part = more
+            }
+        }
     }
 
     private static func row(_ entry: Entry, hasName: Bool, hasDisplay: Bool) -> String {
@@ -60,5 +50,26 @@ enum RankingTable: Resource {
         if hasName { cells.append(TableCell.text(entry.name ?? "")) }
         if hasDisplay { cells.append(TableCell.text(entry.display ?? "")) }
         return cells.joined(separator: ",") + "\r\n"
+    }
+}
+
+extension Response {
+    /// Streams a CSV file.
+    static func table(
+        named name: String, _ headings: String,
+        rows: @escaping @Sendable @concurrent (inout any ResponseBodyWriter) async throws -> Void
+    ) -> Response {
+        Response(
+            status: .ok,
+            headers: [
+                .contentType: "text/csv; charset=utf-8", .xContentTypeOptions: "nosniff",
+                .contentDisposition: "attachment; filename=\"\(name.replacing(":", with: "_")).csv\"",
+            ],
+            body: ResponseBody { writer in
+                // Excel takes UTF-8 only with a byte order mark.
+                try await writer.write(ByteBuffer(string: "\u{FEFF}" + headings + "\r\n"))
+                try await rows(&writer)
+                try await writer.finish(nil)
+            })
     }
 }

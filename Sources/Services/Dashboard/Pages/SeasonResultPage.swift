@@ -8,9 +8,12 @@ import UseCases
 /// Shows a season's result, and lets a moderator confirm it.
 struct SeasonResultPage: DashboardPage {
     let state: PageState
+    let definition: LeaderboardDefinition
     let window: String
     let offset: Int
     let result: SeasonResult
+    let showsWinners: Bool
+    let others: [ResultLinks]
 
     private static let rowCount = 50
 
@@ -19,11 +22,22 @@ struct SeasonResultPage: DashboardPage {
         guard let window = context.query["window"] ?? context.form["window"] ?? definition.windows.first?.name else {
             throw AdminProblem.notFound
         }
-        let board = BoardSelector(window: window, season: context.query["season"] ?? context.form["season"])
+        let board = BoardSelector(window: window, season: context.query["season"] ?? context.form["season"]).filtered(
+            by: context.query)
         let offset = context.query.integer("offset", in: 0...Int(UInt32.max)) ?? 0
-        let found = try await context.service.answer(
-            ResultQuestion(context.key, board, offset: offset, limit: rowCount))
-        return Self(state: context.state, window: window, offset: offset, result: found.value)
+        let showsWinners = board.value == nil && context.query["show"] == "winners"
+        let result =
+            if showsWinners {
+                try await context.winners(of: board, offset: offset, limit: rowCount)
+            } else if board.value != nil {
+                try await context.filteredResult(of: board, offset: offset, limit: rowCount)
+            } else {
+                try await context.result(of: board, offset: offset, limit: rowCount)
+            }
+        let others = try await ResultLinks.load(context, definition)
+        return Self(
+            state: context.state, definition: definition, window: window, offset: offset, result: result,
+            showsWinners: showsWinners, others: others)
     }
 
     static func submit(_ context: RequestContext) async throws -> Response {
@@ -39,6 +53,9 @@ struct SeasonResultPage: DashboardPage {
     }
 
     private var season: String { result.season ?? window }
+    private var whole: BoardSelector { BoardSelector(window: window, season: result.season) }
+    private var board: BoardSelector { whole.filtered(by: query) }
+    private var path: String { "\(boardPath)/result" }
 
     func render() -> HTML {
         let mayConfirm = mayChange && result.state == .held
@@ -51,10 +68,25 @@ struct SeasonResultPage: DashboardPage {
             <header class="field"><div class="wide">
               <p class="when"><a href="\(home)/leaderboards">Leaderboards</a> / <a href="\(boardPath)">\(thisBoard)</a></p>
               <h1 class="say">The result of \(season) is <strong>\(result.state.inWords)</strong>.</h1><p class="also">\(status)</p></div></header>
-            <div class="wide page split"><section><h2>\(Words.count(result.playerCount, "player"))</h2>\(action)\(table)\(remarks)</section>
-              <div class="beside">\(hiddenClaims)\(rules)</div></div>
+            <div class="wide page split"><section><h2>\(heading)</h2>\(action)\(tabs)\(table)\(remarks)</section>
+              <div class="beside">\(dimensionFilter(definition, board, at: path))\(hiddenClaims)\(rules)\(ResultLinks.section(others, boardPath: boardPath))</div></div>
             \(mayConfirm ? confirmation : nil)\(isDone ? toast("The result is confirmed.") : nil)
             """)
+    }
+
+    private var heading: HTML {
+        let filter: HTML? = board.value.map { " in \(board.dimension ?? "") <bdi>\($0)</bdi>" }
+        return "\(showsWinners ? "Winners among " : "")\(Words.count(result.playerCount, "player"))\(filter)"
+    }
+
+    private var tabs: HTML? {
+        if result.rewards.isEmpty { return nil }
+        let current: HTML = " aria-current=\"page\""
+        return """
+            <nav class="seasons" aria-label="Selection"><ul><li><a href="\(path)?\(whole.query)"\(showsWinners || board != whole ? nil : current)>All players</a></li>\
+            <li><a href="\(path)?\(whole.query)&show=winners"\(showsWinners ? current : nil)>Winners</a></li></ul>\
+            <p><a href="\(boardPath)/winners.csv?\(whole.query)">Download winners</a></p></nav>
+            """
     }
 
     private var status: HTML {
@@ -72,17 +104,24 @@ struct SeasonResultPage: DashboardPage {
     }
 
     private var table: HTML? {
-        if result.places.isEmpty { return nil }
-        let format = ScoreFormat(result.places.map(\.score), of: state.labels.definition(of: id))
+        if result.places.isEmpty {
+            return
+                "<p>\(result.next == nil ? "Nobody is here." : "There are no winners in this part of the ranking.")</p>"
+        }
+        let format = ScoreFormat(result.places.map(\.score), of: definition)
         let rows: [HTML] = result.places.map { place in
-            let cohort: HTML? = place.cohort.map { " <span class=\"small soft\">cohort \($0)</span>" }
+            let cohort: HTML? = place.cohort.map { number in
+                let address = "\(path)?\(whole.query)&dimension=\(Tournament.cohortDimension)&value=\(number)"
+                return
+                    "<small><a href=\"\(address)\">cohort \(number)</a>\(place.league.map { ", " + $0 } ?? "")</small>"
+            }
             return """
                 <tr><td class="place">\(place.rank)</td><th scope="row">\(link(to: text(of: place.user)))\(cohort)</th>\
                 <td>\(outcome(of: place))</td><td class="num score">\(format.text(place.score))</td></tr>
                 """
         }
         return """
-            <table class="ranking"><thead><tr><th scope="col" class="place">Place</th><th scope="col">Player</th><th scope="col">Outcome</th><th scope="col" class="num">Score</th></tr></thead>
+            <table class="list"><thead><tr><th scope="col" class="place">Place</th><th scope="col">Player</th><th scope="col">Outcome</th><th scope="col" class="num">Score</th></tr></thead>
             <tbody>\(rows)</tbody></table>
             """
     }
@@ -98,12 +137,17 @@ struct SeasonResultPage: DashboardPage {
             result.places.contains(where: \.isUpgradable)
             ? "<p class=\"small\">A player moved up after claiming. <code>laurel rewards upgrade</code> gives them the better reward.</p>"
             : nil
-        let path = Self.address(boardPath, window: window, season: season)
-        let pages = [("Previous", offset > 0 ? max(offset - Self.rowCount, 0) : nil), ("Next", result.next)]
+        let path = "\(path)?\(board.query)\(showsWinners ? "&show=winners" : "")"
+        // Pages of winners cover unequal parts of the ranking.
+        let back = showsWinners ? 0 : max(offset - Self.rowCount, 0)
+        let pages = [(showsWinners ? "First page" : "Previous", offset > 0 ? back : nil), ("Next", result.next)]
+        let ranking: HTML? = board.value.map {
+            "<p class=\"small\">Places and scores are those that earn rewards. See also <a href=\"\(boardPath)?\(board.query)\">the ranking of \(board.dimension ?? "") <bdi>\($0)</bdi></a>.</p>"
+        }
         let links: [HTML] = pages.compactMap { label, offset in
             offset.map { "<a href=\"\(path + "&offset=" + String($0))\">\(label)</a> " }
         }
-        return "\(upgrade)\(links.isEmpty ? nil : "<p class=\"links\">\(links)</p>")"
+        return "\(upgrade)\(ranking)\(links.isEmpty ? nil : "<p class=\"links\">\(links)</p>")"
     }
 
     private var hiddenClaims: HTML? {

@@ -31,6 +31,7 @@ enum AuditWords {
         "leaderboard.delete": "deleted the leaderboard",
         "leaderboard.drop-replay": "dropped the replay of",
         "leaderboard.fill": "sent made-up scores to",
+        "leaderboard.import": "imported a file into",
         "leaderboard.purge": "purged the leaderboard",
         "leaderboard.refuse-build": "refused a build on",
         "leaderboard.replay": "tried other rules on",

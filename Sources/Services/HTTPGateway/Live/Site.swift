@@ -11,7 +11,9 @@ import Watching
 
 /// Pages that everybody may open, made by another service.
 package struct Site: Sendable {
-    package typealias Ranking = (project: ProjectID, key: LeaderboardKey, window: String?, isPlainSet: Bool)
+    package typealias Ranking = (
+        project: ProjectID, key: LeaderboardKey, window: String?, dimension: String?, isPlainSet: Bool
+    )
 
     /// Nil if there is no such page.
     package var page: @Sendable (_ path: Substring, _ query: Substring) async throws -> Page?
@@ -71,6 +73,7 @@ extension GatewayResponder {
                 do {
                     let present = try await site.ranking(slug)
                     return present?.key == ranking.key && present?.window == ranking.window
+                        && present?.dimension == ranking.dimension
                 } catch ServiceError.refused {
                     return false
                 } catch {
@@ -79,6 +82,7 @@ extension GatewayResponder {
                 }
             })
         let wanted = query.replacing(.window, by: ranking.window.map { [(.window, $0)] } ?? [])
+            .replacing(.dimension, by: ranking.dimension.map { [(.dimension, $0)] } ?? [])
             .replacing(.order, by: ranking.isPlainSet ? [(.order, "desc")] : [])
         return try await watch([try source(ranking.key, wanted, findsHidden: false)], visitor)
     }

@@ -12,6 +12,8 @@ struct Table: Sendable {
     enum Column: Equatable {
         case leaderboard, user, score, at, metadata
         case dimension(String)
+        /// In the dashboard's download: a user with an apostrophe before a formula, and what Laurel derives.
+        case player, derived
     }
 
     /// The leaderboard of rows that don't name one.
@@ -68,6 +70,10 @@ struct Table: Sendable {
         for separator in Cells.separators {
             let names = Cells(row, separator: separator).cells.map { String(decoding: $0.text, as: UTF8.self) }
             let words = names.map { $0.lowercased() }
+            if let columns = Self.columns(ofDownload: words) {
+                (self.columns, self.separator) = (columns, separator)
+                return
+            }
             guard words.contains("user"), words.contains("score") else { continue }
             var columns: [Column] = []
             for name in names { columns.append(try column(name, after: columns)) }
@@ -77,6 +83,14 @@ struct Table: Sendable {
         }
         titleCount += 1
         if titleCount > Self.titleCountMax { throw Self.missingNames }
+    }
+
+    /// Nil unless these are the headings of a ranking that the dashboard wrote.
+    private static func columns(ofDownload names: [String]) -> [Column]? {
+        guard names.starts(with: ["place", "player"]), let time = names.firstIndex(of: "last score"),
+            names[(time + 1)...].allSatisfy(["name", "display"].contains)
+        else { return nil }
+        return names.indices.map { $0 == 1 ? .player : $0 == time ? .at : (2..<time).contains($0) ? .score : .derived }
     }
 
     private func column(_ name: String, after others: [Column]) throws(JSONError) -> Column {
@@ -118,6 +132,8 @@ extension Table {
             switch column {
             case .leaderboard: members.append(JSONValue.Member("leaderboard", .string(text)))
             case .user: members.append(JSONValue.Member("user", .string(text)))
+            case .player: members.append(JSONValue.Member("user", .string(TableCell.original(text))))
+            case .derived: break
             case .at: members.append(JSONValue.Member("at", .string(text)))
             case .score: scores.append(.string(try number(text)))
             case .metadata: metadata = try checkedJSON(cell.text)

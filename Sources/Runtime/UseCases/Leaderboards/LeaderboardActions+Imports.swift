@@ -1,0 +1,86 @@
+import Admission
+import ControlPlane
+import HTTPConventions
+import Leaderboards
+import NodeCalls
+package import ShardModel
+import Tenancy
+
+/// What became of the scores of an import. Each one is entered, unchanged, skipped or refused.
+package struct ImportTally: Sendable {
+    package var entered = 0
+    package var unchanged = 0
+    /// An earlier attempt of the same upload covered them.
+    package var skipped = 0
+    package var refused: [(line: Int, reason: any Error)] = []
+    /// Those of the entered and unchanged scores whose season had closed.
+    package var late = 0
+
+    fileprivate mutating func count(_ outcome: SubmissionOutcome, line: UInt64) {
+        switch outcome.status {
+        case .accepted: entered += 1
+        case .unchanged: unchanged += 1
+        case .refused(.alreadyUploaded): skipped += 1
+        case .refused(let refusal): refused.append((Int(line), ServiceError.refused(refusal)))
+        }
+        if outcome.windows.contains(where: \.isLate) { late += 1 }
+    }
+}
+
+extension LeaderboardActions {
+    /// Enters scores in order. After an error, a retry with the same `upload` skips those that were entered.
+    ///
+    /// Precondition: all of them are for the leaderboard `id`.
+    package func importScores(_ batches: [SubmissionBatch], as upload: String, into id: String, by principal: Principal)
+        async throws -> ImportTally
+    {
+        _ = try principal.authorize(id)
+        var tally = ImportTally()
+        do {
+            for batch in batches { try await enter(batch, as: upload, in: principal.project, &tally) }
+        } catch {
+            await record("leaderboard.import", id, by: principal, detail: "\(tally.entered) entered, interrupted")
+            throw error
+        }
+        await record("leaderboard.import", id, by: principal, detail: "\(tally.entered) entered")
+        return tally
+    }
+
+    private func enter(_ batch: SubmissionBatch, as upload: String, in project: ProjectID, _ tally: inout ImportTally)
+        async throws
+    {
+        switch gatekeeper.admitImport(byteCount: batch.bytes.count + 48 * batch.count, into: project) {
+        case nil: break
+        case .tenantSuspended?: throw AdminProblem(.forbidden, "The account is suspended, so it takes no scores.")
+        case .monthIsUsedUp?: throw AdminProblem(.forbidden, "The plan’s requests for this month are used up.")
+        default: throw ServiceError.overloaded(retryAfter: HistoryBackpressure.retryAfterSeconds)
+        }
+        var allowed = batch
+        allowed.submissions = batch.submissions.filter { submission in
+            guard let verdict = refusal(of: submission, in: batch, project) else { return true }
+            tally.refused.append((Int(submission.line), ActionError.blocked(verdict)))
+            return false
+        }
+        if allowed.count == 0 { return }
+        let answers = try await service.submit(allowed, project: project.text, upload: upload)
+        await adoptNames(from: allowed, answers, project: project.text, isImport: true)
+        for (submission, answer) in zip(allowed.submissions, answers) {
+            tally.count(try answer.outcome.get(), line: submission.line)
+        }
+    }
+
+    private func refusal(of submission: Submission, in batch: SubmissionBatch, _ project: ProjectID) -> FilterVerdict? {
+        guard let filter = gatekeeper.filter(of: project) else { return nil }
+        var verdict = FilterVerdict()
+        filter.filter.inspect(batch.string(submission.user), as: .user, into: &verdict)
+        if !submission.metadata.isEmpty {
+            filter.filter.inspect(batch.string(submission.metadata), as: .metadata, into: &verdict)
+        }
+        var rest = batch.text(submission.attributes)
+        while let count = rest.popFirst().map(Int.init) {
+            filter.filter.inspect(String(decoding: rest.prefix(count), as: UTF8.self), as: .dimension, into: &verdict)
+            rest = rest.dropFirst(count)
+        }
+        return verdict.score > 0 && gatekeeper.refuses(verdict, by: filter) ? verdict : nil
+    }
+}

@@ -1,0 +1,105 @@
+import HTTPConventions
+import HummingbirdCore
+import Leaderboards
+import PageParts
+import ScoreImports
+import ShardModel
+import Sheets
+import UseCases
+
+/// Imports a file into a leaderboard in three steps: this page, `ImportPreview` and `ImportSummary`.
+struct ImportPage: DashboardPage {
+    let state: PageState
+    let definition: LeaderboardDefinition
+
+    static func load(_ context: RequestContext) async throws -> any View {
+        Self(state: context.state, definition: try await context.leaderboard().definition)
+    }
+
+    func render() -> HTML {
+        let mistake = mistake()
+        let headings = ["player"] + definition.columns.map(\.name)
+        let optional = ["date"] + definition.dimensions(in: nil)
+        let form: HTML = """
+            <form class="stack" method="post" action="\(boardPath)/import" enctype="multipart/form-data">
+              <div class="input\(mistake.mark)"><label for="file">File</label><input id="file" name="file" type="file" required\(mistake.state(hint: "file-hint"))>
+              <p class="hint" id="file-hint">CSV, Excel (.xlsx) or JSON, with up to \(ScoreFile.byteCountMax >> 20) MiB and \(Words.number(ScoreFile.rowCountMax)) rows.</p>\(mistake.message)</div>
+              <p class="acts"><button class="button first">Preview</button></p></form>
+            """
+        return importFrame(
+            "Import scores into <strong>\(thisBoard)</strong>.", "You see a preview before anything changes.",
+            """
+            <div class="wide page split">\(mayChange ? form : "<p>Your role doesn’t let you import scores.</p>")
+              <div class="beside"><section><h2>Columns</h2><p>Required: \(headings.joined(separator: ", ")). Optional: \(optional.joined(separator: ", ")).</p>
+              <p>If your headings differ, choose the columns in the preview.</p>
+              <p class="small">For larger files, use <a href="/docs/migrate/import-export">the command line</a>.</p></section></div></div>
+            """)
+    }
+
+    static func submit(_ context: RequestContext) async throws -> Response {
+        let board = try await context.leaderboard()
+        guard let reader = context.dashboard.settings.scoreFiles else { throw AdminProblem.notFound }
+        let upload = try await Upload(context)
+        if upload.bytes.isEmpty { throw AdminProblem(.invalidFields, "Choose a file that isn’t empty.") }
+        let zone = TimeZoneRules(id: upload.form.trimmed("zone") ?? "UTC")
+        var file = await reader.read(upload.bytes, ImportOptions(upload.form, zone: zone ?? .utc), for: board)
+        if zone == nil { file.problem = "Enter a time zone such as Europe/Oslo." }
+        let attempt = upload.form.integer("attempt", in: 0...Int.max) ?? Int(context.now.milliseconds)
+        var preview = ImportPreview(state: context.state, board: board, upload: upload, file: file, attempt: attempt)
+        guard preview.isReady, let confirmed = upload.form["confirm"] else { return preview.response }
+        guard confirmed == preview.fingerprint else {
+            preview.interruption = AdminProblem(.versionConflict, "The preview has changed. Check it, then import.")
+            return preview.response
+        }
+        return await enter(preview, context)
+    }
+
+    private static func enter(_ preview: ImportPreview, _ context: RequestContext) async -> Response {
+        do {
+            let tally = try await context.actions.importScores(
+                preview.file.batches, as: preview.uploadName, into: context.id, by: context.principal)
+            return ImportSummary(state: context.state, file: preview.file, tally: tally).response
+        } catch {
+            let problem = AdminProblem(explaining: error)
+            context.dashboard.log(problem, of: error)
+            let cause = problem.code == .unavailable ? "The service can’t take scores right now." : problem.detail
+            var preview = preview
+            preview.interruption = AdminProblem(
+                problem.code, "\(cause) Some rows may be entered. Import again to continue: none counts twice.")
+            return preview.response
+        }
+    }
+}
+
+extension ImportOptions {
+    fileprivate init(_ form: Form, zone: TimeZoneRules) {
+        self.init()
+        (user, time, timeZone) = (form["player"], form["time"], zone)
+        scores = (0..<Score.columnCountMax).compactMap { form["score-\($0)"] }
+        encoding = ImportPreview.encodings.first { $0.0 == form["encoding"] }?.0
+        sheet = form["sheet"]
+        decimalMark = form["decimal"].flatMap(DecimalMark.init)
+        dateOrder = form["dates"].flatMap(DateOrder.init)
+    }
+}
+
+extension View {
+    func importFrame(_ heading: HTML, _ remark: HTML, _ main: HTML) -> HTML {
+        frame(
+            "Import into \(thisBoardText)", in: "Leaderboards",
+            """
+            <header class="field"><div class="wide">
+              <p class="when"><a href="\(home)/leaderboards">Leaderboards</a> / <a href="\(boardPath)">\(thisBoard)</a></p>
+              <h1 class="say">\(heading)</h1><p class="also">\(remark)</p></div></header>
+            \(main)
+            """)
+    }
+
+    /// Lists why the first of `count` rows aren't imported.
+    func rowProblems(_ reasons: [String], of count: Int, _ fate: String) -> HTML? {
+        if count == 0 { return nil }
+        var items: [HTML] = reasons.map { "<li><bdi>\($0)</bdi></li>" }
+        if count > reasons.count { items.append("<li>and \(Words.number(count - reasons.count)) more</li>") }
+        return "<section><h2>\(Words.count(count, "row")) \(fate)</h2><ul class=\"marks\">\(items)</ul></section>"
+    }
+}

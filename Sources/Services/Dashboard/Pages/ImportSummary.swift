@@ -1,0 +1,49 @@
+import HTTPConventions
+import NodeCalls
+import PageParts
+import ScoreImports
+import ShardModel
+import UseCases
+
+/// Accounts for every row of an imported file.
+struct ImportSummary: View {
+    let state: PageState
+    let file: ScoreFile
+    let tally: ImportTally
+
+    private static let reasonCountMax = 50
+
+    func render() -> HTML {
+        let counts = [
+            ("Entered", tally.entered), ("No better than the player’s all-time score", tally.unchanged),
+            ("Skipped, because this file was sent before", tally.skipped), ("Refused", tally.refused.count),
+            ("Left out", file.badRowCount),
+        ]
+        let items: [HTML] = counts.filter { $1 > 0 }.map { "<li>\($0) <strong>\(Words.number($1))</strong></li>" }
+        let reasons = tally.refused.prefix(Self.reasonCountMax).map { "row \(file.rows[$0 - 1]): \(reason($1))" }
+        let late: HTML? =
+            tally.late == 0
+            ? nil : "<p>\(Words.count(tally.late, "score")) came too late for a season that has closed.</p>"
+        return importFrame(
+            "<strong>\(Words.count(tally.entered, "score"))</strong> entered.",
+            "<a href=\"\(boardPath)\">See the ranking</a>, or <a href=\"\(boardPath)/import\">import another file</a>.",
+            """
+            <div class="wide page split"><section><h2>\(Words.count(file.scoreCount + file.badRowCount, "row"))</h2><ul class="marks">\(items)</ul>\(late)</section>
+            \(rowProblems(reasons, of: tally.refused.count, "refused"))\(rowProblems(file.badRows, of: file.badRowCount, "left out"))</div>
+            """)
+    }
+
+    private func reason(_ error: any Error) -> String {
+        guard case ServiceError.refused(let refusal) = error else { return "The project’s request filter blocks it." }
+        return switch refusal {
+        case .timeInFuture: "Its time is in the future."
+        case .seasonClosed(_, let season): "The season \(season) has closed."
+        case .score: "The score or its sum is outside the leaderboard’s bounds."
+        case .objection(.scoreStruck): "A moderator has struck this score."
+        case .objection(.buildRefused): "The leaderboard takes only scores that name a build."
+        case .objection(.notJoined): "The player hasn’t joined the tournament."
+        case .objection(.tournamentClosed): "Its time is outside the running tournament."
+        default: AdminProblem(explaining: error).detail
+        }
+    }
+}

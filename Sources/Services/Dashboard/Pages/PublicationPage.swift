@@ -1,0 +1,101 @@
+import ControlPlane
+import HTTPConventions
+import HummingbirdCore
+import Leaderboards
+import PageParts
+import ShardModel
+import UseCases
+
+/// Sets the address, title, ranking and colours of a public page. Without `page` in the query, it adds one.
+struct PublicationPage: DashboardPage {
+    let state: PageState
+    let definition: LeaderboardDefinition
+
+    static func load(_ context: RequestContext) async throws -> any View {
+        Self(state: context.state, definition: try await context.leaderboard().definition)
+    }
+
+    static func query(afterRefusing form: Form) -> Form { form }
+
+    func render() -> HTML {
+        let current = publicPages.first { $0.slug == query["page"] }
+        let blank = PublicBoard(slug: publicPages.isEmpty ? PublicBoard.slug(of: id) : "", leaderboard: id)
+        let mistake = mistake()
+        let link = current.map { "\(state.publicURL)/b/\($0.slug)" }
+        let remark: HTML =
+            link.map { "It is at <a href=\"\($0)\"><bdi>\($0)</bdi></a>." } ?? "Everybody who has its link can see it."
+        let editor: HTML = """
+            <form class="stack" method="post" action="\(boardPath)/public"><input type="hidden" name="page" value="\(current?.slug ?? "")">\(mistake.message)
+              \(fields(mistake.isMade ? form : Form((current ?? blank).formText)))
+              <p class="acts"><button class="button first">\(current == nil ? "Publish" : "Save")</button></p></form>
+            """
+        return frame(
+            "Public page of \(thisBoardText)", in: "Leaderboards",
+            """
+            <header class="field"><div class="wide">
+              <p class="when"><a href="\(home)/leaderboards">Leaderboards</a> / <a href="\(boardPath)">\(thisBoard)</a></p>
+              <h1 class="say">\(current == nil ? "A new" : "The") <strong>public page</strong> of \(thisBoard).</h1><p class="also">\(remark)</p></div></header>
+            <div class="wide page split">\(mayChange ? editor : "<p>Your role doesn’t let you change this.</p>")</div>
+            \(query["done"] == "save" ? toast("Saved.") : nil)
+            """)
+    }
+
+    private func fields(_ values: Form) -> [HTML] {
+        func input(_ name: String, _ label: String, _ hint: String, _ attributes: HTML, usual: String = "") -> HTML {
+            """
+            <div class="input"><label for="\(name)">\(label)</label><input id="\(name)" name="\(name)" value="\(values[name] ?? usual)" \(attributes) aria-describedby="\(name)-hint"><p class="hint" id="\(name)-hint">\(hint)</p></div>
+            """
+        }
+        var fields = [
+            input(
+                "slug", "Address",
+                "The part after /b/, in lowercase letters, digits and hyphens. Changing it breaks old links.",
+                "required autocapitalize=\"off\" maxlength=\"\(PublicBoard.slugByteCountMax)\""),
+            input("title", "Title", "Optional. The default is the leaderboard’s title.", "dir=\"auto\""),
+        ]
+        let usual = [
+            ("", "Default (\(definition.usualBoard.window ?? "all time"))"), (WindowDefinition.allTimeName, "All time"),
+        ]
+        fields.append(
+            select(
+                "window", "Ranking", usual + definition.windows.map { ($0.name, $0.name) },
+                chosen: values["window"] ?? ""))
+        if !definition.dimensions.isEmpty {
+            let choices = [("", "None: show everybody")] + definition.dimensions.map { ($0, $0) }
+            fields.append(select("dimension", "Dimension", choices, chosen: values["dimension"] ?? ""))
+            fields.append(
+                input("value", "Value", "The dimension’s value, exactly as your game sends it.", "dir=\"auto\""))
+        }
+        let rowsMax = PublicBoard.rowsAccepted.upperBound
+        return fields + [
+            input("rows", "Rows", "Up to \(rowsMax).", "type=\"number\" min=\"1\" max=\"\(rowsMax)\""),
+            input(
+                "colour", "Background colour", "The text adapts, so it stays readable.", "type=\"color\"",
+                usual: PublicBoard.defaultColour),
+            input("accent", "Accent colour", "For highlights.", "type=\"color\"", usual: PublicBoard.defaultAccent),
+        ]
+    }
+
+    static func submit(_ context: RequestContext) async throws -> Response {
+        var page = PublicBoard(context.form, of: context.id)
+        if context.form["value"] != nil && page.dimension == nil || page.filter?.value == "" {
+            throw AdminProblem(.invalidFields, "Give both a dimension and its value, or neither.")
+        }
+        try check(page, against: try await context.leaderboard().definition)
+        // A colour input can't be empty.
+        if page.colour == PublicBoard.defaultColour { page.colour = nil }
+        if page.accent == PublicBoard.defaultAccent { page.accent = nil }
+        try await context.replacePublicPage(context.publicPages.first { $0.slug == context.form["page"] }, with: page)
+        return .redirect(to: "\(context.boardPath)/public?page=\(page.slug)&done=save")
+    }
+
+    private static func check(_ page: PublicBoard, against definition: LeaderboardDefinition) throws {
+        let window = page.window ?? definition.usualBoard.window ?? WindowDefinition.allTimeName
+        guard window == WindowDefinition.allTimeName || definition.windows.contains(where: { $0.name == window }) else {
+            throw AdminProblem(.invalidFields, "Choose one of the rankings.")
+        }
+        if let name = page.filter?.dimension, !definition.dimensions(in: window).contains(name) {
+            throw AdminProblem(.invalidFields, "This ranking doesn’t have that dimension.")
+        }
+    }
+}

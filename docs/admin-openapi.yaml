@@ -120,6 +120,97 @@ paths:
       responses:
         "200": {description: The current state of the resource., content: {application/json: {schema: {$ref: "#/components/schemas/Member"}}}}
         default: {$ref: "#/components/responses/Problem"}
+  /admin/v1/tenants/{tenant}/invitations:
+    parameters:
+      - {name: tenant, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
+    get:
+      operationId: listInvitations
+      summary: List a tenant's pending invitations.
+      parameters:
+        - $ref: "#/components/parameters/query_limit"
+        - $ref: "#/components/parameters/query_cursor"
+      responses:
+        "200": {description: A page of results., content: {application/json: {schema: {$ref: "#/components/schemas/InvitationPage"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+    post:
+      operationId: inviteMember
+      summary: Invite a member.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/NewMember"}}}}
+      responses:
+        "201": {description: The invitation was created., content: {application/json: {schema: {$ref: "#/components/schemas/FreshInvitation"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /admin/v1/invitations:
+    get:
+      operationId: listCustomerInvitations
+      summary: List pending invitations of new customers (operator only).
+      parameters:
+        - $ref: "#/components/parameters/query_limit"
+        - $ref: "#/components/parameters/query_cursor"
+      responses:
+        "200": {description: A page of results., content: {application/json: {schema: {$ref: "#/components/schemas/InvitationPage"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+    post:
+      operationId: inviteCustomer
+      summary: Invite the owner of a new tenant (operator only).
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/NewCustomer"}}}}
+      responses:
+        "201": {description: The invitation was created., content: {application/json: {schema: {$ref: "#/components/schemas/FreshInvitation"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /admin/v1/invitations/{invitation}:
+    parameters:
+      - {name: invitation, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
+    delete:
+      operationId: revokeInvitation
+      summary: Revoke an invitation.
+      responses:
+        "200": {description: The revoked invitation., content: {application/json: {schema: {$ref: "#/components/schemas/Invitation"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /admin/v1/members/{member}/account:
+    parameters:
+      - {name: member, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
+    get:
+      operationId: showAccount
+      summary: Show how a member signs in.
+      responses:
+        "200": {description: The state of the account., content: {application/json: {schema: {$ref: "#/components/schemas/MemberAccount"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /admin/v1/members/{member}/recover:
+    parameters:
+      - {name: member, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
+    post:
+      operationId: recoverAccount
+      summary: Create a link that resets the password and second factor (operator only).
+      responses:
+        "200": {description: A single-use link., content: {application/json: {schema: {$ref: "#/components/schemas/RecoveryLink"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /admin/v1/members/{member}/sessions:
+    parameters:
+      - {name: member, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
+    get:
+      operationId: listSessions
+      summary: List a member's dashboard sessions.
+      parameters:
+        - $ref: "#/components/parameters/query_limit"
+        - $ref: "#/components/parameters/query_cursor"
+      responses:
+        "200": {description: A page of results., content: {application/json: {schema: {$ref: "#/components/schemas/SessionPage"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+    delete:
+      operationId: endSessions
+      summary: End all of a member's sessions.
+      responses:
+        "200": {description: The number of sessions ended., content: {application/json: {schema: {$ref: "#/components/schemas/EndedSessions"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /admin/v1/members/{member}/sessions/{session}:
+    parameters:
+      - {name: member, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
+      - {name: session, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
+    delete:
+      operationId: endSession
+      summary: End one session.
+      responses:
+        "200": {description: The number of sessions ended., content: {application/json: {schema: {$ref: "#/components/schemas/EndedSessions"}}}}
+        default: {$ref: "#/components/responses/Problem"}
   /admin/v1/members/{member}/tokens:
     parameters:
       - {name: member, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
@@ -1462,6 +1553,55 @@ components:
         status: {enum: [active, removed]}
         created_at: {$ref: "#/components/schemas/Time"}
         version: {$ref: "#/components/schemas/Version"}
+    NewCustomer:
+      type: object
+      additionalProperties: false
+      required: [email, studio]
+      properties:
+        email: {type: string, maxLength: 254}
+        studio: {$ref: "#/components/schemas/Name"}
+        plan: {$ref: "#/components/schemas/ID"}
+    Invitation:
+      type: object
+      required: [id, email, tenant, studio, role, created_at, expires_at]
+      properties:
+        id: {$ref: "#/components/schemas/ID"}
+        email: {type: string}
+        tenant: {type: [string, "null"], description: Null if accepting creates the tenant.}
+        studio: {$ref: "#/components/schemas/Name"}
+        role: {$ref: "#/components/schemas/Role"}
+        created_at: {$ref: "#/components/schemas/Time"}
+        expires_at: {$ref: "#/components/schemas/Time"}
+    FreshInvitation:
+      allOf:
+        - {$ref: "#/components/schemas/Invitation"}
+        - type: object
+          required: [mailed]
+          properties:
+            mailed: {type: boolean}
+            url: {type: string, description: The link to pass on. Present only if it wasn't mailed.}
+    InvitationPage: {type: object, required: [items, next], properties: {items: {type: array, items: {$ref: "#/components/schemas/Invitation"}}, next: {$ref: "#/components/schemas/Cursor"}}}
+    MemberAccount:
+      type: object
+      required: [exists, verified, password, second_factor]
+      properties:
+        exists: {type: boolean, description: False if the member has only tokens.}
+        verified: {type: boolean}
+        password: {type: boolean}
+        second_factor: {type: boolean}
+    RecoveryLink: {type: object, required: [email, url, expires_at], properties: {email: {type: string}, url: {type: string}, expires_at: {$ref: "#/components/schemas/Time"}}}
+    Session:
+      type: object
+      required: [id, address, user_agent, created_at, last_used_at, expires_at]
+      properties:
+        id: {$ref: "#/components/schemas/ID"}
+        address: {type: string, description: The IP address that signed in.}
+        user_agent: {type: string}
+        created_at: {$ref: "#/components/schemas/Time"}
+        last_used_at: {$ref: "#/components/schemas/Time"}
+        expires_at: {$ref: "#/components/schemas/Time"}
+    SessionPage: {type: object, required: [items, next], properties: {items: {type: array, items: {$ref: "#/components/schemas/Session"}}, next: {$ref: "#/components/schemas/Cursor"}}}
+    EndedSessions: {type: object, required: [ended], properties: {ended: {type: integer, minimum: 0}}}
     NewToken:
       type: object
       additionalProperties: false

@@ -6,6 +6,9 @@ import subprocess
 
 from configured import ConfiguredTest
 from stage import PATIENCE, PROGRAMS, eventually
+from visitors import Visitor
+
+PASSWORD = "gravel otter lantern plum"
 
 
 class AdminCommands(ConfiguredTest):
@@ -35,6 +38,31 @@ class AdminCommands(ConfiguredTest):
         changed = self.record(f"{change} --type season.closed --type top.entered")
         self.assertCountEqual(changed["types"].split(), ["season.closed", "top.entered"])
         self.assertEqual(self.record(f"{change} --type all")["types"], "all")
+
+    def test_invitations_are_listed_until_revoked(self) -> None:
+        visitor = Visitor(int(self.ports["admin"]))
+        for invite, scope in (("member --role owner", "--tenant default"), ("customer --studio Harbour --plan studio", "")):
+            invited = self.record(f"invitations {invite} {scope} --email owner@example.com")
+            self.assertEqual([line.split()[0] for line in self.lines(f"invitations list {scope}")[1:]], [invited["id"]])
+            self.assertEqual(visitor.get(invited["url"]).status, 200)
+            self.lines(f"invitations revoke {invited['id']}")
+            self.assertEqual((visitor.get(invited["url"]).status, self.lines(f"invitations list {scope}")[1:]), (404, []))
+
+    def test_a_member_is_signed_out_and_recovered(self) -> None:
+        laptop, phone = (Visitor(int(self.ports["admin"])) for _ in range(2))
+        who = "--tenant default --email owner@example.com --role owner"
+        member = self.record(f"members add {who}")["id"]
+        self.assertEqual(self.record(f"members account {member}")["exists"], "no")
+        laptop.submit(self.record(f"invitations member {who}")["url"], password=PASSWORD)
+        self.assertEqual(self.record(f"members account {member}")["password"], "yes")
+        session = self.lines(f"members sessions {member}")[1].split()[0]
+        phone.post("/sign-in", email="owner@example.com", password=PASSWORD)
+        self.lines(f"members sign-out {member} --session {session}")
+        self.assertEqual((laptop.is_signed_in, phone.is_signed_in), (False, True))
+        self.assertEqual((self.record(f"members sign-out {member}"), phone.is_signed_in), ({"ended": "1"}, False))
+        phone.submit(self.record(f"members recover {member}")["url"], password=PASSWORD[::-1])
+        phone.post("/sign-in", email="owner@example.com", password=PASSWORD[::-1])
+        self.assertTrue(phone.is_signed_in)
 
     def test_repeated_scopes_add_up(self) -> None:
         created = self.record("keys create --project default --name game --scopes read --scopes write,admin")

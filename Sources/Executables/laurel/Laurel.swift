@@ -16,7 +16,8 @@ struct Laurel: AsyncParsableCommand {
             """,
         version: "0.2.0",
         subcommands: [
-            Tenants.self, Projects.self, Members.self, Keys.self, Plans.self, Limits.self, Settings.self, Filter.self,
+            Tenants.self, Projects.self, Members.self, Invitations.self,
+            Keys.self, Plans.self, Limits.self, Settings.self, Filter.self,
             Refusals.self,
             Analytics.self, Usage.self, Prices.self, Statements.self, Budgets.self, Audit.self, Anomalies.self,
             Cluster.self, Nodes.self, Shards.self, Regions.self, Log.self,

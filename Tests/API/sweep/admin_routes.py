@@ -35,6 +35,7 @@ RANKS = [*ROLES, "operator"]
 # "Access control" and "Members" in docs/reference/admin-api.md, where `least_role` doesn't derive it.
 LEAST_ROLES = {
     "listProjects": "viewer", "listAudit": "viewer", "listAnomalies": "viewer", "verifyStatement": "viewer", "changeSettings": "developer",
+    "listSessions": "admin", "recoverAccount": "operator",
     "listTokens": "admin", "showToken": "admin", "renameTenant": "owner", "deleteTenant": "owner",
     "restorePart": "operator", "setPlan": "operator", "suspendTenant": "operator", "resumeTenant": "operator", "undeleteTenant": "operator",
     "listDeletedProjects": "viewer"}
@@ -45,7 +46,7 @@ STANDALONE = {"not_clustered", "no_regions"}
 
 
 def is_of_tenant(operation: Operation) -> bool:
-    return bool(re.search(r"{(tenant|project|member|key|token)}", operation.path))
+    return bool(re.search(r"{(tenant|project|member|key|token|invitation)}", operation.path))
 
 
 def least_role(operation: Operation) -> str:
@@ -55,7 +56,7 @@ def least_role(operation: Operation) -> str:
 
 
 def found_access(response: Response) -> str:
-    if re.fullmatch("unknown_(tenant|project|member|key|token)", response.code):
+    if re.fullmatch("unknown_(tenant|project|member|key|token)", response.code) or "There is no invitation" in response.text:
         return "unknown"
     return {401: "unauthenticated", 429: "unauthenticated", 403: response.code}.get(response.status, GRANTED)
 
@@ -132,8 +133,11 @@ class AdminRoutes:
             "key": functools.cache(lambda: project.make_key("read")["id"]),
             "member": functools.cache(lambda: project.make_member("viewer")["id"]),
             "token": functools.cache(lambda: project.make_token("viewer")["id"]),
+            "invitation": functools.cache(lambda: project.invite(known["email"]())["id"]), "studio": "Studio",
             "endpoint": functools.cache(project.make_endpoint),
             "event": functools.cache(lambda: project.make_delivery(known["endpoint"]()))}
+        if operation.name in ("recoverAccount", "endSession"):
+            known["member"], known["session"] = project.make_session()
         if operation.name == "createEndpoint":
             project.make_endpoint()
         return Arguments(operation, known, {}, self.sampling.chance)

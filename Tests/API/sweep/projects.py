@@ -9,6 +9,7 @@ from guests import SIGN_IN
 from stage import SECRET, eventually
 
 from sweep.clients import Response
+from sweep.html_forms import Form, link
 from sweep.node import PLAN, Node
 
 # Environments by project id.
@@ -51,6 +52,16 @@ class Project:
 
     def make_member(self, role: str) -> Any:
         return self.node.administer("POST", f"/tenants/{self.tenant}/members", {"email": f"{unique_name()}@example.com", "role": role})
+
+    def invite(self, email: str) -> Any:
+        return self.node.administer("POST", f"/tenants/{self.tenant}/invitations", {"email": email, "role": "viewer"})
+
+    def make_session(self) -> tuple[str, str]:
+        """Returns the ids of a new member with an account, and of their session."""
+        member = self.make_member("viewer")
+        fields = link(self.invite(member["email"])["url"]).fields | {"password": "gravel otter lantern plum"}
+        self.node.admin.send(Form("POST", "/join", fields).request(), {})
+        return member["id"], self.node.administer("GET", f"/members/{member['id']}/sessions")["items"][0]["id"]
 
     def make_token(self, role: str) -> Any:
         return self.node.administer("POST", f"/members/{self.make_member(role)['id']}/tokens", {"name": "sweep"})

@@ -6,6 +6,7 @@ import HTTPTypes
 import InMemoryPorts
 import Leaderboards
 import PortConformance
+import Synchronization
 import Testing
 
 @testable import AdminAPI
@@ -60,6 +61,15 @@ import Testing
         Case(.get, "members/{member}", .right(.look)),
         Case(.patch, "members/{member}", .right(.manage), #"{"role":"viewer"}"#),
         Case(.delete, "members/{member}", .right(.manage)),
+        Case(.get, "tenants/{tenant}/invitations", .right(.look)), Case(.get, "invitations", .operate),
+        Case(.post, "tenants/{tenant}/invitations", .right(.manage), #"{"email":"new@example.com","role":"viewer"}"#),
+        Case(.post, "invitations", .operate, #"{"email":"new@example.com","studio":"New"}"#),
+        Case(.delete, "invitations/{invitation}", .right(.manage)),
+        Case(.get, "members/{member}/account", .right(.look)),
+        Case(.post, "members/{member}/recover", .right(.operate)),
+        Case(.get, "members/{member}/sessions", .token(.manage)),
+        Case(.delete, "members/{member}/sessions", .token(.manage)),
+        Case(.delete, "members/{member}/sessions/{session}", .token(.manage)),
         Case(.get, "members/{member}/tokens", .token(.manage)),
         Case(.post, "members/{member}/tokens", .right(.manage), #"{"name":"laptop"}"#),
         Case(.get, "tokens/{token}", .token(.manage)),
@@ -167,6 +177,9 @@ import Testing
             if answer.status < 300 ? expected != nil : answer.code != expected {
                 surprises.append("\(caller): \(answer.status) \(answer.body), expected \(expected ?? "success")")
             }
+            if answer.status >= 400, cast.office.accounts.writeCount.withLock({ $0 }) > 0 {
+                surprises.append("\(caller): refused, and an account was changed")
+            }
             if answer.status >= 400, try await cast.office.auditCount() != cast.auditCount {
                 surprises.append("\(caller): refused, and something was changed")
             }
@@ -253,7 +266,7 @@ struct Cast: Sendable {
     static let nothing = [
         "tenant": "none", "project": "none", "member": "none", "key": "none", "token": "none", "plan": "none",
         "node": "none", "shard": "none", "group": "none", "region": "none", "endpoint": "none", "event": "evt_none",
-        "leaderboard": "race", "month": "2026-11",
+        "invitation": "none", "session": "none", "leaderboard": "race", "month": "2026-11",
     ]
 
     init(deletingProject: Bool = false) async throws {
@@ -309,6 +322,7 @@ struct Cast: Sendable {
         ids = [
             "tenant": "acme", "project": "game", "member": member.id.text, "key": key.record.id.text,
             "token": own.record.id.text, "plan": "studio", "node": "2", "shard": "3", "group": "0", "region": "us",
+            "invitation": FakeAccounts.ticketID.text, "session": FakeAccounts.ticketID.text,
             "endpoint": endpoint, "event": "evt_1", "leaderboard": "race", "month": "2026-11",
         ]
         auditCount = try await office.auditCount()
@@ -328,7 +342,8 @@ struct Cast: Sendable {
 
     /// The error for an unknown id at the end of a path.
     static func unknown(_ template: String) -> String {
-        "unknown_" + template.prefix { $0 != "}" }.split(separator: "{")[1]
+        if template.hasPrefix("invitations/") { return "not_found" }
+        return "unknown_" + template.prefix { $0 != "}" }.split(separator: "{")[1]
     }
 }
 

@@ -25,6 +25,7 @@ struct Office: Sendable {
     let store: InMemoryControlStore
     let administration: Administration
     let history = InMemoryHistory()
+    let accounts = FakeAccounts()
     let log = KeptLog(.error)
     private let state: State
 
@@ -74,6 +75,8 @@ struct Office: Sendable {
                 details: #""entries":0"#)
         }
         hooks.analytics = AnalyticsHooks(history) { _ in nil }
+        hooks.accounts = AccountHooks(
+            store: accounts, hasher: accounts, signUp: .closed, dashboardURL: { "https://example.com" }, mailer: nil)
         hooks.cluster = cluster
         hooks.regions = regions
         hooks.backup = BackupHooks(

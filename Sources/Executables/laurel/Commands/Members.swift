@@ -3,8 +3,11 @@ import JSON
 
 struct Members: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Members of a tenant, who can administer it: list, add, show, set-role, remove, token.",
-        subcommands: [List.self, Add.self, Show.self, SetRole.self, Remove.self, MemberTokens.self])
+        abstract: "Members of a tenant, who can administer it, and their tokens, accounts and sessions.",
+        subcommands: [
+            List.self, Add.self, Show.self, SetRole.self, Remove.self, MemberTokens.self, Account.self, Sessions.self,
+            SignOut.self, Recover.self,
+        ])
 
     static let columns: [JSONColumn] = ["id", "email", "role", "status", "created_at"]
     static let fields: [JSONColumn] = ["id", "tenant", "email", "role", "status", "created_at", "version"]

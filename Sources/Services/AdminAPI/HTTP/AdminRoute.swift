@@ -23,7 +23,8 @@ struct AdminRoute: Sendable {
     }
 
     static let all = [
-        tenants, projects, members, tokens, keys, plans, records, anomalies, nodes, shards, logs, consumers, regions,
+        tenants, projects, members, invitations, accounts, tokens, keys, plans, records, anomalies, nodes, shards, logs,
+        consumers, regions,
         backup, partialRestore, feed, webhooks, analytics, meters, prices, statements, budgets, undeletions,
     ].flatMap(\.self)
 }

@@ -43,7 +43,7 @@ extension AdminAnswer {
 
 extension ObjectReader {
     /// In lower case.
-    fileprivate func email(_ name: String) -> String? {
+    func email(_ name: String) -> String? {
         guard let text = text(name, byteCount: 3...Member.emailByteCountMax, required: true)?.lowercased() else {
             return nil
         }

@@ -740,9 +740,9 @@ let package = Package(
         .testTarget(
             name: "SQLDatabasesTests",
             dependencies: [
-                "Analytics", "Charges", "ControlPlane", "Cryptography", "EventDocuments", "Feeds", "Leaderboards",
-                "LogRecords", "PortConformance", "PostgresSupport", "Randomness", "SQLDatabases", "ShardModel",
-                "TestSupport",
+                "Analytics", "Argon2Passwords", "Charges", "ControlPlane", "Cryptography", "EventDocuments", "Feeds",
+                "HTTPConventions", "Leaderboards", "LogRecords", "Mailing", "PortConformance", "PostgresSupport",
+                "Randomness", "SQLDatabases", "ShardModel", "TestSupport", "UseCases",
             ],
             exclude: ["Golden"], swiftSettings: shared),
         // Real nats-servers, and a proxy that does to connections what networks do.

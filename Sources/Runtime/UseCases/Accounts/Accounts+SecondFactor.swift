@@ -35,7 +35,7 @@ extension Accounts {
         guard let secret = seal.token(in: sealed, for: session.id.text, at: now.milliseconds) else {
             throw AdminProblem(.forbidden, "The setup has expired. Scan the new QR code.")
         }
-        guard try await redeem(code, secret: secret) else { throw Self.wrongCode }
+        guard try await redeem(code, secret: secret) else { throw AdminProblem(invalid: "code", Self.wrongCode.detail) }
         var account = session.account
         account.secondFactor = seal.seal(secret, for: account.id.text, until: .max)
         let codes = replaceRecoveryCodes(of: &account)

@@ -19,7 +19,7 @@ struct TOTP {
         return (current - 1...current + 1).first { self.code(at: $0) == number }
     }
 
-    private func code(at step: Int64) -> Int {
+    func code(at step: Int64) -> Int {
         let counter = (0..<8).reversed().map { UInt8(truncatingIfNeeded: step >> ($0 * 8)) }
         let digest = hasher.hmacSHA1(of: counter, key: key)
         let word = digest[Int(digest[19] & 15)...].prefix(4).reduce(0) { $0 << 8 | Int($1) }

@@ -1,5 +1,7 @@
 """Sweeps the dashboard: opens the pages of its routing table, follows their links and submits their forms."""
 
+import base64
+
 from described.values import ODD_NUMBERS, ODD_TEXTS
 from stage import token
 
@@ -129,6 +131,10 @@ class DashboardPages:
         typed = {"id": name, "name": name, "email": f"{name}@example.com", "url": self.node.webhook_url, "user": PLAYER, "build": "0.9",
                  "budget": "5", "highest": "1000", "sure": form.fields.get("user", form.path.rpartition("/")[2])}
         fields = {field: value or typed.get(field, "") for field, value in form.fields.items()}
+        if form.method == "POST" and form.path.endswith("/import"):
+            fields["content"] = base64.urlsafe_b64encode(f"user,score\n{PLAYER},1".encode()).decode().rstrip("=")
+        if "slug" in fields:
+            fields["slug"] = name
         if "key" in fields:
             fields["key"] = self.project.make_key("read")["id"]
         if "member" in fields:

@@ -1,0 +1,108 @@
+"""Winners, filters by dimension, and the forms of public pages."""
+
+import csv
+import re
+from typing import Any
+
+from sweep.html_forms import Form, Page, link
+from test_display import BOARD, HOME, PAGE, DisplayTest
+
+WEEKLY = {"id": "harbour", "windows": [{"name": "weekly", "every": "week"}]}
+
+
+class Winners(DisplayTest):
+    def play(self, count: int, **definition: object) -> None:
+        self.do("POST", "/v1/leaderboards", WEEKLY | {"dimensions": ["clan"]} | definition)
+        updates = [{"leaderboard": "harbour", "user": f"p{n}", "score": 1000 - n, "dimensions": {"clan": f"<{n % 12}&"}}
+                   for n in range(count)]
+        self.do("POST", "/v1/scores/update", {"updates": updates})
+
+    def players(self, address: str) -> list[int]:
+        """Those in the table of a page and of the pages that follow it."""
+        page = self.browse(link(address.replace("&amp;", "&")))
+        found = [int(number) for number in re.findall(r'<th scope="row"><a [^>]*><bdi>p(\d+)<', page)]
+        following = re.search('href="([^"]*)">Next<', page)
+        return found + (self.players(following[1]) if following else [])
+
+    def test_every_cohorts_winner_is_listed_downloaded_and_confirmed(self) -> None:
+        self.play(600, tournament={"cohort_size": 5}, hold_claims="confirmation",
+                  rewards=[{"name": "gold", "rank": 1, "prize": {"coins": 5}}])
+        winners = list(range(0, 600, 5))
+        self.assertEqual(self.players(f"{PAGE}/contest"), winners[:20])
+        self.assertEqual(self.post(f"{PAGE}/end", {"do": "end"}), 303)
+        season = "window=weekly&season=" + link(self.response.headers["location"]).fields["season"]
+        result = f"{PAGE}/result?{season}"
+        self.assertEqual(self.players(f"{result}&show=winners"), winners)
+        self.assertEqual(self.players(f"{result}&dimension=cohort&value=3"), list(range(10, 15)))
+        self.assertEqual(self.players(f"{result}&dimension=clan&value=%3C1%26"), list(range(1, 600, 12)))
+        self.assertEqual(self.post(f"{result}&show=winners", {"do": "confirm-result"}), 303)
+        self.assertEqual(self.do("GET", f"{BOARD}/result?{season}")["state"], "settled")
+        rows = list(csv.DictReader(self.browse(link(f"{PAGE}/winners.csv?{season}")).splitlines()))
+        self.assertEqual([(row["cohort"], row["player"], row["prize"]) for row in rows],
+                         [(str(n // 5 + 1), f"p{n}", '{"coins":5}') for n in winners])
+
+    def test_winners_without_cohorts_end_with_the_last_reward(self) -> None:
+        self.play(1000, rewards=[{"name": "gold", "rank": 501}])
+        self.assertEqual(self.players(f"{PAGE}/result?show=winners"), list(range(501)))
+        self.assertEqual(len(self.browse(link(f"{PAGE}/winners.csv")).splitlines()), 1 + 501)
+
+    def test_a_filter_holds_in_the_download_and_after_hiding(self) -> None:
+        self.play(36, groups=[{"dimension": "clan"}])
+        self.assertIn("<11&", self.words(f"{PAGE}/contest?offset=10"))
+        clan = "dimension=clan&value=%3C1%26"
+        self.assertEqual(self.players(f"{PAGE}?{clan}"), [1, 13, 25])
+        self.assertEqual(re.findall(r"p\d+", self.browse(link(f"{PAGE}/table.csv?{clan}"))), ["p1", "p13", "p25"])
+        self.post(f"{PAGE}?{clan}", {"do": "hide"})
+        self.assertEqual(self.players(self.response.headers["location"]), [13, 25])
+
+
+class PublicPages(DisplayTest):
+    def setUp(self) -> None:
+        super().setUp()
+        self.do("POST", "/v1/leaderboards", WEEKLY | {"dimensions": [{"name": "track", "of": "run"}]})
+        self.submit("mona", 5, dimensions={"track": "a:b"})
+        self.submit("otto", 9, dimensions={"track": "dunes"})
+        self.post(PAGE, {"do": "publish"})
+        fields = {"slug": "gp", "title": "Grand <Prix> & Co", "rows": "25", "colour": "#102030", "dimension": "track", "value": "a:b"}
+        self.assertEqual(self.post(f"{PAGE}/public?page=harbour", fields), 303)
+
+    def pages(self) -> Any:
+        return self.do("GET", "/admin/v1/projects/default/settings")["public_boards"]
+
+    def test_the_page_and_its_stream_show_one_value(self) -> None:
+        self.await_words("/b/gp", "Grand <Prix> & Co")
+        self.assertIn("#102030", self.words("/b/gp/colours.css"))
+        client = self.connect()
+        client.request("GET", "/b/gp/live")
+        event = next(line for line in client.getresponse() if line.startswith(b"data:")).decode()
+        for text in (self.words("/b/gp"), event):
+            self.assertEqual(set(re.findall("mona|otto", text)), {"mona"})
+
+    def test_undo_restores_the_same_page_beside_the_others(self) -> None:
+        self.post(f"{PAGE}/public", {"slug": "all"})
+        before = self.pages()
+        self.post(PAGE, {"do": "unpublish"})
+        self.assertEqual(self.pages(), before[1:])
+        self.post(self.response.headers["location"], {"do": "publish"})
+        self.assertCountEqual(self.pages(), before)
+
+    def test_a_refused_form_keeps_its_values(self) -> None:
+        before = self.pages()
+        for change, words in (({"slug": "gp"}, "Another page"), ({"slug": "A b"}, "Address: "), ({"rows": "x"}, "Rows: "),
+                              ({"window": "daily"}, "one of the rankings"), ({"colour": "red"}, "A colour"), ({"value": "x"}, "Give both"),
+                              ({"dimension": "car", "value": "x"}, "that dimension")):
+            page = self.browse(Form("POST", f"{PAGE}/public", {"slug": "new", "title": "Kept"} | change))
+            self.assertEqual(self.response.status, 422)
+            self.assertRegex(page, f'(?s){words}.*value="Kept"')
+        refused = self.ask("PATCH", "/admin/v1/projects/default/settings", {"public_boards": [before[0] | {"dimension": "track"}]})
+        self.assertIn("country:NO", refused["detail"])
+        self.assertEqual(self.pages(), before)
+
+
+class Reloading(DisplayTest):
+    def test_it_makes_no_second_key(self) -> None:
+        path = f"{HOME}/connections"
+        form = next(form for form in Page(path, self.browse(link(path))).targets() if "can" in form.fields)
+        for status in (201, 409):
+            self.browse(form.having({"name": "servers"}))
+            self.assertEqual(self.response.status, status)

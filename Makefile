@@ -9,7 +9,7 @@ sdk_packages := libmono-system-net-http4.0-cil mono-mcs node-typescript python3-
 test_packages := $(packages) btrfs-progs chromium-headless-shell e2fsprogs fonts-noto-core gcc gzip iproute2 libhiredis-dev mount \
 	libnss-wrapper nftables nginx-light openssl pgbouncer poppler-utils postgresql prometheus python3 python3-hiredis python3-pip python3-redis \
 	python3-jsonschema python3-openpyxl redis-server redis-tools strace systemd util-linux $(sdk_packages) \
-	golang-github-mna-redisc-dev golang-go nghttp2-client node-redis python3-aiosmtpd python3-django-oauth-toolkit
+	golang-github-mna-redisc-dev golang-go nghttp2-client node-redis zxing-cpp-tools python3-aiosmtpd python3-django-oauth-toolkit
 deploy_packages := iproute2 lintian mmdebstrap nginx-light openssl postgresql procps prometheus python3-yaml systemd-container util-linux
 
 # Also affects the code that Swift generates: without AVX2, counting and comparing in a tree's nodes takes twice as long.

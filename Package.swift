@@ -93,6 +93,7 @@ let package = Package(
         .target(name: "CPages", path: "Sources/System/CPages"),
 
         .systemLibrary(name: "CZlib", path: "Sources/System/CZlib", providers: [.apt(["zlib1g-dev"])]),
+        .systemLibrary(name: "CQREncode", path: "Sources/System/CQREncode", providers: [.apt(["libqrencode-dev"])]),
         .systemLibrary(name: "CNghttp2", path: "Sources/System/CNghttp2", providers: [.apt(["libnghttp2-dev"])]),
         .systemLibrary(name: "CLibcrypto", path: "Sources/System/CLibcrypto", providers: [.apt(["libssl-dev"])]),
 
@@ -146,6 +147,7 @@ let package = Package(
         .target(
             name: "Gzip", dependencies: ["CZlib", nioCore],
             path: "Sources/Core/Gzip", swiftSettings: rawMemory),
+        .target(name: "QRCodes", dependencies: ["CQREncode"], path: "Sources/Core/QRCodes", swiftSettings: rawMemory),
         .target(
             name: "HTTP2Sessions", dependencies: ["CNghttp2", deque, nioCore], path: "Sources/Core/HTTP2Sessions",
             swiftSettings: rawMemory),
@@ -472,7 +474,8 @@ let package = Package(
                 "Admission", "Analytics", "Charges", "CommitLogs", "ControlPlane", "Cryptography", "EventDocuments",
                 "Feeds", "HTTPConventions", "Invoices", "JSON", "Leaderboards", "NodeCalls", "OpenIDConnect",
                 "PageParts", "Placement",
-                "ScoreImports", "ShardModel", "Sheets", "TaskGroups", "Tenancy", "UseCases", logging, nioCore,
+                "QRCodes", "ScoreImports", "ShardModel", "Sheets", "TaskGroups", "Tenancy", "UseCases", logging,
+                nioCore,
                 .product(name: "HTTPTypes", package: "swift-http-types"),
                 .product(name: "HummingbirdCore", package: "hummingbird"),
             ],

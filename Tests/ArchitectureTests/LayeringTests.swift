@@ -13,7 +13,9 @@ enum Layering {
         ("Executables", ["Core", "Ports", "Adapters", "Runtime", "Services"]),
     ]
     /// C code without input and output, which the core may use.
-    static let pureSystemModules: Set<String> = ["CIntrinsics", "CZlib", "CPages", "CLibcrypto", "CNghttp2"]
+    static let pureSystemModules: Set<String> = [
+        "CIntrinsics", "CZlib", "CPages", "CLibcrypto", "CNghttp2", "CQREncode",
+    ]
     /// Adapters that others are made of: clients of servers that serve more than one port.
     static let sharedAdapters: Set<String> = ["NATSClient"]
     /// Libraries beside the executables, for programs and tests that need a part of one.

@@ -68,15 +68,13 @@ package struct DashboardResponder: Sendable {
         if let route = OpenRoute.match(path, isChange: isChange) { return try await route.respond(to: visit) }
         var visit = visit
         if isChange { try await visit.readForm() }
-        guard let token = visit.cookie().flatMap({ sessions.token(of: $0, at: settings.now()) }),
-            let administrator = try await visit.owner(ofToken: token)
-        else {
+        guard let (administrator, session) = try await visit.authenticate() else {
             let next = (isChange ? request.previousPath : request.head.path) ?? "/"
             return .redirect(to: "/sign-in?next=\(Form.encoded(next))\(isChange ? "&form=lost" : "")")
         }
         let state = PageState(
             administrator: administrator, query: visit.query, form: visit.form, now: settings.now(),
-            publicURL: settings.address())
+            publicURL: settings.address(), session: session)
         var context = RequestContext(visit: visit, state: state)
         return try await context.respond(to: path, isChange: isChange)
     }

@@ -28,28 +28,17 @@ extension View {
             openReviews.isEmpty
             ? nil
             : " <span class=\"count\">\(openReviews.count)\(state.hasMoreReviews ? "+" : "")<span class=\"unseen\"> to review</span></span>"
-        let sections: [HTML] = Section.allCases.map { section in
-            let mark: HTML = section.rawValue == current ? " aria-current=\"page\"" : ""
-            let count = section == .review ? reviews : nil
-            return "<li><a href=\"\(home)\(section.path)\"\(mark)>\(section.rawValue)\(count)</a></li>"
+        func item(_ name: String, _ path: String, _ count: HTML? = nil) -> HTML {
+            let mark: HTML = name == current ? " aria-current=\"page\"" : ""
+            return "<li><a href=\"\(path)\"\(mark)>\(name)\(count)</a></li>"
         }
-        let serviceMark: HTML = current == "Service" ? " aria-current=\"page\"" : ""
-        let serviceLink: HTML? =
-            isOperator ? "<li><a href=\"/service\"\(serviceMark)>Service</a></li>" : nil
-        var projects = state.menu.items
-        if let own, !projects.contains(where: { $0.id == own.id }) { projects.insert(own, at: 0) }
-        var links: [HTML] = projects.map { project in
-            let mark: HTML = project.id == own?.id ? " aria-current=\"true\"" : ""
-            let badge: HTML? = project.environment == .test ? " <span class=\"badge\">test</span>" : nil
-            return "<li><a href=\"/p/\(project.id.text)\"\(mark)>\(project.name)\(badge)</a></li>"
-        }
-        if state.menu.next != nil { links.append("<li><a href=\"/p\">All projects…</a></li>") }
-        if own != nil { links.append("<li><a href=\"\(home)/members\">Members…</a></li>") }
-        if own != nil { links.append("<li><a href=\"\(home)/names\">Player names…</a></li>") }
-        if own != nil { links.append("<li><a href=\"\(home)/deleted\">Recently deleted…</a></li>") }
-        if let own, state.administrator.may(.manage, in: own.tenant) {
-            links.append("<li><a href=\"\(home)/name\">Rename this project…</a></li>")
-        }
+        let sections = Section.allCases.map { item($0.rawValue, home + $0.path, $0 == .review ? reviews : nil) }
+        let search: HTML = """
+            <form class="find" role="search" action="\(home)/player">
+              <label class="unseen" for="find">Find a player</label>
+              <input id="find" name="user" type="search" placeholder="Find a player" autocomplete="off">
+            </form>
+            """
         let body: HTML = """
             <a class="skip" href="#main">Skip to the content</a>
             <header class="bar">
@@ -57,12 +46,9 @@ extension View {
                 <a class="brand" href="\(home)"><img src="\(PageFile.path)/laurel.svg" alt="Laurel" width="84" height="28"></a>
                 <button class="menu" type="button" popovertarget="pages">Menu\(reviews)</button>
                 <nav id="pages" popover aria-label="Pages">
-                  <details class="project"><summary><span class="unseen">Project: </span>\(own?.name ?? "none")</summary><ul>\(links)</ul></details>
-                  <ul class="pages">\(sections)\(serviceLink)</ul>
-                  <form class="find" role="search" action="\(home)/player">
-                    <label class="unseen" for="find">Find a player</label>
-                    <input id="find" name="user" type="search" placeholder="Find a player" autocomplete="off">
-                  </form>
+                  \(projectMenu(own))
+                  <ul class="pages">\(own == nil ? [] : sections)\(isOperator ? item("Service", "/service") : nil)</ul>
+                  \(own == nil ? nil : search)
                 </nav>
               </div>
             </header>
@@ -83,6 +69,36 @@ extension View {
         let scripts = scripts.filter { state.refusal == nil || $0 != "live.js" }
         return HTML.document(
             "\(title) · \(own?.name ?? "Laurel") · Laurel", at: now, scripts: ["laurel.js"] + scripts, body)
+    }
+
+    private func projectMenu(_ own: Project?) -> HTML {
+        func label(_ project: Project) -> HTML {
+            project.environment == .test ? "\(project.name) <span class=\"badge\">test</span>" : "\(project.name)"
+        }
+        var projects = state.menu.items
+        if let own, !projects.contains(where: { $0.id == own.id }) { projects.insert(own, at: 0) }
+        var links: [HTML] = projects.map { project in
+            let mark: HTML = project.id == own?.id ? " aria-current=\"true\"" : ""
+            return "<li><a href=\"/p/\(project.id.text)\"\(mark)>\(label(project))</a></li>"
+        }
+        func add(_ name: String, _ path: String, if isOffered: Bool = true) {
+            if isOffered { links.append("<li><a href=\"\(path)\">\(name)…</a></li>") }
+        }
+        let mayManage = own.map { state.administrator.may(.manage, in: $0.tenant) } ?? true
+        add("All projects", "/p", if: state.menu.next != nil)
+        add("New game", "/new-game", if: mayManage)
+        if let home = own.map({ "/p/\($0.id.text)" }) {
+            add("Connect your game", "\(home)/start")
+            add("Members", "\(home)/members")
+            add("Player names", "\(home)/names")
+            add("Recently deleted", "\(home)/deleted")
+            add("Rename this project", "\(home)/name", if: mayManage)
+        }
+        add("Customers", "/customers", if: isOperator)
+        add("Your account", AccountPage.path, if: !isOperator)
+        return """
+            <details class="project"><summary><span class="unseen">Project: </span>\(own.map(label) ?? "No game yet")</summary><ul>\(links)</ul></details>
+            """
     }
 
     /// What was done, with a button that takes it back.

@@ -15,7 +15,11 @@ struct OpenRoute: Sendable {
 
     static let all = [
         OpenRoute("/sign-in", get: SignInPage.show, post: SignInPage.submit),
-        OpenRoute("/sign-out", post: SignInPage.signOut),
+        OpenRoute("/sign-in/code", get: SecondFactorPage.show, post: SecondFactorPage.submit),
+        OpenRoute("/sign-out", post: { try await $0.signOut() }),
+        OpenRoute("/forgot", get: ForgotPasswordPage.show, post: ForgotPasswordPage.submit),
+        OpenRoute("/reset", get: ResetPasswordPage.show, post: ResetPasswordPage.submit),
+        OpenRoute("/join", get: JoinPage.show, post: JoinPage.submit),
         OpenRoute("/enter", get: SignInLink.follow),
         OpenRoute("/enter", post: SignInLink.create),
     ]

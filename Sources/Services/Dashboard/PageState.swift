@@ -13,6 +13,8 @@ struct PageState: Sendable {
     let now: Timestamp
     /// The address of the HTTP API.
     let publicURL: String
+    /// Nil if the user signed in with a token.
+    var session: AccountSession?
     /// Nil for the operator.
     var email: String?
     /// The first projects, for the menu.

@@ -18,6 +18,9 @@ struct Route: Sendable {
     /// The pages outside of a project.
     static let outside = [
         Route(get: "/p", page: ProjectsPage.self),
+        Route(get: "/account", page: AccountPage.self, post: "/account"),
+        Route(get: "/account/two-factor", page: TwoFactorPage.self, post: "/account/two-factor"),
+        Route(get: "/verify", page: VerifyEmailPage.self, post: "/verify"),
         Route(get: "/service", page: ServicePage.self, post: "/service"),
         Route(get: "/deleted-projects", page: DeletedProjectsPage.self, post: "/deleted-projects"),
     ]
@@ -29,6 +32,7 @@ struct Route: Sendable {
         Route(get: "/name", page: NamePage.self, post: "/name"),
         Route(get: "/names", page: PlayerNamesPage.self, post: "/names"),
         Route(get: "/members", page: MembersPage.self, post: "/members"),
+        Route(get: "/members/*", page: MemberPage.self, post: "/members/*"),
         Route(get: "/new", page: NewLeaderboardPage.self, post: "/leaderboards"),
         Route(get: "/define", page: DefinitionPage.self, post: "/define"),
         Route(get: "/leaderboards/*/definition", page: DefinitionPage.self, post: "/leaderboards/*/definition"),

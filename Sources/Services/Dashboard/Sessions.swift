@@ -1,11 +1,11 @@
 import Leaderboards
 import Tenancy
 
-/// Who is signed in: the token, sealed in a cookie.
+/// Sessions of users who sign in with a token, which is sealed in the cookie.
 ///
 /// So a session needs no memory, is good on every node, and ends when the token does.
 struct Sessions: Sendable {
-    private let seal: TokenSeal
+    let seal: TokenSeal
 
     static let lifetime = Duration.seconds(12 * 3600)
 

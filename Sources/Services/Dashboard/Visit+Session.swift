@@ -1,17 +1,59 @@
+import Admission
+import HTTPTypes
 import HummingbirdCore
+import PageParts
 import UseCases
 
-/// Starts and finds the session in a browser's cookie.
+/// The session cookie holds either the secret of an account's stored session, or a sealed token (see `Sessions`).
 extension Visit {
+    var accounts: Accounts { get throws { try admin.accounts } }
+
+    var client: Visitor { Visitor(address: address?.description ?? "", userAgent: request.headers[.userAgent] ?? "") }
+
+    /// Nil if nobody is signed in.
+    func authenticate() async throws -> (Administrator, AccountSession?)? {
+        if let session = try await accountSession() { return (session.administrator, session) }
+        guard let token = cookie().flatMap({ dashboard.sessions.token(of: $0, at: settings.now()) }) else { return nil }
+        let owner = try await owner(ofToken: token)
+        return owner.map { ($0, nil) }
+    }
+
+    func accountSession() async throws -> AccountSession? {
+        guard let accountCookie else { return nil }
+        return try await accounts.session(accountCookie)
+    }
+
     func owner(ofToken token: String) async throws -> Administrator? {
         let owner = try await admin.owner(ofToken: token, operator: dashboard.operatorToken)
         return owner == .operator && !settings.admitsOperator ? nil : owner
     }
 
-    func welcome(token: String) -> Response {
+    /// Starts the session, or asks for the second factor first.
+    func welcome(_ outcome: SignIn, next: String?) async throws -> Response {
+        let next = Self.localPath(next)
+        switch outcome {
+        case .session(let secret):
+            return try await replaceSession(with: secret, lifetime: Accounts.sessionLifetime, next: next)
+        case .secondFactor(let challenge):
+            var response = Response.redirect(to: "/sign-in/code?next=\(Form.encoded(next))")
+            setCookie(SecondFactorPage.cookie, challenge, lifetime: .seconds(300), in: &response)
+            return response
+        }
+    }
+
+    func welcome(token: String) async throws -> Response {
+        let sealed = dashboard.sessions.cookie(for: token, at: settings.now())
+        return try await replaceSession(with: sealed, lifetime: Sessions.lifetime, next: next)
+    }
+
+    func signOut() async throws -> Response { try await replaceSession(with: "", lifetime: .zero, next: "/sign-in") }
+
+    private func replaceSession(with value: String, lifetime: Duration, next: String) async throws -> Response {
+        if let accountCookie { try await accounts.signOut(accountCookie) }
         var response = Response.redirect(to: next)
-        let cookie = dashboard.sessions.cookie(for: token, at: settings.now())
-        setCookie(nil, cookie, lifetime: Sessions.lifetime, in: &response)
+        setCookie(nil, value, lifetime: lifetime, in: &response)
         return response
     }
+
+    private var accountCookie: String? { cookie().flatMap { $0.hasPrefix(Accounts.sessionPrefix) ? $0 : nil } }
 }

@@ -27,6 +27,9 @@ struct Visit: Sendable {
     /// Where to go after signing in. Always a path of this site.
     var next: String { Self.localPath(form["next"] ?? query["next"]) }
 
+    /// The secret of a mailed link, which its page's form sends again.
+    var linkCode: String { form["code"] ?? query["code"] ?? "" }
+
     static func localPath(_ text: String?) -> String {
         // Browsers leave out line feeds and tabs, and read backslashes as slashes.
         guard let text, text.hasPrefix("/"), !text.hasPrefix("//"),

@@ -38,14 +38,14 @@ extension RealProcess.DashboardTests {
 
             let seen = try mira.ask("GET", members).text
             #expect(seen.contains("jonas@example.com") && seen.contains("mira@&lt;b&gt;") && !seen.contains("@<b>"))
-            #expect(!seen.contains("Add the member") && !seen.contains("#remove-") && !seen.contains("lrl_member_"))
+            #expect(!seen.contains("Add with a token") && !seen.contains("#remove-") && !seen.contains("lrl_member_"))
             #expect(try jonas.ask("POST", members, "do=role&role=developer" + ofMira).status == 303)
             for form in ["do=add&email=a@b&role=viewer", "do=role&role=admin" + ofMira, "do=token" + ofMira] {
                 #expect(try mira.ask("POST", members, form).status == 403, "\(form)")
             }
             #expect(try jonas.ask("POST", members, "do=role&role=admin" + ofMira).status == 303)
             let managed = try mira.ask("GET", members).text
-            #expect(managed.contains("Add the member") && !managed.contains(#"value="owner""#))
+            #expect(managed.contains("Add with a token") && !managed.contains(#"value="owner""#))
             for form in ["do=role&role=owner" + ofMira, "do=token" + ofJonas, "do=remove" + ofJonas] {
                 #expect(try mira.ask("POST", members, form).status == 403, "\(form)")
             }

@@ -18,7 +18,7 @@ struct Input {
     static let password = Input("password", "Password", type: "password", autocomplete: "current-password")
     static let newPassword = Input(
         "password", "New password", type: "password", autocomplete: "new-password",
-        hint: "At least 12 characters. A few unrelated words work well.")
+        hint: "At least \(Accounts.passwordLengthMin) characters. A few unrelated words work well.")
 
     init(_ name: String, _ label: String, type: String = "text", autocomplete: String = "off", hint: HTML? = nil) {
         self.name = name
@@ -27,6 +27,11 @@ struct Input {
         self.autocomplete = autocomplete
         self.hint = hint
         id = name
+    }
+
+    /// Tells password managers which account a form is about.
+    static func username(_ email: String) -> HTML {
+        "<input type=\"text\" autocomplete=\"username\" value=\"\(email)\" hidden>"
     }
 
     /// Shows the refusal if it names this field.

@@ -38,6 +38,6 @@ enum SignInLink {
                 "The link was used before, or is too old. laurel dashboard prints a new one. "
                     + "Or go to the first page, and sign in with a token.")
         }
-        return visit.welcome(token: token)
+        return try await visit.welcome(token: token)
     }
 }

@@ -1,36 +1,79 @@
+import ControlPlane
 import HTTPConventions
 import HummingbirdCore
+import OpenIDConnect
 import PageParts
 import UseCases
 
+/// Signs in with a password or a token, and links to single sign-on.
 enum SignInPage {
     static func show(_ visit: Visit) async throws -> Response {
-        let lost: HTML? =
-            visit.query["form"] == "lost"
-            ? "<p class=\"also\" role=\"status\">Your visit had ended, so the form changed nothing. Sign in, and send it again.</p>"
-            : nil
-        let token = Input(
-            "token", "Your token", type: "password",
-            hint: "If you started Laurel yourself, it is in the file <code>operator.key</code> in the data directory.")
+        let mistake = visit.mistake(if: !visit.form.has("token"))
+        let notice: HTML? = notice(visit.query).map { "<p class=\"also\" role=\"status\">\($0)</p>" }
+        let signUp: HTML? =
+            try visit.accounts.signUpPolicy == .closed ? nil : " <a href=\"/sign-up\">Create an account</a>"
         return visit.page(
             "Sign in", heading: "Who’s leading today?",
             """
-            \(lost)<form method="post" action="/sign-in" class="stack"><input type="hidden" name="next" value="\(visit.next)">
-            \(token.render(visit.mistake(), isMain: true))<button class="button first">Sign in</button></form>
+            \(notice)<form method="post" action="/sign-in" class="stack"><input type="hidden" name="next" value="\(visit.next)">
+              \(Input.email.render(mistake))\(Input.password.render(mistake, isMain: true))
+              <p class="acts"><button class="button first">Sign in</button>\(singleSignOnLink(visit, "next", visit.next))</p></form>
+            <p class="acts small"><a href="/forgot">Forgot your password?</a>\(signUp)</p>
+            \(tokenForm(visit))
             """)
     }
 
     static func submit(_ visit: Visit) async throws -> Response {
-        let token = visit.form["token"]?.split(whereSeparator: \.isWhitespace).joined() ?? ""
-        guard try await visit.owner(ofToken: token) != nil else {
-            throw AdminProblem(.forbidden, "This token isn’t valid. It may have been replaced or revoked.")
+        let form = visit.form
+        if form.has("token") {
+            let token = form["token"]?.split(whereSeparator: \.isWhitespace).joined() ?? ""
+            guard try await visit.owner(ofToken: token) != nil else {
+                throw AdminProblem(.forbidden, "This token isn’t valid. It may have been replaced or revoked.")
+            }
+            return try await visit.welcome(token: token)
         }
-        return visit.welcome(token: token)
+        do {
+            let outcome = try await visit.accounts.signIn(
+                email: form["email"] ?? "", password: form["password"] ?? "", from: visit.client)
+            return try await visit.welcome(outcome, next: visit.next)
+        } catch let problem as AdminProblem where problem.code == .forbidden {
+            // The listener counts a 403 here as a wrong token. Passwords have their own throttle.
+            throw AdminProblem(.invalidFields, problem.detail)
+        }
     }
 
-    static func signOut(_ visit: Visit) async throws -> Response {
-        var response = Response.redirect(to: "/sign-in")
-        visit.setCookie(nil, "", lifetime: .zero, in: &response)
-        return response
+    /// A link rather than a form, since the content security policy keeps forms from redirecting to the provider.
+    static func singleSignOnLink(_ visit: Visit, _ parameter: String, _ value: String) -> HTML? {
+        visit.settings.singleSignOn.map {
+            " <a class=\"button\" href=\"/sso?\(parameter)=\(Form.encoded(value))\">Sign in with \($0.name)</a>"
+        }
+    }
+
+    private static func notice(_ query: Form) -> String? {
+        switch query["form"] {
+        case "lost": "Your session had ended, so the form changed nothing. Sign in, and send it again."
+        case "expired": "That took too long. Sign in again."
+        case "reset": "Your password is changed. Sign in with the new one."
+        default: nil
+        }
+    }
+
+    private static func tokenForm(_ visit: Visit) -> HTML {
+        let mistake = visit.mistake(if: visit.form.has("token"))
+        let hint: HTML =
+            visit.settings.admitsOperator
+            ? """
+            If you started Laurel yourself, it is in the file <code>operator.key</code> in the data directory: \
+            <code>laurel-data</code>, or <code>/var/lib/laurel</code> with the package. \
+            <code>laurel dashboard</code> prints a link that signs you in.
+            """
+            : "It begins with <code>lrl_member_</code>. The operator’s token doesn’t work at this address."
+        let field = Input("token", "Your token", type: "password", autocomplete: "current-password", hint: hint)
+        return """
+            <details class="small"\(mistake.isMade ? " open" : "")><summary>I have a token</summary>
+              <form method="post" action="/sign-in" class="stack"><input type="hidden" name="next" value="\(visit.next)">
+                <input type="text" name="username" autocomplete="username" value="laurel" hidden>
+                \(field.render(mistake, isMain: true))<button class="button">Use the token</button></form></details>
+            """
     }
 }

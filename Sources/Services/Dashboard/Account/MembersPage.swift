@@ -1,16 +1,19 @@
 import ControlPlane
 import HTTPConventions
 import HummingbirdCore
+import Leaderboards
 import PageParts
 import UseCases
 
-/// Manages the members of a tenant, their roles and their tokens.
+/// Manages the members of a tenant, their roles and their invitations.
 struct MembersPage: DashboardPage {
     let state: PageState
     let after: MemberID?
     let listing: AdminPage<Member>
-    /// A token that was just created, and is shown only once.
-    var fresh: (email: String, token: String)?
+    let sendsMail: Bool
+    var invitations: [Ticket] = []
+    /// A token or a link that was just created. The response itself shows it, since nothing stores it for a redirect.
+    var fresh: HTML?
 
     private static let memberCountMax = 100
     private static let tokenName = "dashboard"
@@ -23,7 +26,12 @@ struct MembersPage: DashboardPage {
         let listing = try await AdminPage<Member>.filled(to: memberCountMax, after: after, id: \.id) {
             try await context.admin.members(of: context.project.tenant, after: $0, limit: $1, context.call)
         }
-        return Self(state: context.state, after: after, listing: listing)
+        let accounts = try context.admin.accounts
+        var page = Self(state: context.state, after: after, listing: listing, sendsMail: accounts.sendsMail)
+        if context.may(.manage) {
+            page.invitations = try await accounts.invitations(of: context.project.tenant, context.call)
+        }
+        return page
     }
 
     func render() -> HTML {
@@ -36,8 +44,12 @@ struct MembersPage: DashboardPage {
             : "<strong>\(count) \(members.count > 1 ? "members" : "member")</strong> can work on <bdi>\(project.name)</bdi>\(listing.next == nil ? "" : ", and others follow")."
         let rows: [HTML] = members.map { member in
             let badge: HTML? = member.email == state.email ? " <span class=\"badge\">you</span>" : nil
+            let email: HTML = "<bdi>\(member.email)</bdi>"
+            let name: HTML =
+                roles.contains(member.role)
+                ? "<a href=\"\(home)/members/\(member.id.text)\">\(email)</a>" : "<strong>\(email)</strong>"
             return """
-                <tr><th scope="row"><strong><bdi>\(member.email)</bdi></strong>\(badge)</th>\
+                <tr><th scope="row">\(name)\(badge)</th>\
                 <td>\(member.role.rawValue)</td><td class="extra">\(member.role.words)</td>\
                 <td class="act">\(roles.contains(member.role) ? actions(on: member) : nil)</td></tr>
                 """
@@ -47,12 +59,12 @@ struct MembersPage: DashboardPage {
             ? nil
             : """
             <section aria-labelledby="members"><h2 id="members" class="unseen">Members</h2>
-            <table class="list"><thead><tr><th scope="col">Member</th><th scope="col">Role</th><th scope="col" class="extra">Can</th><th scope="col" class="act"><span class="unseen">Actions</span></th></tr></thead>
+            <table class="list people"><thead><tr><th scope="col">Member</th><th scope="col">Role</th><th scope="col" class="extra">Can</th><th scope="col" class="act"><span class="unseen">Actions</span></th></tr></thead>
             <tbody>\(rows)</tbody></table>\(listing.link("More members", to: "\(home)/members?after="))</section>
             """
         let adding: HTML =
             roles.isEmpty
-            ? "<p>An owner or an admin can add members and change their roles.</p>"
+            ? "<p>An owner or an admin can invite members and change their roles.</p>"
             : newMember(members.isEmpty && after == nil ? [.owner] : roles)
         let dialogs: [HTML] = members.filter { roles.contains($0.role) }.map { self.dialogs($0, roles) }
         return frame(
@@ -60,7 +72,7 @@ struct MembersPage: DashboardPage {
             """
             <header class="field"><div class="wide"><h1 class="say">\(title)</h1>
             <p class="also">A member has the same role in all projects of the tenant \(project.tenant.text).</p></div></header>
-            <div class="wide page">\(fresh.map { shown($0.token, of: $0.email) })\(table)\(adding)</div>
+            <div class="wide page">\(fresh)\(table)\(invitationList(roles))\(adding)</div>
             \(dialogs)
             \(memberChanged())
             """)
@@ -77,17 +89,17 @@ struct MembersPage: DashboardPage {
 
     /// - Parameter roles: those that can be given, the highest first
     private func newMember(_ roles: [Member.Role]) -> HTML {
-        let mistake = mistake(if: form["do"] == "add")
+        let mistake = mistake(if: form["do"] == "invite" || form["do"] == "add")
         let chosen = roles.first { $0.rawValue == mistake.typed["role"] } ?? roles.last
         let first: HTML? = roles == [.owner] ? " The first member is an owner." : nil
         return """
             <section aria-labelledby="new"><h2 id="new">New member</h2>
-              <form class="stack" method="post" action="\(home)/members"><input type="hidden" name="do" value="add">
+              <form class="stack" method="post" action="\(home)/members">
                 <div class="input\(mistake.mark)"><label for="email">E-mail address</label>
                 <input id="email" name="email" inputmode="email" required maxlength="\(Member.emailByteCountMax)" value="\(mistake.typed["email"] ?? "")" autocomplete="off" spellcheck="false"\(mistake.state(hint: "email-hint"))>\(mistake.message)
-                <p class="hint" id="email-hint">Laurel sends no e-mail. You get a token to pass on, with which they sign in.\(first)</p></div>
+                <p class="hint" id="email-hint">\(sendsMail ? "They get a link by e-mail" : "You get a link to pass on"), with which they choose a password. For a script, add a member with a token instead.\(first)</p></div>
                 \(choice(among: roles, chosen))
-                <p class="acts"><button class="button first">Add the member</button></p></form></section>
+                <p class="acts"><button class="button first" name="do" value="invite">Invite</button> <button class="button" name="do" value="add">Add with a token</button></p></form></section>
             """
     }
 
@@ -98,11 +110,18 @@ struct MembersPage: DashboardPage {
         return "<fieldset class=\"choices\"><legend>Role</legend>\(choices)</fieldset>"
     }
 
-    private func shown(_ token: String, of email: String) -> HTML {
-        """
-        <section class="case" role="status" aria-labelledby="fresh"><h2 id="fresh">The token of <bdi>\(email)</bdi></h2>
-        <p class="reason">Copy it now, and pass it on with the address of this page. It’s shown only this once.</p><div class="code"><pre class="shown" tabindex="0"><code>\(token)</code></pre></div></section>
-        """
+    private func invitationList(_ roles: [Member.Role]) -> HTML? {
+        let rows: [HTML] = invitations.map { invitation in
+            let withdrawal = button(
+                "Withdraw<span class=\"unseen\"> the invitation of \(invitation.email)</span>", to: "\(home)/members",
+                [("do", "withdraw"), ("invitation", invitation.id.text)], kind: "quiet")
+            return """
+                <tr><th scope="row"><strong><bdi>\(invitation.email)</bdi></strong></th><td class="extra">\(Words.date(invitation.expiresAt))</td>\
+                <td>\(invitation.role?.rawValue ?? "")</td><td class="act">\(roles.contains { $0 == invitation.role } ? withdrawal : nil)</td></tr>
+                """
+        }
+        let note: HTML = "<p class=\"small soft\">To replace a lost link, invite the same address again.</p>"
+        return rows.isEmpty ? nil : credentialList("Invitations", ("Invited", "Expires", "Role"), rows, note)
     }
 
     private func dialogs(_ member: Member, _ roles: [Member.Role]) -> HTML {
@@ -115,7 +134,10 @@ struct MembersPage: DashboardPage {
             "Change the role")
         let token = dialog(
             "token", on: field, to: address, "Make a token for \(name)?",
-            "<p>Their other tokens stay valid. To end them all, remove the member and add them again.</p>",
+            """
+            <p>Their other tokens stay valid.</p><fieldset class="choices"><legend>Expires</legend>\
+            <label><input type="radio" name="days" value="90" checked> in 90 days</label><label><input type="radio" name="days" value=""> never</label></fieldset>
+            """,
             "Make a token")
         let removal = dialog(
             "remove", on: field, to: address, "Remove \(name)?",
@@ -127,31 +149,36 @@ struct MembersPage: DashboardPage {
     // MARK: Changing
 
     static func submit(_ context: RequestContext) async throws -> Response {
-        if context.form["do"] == "add" {
-            let (email, role) = (try email(in: context.form), try role(in: context.form))
-            let member = try await context.admin.addMember(email, as: role, to: context.project.tenant, context.call)
+        let (admin, form, call, tenant) = (context.admin, context.form, context.call, context.project.tenant)
+        let action = form["do"] ?? ""
+        switch action {
+        case "invite":
+            let link = try await admin.accounts.invite(email(in: form), as: role(in: form), to: tenant, call)
+            guard link.url != nil else { break }
+            var page = try await read(context)
+            page.fresh = page.shown(link)
+            return .page(page.render(), status: 201)
+        case "withdraw": _ = try await admin.accounts.revokeInvitation(context.ticketID("invitation"), call)
+        case "add":
+            let member = try await admin.addMember(email(in: form), as: role(in: form), to: tenant, call)
             return try await pageWithToken(context, for: member)
-        }
-        guard let id = context.form["member"].flatMap({ MemberID($0) }) else { throw AdminProblem.notFound }
-        let member = try await context.admin.member(id, context.call)
-        guard member.tenant == context.project.tenant else { throw AdminProblem.notFound }
-        switch context.form["do"] {
-        case "token": return try await pageWithToken(context, for: member)
-        case "role":
-            _ = try await context.admin.setRole(of: id, to: role(in: context.form), context.call)
-            return .redirect(to: "\(context.home)/members?done=role")
-        case "remove":
-            _ = try await context.admin.removeMember(id, context.call)
-            return .redirect(to: "\(context.home)/members?done=remove")
+        case "token": return try await pageWithToken(context, for: context.member(form["member"]))
+        case "role": _ = try await admin.setRole(of: context.member(form["member"]).id, to: role(in: form), call)
+        case "remove": _ = try await admin.removeMember(context.member(form["member"]).id, call)
         default: throw AdminProblem.notFound
         }
+        return .redirect(to: "\(context.home)/members?done=\(action)")
     }
 
-    /// The answer itself has the token, since nothing may keep it to show it behind a redirect.
     private static func pageWithToken(_ context: RequestContext, for member: Member) async throws -> Response {
-        let token = try await context.admin.createToken(NewToken(name: tokenName), for: member.id, context.call).token
+        let days = context.form.integer("days", in: 1...3650)
+        guard days != nil || context.form["days"] == nil else {
+            throw AdminProblem(.invalidFields, "Choose when the token expires.")
+        }
+        let new = NewToken(name: tokenName, expiresAt: days.map { context.now.advanced(by: .seconds($0 * 86400)) })
+        let token = try await context.admin.createToken(new, for: member.id, context.call).token
         var page = try await read(context)
-        page.fresh = (member.email, token.text)
+        page.fresh = page.shownOnce(token.text, "The token of <bdi>\(member.email)</bdi>", "Copy it now.")
         return .page(page.render(), status: 201)
     }
 
@@ -173,6 +200,8 @@ struct MembersPage: DashboardPage {
 
     private func memberChanged() -> HTML? {
         switch query["done"] {
+        case "invite": toast("The invitation is on its way.")
+        case "withdraw": toast("The invitation is withdrawn, and its link no longer works.")
         case "role": toast("The new role holds from now on.")
         case "remove": toast("The member is removed, and can’t sign in any more.")
         default: nil

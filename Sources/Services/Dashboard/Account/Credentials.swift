@@ -1,0 +1,123 @@
+import ControlPlane
+import HTTPConventions
+import Leaderboards
+import PageParts
+import UseCases
+
+extension RequestContext {
+    /// Throws if the user signed in with a token.
+    func accountSession() throws -> AccountSession {
+        guard let session = state.session else {
+            throw AdminProblem(.forbidden, "You signed in with a token. Sign in with your e-mail address for this.")
+        }
+        return session
+    }
+
+    func validTokens(of member: MemberID) async throws -> [TokenRecord] {
+        try await AdminPage<TokenRecord>.filled(to: 100, after: nil, id: \.id) {
+            try await admin.tokens(of: member, after: $0, limit: $1, call)
+        }.items
+    }
+
+    /// Revokes the token that the form names.
+    func revokeToken() async throws {
+        guard let id = form["token"].flatMap({ TokenID($0) }) else { throw AdminProblem.notFound }
+        _ = try await admin.revokeToken(id, call)
+    }
+
+    func ticketID(_ field: String) throws -> TicketID {
+        guard let id = form[field].flatMap({ TicketID($0) }) else { throw AdminProblem.notFound }
+        return id
+    }
+}
+
+/// Sessions, tokens and links, as the pages about accounts and members show them.
+extension View {
+    func sessionList(_ sessions: [Ticket], to address: String, endAll label: HTML) -> HTML {
+        let rows: [HTML] = sessions.map { session in
+            let device = deviceName(userAgent: session.userAgent)
+            let action: HTML =
+                session.id == state.session?.id
+                ? "<span class=\"badge\">this session</span>"
+                : button(
+                    "Sign out<span class=\"unseen\"> \(device)</span>", to: address,
+                    [("do", "end-session"), ("session", session.id.text)], kind: "quiet")
+            return """
+                <tr><th scope="row"><strong>\(device)</strong><small>\(session.address)</small></th>\
+                <td class="extra">\(Words.whenPast(session.createdAt, now))</td><td data-label="Active">\(Words.whenPast(session.usedAt, now))</td><td class="act">\(action)</td></tr>
+                """
+        }
+        let all: HTML? =
+            sessions.contains { $0.id != state.session?.id }
+            ? "<div class=\"acts\">\(button(label, to: address, [("do", "end-sessions")]))</div>" : nil
+        return credentialList("Sessions", ("Device", "Signed in", "Last active"), rows, all)
+    }
+
+    func tokenList(_ tokens: [TokenRecord], to address: String) -> HTML {
+        let rows: [HTML] = tokens.map { token in
+            """
+            <tr><th scope="row"><strong><bdi>\(token.name)</bdi></strong><small>\(token.hint)</small></th>\
+            <td class="extra">\(Words.whenPast(token.createdAt, now))</td><td data-label="Expires">\(token.expiresAt.map(Words.date) ?? "never")</td>\
+            <td class="act"><a class="quiet" href="#revoke-\(token.id.text)">Revoke<span class="unseen"> \(token.name)</span></a></td></tr>
+            """
+        }
+        let dialogs: [HTML] = tokens.map { token in
+            dialog(
+                "revoke", on: ("token", token.id.text), to: address, "Revoke <bdi>\(token.name)</bdi>?",
+                "<p>Scripts and browsers that use this token lose access at once.</p>", "Revoke the token",
+                kind: "danger first")
+        }
+        let note: HTML =
+            "<p class=\"small soft\">Tokens are for the <code>laurel</code> command and the admin API, and need no second factor. Owners and admins create them on the Members page.</p>"
+        return credentialList("Tokens", ("Token", "Created", "Expires"), rows, "\(note)\(dialogs)")
+    }
+
+    /// A titled table whose last column holds an action. Phones hide the second one.
+    func credentialList(_ title: String, _ columns: (String, String, String), _ rows: [HTML], _ footer: HTML?) -> HTML {
+        let table: HTML = """
+            <table class="list people"><thead><tr><th scope="col">\(columns.0)</th><th scope="col" class="extra">\(columns.1)</th><th scope="col">\(columns.2)</th>\
+            <th scope="col" class="act"><span class="unseen">Actions</span></th></tr></thead><tbody>\(rows)</tbody></table>
+            """
+        let id = title.lowercased()
+        let content: HTML = rows.isEmpty ? "<p>No active \(id).</p>" : table
+        return "<section aria-labelledby=\"\(id)\"><h2 id=\"\(id)\">\(title)</h2>\(content)\(footer)</section>"
+    }
+
+    /// Nil if the link was mailed.
+    func shown(_ link: IssuedLink) -> HTML? {
+        link.url.map {
+            shownOnce(
+                $0, "The link for <bdi>\(link.ticket.email)</bdi>",
+                "Pass it on privately. It works once, until \(Words.date(link.ticket.expiresAt)), \(Words.clock(link.ticket.expiresAt)) UTC."
+            )
+        }
+    }
+
+    func shownOnce(_ secret: String, _ title: HTML, _ advice: HTML) -> HTML {
+        """
+        <section class="case" role="status" aria-labelledby="fresh"><h2 id="fresh">\(title)</h2>
+        <p class="reason">\(advice) It’s shown only this once.</p><div class="code"><pre class="shown" tabindex="0"><code>\(secret)</code></pre></div></section>
+        """
+    }
+
+    /// Confirms an action of `sessionList` or `tokenList`.
+    var credentialToast: HTML? {
+        switch query["done"] {
+        case "end-session": toast("The session has ended.")
+        case "end-sessions": toast("The sessions have ended.")
+        case "revoke": toast("The token is revoked.")
+        default: nil
+        }
+    }
+}
+
+/// Such as "Firefox on Linux". The order matters, since browsers also name those that they derive from.
+private func deviceName(userAgent: String) -> String {
+    let browsers: KeyValuePairs = [
+        "Edg": "Edge", "OPR/": "Opera", "Firefox/": "Firefox", "FxiOS/": "Firefox", "Chrome/": "Chrome",
+        "CriOS/": "Chrome", "Safari/": "Safari",
+    ]
+    let browser = browsers.first { userAgent.contains($0.key) }?.value ?? "Unknown browser"
+    let system = ["Android", "iPhone", "iPad", "Windows", "Mac", "Linux"].first { userAgent.contains($0) }
+    return system.map { "\(browser) on \($0)" } ?? browser
+}

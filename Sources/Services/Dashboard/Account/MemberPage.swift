@@ -1,0 +1,79 @@
+import ControlPlane
+import HTTPConventions
+import HummingbirdCore
+import PageParts
+import UseCases
+
+/// One member's sessions and tokens, for those who manage them.
+struct MemberPage: DashboardPage {
+    let state: PageState
+    let member: Member
+    let account: UserAccount?
+    let sessions: [Ticket]
+    let tokens: [TokenRecord]
+    var recovery: IssuedLink?
+
+    static func load(_ context: RequestContext) async throws -> any View { try await read(context) }
+
+    private static func read(_ context: RequestContext) async throws -> Self {
+        let (accounts, call) = (try context.admin.accounts, context.call)
+        let member = try await context.member(context.id)
+        let tokens = try await context.validTokens(of: member.id)
+        let account = try await accounts.account(of: member.id, call)
+        let sessions = try await accounts.sessions(of: member.id, call)
+        return Self(state: context.state, member: member, account: account, sessions: sessions, tokens: tokens)
+    }
+
+    static func submit(_ context: RequestContext) async throws -> Response {
+        let (accounts, call) = (try context.admin.accounts, context.call)
+        let id = try await context.member(context.id).id
+        let action = context.form["do"] ?? ""
+        switch action {
+        case "revoke": try await context.revokeToken()
+        case "end-session": _ = try await accounts.endSessions(of: id, only: context.ticketID("session"), call)
+        case "end-sessions": _ = try await accounts.endSessions(of: id, call)
+        case "recover":
+            var page = try await read(context)
+            page.recovery = try await accounts.recover(id, call)
+            return .page(page.render(), status: 201)
+        default: throw AdminProblem.notFound
+        }
+        return .redirect(to: "\(context.home)/members/\(id.text)?done=\(action)")
+    }
+
+    func render() -> HTML {
+        let address = "\(home)/members/\(member.id.text)"
+        let status =
+            account.map { "Two-factor authentication is \($0.hasSecondFactor ? "on" : "off")." }
+            ?? "They have no account yet. Invite them, so that they can choose a password."
+        return frame(
+            member.email, in: nil,
+            """
+            <header class="field"><div class="wide"><h1 class="say">Sessions and <strong>tokens</strong></h1>
+            <p class="also"><bdi>\(member.email)</bdi> has the \(member.role.rawValue) role. \(status)</p></div></header>
+            <div class="wide page">\(recovery.flatMap { shown($0) })
+            \(account == nil ? nil : sessionList(sessions, to: address, endAll: "End all sessions"))
+            \(tokenList(tokens, to: address))\(recoveryForm(to: address))
+            <p><a href="\(home)/members">All members</a></p></div>\(credentialToast)
+            """)
+    }
+
+    private func recoveryForm(to address: String) -> HTML? {
+        guard isOperator, account != nil else { return nil }
+        return """
+            <section aria-labelledby="recover"><h2 id="recover">Locked out?</h2><div class="stack">
+            <p>A recovery link sets a new password and turns two-factor authentication off. Confirm their identity before you pass it on.</p>
+            \(button("Create a recovery link", to: address, [("do", "recover")]))</div></section>
+            """
+    }
+}
+
+extension RequestContext {
+    /// A member of the project's tenant.
+    func member(_ text: String?) async throws -> Member {
+        guard let id = text.flatMap({ MemberID($0) }) else { throw AdminProblem.notFound }
+        let member = try await admin.member(id, call)
+        guard member.tenant == project.tenant else { throw AdminProblem.notFound }
+        return member
+    }
+}

@@ -1,5 +1,7 @@
 import ControlPlane
 import Leaderboards
+import Mailing
+import Synchronization
 import Testing
 
 @testable import UseCases
@@ -52,6 +54,7 @@ struct SignInTests {
                 await acme.expect(code) { try await acme.signIn("\(index)@example.com", from: "203.0.113.1") }
             }
             await acme.expect(.tooManyAttempts) { try await acme.signIn() }
+            try await acme.accounts.reauthenticate(acme.session(), password: acme.password)
             try await acme.accounts.resetPassword(acme.resetCode(), to: acme.password, from: acme.visitor)
             try await acme.signIn()
         }
@@ -106,6 +109,8 @@ struct SignInTests {
             }
             acme.advance(minutes: 15)
             await acme.expect(.tooManyAttempts) { try await enter(current()) }
+            let notices = acme.world.mails.withLock { $0.filter { $0.text.contains("too many wrong") } }
+            #expect(Set(notices.compactMap(\.idempotencyKey)).count == 1)
             await acme.expect(.invalidToken) { try await enter(codes[0], afterMinutes: 5) }
             try await enter(codes[0].uppercased())
             try await enter(codes[1], pepper: 2)

@@ -69,14 +69,18 @@ extension Accounts {
     }
 
     /// Tells a person that their credentials have changed. The change stands even if this fails.
-    func notify(_ account: UserAccount, _ change: String) async {
+    func notify(_ account: UserAccount, _ change: String, idempotencyKey: String? = nil) async {
         let text = """
             \(change)
 
-            If this wasn't you, reset your password at \(hooks.dashboardURL())/sign-in and tell the service's operator.
+            If this wasn't you, reset your password at \(hooks.dashboardURL())/sign-in, review your tokens on the \
+            Account page, and tell the service's operator.
             """
         do {
-            try await hooks.mailer?.send(Mail(to: account.email, subject: "Security notice from Laurel", text: text))
+            try await hooks.mailer?.send(
+                Mail(
+                    to: account.email, subject: "Security notice from Laurel", text: text,
+                    idempotencyKey: idempotencyKey))
         } catch {
             administration.hooks.logger.warning("can't queue a security notice for \(account.id): \(error)")
         }

@@ -10,6 +10,7 @@ extension Accounts {
 
     /// Ends the account's other sessions.
     package func changePassword(from old: String, to new: String, _ session: AccountSession) async throws {
+        guard session.account.hasPassword else { throw AdminProblem(.notPossible, "This account uses single sign-on.") }
         try await reauthenticate(session, password: old)
         var account = session.account
         account.passwordHash = try await hash(new: new, for: account.email)
@@ -19,13 +20,13 @@ extension Accounts {
         await notify(account, "Your password was changed.")
     }
 
-    /// Mails a link if the address has an account. The caller can't tell whether it has.
+    /// Mails a link if the address has an account with a password. The caller can't tell whether it has.
     package func requestReset(email: String, from visitor: Visitor) async throws {
         try checkSendsMail()
         let email = try normalized(email: email)
         try await chargeMail(.reset, to: email, from: visitor)
         try await concealingDuration {
-            if try await account(.email(email)) != nil { _ = try await issue(.reset, to: email, .reset) }
+            if try await account(.email(email))?.hasPassword == true { _ = try await issue(.reset, to: email, .reset) }
         }
     }
 
@@ -106,8 +107,13 @@ extension Accounts {
     /// Guards changes of credentials. An account without a password must have signed in within ten minutes.
     func reauthenticate(_ session: AccountSession, password: String) async throws {
         let account = session.account
-        if account.hasPassword {
-            guard try await isPassword(password, of: account, email: account.email, from: session.visitor) else {
+        if let hash = account.passwordHash {
+            // A separate limit, which strangers can't exhaust.
+            let limits = [limit("current password \(hash)", to: 10, minutes: 15)]
+            let isCorrect = try await guess("password", of: account, from: session.visitor, within: limits) {
+                try await hooks.hasher.verify(password, against: hash)
+            }
+            guard isCorrect else {
                 throw AdminProblem(.forbidden, "Your current password is incorrect.")
             }
         } else if now > session.ticket.createdAt.advanced(by: .seconds(600)) {

@@ -83,12 +83,24 @@ extension Accounts {
             throw AdminProblem(
                 .forbidden, "Your app's codes can't be checked, as the server's key has changed. Use a recovery code.")
         }
-        let limits = [limit("code \(secret)", to: 10, minutes: 15), limit("code \(secret)", to: 30, minutes: 24 * 60)]
-        let isCorrect = try await guess("one-time code", of: account, from: visitor, within: limits) {
-            try await redeem(code, secret: secret)
-        }
-        guard isCorrect else { throw Self.wrongCode }
+        try await check(code, secret: secret, of: account, from: visitor)
         return try await startSession(account, from: visitor, with: [.consume(ticket.id)])
+    }
+
+    private func check(_ code: String, secret: String, of account: UserAccount, from visitor: Visitor) async throws {
+        let limits = [limit("code \(secret)", to: 10, minutes: 15), limit("code \(secret)", to: 30, minutes: 24 * 60)]
+        do {
+            let isCorrect = try await guess("one-time code", of: account, from: visitor, within: limits) {
+                try await redeem(code, secret: secret)
+            }
+            guard isCorrect else { throw Self.wrongCode }
+        } catch var problem as AdminProblem where problem.code == .tooManyAttempts {
+            await notify(
+                account, "Someone entered your password, followed by too many wrong one-time codes.",
+                idempotencyKey: "lockout \(now.milliseconds / 86_400_000)")
+            problem.detail += " A recovery code still works."
+            throw problem
+        }
     }
 
     private static var wrongCode: AdminProblem {

@@ -31,7 +31,7 @@ extension Accounts {
         return try await admit(account, from: visitor)
     }
 
-    /// Without an invitation's code, a person who belongs to no tenant accepts their latest invitation.
+    /// Without an invitation's code, a person who belongs to no tenant accepts their only invitation.
     package func signIn(_ identity: ExternalIdentity, invitation code: String? = nil, from visitor: Visitor)
         async throws -> SignIn
     {
@@ -43,12 +43,15 @@ extension Accounts {
             }
             return try await admit(join(ticket, as: account), from: visitor)
         }
-        if try await memberships(of: account).isEmpty,
-            let ticket = try await tickets(.email(account.email, .invitation)).first
-        {
-            return try await admit(join(ticket, as: account), from: visitor)
+        let invitations = try await tickets(.email(account.email, .invitation))
+        guard let ticket = invitations.first, try await memberships(of: account).isEmpty else {
+            return try await admit(account, from: visitor)
         }
-        return try await admit(account, from: visitor)
+        // Otherwise a stranger's invitation could capture a new colleague.
+        guard invitations.count == 1, signUpPolicy != .open else {
+            throw AdminProblem(.forbidden, "Open the link in your invitation.")
+        }
+        return try await admit(join(ticket, as: account), from: visitor)
     }
 
     /// Finds or links the identity's account. A new one isn't stored until it joins a tenant.

@@ -56,7 +56,7 @@ package final class RelyingParty: Sendable {
         defer { leave() }
         let endpoint = try await metadata(at: now).authorization.text
         let query = Self.encoded([
-            "response_type": "code", "scope": "openid email profile", "client_id": client.id,
+            "response_type": "code", "scope": "openid email", "client_id": client.id,
             "redirect_uri": attempt.redirectURI, "state": attempt.state, "nonce": attempt.nonce,
             "code_challenge": attempt.codeChallenge, "code_challenge_method": "S256",
         ])

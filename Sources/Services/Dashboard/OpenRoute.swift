@@ -20,6 +20,8 @@ struct OpenRoute: Sendable {
         OpenRoute("/forgot", get: ForgotPasswordPage.show, post: ForgotPasswordPage.submit),
         OpenRoute("/reset", get: ResetPasswordPage.show, post: ResetPasswordPage.submit),
         OpenRoute("/join", get: JoinPage.show, post: JoinPage.submit),
+        OpenRoute("/sso", get: SingleSignOn.start),
+        OpenRoute(SingleSignOn.callbackPath, get: SingleSignOn.finish),
         OpenRoute("/enter", get: SignInLink.follow),
         OpenRoute("/enter", post: SignInLink.create),
     ]

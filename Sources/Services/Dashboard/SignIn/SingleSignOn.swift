@@ -1,0 +1,97 @@
+import ControlPlane
+import Cryptography
+import HTTPConventions
+import HTTPTypes
+import HummingbirdCore
+import Leaderboards
+import Logging
+import OpenIDConnect
+import PageParts
+import Tenancy
+import UseCases
+
+/// Sends the browser to the identity provider, and signs it in when it returns.
+///
+/// In between, the attempt exists only in a sealed cookie. Any node can finish it, and no other browser can.
+enum SingleSignOn {
+    static let callbackPath = "/sso/callback"
+
+    private static let cookie = "sso"
+    private static let lifetime = Duration.seconds(600)
+    /// For each value, so that the cookie stays within the 4 KiB that browsers keep.
+    private static let valueByteCountMax = 1200
+
+    static func start(_ visit: Visit) async throws -> Response {
+        guard let provider = visit.settings.singleSignOn else { throw AdminProblem.notFound }
+        let invitation = visit.query["invitation"]
+        // The provider may not ask anything, so a link on another site could accept an invitation unnoticed.
+        if let invitation, visit.request.headers[.secFetchSite] ?? "same-origin" != "same-origin" {
+            return .redirect(to: "/join?code=\(Form.encoded(invitation))")
+        }
+        let secret = base64URL(visit.settings.random(32))
+        let now = visit.settings.now()
+        do {
+            var response = Response.redirect(
+                to: try await provider.authorizationURL(for: attempt(secret, visit), at: now))
+            let fields = ["secret": secret, "next": visit.next, "invitation": invitation].compactMapValues {
+                $0.map(Form.encoded)
+            }
+            let state = fields.filter { $1.utf8.count <= valueByteCountMax }.map { "\($0)=\($1)" }.joined(
+                separator: "&")
+            let sealed = visit.dashboard.sessions.seal.seal(
+                state, for: cookie, until: now.advanced(by: lifetime).milliseconds)
+            visit.setCookie(cookie, sealed, lifetime: lifetime, in: &response)
+            return response
+        } catch {
+            return page(of: error, next: visit.next, visit)
+        }
+    }
+
+    static func finish(_ visit: Visit) async throws -> Response {
+        guard let provider = visit.settings.singleSignOn else { throw AdminProblem.notFound }
+        let now = visit.settings.now()
+        let state = Form(
+            visit.dashboard.sessions.seal.token(in: visit.cookie(cookie) ?? "", for: cookie, at: now.milliseconds) ?? ""
+        )
+        do {
+            guard let secret = state["secret"] else {
+                throw SignOnFailure.refused("This sign-in has expired, or began in another browser. Try again.")
+            }
+            let person = try await provider.identity(from: visit.query, of: attempt(secret, visit), at: now)
+            let outcome = try await visit.accounts.signIn(
+                ExternalIdentity(issuer: person.issuer, subject: person.subject, email: person.email),
+                invitation: state["invitation"], from: visit.client)
+            var response = try await visit.welcome(outcome, next: state["next"])
+            visit.setCookie(cookie, "", lifetime: .zero, in: &response)
+            return response
+        } catch {
+            return page(of: error, next: state["next"] ?? "/", visit)
+        }
+    }
+
+    private static func attempt(_ secret: String, _ visit: Visit) -> SignOnAttempt {
+        SignOnAttempt(secret: secret, redirectURI: visit.settings.dashboardURL() + callbackPath)
+    }
+
+    private static func page(of error: any Error, next: String, _ visit: Visit) -> Response {
+        let problem: AdminProblem
+        switch error as? SignOnFailure {
+        case .refused(let reason): problem = AdminProblem(.forbidden, reason)
+        case .busy: problem = AdminProblem(.unavailable, "Too many sign-ins are waiting for the identity provider.")
+        case .provider(let reason):
+            visit.dashboard.logger.warning("single sign-on failed: \(reason)")
+            problem = AdminProblem(
+                .unavailable, "The identity provider is unreachable or misconfigured. The server’s log has the reason.")
+        case nil:
+            problem = AdminProblem(explaining: error)
+            visit.dashboard.log(problem, of: error)
+        }
+        return visit.page(
+            "Single sign-on failed",
+            """
+            <p class="also">\(problem.detail)</p>
+            <p class="acts"><a class="button first" href="/sign-in?next=\(Form.encoded(next))">Back to sign-in</a></p>
+            """
+        ).refusing(with: problem)
+    }
+}

@@ -17,13 +17,17 @@ RANKS = [*ROLES, "operator"]
 EDGES = [*ODD_TEXTS, *map(str, ODD_NUMBERS)]
 # Only a node of a cluster offers it.
 CLUSTER_ACTIONS = {"drain"}
+# A user's own account is independent of projects and roles. test_account_pages.py covers it.
+ACCOUNT_ACTIONS = {"password", "verify", "switch", "enable", "renew", "disable"}
 
 
 def least_role(form: Form) -> str:
     """See "Members" in docs/reference/admin-api.md."""
     section = [*form.path.split("/"), "", ""][3]
-    if form.path == "/service":
+    if form.path == "/service" or form.fields.get("do") == "recover":
         return "operator"
+    if "/members/mem_" in form.path:
+        return "admin"
     if form.method == "GET":
         return "developer" if form.path.endswith("/player/export") and "user" in form.fields else "viewer"
     return "admin" if section in ("members", "name") or {"budget", "key", "can"} & set(form.fields) else "developer"
@@ -47,6 +51,10 @@ class DashboardPages:
         self.boards[0].score_id()
         self.endpoint = project.make_endpoint()
         project.make_delivery(self.endpoint)
+        project.invite(f"{unique_name()}@example.com")
+        member, _ = project.make_session()
+        self.node.administer("POST", f"/members/{member}/tokens", {"name": "laptop"})
+        self.colleague = f"{self.home}/members/{member}"
 
     def sign_in(self, secret: str) -> str:
         response = self.node.admin.send(Form("POST", "/sign-in", {"token": secret}).request(), {})
@@ -72,7 +80,7 @@ class DashboardPages:
                 self.restore(form)
                 self.submit(form)
         return [*(f"GET /p/*{route}" for route in PAGES), *(f"POST /p/*{route}" for route in TARGETS),
-                *(f"do={action}" for action in ACTIONS if action not in CLUSTER_ACTIONS)]
+                *(f"do={action}" for action in ACTIONS if action not in ACCOUNT_ACTIONS | CLUSTER_ACTIONS)]
 
     def board_of(self, form: Form) -> Board | None:
         return next((board for board in self.boards if board.id in form.path.split("/")[4:]), None)
@@ -83,6 +91,8 @@ class DashboardPages:
 
     def is_new(self, form: Form) -> bool:
         """Whether it belongs to the sweep, and differs from those so far in more than its values."""
+        if "/members/mem_" in form.path and form.path != self.colleague:
+            return False  # Its forms would revoke the sweep's own tokens.
         route = route_of(form.path, PAGES) if form.method == "POST" or "/new-" in form.path else form.path
         shape = (form.method, route, self.board_of(form), form.fields.get("do"), *sorted(form.fields))
         is_new = shape not in self.seen and (form.path.startswith(self.home) or form.path in ("/service", "/p"))

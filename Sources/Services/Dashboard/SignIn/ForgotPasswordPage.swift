@@ -16,7 +16,7 @@ enum ForgotPasswordPage {
         if visit.query["done"] == "sent" {
             return visit.page(
                 "Check your inbox",
-                "<p class=\"also\">If that address has an account, a link to reset its password is on the way.</p>\(back)"
+                "<p class=\"also\">If that address has an account with a password, a link to reset it is on the way.</p>\(back)"
             )
         }
         return visit.page(

@@ -37,9 +37,11 @@ class Image(ImageCase):
             self.assertIn(f'"season":"{day}"', self.shell(node, f"{post}scores/update --json '{score}'"))
 
     def test_nginx_serves_the_api_and_the_dashboard_over_tls(self) -> None:
-        node = self.node(LAUREL_PUBLIC_URL="https://scores.example", LAUREL_TRUSTED_PROXIES="127.0.0.1")
+        node = self.node(LAUREL_PUBLIC_URL="https://scores.example", LAUREL_TRUSTED_PROXIES="127.0.0.1",
+                         LAUREL_DASHBOARD="127.0.0.1:8082", LAUREL_DASHBOARD_URL="https://dashboard.scores.example")
         certificate, _ = self.certificate("scores.example", "dashboard.scores.example")
         site = (REPOSITORY / "deploy/nginx/laurel.conf").read_text().replace("/etc/laurel/tls", str(self.folder))
+        site = site.replace("/var/log/nginx", str(self.folder))
         settings = self.folder / "nginx.conf"
         settings.write_text(f"daemon off; pid {self.folder}/pid; error_log stderr; events {{}} http {{ access_log off;\n{site} }}")
         self.start("nginx", "nginx", "-c", settings)
@@ -52,8 +54,12 @@ class Image(ImageCase):
         key = (node.mounts["/var/lib/laurel"] / "admin.key").read_text().strip()
         upload = ["-H", f"X-Api-Key: {key}", "-H", "Content-Type: application/x-ndjson", "--data-binary", "@-"]
         self.assertEqual(json.loads(run(*curl, *upload, "https://scores.example/v1/scores/bulk", input=lines))["accepted"], 20_000)
-        link = self.inside(node, "laurel", "dashboard").strip().replace("http://127.0.0.1:8081", "https://dashboard.scores.example")
-        self.assertRegex(run(*curl, "--include", "--cookie-jar", self.folder / "jar", link), re.compile("set-cookie:.*secure", re.I))
+        operator = (node.mounts["/var/lib/laurel"] / "operator.key").read_text().strip()
+        post, api = ["curl", "-sf", "-H", f"Authorization: Bearer {operator}", "--json"], "http://127.0.0.1:8081/admin/v1"
+        member = json.loads(run(*post, '{"email": "owner@example.com", "role": "owner"}', f"{api}/tenants/default/members"))["id"]
+        token = json.loads(run(*post, '{"name": "test"}', f"{api}/members/{member}/tokens"))["token"]
+        form = ["--data", f"token={token}", "https://dashboard.scores.example/sign-in"]
+        self.assertRegex(run(*curl, "--include", "--cookie-jar", self.folder / "jar", *form), re.compile("set-cookie:.*secure", re.I))
         self.assertIn("career", run(*curl, "--location", "--cookie", self.folder / "jar", "https://dashboard.scores.example/"))
 
 

@@ -9,6 +9,10 @@ tls: {tls: {secret: site}, redis: {enabled: true}}
 postgres: {postgres: {secret: database}}
 secret: {secret: ours}
 ingress: {ingress: {enabled: true, host: scores.example, class: nginx, tlsSecret: site}}
+dashboard:
+  dashboard: {host: dashboard.scores.example, secret: mail}
+  ingress: {enabled: true, host: scores.example, tlsSecret: site}
+  config: {trusted-proxies: [10.0.0.0/8]}
 open: {networkPolicy: {enabled: false}}
 closed: {networkPolicy: {clients: [{podSelector: {matchLabels: {role: game}}}], monitors: [{ipBlock: {cidr: 10.1.0.0/16}}]}}
 monitored: {monitoring: {enabled: true, labels: {release: prometheus}}}

@@ -4,6 +4,8 @@ data-dir: /var/lib/laurel
 http: 127.0.0.1:8080
 # The dashboard and the command laurel.
 admin: 127.0.0.1:8081
+# The dashboard for customers, without the admin API.
+#dashboard: 127.0.0.1:8082
 #redis: 127.0.0.1:6379
 #telemetry: 127.0.0.1:9464
 # Continuous backup. The AWS variables and LAUREL_BACKUP_KEY go in /etc/laurel/environment.

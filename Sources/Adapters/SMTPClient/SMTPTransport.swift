@@ -7,8 +7,8 @@ import Synchronization
 package struct SMTPTransport: MailTransport {
     /// Whether an `smtp://` server must offer STARTTLS.
     package var requiresTLS = true
-    /// A PEM file with further certificate authorities.
-    package var authorityFile: String?
+    /// The trusted certificate authorities as PEM. Empty for libcurl's default.
+    package var authorities = ""
     package var user: String?
     package var password: String?
 
@@ -48,7 +48,7 @@ package struct SMTPTransport: MailTransport {
         let context = unsafe Unmanaged.passRetained(cancellation)
         defer { unsafe context.release() }
         let isAccepted = unsafe laurel_smtp_send(
-            url, requiresTLS, authorityFile, user, password, sender, recipient, message,
+            url, requiresTLS, authorities, user, password, sender, recipient, message,
             Int(timeout.components.seconds),
             {
                 unsafe Unmanaged<Cancellation>.fromOpaque($0!).takeUnretainedValue().isRequested.load(

@@ -1,4 +1,5 @@
 import Admission
+import ControlPlane
 
 /// The dashboard for customers.
 extension Setting {
@@ -22,10 +23,6 @@ extension Setting {
 }
 
 extension Settings {
-    package enum SignUp: String, CaseIterable, Sendable {
-        case closed, invited, open
-    }
-
     /// Whether browsers reach the public dashboard over TLS, directly or through a proxy.
     package var isDashboardHTTPS: Bool { isDashboardSecure || dashboardURL?.hasPrefix("https:") == true }
 

@@ -1,4 +1,5 @@
 package import Admission
+package import ControlPlane
 package import HTTPTypes
 import HostProcess
 package import Logging
@@ -51,7 +52,7 @@ package struct Settings: Sendable {
     package var dashboardConnectionsMax = 1000
     /// URL at which browsers reach the dashboard, without a trailing slash. Nil: the address it listens on.
     package var dashboardURL: String?
-    package var signUp = SignUp.closed
+    package var signUp = SignUpPolicy.closed
     package var mail = MailSettings()
     package var singleSignOn = SingleSignOnSettings()
     package var stripeSecretKey: String?

@@ -1,4 +1,5 @@
 import ControlPlane
+import Foundation
 import LaureldSettings
 import MailDelivery
 import Mailing
@@ -13,10 +14,20 @@ extension MailOutbox {
         guard let url = mail.url, let sender = mail.sender else { return nil }
         var transport = SMTPTransport(url: url, sender: sender)
         transport.requiresTLS = !mail.isInsecure
-        transport.authorityFile = context.settings.outboundAuthority
+        transport.authorities = Self.authorities(context.settings)
         (transport.user, transport.password) = (mail.user, mail.password)
         let secret = try context.directory.pepper(context.settings).digest(of: "mail").bytes
         self.init(
             queue, transport: transport, sender: sender, secret: secret, clock: SystemClock(), logger: context.logger)
+    }
+
+    /// The same as `OutboundTrust`. libcurl takes a single bundle, and the tarball's copy knows only Debian's path.
+    private static func authorities(_ settings: Settings) -> String {
+        func read(_ path: String) -> String? {
+            FileManager.default.contents(atPath: path).map { String(decoding: $0, as: UTF8.self) }
+        }
+        let system = read("/etc/ssl/certs/ca-certificates.crt") ?? read("/etc/pki/tls/certs/ca-bundle.crt")
+        let own = settings.outboundAuthority ?? ProcessInfo.processInfo.environment["SSL_CERT_FILE"]
+        return [system, own.flatMap(read)].compactMap(\.self).joined(separator: "\n")
     }
 }

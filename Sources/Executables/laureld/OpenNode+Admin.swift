@@ -1,4 +1,5 @@
 import AdminAPI
+import Argon2Passwords
 import BackupArchives
 import BackupTools
 import ControlPlane
@@ -13,6 +14,7 @@ import NodeCalls
 import NodeLink
 import NodeRuntime
 import NodeStorage
+import ScoreFiles
 import ServiceLifecycle
 import Tenancy
 import UseCases
@@ -37,15 +39,21 @@ extension OpenNode {
         let administration = Administration(
             store: control.store, billing: control.store, pepper: try directory.pepper(settings),
             hooks: hooks(anomalies), clock: { SystemClock().now() }, random: DataDirectory.randomBytes)
-        return (try adminServer(administration, token, isNew: isNew), try dashboardServer(administration, token))
+        let pages = pageSettings
+        return (
+            try adminServer(administration, token, pages, isNew: isNew),
+            try dashboardServer(administration, token, pages)
+        )
     }
 
-    private func adminServer(_ administration: Administration, _ token: OperatorToken, isNew: Bool) throws -> (
+    private func adminServer(
+        _ administration: Administration, _ token: OperatorToken, _ pages: DashboardResponder.Settings, isNew: Bool
+    ) throws -> (
         any Service
     )? {
         let (settings, console) = (context.settings, context.console)
         guard let address = settings.admin else { return nil }
-        var pages = pageSettings
+        var pages = pages
         pages.isSecure = settings.isAdminSecure
         pages.firstKeys = ["default": try context.directory.adminKey().key.text]
         let dashboard = try dashboard(administration, token, pages)
@@ -64,13 +72,15 @@ extension OpenNode {
             }, logger: context.logger)
     }
 
-    private func dashboardServer(_ administration: Administration, _ token: OperatorToken) throws -> (any Service)? {
+    private func dashboardServer(
+        _ administration: Administration, _ token: OperatorToken, _ pages: DashboardResponder.Settings
+    ) throws -> (any Service)? {
         let (settings, console) = (context.settings, context.console)
         guard let address = settings.dashboard else { return nil }
         var configuration = listener(at: address, isSecure: settings.isDashboardSecure)
         configuration.servesAPI = false
         configuration.connectionCountMax = settings.dashboardConnectionsMax
-        var pages = pageSettings
+        var pages = pages
         pages.isSecure = settings.isDashboardHTTPS
         pages.admitsOperator = false
         let dashboard = try dashboard(administration, token, pages)
@@ -99,6 +109,7 @@ extension OpenNode {
         settings.panels = context.settings.grafanaPanels
         settings.address = { [servedAddress] in servedAddress.text }
         settings.dashboardURL = dashboardURL
+        settings.scoreFiles = UploadedFileReader()
         settings.singleSignOn = makeRelyingParty()
         return settings
     }
@@ -120,6 +131,9 @@ extension OpenNode {
     private func hooks(_ anomalies: AnomalyWatch) -> Administration.Hooks {
         let (service, control, node) = (service, control, node)
         var hooks = Administration.Hooks()
+        hooks.accounts = AccountHooks(
+            store: control.store, hasher: Argon2Hasher(), signUp: context.settings.signUp, dashboardURL: dashboardURL,
+            mailer: mailer)
         hooks.backup = BackupHooks(engine.origin(context, checkpoints, control.store, node))
         if let origin = history.map({ engine.historyOrigin($0.store, node) }) {
             hooks.backup?.history = { try await origin.send($0) }

@@ -39,11 +39,12 @@ static int check_cancellation(void *data, curl_off_t to_get, curl_off_t got, cur
 bool laurel_smtp_initialize(void) { return curl_global_init(CURL_GLOBAL_DEFAULT) == CURLE_OK; }
 
 bool laurel_smtp_send(
-    const char *url, bool requires_tls, const char *authority_file, const char *user, const char *password,
+    const char *url, bool requires_tls, const char *authorities, const char *user, const char *password,
     const char *sender, const char *recipient, const char *message, long timeout_seconds,
     bool (*is_cancelled)(void *), void *context, char *reason) {
     struct transfer transfer = {.unsent = message, .is_cancelled = is_cancelled, .context = context};
     struct curl_slist *recipients = curl_slist_append(NULL, recipient);
+    struct curl_blob roots = {.data = (void *)authorities, .len = strlen(authorities)};
     CURL *curl = curl_easy_init();
     CURLcode result = curl && recipients ? CURLE_OK : CURLE_OUT_OF_MEMORY;
     reason[0] = 0;
@@ -58,7 +59,7 @@ bool laurel_smtp_send(
     SET(SERVER_RESPONSE_TIMEOUT, timeout_seconds);
     SET(USE_SSL, (long)(requires_tls ? CURLUSESSL_ALL : CURLUSESSL_NONE));
     SET(SSLVERSION, (long)CURL_SSLVERSION_TLSv1_2);
-    if (authority_file) SET(CAINFO, authority_file);
+    if (roots.len > 0) SET(CAINFO_BLOB, &roots);
     SET(USERNAME, user);
     SET(PASSWORD, password);
     SET(MAIL_FROM, sender);

@@ -36,7 +36,7 @@ redis:
   enabled: false
 
 tls:
-  # A Secret of the type kubernetes.io/tls. With it HTTP and Redis use TLS only.
+  # A Secret of the type kubernetes.io/tls. With it HTTP, Redis and the public dashboard use TLS only.
   secret: ""
 
 postgres:
@@ -95,10 +95,19 @@ ingress:
   host: ""
   tlsSecret: ""
 
+# The dashboard for customers, at port 8082 and without the admin API. It needs config.trusted-proxies.
+dashboard:
+  # Its public name, which the Ingress serves. Empty: no public dashboard.
+  host: ""
+  # The Ingress's certificate for that name. Empty: ingress.tlsSecret.
+  tlsSecret: ""
+  # A Secret whose keys become variables, such as LAUREL_SMTP_PASSWORD, LAUREL_OIDC_CLIENT_SECRET and LAUREL_STRIPE_SECRET_KEY.
+  secret: ""
+
 # Only pods of this release reach the ports between nodes, and the log.
 networkPolicy:
   enabled: true
-  # Who reaches HTTP and Redis, and who reaches metrics, as `from` of a NetworkPolicy. Empty: everybody.
+  # Who reaches HTTP, Redis and the public dashboard, and who reaches metrics, as `from` of a NetworkPolicy. Empty: everybody.
   clients: []
   monitors: []
 

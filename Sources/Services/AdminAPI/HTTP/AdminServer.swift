@@ -86,7 +86,10 @@ func makeAdminRouter(
                 router.on(path, method: method) { request, context in
                     // Programs that mistype a path of the API get its error, and not a page.
                     if request.uri.path.hasPrefix("/admin/") { throw HTTPError(.notFound) }
-                    let response = await pages(request, context.client)
+                    var response = await pages(request, context.client)
+                    if !configuration.servesAPI, configuration.certificate != nil {
+                        response.headers[.strictTransportSecurity] = "max-age=31536000"
+                    }
                     let isSignIn = ["/sign-in", "/enter"].contains(request.uri.path)
                     if isSignIn, [401, 403].contains(response.status.code) { try authenticator.noteFailure(context) }
                     return response

@@ -11,8 +11,8 @@ bool laurel_smtp_initialize(void);
 /// Delivers one message, blocking for up to `timeout_seconds`. Returns whether the server accepted it. If not,
 /// `reason` has the server's reply or libcurl's error.
 ///
-/// `user`, `password` and `authority_file` may be null. `is_cancelled` is called at least once a second.
+/// `authorities` is PEM text. `user` and `password` may be null. `is_cancelled` is called at least once a second.
 bool laurel_smtp_send(
-    const char *url, bool requires_tls, const char *authority_file, const char *user, const char *password,
+    const char *url, bool requires_tls, const char *authorities, const char *user, const char *password,
     const char *sender, const char *recipient, const char *message, long timeout_seconds,
     bool (*is_cancelled)(void *), void *context, char *reason);

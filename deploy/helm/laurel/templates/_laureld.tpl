@@ -24,14 +24,17 @@ spec:
         {{- else if $values.cluster.enabled }}
         - {name: LAUREL_CLUSTER_LOG_CREATE_ONCE, valueFrom: {configMapKeyRef: {name: {{ include "laurel.name" $root }}, key: create-log}}}
         {{- end }}
-      {{- with $values.backup.secret }}
-      envFrom: [{secretRef: {name: {{ quote . }}}}]
+      {{- with compact (list $values.backup.secret $values.dashboard.secret) }}
+      envFrom: [{{ range . }}{secretRef: {name: {{ quote . }}}}, {{ end }}]
       {{- end }}
       ports:
         - {name: http, containerPort: 8080}
         - {name: metrics, containerPort: 9464}
         {{- if $values.redis.enabled }}
         - {name: redis, containerPort: 6379}
+        {{- end }}
+        {{- if $values.dashboard.host }}
+        - {name: dashboard, containerPort: 8082}
         {{- end }}
       {{- /* No port is open during a restore, which gets a day. */}}
       {{- $attempts := ternary 300 43200 (empty $values.backup.restoreFrom) }}
@@ -90,6 +93,9 @@ spec:
 - {name: LAUREL_REDIS, value: {{ ternary (print $any ":6379") "off" .Values.redis.enabled | quote }}}
 - {{ include "laurel.fromSecret" (list "LAUREL_PEPPER" $secret "pepper") }}
 - {{ include "laurel.fromSecret" (list "LAUREL_KEYS_SEED" $secret "keys-seed") }}
+{{- if .Values.dashboard.host }}
+- {name: LAUREL_DASHBOARD, value: "{{ $any }}:8082"}
+{{- end }}
 {{- with .Values.backup.location }}
 - {name: LAUREL_BACKUP, value: {{ quote . }}}
 {{- end }}

@@ -31,6 +31,10 @@ redis-tls: "on"
 {{- if .Values.ingress.enabled }}
 public-url: {{ ternary "http" "https" (empty .Values.ingress.tlsSecret) }}://{{ .Values.ingress.host }}
 {{- end }}
+{{- with .Values.dashboard.host }}
+dashboard-url: https://{{ . }}
+dashboard-tls: {{ ternary "off" "on" (empty $.Values.tls.secret) | quote }}
+{{- end }}
 {{- if .Values.cluster.enabled }}
 cluster: {{ trunc 32 $name }}
 cluster-seeds: {{ $name }}-peers:7946

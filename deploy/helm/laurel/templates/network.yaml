@@ -13,6 +13,9 @@ spec:
     {{- if .Values.redis.enabled }}
     - {name: redis, port: 6379, targetPort: redis}
     {{- end }}
+    {{- if .Values.dashboard.host }}
+    - {name: dashboard, port: 8082, targetPort: dashboard, appProtocol: {{ ternary "http" "https" (empty .Values.tls.secret) }}}
+    {{- end }}
 {{- end }}
 
 {{- define "laurel.peers" }}
@@ -33,12 +36,23 @@ spec:
   {{- with .Values.ingress.class }}
   ingressClassName: {{ quote . }}
   {{- end }}
-  {{- with .Values.ingress.tlsSecret }}
-  tls: [{hosts: [{{ $host }}], secretName: {{ quote . }}}]
+  {{- $dashboardSecret := and .Values.dashboard.host (or .Values.dashboard.tlsSecret .Values.ingress.tlsSecret) }}
+  {{- if or .Values.ingress.tlsSecret $dashboardSecret }}
+  tls:
+    {{- with .Values.ingress.tlsSecret }}
+    - {hosts: [{{ $host }}], secretName: {{ quote . }}}
+    {{- end }}
+    {{- with $dashboardSecret }}
+    - {hosts: [{{ quote $.Values.dashboard.host }}], secretName: {{ quote . }}}
+    {{- end }}
   {{- end }}
   rules:
     - host: {{ $host }}
       http: {paths: [{path: /, pathType: Prefix, backend: {service: {name: {{ include "laurel.name" . }}, port: {name: http}}}}]}
+    {{- with .Values.dashboard.host }}
+    - host: {{ quote . }}
+      http: {paths: [{path: /, pathType: Prefix, backend: {service: {name: {{ include "laurel.name" $ }}, port: {name: dashboard}}}}]}
+    {{- end }}
 {{- end }}
 
 {{- define "laurel.networkPolicy" }}
@@ -48,7 +62,7 @@ spec:
   podSelector: {matchLabels: {{ include "laurel.selector" (list . "") }}}
   policyTypes: [Ingress]
   ingress:
-    - ports: [{port: 8080}, {port: 6379}]
+    - ports: [{port: 8080}, {port: 6379}{{ if .Values.dashboard.host }}, {port: 8082}{{ end }}]
       from: {{ toJson .Values.networkPolicy.clients }}
     - ports: [{port: 9464}]
       from: {{ toJson .Values.networkPolicy.monitors }}

@@ -14,6 +14,13 @@
   {{- if and (hasKey $config $key) (ne $key "admin") }}{{ fail (printf "config.%s is set by the chart: see its values." $key) }}{{ end }}
 {{- end }}
 
+{{- if and .Values.dashboard.host .Values.ingress.enabled }}
+  {{- if eq .Values.dashboard.host .Values.ingress.host }}{{ fail "dashboard.host must differ from ingress.host." }}{{ end }}
+  {{- if not (hasKey $config "trusted-proxies") }}
+    {{- fail "dashboard.host needs config.trusted-proxies: without it all visitors share one limit on failed sign-ins." }}
+  {{- end }}
+{{- end }}
+
 {{- with .Values.backup }}
   {{- if and .restoreAt (not .restoreFrom) }}{{ fail "backup.restoreAt needs backup.restoreFrom." }}{{ end }}
   {{- range compact (list .location .restoreFrom) }}

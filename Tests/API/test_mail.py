@@ -1,0 +1,209 @@
+"""Mail reaches a real SMTP server: over TLS only, once, and after failures."""
+
+import contextlib
+import http.server
+import socket
+import sqlite3
+import subprocess
+import threading
+from concurrent.futures import ThreadPoolExecutor
+
+from configured import ConfiguredTest
+from mailboxes import PASSWORD, MailServer
+from ports import free_ports
+from stage import PATIENCE, PROGRAMS, Document, eventually, run
+from twin.servers import Cluster
+from visitors import Visitor
+
+OWNER, ADMIN, GUEST = "owner@example.com", "admin@example.com", "guest@example.com"
+
+
+def invite(port: int, token: str, address: str) -> None:
+    visitor = Visitor(port)
+    visitor.headers["Host"] = "forged.example"
+    visitor.post("/sign-in", token=token)
+    response = visitor.post("/p/default/members", do="invite", email=address, role="viewer")
+    assert response.status < 400 and "sign-in" not in response.headers.get("location", ""), response
+
+
+class MailTest(ConfiguredTest):
+    def setUp(self) -> None:
+        super().setUp()
+        self.box = self.enterContext(MailServer())
+
+    def invite(self, address: str = GUEST) -> None:
+        invite(self.ports["admin"], (self.folder / "laurel-data/operator.key").read_text().strip(), address)
+
+    def administer(self, method: str, path: str, **body: object) -> Document:
+        response: Document = self.ask(method, f"/admin/v1{path}", body)
+        self.assertNotIn("code", response)
+        return response
+
+    def assert_no_more_mail(self) -> None:
+        """Mail leaves in order, so a last message shows that none is left."""
+        self.invite("last@example.com")
+        self.box.take("last@example.com")
+        self.assertEqual(self.box.messages, [])
+
+
+class Delivery(MailTest):
+    def test_names_stay_text_and_links_ignore_the_host_header(self) -> None:
+        self.start(*self.box.assignments, "mail-from=Laurel, Zürich <laurel@example.com>", "dashboard-url=https://dashboard.example/")
+        for number, name in enumerate(("Plain", "=?utf-8?B?eA==?=", 'Ü "遊戯" ' + "🎮" * 15)):
+            self.administer("PATCH", "/tenants/default", name=name)
+            self.invite(address := f"guest+{number}@example.com")
+            mail = self.box.take(address, name)
+            self.assertIn(name, mail.text)
+            self.assertRegex(mail.link, r"^https://dashboard\.example/join\?code=")
+            self.assertEqual(mail.headers["From"].addresses[0].display_name, "Laurel, Zürich")
+            self.assertIsNotNone(mail.headers["Date"].datetime)
+            self.assertEqual([defect for value in mail.headers.values() for defect in value.defects], [])
+
+    def test_implicit_tls_and_a_local_relay(self) -> None:
+        for tls, more in (("implicit", []), ("none", ["smtp-insecure=true", "smtp-user=none", "smtp-password=none"])):
+            with self.subTest(tls), MailServer(tls) as box:
+                self.start(*box.assignments, *more)
+                self.invite()
+                self.assertIn(f"127.0.0.1:{self.ports['admin']}/join", box.take(GUEST).link)
+
+    def test_an_unverified_server_gets_nothing(self) -> None:
+        for box, more, reason in ((MailServer("none"), [], "STARTTLS"), (MailServer(certified="DNS:other.example"), [], "subject name"),
+                                  (MailServer(), ["outbound-authority=none"], "certificate problem")):
+            with self.subTest(reason), box:
+                self.start(*box.assignments, *more)
+                self.invite()
+                self.assertIn(reason, self.node.line("will be retried"))
+                self.assertEqual(box.messages, [])
+
+    def test_waiting_mail_is_encrypted_and_survives_a_crash(self) -> None:
+        self.start(*self.box.assignments, "smtp-password=wrong")
+        self.invite()
+        self.assertIn("535", self.node.line(f"mail to {GUEST}"))
+        self.running.close()
+        # The crash may have left a lease behind.
+        with contextlib.closing(sqlite3.connect(self.folder / "laurel-data/control.sqlite")) as database, database:
+            [(stored,)] = database.execute("UPDATE mail_outbox SET due_at = 0 RETURNING sealed")
+        self.start(*self.box.assignments)
+        self.assertNotIn(self.box.take(GUEST).link.encode(), stored)
+        self.assert_no_more_mail()
+
+    def test_a_temporary_refusal_is_retried_and_a_permanent_one_is_not(self) -> None:
+        self.box.refusals = {OWNER: "550 No such user", GUEST: "451 Greylisted"}
+        self.start(*self.box.assignments)
+        self.invite(OWNER)
+        self.node.line("is dropped: 550 No such user")
+        self.invite(GUEST)
+        self.node.line("will be retried: 451 Greylisted")
+        self.assert_no_more_mail()
+        self.box.refusals = {}
+        self.box.take(GUEST)
+        self.assert_no_more_mail()
+
+    def test_a_full_queue_takes_nothing_and_old_mail_is_dropped(self) -> None:
+        self.box.refusals = {GUEST: "451 Greylisted"}
+        self.start(*self.box.assignments)
+        self.invite()
+        with contextlib.closing(sqlite3.connect(self.folder / "laurel-data/control.sqlite", PATIENCE)) as database:
+            with database:
+                database.execute("UPDATE mail_outbox SET queued_at = queued_at - 86400000")
+                database.executemany("INSERT INTO mail_outbox VALUES (?, x'00', 1 << 50, 1 << 50, 0)", ([n] for n in range(10_000)))
+            self.node.line("couldn't be delivered within a day")
+            self.assertRaisesRegex(AssertionError, "status=503", self.invite, OWNER)
+            self.assertEqual(database.execute("SELECT COUNT(*) FROM mail_outbox").fetchall(), [(10_001,)])
+
+    def test_a_silent_server_delays_neither_requests_nor_shutdown(self) -> None:
+        silent = self.enterContext(socket.create_server(("127.0.0.1", 0)))
+        silent.settimeout(PATIENCE)
+        self.start(*self.box.assignments, f"smtp=smtp://127.0.0.1:{silent.getsockname()[1]}")
+        self.invite()
+        self.enterContext(silent.accept()[0])
+        self.node.process.terminate()
+        self.assertIn("aborted", self.node.line(f"mail to {GUEST}"))
+        self.assertEqual(self.node.process.wait(PATIENCE), 0)
+
+    def test_three_nodes_deliver_each_message_once(self) -> None:
+        ports, mail = free_ports(3), self.box.settings
+
+        class MailingCluster(Cluster):
+            def settings(self, index: int) -> Document:
+                return super().settings(index) | mail | {"dashboard": f"127.0.0.1:{ports[index]}"}
+
+        cluster = MailingCluster(self.folder)
+        self.addCleanup(cluster.close)
+        cluster.open()
+        member = cluster.administer("POST /tenants/default/members", {"email": OWNER, "role": "owner"})
+        token = cluster.administer(f"POST /members/{member['id']}/tokens", {"name": "test"})["token"]
+        guests = [f"guest-{number}@example.com" for number in range(9)]
+        self.box.refusals = dict.fromkeys(guests[:3], "451 Greylisted")
+        with ThreadPoolExecutor(3) as pool:
+            list(pool.map(invite, ports * 3, [token] * 9, guests))
+        eventually(lambda: len(self.box.messages) >= 6)
+        self.box.refusals = {}
+        waiting = (cluster.tools / "psql", cluster.settings(0)["control"], "-Atc", "SELECT COUNT(sealed) FROM mail_outbox")
+        eventually(lambda: len(self.box.messages) >= 9 and run(*waiting) == "0\n")
+        self.assertCountEqual([each.recipients[0] for each in self.box.messages], guests)
+
+    def test_settings_that_cannot_work_are_refused_without_showing_secrets(self) -> None:
+        for setting, reason in {
+            "smtp=127.0.0.1:25": "URL like smtp://", f"smtp=smtp://user:{PASSWORD}@127.0.0.1": "use smtp-user",
+            "mail-from=none": "needs mail-from", "mail-from=a@example.com, b@example.com": "isn't a sender", "smtp-user=none": "set both",
+            "smtp-insecure=true": "clear text", "smtp=off": "open needs smtp", "dashboard=0.0.0.0:0": "passwords would travel",
+            "dashboard-url=https://example.com/laurel": "without a path", "dashboard-tls=on": "needs a tls-certificate",
+        }.items():
+            done = subprocess.run([PROGRAMS / "laureld", "settings", *self.box.flags, "--set=sign-up=open", f"--set={setting}"],
+                                  capture_output=True, text=True, check=False, timeout=PATIENCE)
+            self.assertIn(reason, done.stderr)
+            self.assertNotIn(PASSWORD, done.stdout + done.stderr)
+
+
+class Warnings(MailTest):
+    def setUp(self) -> None:
+        super().setUp()
+        self.start(*self.box.assignments, "webhook-allow=127.0.0.0/8")
+        for role in ("owner", "admin", "viewer"):
+            self.administer("POST", "/tenants/default/members", email=f"{role}@example.com", role=role)
+
+    def check_budgets(self) -> None:
+        """A node does so when it starts, even without a history."""
+        self.start(*self.box.assignments, "history=off")
+
+    def test_owners_and_admins_hear_of_a_budget_once(self) -> None:
+        self.administer("POST", "/tenants/default/projects", id="second", name="Second")
+        self.administer("PUT", "/tenants/default/budgets", budgets=[{"meter": "entries", "quantity": 2}])
+        self.ask("POST", "/v1/leaderboards", {"id": "race"})
+        self.ask("POST", "/v1/scores/update", {"leaderboard": "race", "user": "a", "score": 1})
+        self.check_budgets()
+        for address in (OWNER, ADMIN):
+            self.assertIn("1 of 2 entries", self.box.take(address, "50% of its monthly budget").text)
+        self.assert_no_more_mail()
+        # As if the node had crashed before it noted the warning.
+        with contextlib.closing(sqlite3.connect(self.folder / "laurel-data/control.sqlite", PATIENCE, isolation_level=None)) as database:
+            eventually(lambda: database.execute("DELETE FROM billing_warnings").rowcount)
+            self.check_budgets()
+            eventually(lambda: database.execute("SELECT id FROM billing_warnings").fetchall())
+        self.assert_no_more_mail()
+
+    def test_they_hear_of_a_plan_limit(self) -> None:
+        self.administer("POST", "/plans", id="tiny", name="Tiny", quota={"entries": 1})
+        self.administer("PUT", "/tenants/default/plan", plan="tiny")
+        self.ask("POST", "/v1/leaderboards", {"id": "race"})
+        self.ask("POST", "/v1/scores/update", {"leaderboard": "race", "user": "a", "score": 1})
+        self.check_budgets()
+        self.assertRegex(self.box.take(OWNER, "100% of a plan limit").text, "1 of 1 entries.*are refused")
+
+    def test_they_hear_of_a_paused_webhook(self) -> None:
+        class Gone(http.server.BaseHTTPRequestHandler):
+            def do_POST(self) -> None:
+                self.rfile.read(int(self.headers["Content-Length"]))
+                self.wfile.write(b"HTTP/1.0 410 Gone\r\nContent-Length: 0\r\n\r\n")
+
+        server = self.enterContext(http.server.HTTPServer(("127.0.0.1", 0), Gone))
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        self.addCleanup(server.shutdown)
+        endpoint = self.administer("POST", "/projects/default/endpoints", url=f"http://127.0.0.1:{server.server_port}/hook")
+        self.ask("POST", "/v1/leaderboards", {"id": "race"})
+        for address in (OWNER, ADMIN):
+            mail = self.box.take(address, "is paused")
+            self.assertIn("/hook because it returned 410", mail.text)
+            self.assertEqual(mail.link, f"http://127.0.0.1:{self.ports['admin']}/p/default/connections/{endpoint['id']}")
+        self.assert_no_more_mail()

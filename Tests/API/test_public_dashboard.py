@@ -1,0 +1,73 @@
+"""The listener `dashboard` serves customers, and nothing of the operator's."""
+
+import subprocess
+
+from ports import free_port
+from secure import SecureTest
+from stage import PATIENCE, REPOSITORY, Child, eventually
+from visitors import Visitor
+
+
+class PublicDashboard(SecureTest):
+    def publish(self, *settings: str) -> None:
+        self.port = free_port()
+        self.serve(f"dashboard=127.0.0.1:{self.port}", *settings)
+        self.operator = (self.folder / "laurel-data/operator.key").read_text().strip()
+        member = self.ask("POST", "/admin/v1/tenants/default/members", {"email": "owner@example.com", "role": "owner"})
+        self.token = self.ask("POST", f"/admin/v1/members/{member['id']}/tokens", {"name": "test"})["token"]
+
+    def fetch(self, port: int, path: str, *options: str) -> str:
+        """Headers and bodies, through redirects. Empty if nothing listens."""
+        command = ["curl", "-siL", "--noproxy", "*", "--cacert", self.certificate, "--cookie", "", *options, f"https://127.0.0.1:{port}{path}"]
+        return subprocess.run(command, capture_output=True, text=True, check=False, timeout=PATIENCE).stdout
+
+    def test_no_credential_of_the_operator_works(self) -> None:
+        self.publish()
+        inside, outside = Visitor(self.ports["admin"]), Visitor(self.port)
+        inside.headers = outside.headers = {"Authorization": f"Bearer {self.operator}"}
+        self.assertEqual(inside.get("/admin/v1/tenants").status, 200)
+        for response in (outside.get("/admin/v1/tenants"), outside.post("/admin/v1/tenants"), outside.get("/admin/v1/backup")):
+            self.assertEqual((response.status, "only the dashboard" in response.text), (404, True))
+        self.assertEqual(outside.post("/sign-in", token=self.operator).status, 403)
+        self.assertEqual(outside.post("/enter").status, 401)
+        outside.get(inside.post("/enter").text)
+        self.assertEqual(outside.get("/service").status, 303)
+        inside.post("/sign-in", token=self.operator)
+        outside.cookies = dict(inside.cookies)
+        self.assertEqual([each.get("/service").status for each in (inside, outside)], [200, 303])
+
+        outside.post("/sign-in", token=self.token)
+        self.assertEqual([outside.get(path).status for path in ("/p/default", "/docs/")], [200, 200])
+        self.assertNotIn(self.key, outside.get("/p/default").text)
+
+    def test_only_a_trusted_proxy_names_the_client(self) -> None:
+        def fail(address: str) -> int:
+            visitor = Visitor(port)
+            visitor.headers["X-Forwarded-For"] = address
+            return visitor.post("/sign-in", token="wrong").status
+
+        for proxies, status in (("127.0.0.1", 403), ("none", 429)):
+            self.start(f"dashboard=127.0.0.1:{(port := free_port())}", f"trusted-proxies={proxies}")
+            eventually(lambda: fail("192.0.2.1") == 429)
+            self.assertEqual(max(fail(f"192.0.2.{number}") for number in range(2, 12)), status)
+
+    def test_it_serves_tls_itself(self) -> None:
+        self.publish("dashboard-tls=on")
+        self.assertIn("strict-transport-security", self.fetch(self.port, "/sign-in").lower())
+        self.assertRegex(self.fetch(self.port, "/sign-in", "-d", f"token={self.token}"), r"(?s)__Host-laurel=[^\n]*Secure.*200 OK.*race")
+
+    def test_the_shipped_nginx_configuration_publishes_it(self) -> None:
+        public = free_port()
+        self.publish(f"dashboard-url=https://127.0.0.1:{public}", "trusted-proxies=127.0.0.1")
+        site = (REPOSITORY / "deploy/nginx/laurel.conf").read_text()
+        for old, new in {"/etc/laurel/tls/fullchain": "certificate", "/etc/laurel/tls/privkey": "key", "/var/log/nginx/": "",
+                         "listen 443": f"listen 127.0.0.1:{public}", ":8080": f":{self.ports['http']}", ":8082": f":{self.port}",
+                         "dashboard.scores.example": "127.0.0.1"}.items():
+            site = site.replace(old, new)
+        paths = "".join(f"{kind}_temp_path temp;" for kind in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi"))
+        (self.folder / "nginx.conf").write_text(f"daemon off; master_process off; pid pid; events {{}} http {{ access_log off; {paths}\n{site} }}")
+        self.enterContext(Child("/usr/sbin/nginx", "-e", "stderr", "-p", self.folder, "-c", "nginx.conf"))
+        self.assertIn("strict-transport-security", eventually(lambda: self.fetch(public, "/reset?code=secret")))
+        self.assertRegex(self.fetch(public, "/sign-in", "-d", f"token={self.token}"), r"(?s)__Host-laurel=[^\n]*Secure.*HTTP/2 200.*race")
+        self.assertIn("HTTP/2 404", self.fetch(public, "/admin/v1/tenants", "-H", f"Authorization: Bearer {self.operator}"))
+        self.assertIn('"GET /reset"', (self.folder / "laurel-dashboard.log").read_text())

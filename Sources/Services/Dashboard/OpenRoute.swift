@@ -16,6 +16,7 @@ struct OpenRoute: Sendable {
     static let all = [
         OpenRoute("/sign-in", get: SignInPage.show, post: SignInPage.submit),
         OpenRoute("/sign-in/code", get: SecondFactorPage.show, post: SecondFactorPage.submit),
+        OpenRoute("/sign-up", get: SignUpPage.show, post: SignUpPage.submit),
         OpenRoute("/sign-out", post: { try await $0.signOut() }),
         OpenRoute("/forgot", get: ForgotPasswordPage.show, post: ForgotPasswordPage.submit),
         OpenRoute("/reset", get: ResetPasswordPage.show, post: ResetPasswordPage.submit),

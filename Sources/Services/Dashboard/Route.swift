@@ -21,6 +21,9 @@ struct Route: Sendable {
         Route(get: "/account", page: AccountPage.self, post: "/account"),
         Route(get: "/account/two-factor", page: TwoFactorPage.self, post: "/account/two-factor"),
         Route(get: "/verify", page: VerifyEmailPage.self, post: "/verify"),
+        Route(get: "/new-game", page: NewGamePage.self, post: "/new-game"),
+        Route(get: "/customers", page: CustomersPage.self, post: "/customers"),
+        Route(get: "/customers/*", page: CustomerPage.self, post: "/customers/*"),
         Route(get: "/service", page: ServicePage.self, post: "/service"),
         Route(get: "/deleted-projects", page: DeletedProjectsPage.self, post: "/deleted-projects"),
     ]
@@ -28,6 +31,7 @@ struct Route: Sendable {
     /// The pages below `/p/{project}`. The first match wins.
     static let all = [
         Route(get: "", page: TodayPage.self),
+        Route(get: "/start", page: FirstScorePage.self),
         Route(get: "/pulse", page: Pulse.self),
         Route(get: "/name", page: NamePage.self, post: "/name"),
         Route(get: "/names", page: PlayerNamesPage.self, post: "/names"),
@@ -105,8 +109,7 @@ extension RequestContext {
                 if try await !DeletedProjectsPage.list(self).items.isEmpty {
                     return .redirect(to: DeletedProjectsPage.path)
                 }
-                throw AdminProblem(
-                    .notFound, "You have no project yet. The person who runs Laurel for you can make one.")
+                return .redirect(to: NewGamePage.path)
             }
             return .redirect(to: "/p/\(first.id.text)")
         }

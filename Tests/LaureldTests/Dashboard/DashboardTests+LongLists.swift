@@ -39,9 +39,9 @@ extension RealProcess.DashboardTests {
                 try administer(
                     node, "POST", "tenants", #"{"id":"studio-\#(number)","name":"S\#(number)","plan":"free"}"#)
             }
-            let service = try visitor.ask("GET", "/service").text
-            #expect(service.contains("/p?tenant=default") && service.contains("/service?after=studio-28"))
-            #expect(try visitor.ask("GET", "/service?after=studio-28").text.contains(">S29<"))
+            let customers = try visitor.ask("GET", "/customers").text
+            #expect(customers.contains("/p?tenant=default") && customers.contains("/customers?after=studio-28"))
+            #expect(try visitor.ask("GET", "/customers?after=studio-28").text.contains(">S29<"))
         }
     }
 

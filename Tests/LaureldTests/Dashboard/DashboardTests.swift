@@ -238,6 +238,7 @@ extension RealProcess {
                 try look(
                     ["pages.py", link] + paths + [
                         "/service", "/p", "/deleted-projects", cupPath + "/contest", cupPath + "/result",
+                        "/customers", "/customers/default",
                     ]
                         + names.prefix(3))
             }

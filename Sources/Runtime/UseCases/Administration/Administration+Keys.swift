@@ -1,7 +1,7 @@
 package import ControlPlane
 package import Leaderboards
 
-/// A new key. This is the only time that anyone sees it.
+/// A new key. Unless it is publishable, this is the only time that anyone sees it.
 package struct FreshKey: Sendable {
     package var record: KeyRecord
     package var key: APIKey
@@ -66,6 +66,21 @@ extension Administration {
         }
     }
 
+    /// The oldest publishable key that covers the leaderboard and can be shown again.
+    package func publishableKey(of project: ProjectID, for leaderboard: String, _ call: AdminCall) async throws
+        -> APIKey?
+    {
+        try await reading {
+            // The key lets its holder submit scores as a guest, which a viewer may not.
+            try call.administrator.check(.configure, in: try await existingProject(project, call).tenant)
+            let usable = try await allKeys(of: project).filter {
+                $0.isValid(at: clock()) && $0.replacedBy == nil && $0.grant.includes(leaderboard: leaderboard)
+                    && $0.digest == pepper.digest(of: derivedKey($0.id).text)
+            }
+            return usable.min { $0.createdAt < $1.createdAt }.map { derivedKey($0.id) }
+        }
+    }
+
     private func changeKey(
         _ id: KeyID, _ call: AdminCall, _ decide: (KeyRecord, Project, Timestamp) throws -> Change<KeyRecord>
     ) async throws -> KeyRecord {
@@ -77,11 +92,17 @@ extension Administration {
         }
     }
 
-    private func newMaterial(_ environment: Project.Environment, _ grant: KeyGrant) -> KeyMaterial {
-        let key = APIKey(
-            random: random(APIKey.seedByteCount), environment: environment,
-            isPublishable: grant.scopes.contains(.publishable))
-        return KeyMaterial(id: newID(), key: key, digest: pepper.digest(of: key.text))
+    func newMaterial(_ environment: Project.Environment, _ grant: KeyGrant) -> KeyMaterial {
+        let secret = APIKey(random: random(APIKey.seedByteCount), environment: environment)
+        let id: KeyID = newID()
+        let key = grant.scopes.contains(.publishable) ? derivedKey(id) : secret
+        return KeyMaterial(id: id, key: key, digest: pepper.digest(of: key.text))
+    }
+
+    /// A publishable key follows from its id and the pepper, so that it can be shown again without being stored.
+    private func derivedKey(_ id: KeyID) -> APIKey {
+        let seed = pepper.digest(of: "publishable key \(id)").bytes.prefix(APIKey.seedByteCount)
+        return APIKey(random: Array(seed), isPublishable: true)
     }
 
     func allKeys(of project: ProjectID) async throws -> [KeyRecord] {

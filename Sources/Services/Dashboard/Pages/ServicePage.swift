@@ -7,15 +7,12 @@ import PageParts
 import Placement
 import UseCases
 
-/// Shows the operator the service's health, its tenants and the audit log.
+/// Shows the operator the service's health and the audit log.
 struct ServicePage: DashboardPage {
     let state: PageState
     let report: ServiceReport
     let changes: AdminPage<AuditEntry>
     let names: [String: String]
-    let tenants: AdminPage<Tenant>
-    /// The first projects of each tenant.
-    let projects: [AdminPage<Project>]
     let panelURLs: [String]
 
     private static let serviceRowCount = 20
@@ -27,14 +24,8 @@ struct ServicePage: DashboardPage {
         let audit = try await context.admin.audit(of: nil, before: before, limit: serviceRowCount + 1, context.call)
         let changes = AdminPage(audit.items, limit: serviceRowCount) { String($0.revision) }
         let names = await context.names(of: changes.items.flatMap { [$0.note.actor, $0.note.target] })
-        let after = context.query["after"].flatMap { TenantID($0) }
-        let tenants = try await AdminPage<Tenant>.filled(to: serviceRowCount, after: after, id: \.id) {
-            try await context.admin.tenants(after: $0, limit: $1, context.call)
-        }
-        var projects: [AdminPage<Project>] = []
-        for tenant in tenants.items { projects.append(try await context.projects(of: tenant.id, limit: 10)) }
         return Self(
-            state: context.state, report: report, changes: changes, names: names, tenants: tenants, projects: projects,
+            state: context.state, report: report, changes: changes, names: names,
             panelURLs: context.dashboard.settings.panels)
     }
 
@@ -67,35 +58,18 @@ struct ServicePage: DashboardPage {
         return frame(
             "Service", in: "Service",
             """
-            <header class="field"><div class="wide"><h1 class="say">\(title)</h1></div></header>
+            <header class="field"><div class="wide"><h1 class="say">\(title)</h1>
+            <p class="also"><a href="\(CustomersPage.path)">Customers and their plans</a></p></div></header>
             <div class="wide page">\(todo)\(nodes(report))\(readers(report))\(panels())
               <div class="half">
               <section aria-labelledby="node"><h2 id="node">This node</h2><table class="list"><thead class="unseen"><tr><th scope="col">What</th><th scope="col">Value</th></tr></thead><tbody>\(figures)</tbody></table></section>
-              \(tenantTable())
-              </div>
               <section aria-labelledby="audit"><h2 id="audit">Who changed what</h2><ol class="happened dated">\(audit)</ol>\(changes.link("Earlier changes", to: "/service?before="))</section>
+              </div>
             </div>
             """)
     }
 
     var response: Response { .page(render(), frames: panelURLs) }
-
-    private func tenantTable() -> HTML {
-        var rows: [HTML] = []
-        for (tenant, own) in zip(tenants.items, projects) {
-            var links: [HTML] = own.items.map { "<a href=\"/p/\($0.id.text)\">\($0.name)</a><br>" }
-            if own.next != nil { links.append("<a href=\"/p?tenant=\(tenant.id.text)\">and more</a>") }
-            let badge: HTML? =
-                tenant.status == .active ? nil : " <span class=\"badge bad\">\(tenant.status.rawValue)</span>"
-            rows.append(
-                "<tr><th scope=\"row\">\(tenant.name)\(badge)</th><td>\(links)</td><td>\(tenant.plan.text)</td></tr>")
-        }
-        return """
-            <section aria-labelledby="tenants"><h2 id="tenants">Tenants</h2><table class="list">
-            <thead><tr><th scope="col">Tenant</th><th scope="col">Projects</th><th scope="col">Plan</th></tr></thead>
-            <tbody>\(rows)</tbody></table>\(tenants.link("More tenants", to: "/service?after="))</section>
-            """
-    }
 
     private func nodes(_ report: ServiceReport) -> HTML? {
         guard let cluster = report.cluster, !cluster.listed.isEmpty else { return nil }

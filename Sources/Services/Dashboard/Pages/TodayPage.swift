@@ -30,9 +30,7 @@ struct TodayPage: DashboardPage {
         let (boards, isPartial) = (listing.items, listing.next != nil)
         guard !boards.isEmpty else { return NewLeaderboardPage(state: context.state, isFirst: true) }
         guard isPartial || boards.contains(where: { $0.description.entryCount > 0 }) else {
-            // The first key has all scopes, so only the operator sees it.
-            let key = context.isOperator ? context.dashboard.settings.firstKeys[context.project.id.text] : nil
-            return FirstScorePage(state: context.state, board: boards[0].id, key: key)
+            return try await FirstScorePage.load(context, boards: boards.map(\.description), isWaiting: true)
         }
         // Two weeks, and the two before.
         let counts = try await context.admin.scoreCounts(

@@ -1,0 +1,87 @@
+import ControlPlane
+import HTTPConventions
+import HummingbirdCore
+import PageParts
+import UseCases
+
+/// Lets the operator change a tenant's plan, and suspend or resume it.
+struct CustomerPage: DashboardPage {
+    let state: PageState
+    let tenant: Tenant
+    let projects: AdminPage<Project>
+    let owners: [Member]
+    let plans: [Plan]
+
+    private var address: String { "\(CustomersPage.path)/\(tenant.id.text)" }
+
+    static func load(_ context: RequestContext) async throws -> any View {
+        let tenant = try await context.admin.tenant(tenantID(context), context.call)
+        if tenant.status == .deleted { throw AdminProblem.notFound }
+        let projects = try await context.projects(of: tenant.id, limit: 20)
+        let members = try await AdminPage<Member>.filled(to: .max, after: nil, id: \.id) {
+            try await context.admin.members(of: tenant.id, after: $0, limit: $1, context.call)
+        }
+        return Self(
+            state: context.state, tenant: tenant, projects: projects,
+            owners: members.items.filter { $0.role == .owner },
+            plans: try await context.admin.plans(context.call))
+    }
+
+    private static func tenantID(_ context: RequestContext) throws -> TenantID {
+        try context.state.administrator.check(.operate, in: nil)
+        guard let id = TenantID(context.id) else { throw AdminProblem.notFound }
+        return id
+    }
+
+    func render() -> HTML {
+        let plan = plans.name(of: tenant.plan)
+        let status: HTML =
+            tenant.status == .active ? "on the <strong>\(plan)</strong> plan" : "<strong>suspended</strong>"
+        let addresses: [HTML] = owners.map { "<li><bdi>\($0.email)</bdi></li>" }
+        let members: HTML? = projects.items.first.map {
+            "<li><a href=\"/p/\($0.id.text)/members\">All members</a></li>"
+        }
+        return frame(
+            tenant.name, in: nil,
+            """
+            <header class="field"><div class="wide"><p class="when"><a href="\(CustomersPage.path)">Customers</a></p>
+            <h1 class="say"><bdi>\(tenant.name)</bdi> is \(status).</h1>
+            <p class="also">A customer since \(Words.date(tenant.createdAt)), with the ID <code>\(tenant.id.text)</code>.</p></div></header>
+            <div class="wide page"><div class="half">
+              <section><h2>Plan</h2><form class="stack" method="post" action="\(address)">
+                \(select("plan", "New plan", plans.map { ($0.id.text, $0.name) }, chosen: tenant.plan.text))
+                <p class="hint">Its limits apply at once. This doesn’t change a subscription at Stripe.</p>
+                <p class="acts"><button class="button first">Change plan</button></p></form></section>
+              <section><h2>Access</h2>\(access())</section>
+              <section><h2>Games</h2>\(projects.links(of: tenant.id))<p><a class="more" href="\(NewGamePage.path)?tenant=\(tenant.id.text)">Add a game</a></p></section>
+              <section><h2>Owners</h2><ul class="links">\(owners.isEmpty ? ["<li class=\"soft\">None yet</li>"] : addresses)\(members)</ul></section>
+            </div></div>
+            \(query.has("done") ? toast("Saved. It applies within a second.") : nil)
+            """)
+    }
+
+    private func access() -> HTML {
+        let effect: HTML =
+            "<p>While a customer is suspended, its games’ requests are refused and its members can’t sign in. Its data is kept.</p>"
+        guard tenant.status == .active else {
+            return "<div class=\"stack\">\(effect)\(button("Resume", to: address, [("status", "active")]))</div>"
+        }
+        let confirmation = dialog(
+            "confirm", on: ("status", "suspended"), to: address, "Suspend <bdi>\(tenant.name)</bdi>?", effect,
+            "Suspend",
+            kind: "danger first")
+        return
+            "<div class=\"stack\">\(effect)<p><a class=\"button danger\" href=\"#confirm-suspended\">Suspend…</a></p></div>\(confirmation)"
+    }
+
+    static func submit(_ context: RequestContext) async throws -> Response {
+        let id = try tenantID(context)
+        switch context.form["status"] {
+        case "suspended": _ = try await context.admin.suspendTenant(id, context.call)
+        case "active": _ = try await context.admin.resumeTenant(id, context.call)
+        case nil: _ = try await context.admin.setPlan(of: id, to: CustomersPage.plan(in: context.form), context.call)
+        default: throw AdminProblem.notFound
+        }
+        return .redirect(to: "\(CustomersPage.path)/\(id.text)?done")
+    }
+}

@@ -1,0 +1,71 @@
+import ControlPlane
+import HTTPConventions
+import HummingbirdCore
+import PageParts
+import UseCases
+
+/// Creates a game. It is also the first page of a studio that has none.
+struct NewGamePage: DashboardPage {
+    let state: PageState
+    let tenant: Tenant
+
+    static let path = "/new-game"
+
+    static func load(_ context: RequestContext) async throws -> any View {
+        guard let id = tenantID(context) else { return try await CustomersPage.load(context) }
+        return Self(state: context.state, tenant: try await context.admin.tenant(id, context.call))
+    }
+
+    /// Only the operator can choose. Nil if the operator hasn't, and there is no project.
+    private static func tenantID(_ context: RequestContext) -> TenantID? {
+        if case .member(_, let own, _) = context.state.administrator { return own }
+        guard let text = context.form["tenant"] ?? context.query["tenant"] else {
+            return context.state.menu.items.first?.tenant
+        }
+        return TenantID(text)
+    }
+
+    func render() -> HTML {
+        let ownProject = state.menu.items.first { $0.tenant == tenant.id }
+        let title: HTML =
+            state.menu.items.isEmpty
+            ? "Welcome, <bdi>\(tenant.name)</bdi>. Start with <strong>your first game</strong>."
+            : "Add <strong>a game</strong> to <bdi>\(tenant.name)</bdi>."
+        let plans: HTML? = ownProject.map { " <a href=\"/p/\($0.id.text)/plan\">See your plan</a>" }
+        let main: HTML =
+            state.administrator.may(.manage, in: tenant.id) ? fields() : "<p>Ask an owner or an admin to create it.</p>"
+        return frame(
+            "New game", in: nil,
+            """
+            <header class="field"><div class="wide"><h1 class="say">\(title)</h1>
+            <p class="also">Next you choose a leaderboard, and get the code that sends its first score.</p></div></header>
+            <div class="wide page split">\(main)
+              <div class="beside"><section><h2>The test twin</h2>
+                <p>A second project with its own leaderboards, players and keys. There you can fill a leaderboard with sample players and skip to the end of a season.</p>
+                <p class="small soft">It counts toward your plan’s projects.\(plans)</p></section></div>
+            </div>
+            """)
+    }
+
+    private func fields() -> HTML {
+        let mistake = mistake()
+        let name = Input("name", "Name of the game", hint: "Players see it on public pages. You can change it later.")
+        let mark: HTML = !mistake.isMade || form.has("twin") ? " checked" : ""
+        return """
+            <form class="stack" method="post" action="\(Self.path)"><input type="hidden" name="tenant" value="\(tenant.id.text)">
+              \(name.render(mistake, isMain: true))
+              <div class="choices"><label><input type="checkbox" name="twin"\(mark)> Also create a test twin</label></div>
+              <p class="acts"><button class="button first">Create the game</button></p></form>
+            """
+    }
+
+    static func submit(_ context: RequestContext) async throws -> Response {
+        // The form's tenant comes first, since the user may have switched studios in another tab.
+        guard let tenant = context.form["tenant"].flatMap({ TenantID($0) }) ?? tenantID(context) else {
+            throw AdminProblem.notFound
+        }
+        let game = try await context.admin.createGame(
+            named: NamePage.name(in: context.form), withTwin: context.form.has("twin"), in: tenant, context.call)
+        return .redirect(to: "/p/\(game.id.text)")
+    }
+}

@@ -86,7 +86,8 @@ extension View {
         }
         let mayManage = own.map { state.administrator.may(.manage, in: $0.tenant) } ?? true
         add("All projects", "/p", if: state.menu.next != nil)
-        add("New game", "/new-game", if: mayManage)
+        let customer = own.flatMap { isOperator ? "?tenant=\($0.tenant.text)" : nil } ?? ""
+        add("New game", NewGamePage.path + customer, if: mayManage)
         if let home = own.map({ "/p/\($0.id.text)" }) {
             add("Connect your game", "\(home)/start")
             add("Members", "\(home)/members")

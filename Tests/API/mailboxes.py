@@ -8,8 +8,7 @@ import re
 import ssl
 import tempfile
 import threading
-from email.message import Message
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from aiosmtpd.smtp import SMTP, AuthResult, Envelope, LoginPassword, Session
 from stage import PATIENCE, run
@@ -22,12 +21,12 @@ class Received(NamedTuple):
     recipients: list[str]
     subject: str
     text: str
-    headers: Message
+    headers: Any
 
     @property
     def link(self) -> str:
         """The first link on a line of its own."""
-        return re.findall(r"^\s*(https?://\S+)$", self.text, re.M)[0]
+        return str(re.findall(r"^\s*(https?://\S+)$", self.text, re.M)[0])
 
 
 class MailServer:
@@ -90,14 +89,14 @@ class MailServer:
     def authenticate(self, _server: SMTP, _session: Session, _envelope: Envelope, _mechanism: str, sent: LoginPassword) -> AuthResult:
         return AuthResult(success=sent == (USER.encode(), PASSWORD.encode()), handled=False)
 
-    async def handle_RCPT(self, _server: SMTP, _session: Session, envelope: Envelope, address: str, _options: list[str]) -> str:
+    async def handle_RCPT(self, _server: SMTP, _session: Session, envelope: Envelope, address: str, _options: list[str]) -> str:  # noqa: N802
         if refusal := self.refusals.get(address):
             return refusal
         envelope.rcpt_tos.append(address)
         return "250 OK"
 
-    async def handle_DATA(self, _server: SMTP, _session: Session, envelope: Envelope) -> str:
-        message = email.message_from_bytes(envelope.content, policy=email.policy.strict)
+    async def handle_DATA(self, _server: SMTP, _session: Session, envelope: Envelope) -> str:  # noqa: N802
+        message: Any = email.message_from_bytes(envelope.original_content or b"", policy=email.policy.strict)
         with self.arrival:
             self.messages.append(Received(envelope.rcpt_tos, message["Subject"], message.get_content().replace("\r\n", "\n"), message))
             self.arrival.notify_all()

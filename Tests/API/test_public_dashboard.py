@@ -18,7 +18,8 @@ class PublicDashboard(SecureTest):
 
     def fetch(self, port: int, path: str, *options: str) -> str:
         """Headers and bodies, through redirects. Empty if nothing listens."""
-        command = ["curl", "-siL", "--noproxy", "*", "--cacert", self.certificate, "--cookie", "", *options, f"https://127.0.0.1:{port}{path}"]
+        command = ["curl", "-siL", "--noproxy", "*", "--cacert", str(self.certificate), "--cookie", "", *options,
+                   f"https://127.0.0.1:{port}{path}"]
         return subprocess.run(command, capture_output=True, text=True, check=False, timeout=PATIENCE).stdout
 
     def test_no_credential_of_the_operator_works(self) -> None:
@@ -65,7 +66,8 @@ class PublicDashboard(SecureTest):
                          "dashboard.scores.example": "127.0.0.1"}.items():
             site = site.replace(old, new)
         paths = "".join(f"{kind}_temp_path temp;" for kind in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi"))
-        (self.folder / "nginx.conf").write_text(f"daemon off; master_process off; pid pid; events {{}} http {{ access_log off; {paths}\n{site} }}")
+        (self.folder / "nginx.conf").write_text(
+            f"daemon off; master_process off; pid pid; events {{}} http {{ access_log off; {paths}\n{site} }}")
         self.enterContext(Child("/usr/sbin/nginx", "-e", "stderr", "-p", self.folder, "-c", "nginx.conf"))
         self.assertIn("strict-transport-security", eventually(lambda: self.fetch(public, "/reset?code=secret")))
         self.assertRegex(self.fetch(public, "/sign-in", "-d", f"token={self.token}"), r"(?s)__Host-laurel=[^\n]*Secure.*HTTP/2 200.*race")

@@ -7,6 +7,7 @@ import json
 import random
 import re
 import shutil
+import socket
 import time
 from collections import Counter
 from typing import Any, NamedTuple
@@ -70,6 +71,22 @@ class ShortPathTests(ConfiguredTest):
             if name:
                 self.ask("PUT", "/v1/players/ann", {"name": name})
             self.assertEqual({self.ask("GET", "/v1/leaderboards/plain/rank/ann").get("name") for _ in range(20)}, {name})
+
+    def test_a_slow_reader_that_has_half_closed_gets_every_response(self) -> None:
+        self.prepare({})
+        request = f"GET /v1/leaderboards/plain/top?limit=40 HTTP/1.1\r\nHost: laurel\r\nX-Api-Key: {self.key}\r\n\r\n".encode()
+        # For some of these counts, the kernel's buffers are full and the server's own isn't.
+        clients = {count: self.enterContext(socket.socket()) for count in range(4, 100, 4)}
+        for count, client in clients.items():
+            client.settimeout(30)
+            client.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 1024)
+            client.setsockopt(socket.IPPROTO_TCP, socket.TCP_MAXSEG, 536)
+            client.connect(("127.0.0.1", self.connect().port))
+            client.sendall(request * count)
+            client.shutdown(socket.SHUT_WR)
+        for count, client in clients.items():
+            with client.makefile("rb") as responses:
+                self.assertEqual(responses.read().count(b'"bot-0"'), count)
 
     def compare(self, seed: int, **settings: object) -> None:
         short = self.play(seed, settings, {})

@@ -17,7 +17,7 @@ BUDGETS = {
     "rank": 0.9,
     "device-top": 6.9,
     "device-around": 8.9,
-    "zadd": 1.9,
+    "zadd": 0.9,
     "zrevrank": 0.9,
     "zrevrange": 0.9,
     "set": 0.9,

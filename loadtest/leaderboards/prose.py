@@ -21,7 +21,7 @@ ENGLISH = (
     "It wasn't a clean lap: I ran into the wall on turn 3 (again), but the new tyres held. Sam said \"brake later\", "
     "so I did; it saved 0.4 seconds.\nThe replay is online, and I'll try the night track tomorrow. "
 )
-RUSSIAN = "Круг был не самый чистый — на третьем повороте я задел стену, но новые шины выдержали. "
+RUSSIAN = "Заезд был не самый чистый — на третьем повороте я задел стену, но новые шины выдержали. "
 # The sentences, and whether JSON escapes what isn't ASCII.
 TEXTS = {
     "English": (ENGLISH, False),

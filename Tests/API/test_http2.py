@@ -43,7 +43,8 @@ class Clients(SecureTest):
         self.upload(300)
         chance = random.Random(1)
         requests = [self.request(chance, number) for number in range(200)]
-        pairs = json.loads(run("node", Path(__file__).with_name("http2_client.mjs"), self.url, self.certificate, input=json.dumps(requests)))
+        client = Path(__file__).with_name("http2_client.mjs")
+        pairs = json.loads(run("node", client, self.url, self.certificate, input=json.dumps(requests)))
         for request, (new, old) in zip(requests, pairs, strict=True):
             self.assertEqual(new, old, f"{request['method']} {request['path']}")
         self.assertLessEqual({200, 400, 401, 404, 405, 415}, {new["status"] for new, _ in pairs})
@@ -87,7 +88,8 @@ class Clients(SecureTest):
         page = launch(self.enterContext(sync_playwright())).new_page(ignore_https_errors=True)
         page.goto(self.url + "/healthz")
         protocol = page.evaluate("""async ([key, body, seconds]) => {
-            const options = { headers: { 'X-Api-Key': key, 'Content-Type': 'application/json' }, signal: AbortSignal.timeout(1000 * seconds) }
+            const headers = { 'X-Api-Key': key, 'Content-Type': 'application/json' }
+            const options = { headers, signal: AbortSignal.timeout(1000 * seconds) }
             const events = (await fetch('/v1/leaderboards/race/live', options)).body.pipeThrough(new TextDecoderStream())
             await Promise.all(Array.from({ length: 120 }, () => fetch('/v1/scores/update', { method: 'POST', body, ...options })))
             let text = ''

@@ -58,7 +58,8 @@ class ShortPathTests(ConfiguredTest):
         self.compare(1)
 
     def test_limits_origins_and_a_blocking_filter(self) -> None:
-        self.compare(2, user_rate=RATE, cors_origins=["https://*.games.example"], denied_addresses=["203.0.113.0/24"], filter={"mode": "block"})
+        origins = ["https://*.games.example"]
+        self.compare(2, user_rate=RATE, cors_origins=origins, denied_addresses=["203.0.113.0/24"], filter={"mode": "block"})
 
     def test_signatures_and_names_from_metadata(self) -> None:
         self.compare(3, submit_secret=SECRET, names={"from_metadata": True})

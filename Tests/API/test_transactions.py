@@ -146,7 +146,8 @@ class Transactions(RestoreTest):
                 self.count(redis, way)
             last, totals = self.ends(), set()
             for seed in range(8):
-                self.cut_at([random.Random(seed).randint(low, last[shard]) if shard == seed % 4 else low for shard, low in enumerate(first)])
+                chance = random.Random(seed)
+                self.cut_at([chance.randint(low, last[shard]) if shard == seed % 4 else low for shard, low in enumerate(first)])
                 done = self.restore_part()
                 self.assertEqual(done.returncode, 0, done)
                 totals.add(self.total(redis))

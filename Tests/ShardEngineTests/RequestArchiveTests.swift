@@ -175,7 +175,8 @@ struct RequestArchiveTests {
 
     @Test("The bytes of pages, indexes and the operation are for ever")
     func golden() {
-        var (page, digester) = (RequestPage(), RequestDigester())
+        var page = RequestPage()
+        var digester = RequestDigester()
         var writer = ByteWriter()
         for key in ["k/0", "k/1"] {
             page.append(

@@ -123,7 +123,8 @@ class Bench(contextlib.ExitStack):
         wait_for(*server.curl("/readyz"))
         server.key = (self.folder / f"laurel-{port}/admin.key").read_text().strip()
         for board, operator in (("bench", "best"), ("total", "sum")):
-            run(*server.curl("/v1/leaderboards"), "--json", json.dumps({"id": board, "columns": [{"type": "integer", "operator": operator}]}))
+            definition = {"id": board, "columns": [{"type": "integer", "operator": operator}]}
+            run(*server.curl("/v1/leaderboards"), "--json", json.dumps(definition))
         run(*server.curl("/v1/scores/bulk"), "-H", "Content-Type: application/x-ndjson", "--data-binary", "@-",
             text="".join(f'{{"leaderboard":"bench","user":"{user}","score":0}}\n' for user in self.users))
         return server
@@ -152,7 +153,7 @@ class Bench(contextlib.ExitStack):
             "HTTP/1.1, rank": lambda server: self.wrk(server, "rank.lua"),
             "HTTP/2, durable score": lambda server: self.h2load(server, "-c64", *score),
             "HTTP/2, rank": lambda server: self.h2load(server, "-c64", "-i", self.folder / "ranks"),
-            "HTTP/2, rank, 8 × 8 streams": lambda server: self.h2load(server, "-c8", "-m8", "-i", self.folder / "ranks"),
+            "HTTP/2, rank, multiplexed": lambda server: self.h2load(server, "-c8", "-m8", "-i", self.folder / "ranks"),
             "new HTTP/1.1 connection": lambda server: self.connect(server, "-protocol=http/1.1"),
             "new HTTP/2 connection": self.connect,
             "resumed HTTP/2 connection": lambda server: self.connect(server, "-resume"),
@@ -182,7 +183,10 @@ def main() -> None:
     parser.add_argument("--set", action="append", default=["history=off"], help="a setting of laureld")
     parser.add_argument("--shared", action="store_true", help="let clients and servers use all cores")
     options = parser.parse_args()
-    with tempfile.TemporaryDirectory(prefix="laurel-tls-") as folder, Bench(Path(folder), options.seconds, is_shared=options.shared) as bench:
+    with (
+        tempfile.TemporaryDirectory(prefix="laurel-tls-") as folder,
+        Bench(Path(folder), options.seconds, is_shared=options.shared) as bench,
+    ):
         servers = [bench.start_peer()] + [bench.start_laurel(program, options.set) for program in options.laureld]
         # Lets Node compile its hot functions.
         for script in ("rank.lua", "single.lua"):

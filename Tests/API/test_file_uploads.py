@@ -101,14 +101,14 @@ class Uploads(DisplayTest):
         self.create(columns=[{"operator": "sum"}])
         file = "user,score\n" + "ann,1\n" * 5001
         self.assertIn("5,001 scores entered", self.load(file))
-        self.assertIn("added to the players’ totals", self.send({"file": file}))
+        self.assertIn("are added to the players", self.send({"file": file}))
         self.assertIn("sent before 5,001", self.confirm())
         self.assertEqual(self.top(), [("ann", 5001)])
 
     def test_the_projects_settings_and_standing_apply(self) -> None:
         self.create(columns=[{"name": "lap", "format": "duration_s"}])
         self.do("PATCH", "/admin/v1/projects/default/settings", {"filter": {"mode": "block"}, "names": {"from_metadata": True}})
-        eventually(lambda: "row 3: The project’s request filter" in self.load("user,lap,name\n7,1:23.5,Ann\n<script>x</script>,1:00"))
+        eventually(lambda: "request filter blocks it" in self.load("user,lap,name\n7,1:23.5,Ann\n<script>x</script>,1:00"))
         self.assertEqual((self.top(), self.do("GET", "/v1/players/7")["name"]), ([("7", 83.5)], "Ann"))
         self.do("POST", "/admin/v1/tenants/default/suspend")
         eventually(lambda: "suspended, so it takes no scores" in self.load("user,lap\n8,1"))

@@ -235,6 +235,14 @@ let package = Package(
             ],
             path: "Sources/Adapters/OTLPExport", swiftSettings: shared),
         .target(
+            name: "StripePayments",
+            dependencies: [
+                "Charges", "ControlPlane", "Cryptography", "JSON", "Leaderboards", nioCore, tls,
+                .product(name: "AsyncHTTPClient", package: "async-http-client"),
+                .product(name: "NIOHTTP1", package: "swift-nio"),
+            ],
+            path: "Sources/Adapters/StripePayments", swiftSettings: shared),
+        .target(
             name: "ObjectStorage",
             dependencies: [
                 "Admission", "Cryptography", "Leaderboards", "ObjectStores", "Randomness", nioCore, nioPosix, tls,
@@ -550,7 +558,8 @@ let package = Package(
                 "KeyFetching", "LaureldSettings", "Leaderboards", "LogRecords", "MailDelivery", "Mailing", "NodeCalls",
                 "NodeLink", "NodeRuntime", "NodeStorage", "OTLPExport", "OpenIDConnect", "Placement", "PublicPages",
                 "RedisFrontend", "RegionalServices", "Regions", "RocksDBCheckpoints", "Routing", "SMTPClient",
-                "SQLDatabases", "ScoreFiles", "ShardEngine", "ShardModel", "Signals", "StuckThreads", "TLSCertificates",
+                "SQLDatabases", "ScoreFiles", "ShardEngine", "ShardModel", "Signals", "StripePayments", "StuckThreads",
+                "TLSCertificates",
                 "TaskGroups", "Telemetry", "Tenancy", "UDPGossip", "UringLog", "UringSockets", "UseCases", "Watching",
                 "Webhooks", hummingbird, lifecycle, logging, nioCore, nioPosix,
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),

@@ -25,6 +25,7 @@ package final class SQLControlStore: ControlStore {
             try await BillingSchema.migrator.migrate(database)
             try await MailSchema.migrator.migrate(database)
             try await Self.pepperMigrator.migrate(database)
+            try await SubscriptionSchema.migrator.migrate(database)
         } catch {
             await database.close()
             throw error.forCallers

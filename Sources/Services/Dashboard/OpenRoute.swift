@@ -25,6 +25,7 @@ struct OpenRoute: Sendable {
         OpenRoute(SingleSignOn.callbackPath, get: SingleSignOn.finish),
         OpenRoute("/enter", get: SignInLink.follow),
         OpenRoute("/enter", post: SignInLink.create),
+        OpenRoute("/stripe/webhook", post: StripeWebhook.receive, readsForm: false),
     ]
 
     init(_ path: String, get: Handler? = nil, post: Handler? = nil, readsForm: Bool = true) {

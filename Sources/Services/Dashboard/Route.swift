@@ -73,6 +73,7 @@ struct Route: Sendable {
         Route(get: "/connections/*", page: EndpointPage.self, post: "/connections/*"),
         Route(get: "/history", page: HistoryPage.self, post: "/history"),
         Route(get: "/plan", page: PlanPage.self, post: "/plan"),
+        Route(get: "/plan/change", page: ChangePlanPage.self, post: "/plan/change"),
         Route(get: "/plan/*", page: InvoicePage.self),
     ]
 

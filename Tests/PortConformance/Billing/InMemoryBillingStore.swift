@@ -15,6 +15,8 @@ package final class InMemoryBillingStore: BillingStore {
         var budgets: [String: [MonthlyBudget]] = [:]
         var warnings: [String: Month] = [:]
         var damaged: String?
+        var offers: [PlanID: Offer] = [:]
+        var subscriptions: [TenantID: Subscription] = [:]
     }
 
     private let state = Mutex(State())
@@ -99,5 +101,46 @@ package final class InMemoryBillingStore: BillingStore {
     }
     package func noteWarnings(_ ids: Set<String>, in month: Month) {
         state.withLock { for id in ids { $0.warnings[id] = month } }
+    }
+}
+
+extension InMemoryBillingStore {
+    package func offers() -> [Offer] { state.withLock { $0.offers }.values.sorted { $0.plan < $1.plan } }
+
+    package func save(_ offer: Offer, _ note: AuditNote, at now: Timestamp) async throws(ControlError) {
+        try await control.commit([], note, at: now)
+        state.withLock { $0.offers[offer.plan] = offer }
+    }
+
+    package func subscription(of tenant: TenantID) -> Subscription? { state.withLock { $0.subscriptions[tenant] } }
+
+    package func subscription(ofCustomer customer: String) -> Subscription? {
+        state.withLock { $0.subscriptions }.values.first { $0.customer == customer }
+    }
+
+    package func subscriptions(after tenant: String?, limit: Int) -> [Subscription] {
+        let later = state.withLock { $0.subscriptions }.values.filter { $0.tenant.text > tenant ?? "" }
+        return Array(later.sorted { $0.tenant < $1.tenant }.prefix(limit))
+    }
+
+    package func save(_ subscription: Subscription) throws(ControlError) {
+        try checkVersion(of: subscription)
+        var next = subscription
+        next.version += 1
+        state.withLock { $0.subscriptions[next.tenant] = next }
+    }
+
+    package func save(
+        _ subscription: Subscription, with writes: [ControlWrite], _ note: AuditNote, at now: Timestamp
+    ) async throws(ControlError) {
+        try checkVersion(of: subscription)
+        try await control.commit(writes, note, at: now)
+        try save(subscription)
+    }
+
+    private func checkVersion(of new: Subscription) throws(ControlError) {
+        guard new.version == subscription(of: new.tenant)?.version ?? 0 else {
+            throw .conflict("The subscription of tenant \(new.tenant)")
+        }
     }
 }

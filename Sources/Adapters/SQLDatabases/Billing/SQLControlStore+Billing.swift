@@ -115,7 +115,7 @@ extension SQLConnection {
 }
 
 extension [SQLRow] {
-    fileprivate func documents<Value: Decodable>() throws(SQLError) -> [Value] {
+    func documents<Value: Decodable>() throws(SQLError) -> [Value] {
         var values: [Value] = []
         for var row in self { values.append(try StoredDocument.value(Value.self, try row.text())) }
         return values

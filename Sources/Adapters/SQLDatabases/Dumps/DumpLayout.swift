@@ -72,6 +72,8 @@ struct DumpTable: Sendable {
         DumpTable("billing_prices", "plan #version document", by: "plan, version"),
         DumpTable("billing_statements", "tenant #month document", by: "tenant, month"),
         DumpTable("billing_budgets", "tenant document", by: "tenant"),
+        DumpTable("billing_offers", "plan document", by: "plan"),
+        DumpTable("billing_subscriptions", "tenant customer #version document", by: "tenant"),
         DumpTable("billing_months", "#month", by: "month"),
         DumpTable("billing_warnings", "id #month", by: "id"),
     ]

@@ -32,7 +32,9 @@ extension SQLControlStore: ControlDeltaSource {
 
 extension ControlDelta {
     /// Small tables that change with a commit, but have no revisions.
-    private static let committedTables = ["revision_counter", "billing_prices", "billing_budgets"]
+    private static let committedTables = [
+        "revision_counter", "billing_prices", "billing_budgets", "billing_offers", "billing_subscriptions",
+    ]
 
     fileprivate mutating func addCommits(through revision: Int64, _ connection: any SQLConnection) throws(SQLError) {
         for table in DumpTable.all {

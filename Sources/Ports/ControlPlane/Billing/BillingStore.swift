@@ -4,7 +4,7 @@ package import Leaderboards
 /// Meters, prices, statements and budgets. They are in the control database, and so in its backups.
 ///
 /// Each call is one transaction. `BillingConformance` has what every version must do.
-package protocol BillingStore: Sendable {
+package protocol BillingStore: SubscriptionStore {
     /// Stores `MeterRound.changes`, unless the round's month is closed. Returns the tenants whose day has changed.
     func enter(_ round: MeterRound) async throws(ControlError) -> Set<String>
     /// In any order.

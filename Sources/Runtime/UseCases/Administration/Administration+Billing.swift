@@ -66,11 +66,6 @@ extension Administration {
         }
     }
 
-    /// The limits of a tenant's plan.
-    package func quota(of id: TenantID, _ call: AdminCall) async throws -> Quota {
-        try await reading { try await existingPlan(existingTenant(id, call).plan).quota }
-    }
-
     /// Throws if a project plays on beyond a limit.
     func requireNoExcess(in project: Project, _ quota: Quota) async throws {
         guard quota.letsPlay(project) else { return }

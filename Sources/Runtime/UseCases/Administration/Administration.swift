@@ -53,6 +53,7 @@ package struct Administration: Sendable {
         /// Returns nil if there is no continuous backup.
         package var backupStatus: @Sendable () -> BackupStatus? = { nil }
         package var partialRestore: PartialRestoreHooks?
+        package var payments = PaymentHooks()
         /// The node and its cluster.
         package var cluster: (any ClusterInspection)?
         /// The regions; nil if the node isn't in one.

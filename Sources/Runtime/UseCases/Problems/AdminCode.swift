@@ -47,11 +47,13 @@ package enum AdminCode: String, CaseIterable, ErrorCode {
     case tooManyTokens = "too_many_tokens"
     case lastOwner = "last_owner"
     case planLimit = "plan_limit"
+    case paymentRefused = "payment_refused"
 
     // What the client can do nothing about.
     case unavailable
     case outcomeUnknown = "outcome_unknown"
     case storeFailed = "store_failed"
+    case paymentUnavailable = "payment_unavailable"
 }
 
 extension AdminCode {
@@ -66,7 +68,7 @@ extension AdminCode {
             404
         case .methodNotAllowed: 405
         case .exists, .versionConflict, .tenantDeleted, .projectDeleted, .keyEnded, .tokenEnded, .tooManyTokens,
-            .lastOwner, .notClustered, .noRegions, .notPossible:
+            .lastOwner, .notClustered, .noRegions, .notPossible, .paymentRefused:
             409
         case .preconditionFailed: 412
         case .bodyTooLarge: 413
@@ -74,7 +76,7 @@ extension AdminCode {
         case .invalidFields: 422
         case .tooManyAttempts: 429
         case .storeFailed: 500
-        case .unavailable, .outcomeUnknown: 503
+        case .unavailable, .outcomeUnknown, .paymentUnavailable: 503
         }
     }
 
@@ -126,6 +128,8 @@ extension AdminCode {
         case .unavailable: "The database is not available now"
         case .outcomeUnknown: "The outcome is unknown"
         case .storeFailed: "The database has failed"
+        case .paymentRefused: "The billing setup does not allow it"
+        case .paymentUnavailable: "The payment provider is not available now"
         }
     }
 }

@@ -26,6 +26,7 @@ struct AdminRoute: Sendable {
         tenants, projects, members, invitations, accounts, tokens, keys, plans, records, anomalies, nodes, shards, logs,
         consumers, regions,
         backup, partialRestore, feed, webhooks, analytics, meters, prices, statements, budgets, undeletions,
+        subscriptions,
     ].flatMap(\.self)
 }
 

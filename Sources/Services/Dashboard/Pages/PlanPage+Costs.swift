@@ -84,7 +84,7 @@ extension PlanPage {
         return """
             <section aria-labelledby="statements"><h2 id="statements">Statements</h2><table class="list">
               <thead><tr><th scope="col">Month</th><th scope="col" class="num">Sum</th><th scope="col" class="act">Download</th></tr></thead><tbody>\(rows)</tbody></table>
-              <p class="small soft">A statement closes two days after its month, and never changes after that.</p></section>
+              <p class="small soft">A statement closes two days after its month, and never changes after that.\(subscription.customer == nil ? "" : " You pay Stripe’s invoices, which prorate partial months.")</p></section>
             """
     }
 

@@ -14,6 +14,8 @@ struct PlanPage: DashboardPage {
     let statements: [Statement]
     /// The previous month, if this one has a statement.
     let before: Account?
+    let subscription: SubscriptionSummary
+    let hasOffers: Bool
 
     private struct Share {
         var name: String
@@ -31,9 +33,11 @@ struct PlanPage: DashboardPage {
         let statements = try await context.admin.statements(of: context.project.tenant, context.call)
         var before: Account?
         if let month = account.statement?.month { before = try await context.account(in: month.previous) }
+        let subscription = try await context.admin.subscription(of: context.project.tenant, context.call)
+        let offers = try await context.admin.offeredPlans()
         return Self(
             state: context.state, plan: limits.plan, use: limits.use, account: account, statements: statements,
-            before: before)
+            before: before, subscription: subscription, hasOffers: !offers.isEmpty)
     }
 
     func render() -> HTML {
@@ -58,14 +62,14 @@ struct PlanPage: DashboardPage {
                 "Plan", in: "Plan",
                 """
                 <header class="field"><div class="wide"><h1 class="say">\(title(shares, plan))</h1>\(rule)</div></header>
-                <div class="wide page">\(limits)\(statements)</div>
+                <div class="wide page">\(currentPlan)\(limits)\(statements)</div>
                 """)
         }
         return frame(
             "Plan", in: "Plan",
             """
             \(costs(account, statement, before: before, Self.rule(quota, project)))
-            <div class="wide page split">\(lines(of: statement, plan))\(budget(account, statement, project))\(statements)\(limits)</div>
+            <div class="wide page split">\(currentPlan)\(lines(of: statement, plan))\(budget(account, statement, project))\(statements)\(limits)</div>
             \(savedBudget())
             """)
     }
@@ -75,6 +79,18 @@ struct PlanPage: DashboardPage {
         let patch: JSONValue = ["stop_at_limits": .boolean(stops == "yes")]
         _ = try await context.admin.configureProject(context.project.id, by: patch, context.call)
         return .redirect(to: "\(context.home)/plan#limits")
+    }
+
+    private var currentPlan: HTML? {
+        guard hasOffers || subscription.customer != nil || subscription.notice != nil else { return nil }
+        let notice: HTML? = subscription.notice.map { "<p><strong>\($0.headline).</strong> \($0.text)</p>" }
+        let billing: HTML? =
+            may(.own) && subscription.customer != nil
+            ? "<a class=\"quiet\" href=\"\(home)/plan/change#payment\">Payment and invoices</a>" : nil
+        return """
+            <section aria-labelledby="your-plan"><h2 id="your-plan">Your plan: <bdi>\(plan.name)</bdi></h2><div class="stack">\(notice)
+              <p class="acts"><a class="button" href="\(home)/plan/change">\(may(.own) ? "Change plan" : "Compare plans")</a>\(billing)</p></div></section>
+            """
     }
 
     private func choice(_ quota: Quota, _ project: Project) -> HTML? {

@@ -19,7 +19,7 @@ struct TodayPage: DashboardPage {
     let news: [EventDocument]
     let endpoints: [EndpointSummary]
     let account: Account
-    let quota: Quota
+    let subscription: SubscriptionSummary
     let checksScores: Bool
     let history: HistoryPage
 
@@ -38,12 +38,13 @@ struct TodayPage: DashboardPage {
         let news = try await context.history?.latest(of: context.project.id.text, user: nil, limit: 100) ?? []
         let endpoints = context.project.settings.endpoints.isEmpty ? [] : try await EndpointSummary.all(context) ?? []
         let account = try await context.account()
-        let quota = try await context.admin.quota(of: context.project.tenant, context.call)
+        let subscription = try await context.admin.subscription(of: context.project.tenant, context.call)
         let checksScores = try await ReviewPage.hasReviewRules(context)
         let history = try await HistoryPage.read(context)
         return Self(
             state: context.state, boards: boards, isPartial: isPartial, counts: counts, news: news,
-            endpoints: endpoints, account: account, quota: quota, checksScores: checksScores, history: history)
+            endpoints: endpoints, account: account, subscription: subscription, checksScores: checksScores,
+            history: history)
     }
 
     func render() -> HTML {
@@ -150,7 +151,7 @@ struct TodayPage: DashboardPage {
                 <a class="button first" href="\(home)/review">Review \(openReviews.count == 1 ? "it" : "them")</a></li>
                 """)
         }
-        items += history.warnings + planWarnings()
+        items += history.warnings + subscription.warnings(home: home) + planWarnings()
         guard !items.isEmpty else {
             return
                 "<h2 id=\"waiting\">Nothing is waiting for you</h2><ul class=\"todos\"><li class=\"todo done\">\(nothingToReview)</li></ul>"
@@ -217,6 +218,7 @@ struct TodayPage: DashboardPage {
                 """
         }
         let budgets = account.budgets.compactMap { account.consumption(of: $0) }
+        let quota = subscription.plan.quota
         let limits = quota.consumptions(by: account.usage.of(project: project.id.text))
         return budgets.compactMap { item($0, "\(account.usage.month.name)’s budget", "A budget stops nothing.") }
             + limits.compactMap { item($0, "your plan’s limit", PlanPage.rule(quota, project)) }

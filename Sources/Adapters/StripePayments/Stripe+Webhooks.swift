@@ -1,0 +1,35 @@
+import ControlPlane
+import Cryptography
+import JSON
+package import Leaderboards
+
+extension Stripe {
+    /// The default of Stripe's own libraries.
+    private static let toleranceSeconds: Int64 = 300
+
+    package func customer(ofWebhook body: [UInt8], signature: String, at now: Timestamp) throws -> String? {
+        try verify(body, signature: signature, at: now)
+        guard let event = try? body.withUnsafeBytes({ try JSONValue($0) }) else {
+            throw PaymentError.invalidWebhook("The body isn't JSON.")
+        }
+        guard case .string(let customer)? = event["data"]?["object"]?["customer"] else { return nil }
+        return customer
+    }
+
+    /// - Parameter signature: `t=SECONDS,v1=HEX`, with several `v1` while the secret is being rotated
+    private func verify(_ body: [UInt8], signature: String, at now: Timestamp) throws {
+        func values(_ prefix: String) -> [Substring] {
+            signature.split(separator: ",").filter { $0.hasPrefix(prefix) }.map { $0.dropFirst(prefix.count) }
+        }
+        guard let seconds = values("t=").first.flatMap({ Int64($0) }) else {
+            throw PaymentError.invalidWebhook("The Stripe-Signature header is missing or malformed.")
+        }
+        let expected = HMAC.code(of: Array("\(seconds).".utf8) + body, key: webhookSecret.utf8)
+        guard values("v1=").compactMap({ [UInt8](hexadecimal: $0.utf8) }).contains(where: { expected == $0 }) else {
+            throw PaymentError.invalidWebhook("The signature doesn't match stripe-webhook-secret.")
+        }
+        guard seconds >= now.milliseconds / 1000 - Self.toleranceSeconds else {
+            throw PaymentError.invalidWebhook("The signature is more than five minutes old.")
+        }
+    }
+}

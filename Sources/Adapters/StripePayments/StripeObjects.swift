@@ -1,0 +1,80 @@
+import ControlPlane
+
+// The fields of Stripe's objects that Laurel reads.
+
+struct StripeObject: Decodable { let id: String }
+struct StripeList<Element: Decodable>: Decodable { let data: [Element] }
+struct StripeSession: Decodable { let id, url: String }
+struct StripeSessionStatus: Decodable { let status: String? }
+struct StripeMeterEvent: Decodable { let identifier: String }
+struct StripeMeterSummary: Decodable { let aggregatedValue: Double }
+
+struct StripeFailure: Decodable {
+    struct Detail: Decodable { let code, message: String? }
+
+    let error: Detail
+}
+
+struct StripeMeter: Decodable {
+    struct Aggregation: Decodable { let formula: String }
+
+    let eventName: String
+    let defaultAggregation: Aggregation
+}
+
+struct StripePrice: Decodable {
+    struct Recurring: Decodable {
+        let interval: String
+        let intervalCount: Int
+        let meter: String?
+    }
+
+    let id, currency: String
+    let active: Bool
+    let unitAmount: Int64?
+    let recurring: Recurring?
+}
+
+struct StripeSubscription: Decodable {
+    struct Item: Decodable {
+        let id: String
+        let price: StripePrice
+        let currentPeriodEnd: Int64
+    }
+
+    static let planKey = "laurel_plan"
+
+    let id, status: String
+    let startDate: Int
+    let cancelAt: Int64?
+    let cancelAtPeriodEnd: Bool
+    let metadata: [String: String]
+    let items: StripeList<Item>
+}
+
+extension ProviderPrice {
+    init(_ price: StripePrice) {
+        self.init(
+            id: price.id, currency: price.currency.uppercased(), amount: price.unitAmount,
+            meterID: price.recurring?.meter)
+    }
+}
+
+extension ProviderSubscription {
+    /// Nil if the subscription has ended.
+    init?(_ subscription: StripeSubscription) throws {
+        let status: Status
+        switch subscription.status {
+        case "canceled", "incomplete_expired": return nil
+        case "incomplete": status = .incomplete
+        case "active", "trialing": status = .active
+        case "past_due", "unpaid", "paused": status = .pastDue
+        default: throw PaymentError.unavailable("Stripe reports the unknown status '\(subscription.status)'.")
+        }
+        self.init(id: subscription.id, status: status, startDay: subscription.startDate / 86_400)
+        plan = subscription.metadata[StripeSubscription.planKey].flatMap { PlanID($0) }
+        for item in subscription.items.data { prices[item.id] = ProviderPrice(item.price) }
+        endsWithPeriod = subscription.cancelAtPeriodEnd
+        endSeconds = subscription.cancelAt ?? (endsWithPeriod ? subscription.items.data.first?.currentPeriodEnd : nil)
+    }
+}

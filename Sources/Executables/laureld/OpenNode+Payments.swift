@@ -1,0 +1,56 @@
+import ControlPlane
+import HTTPConnections
+import Jobs
+import LaureldSettings
+import Leaderboards
+import MailDelivery
+import NodeCalls
+import NodeStorage
+import SQLDatabases
+import ServiceLifecycle
+import StripePayments
+import UseCases
+
+extension OpenNode {
+    var paymentHooks: PaymentHooks {
+        var hooks = PaymentHooks()
+        let settings = context.settings
+        if let key = settings.stripeSecretKey, let secret = settings.stripeWebhookSecret {
+            hooks.provider = Stripe(
+                origin: settings.stripeURL, secretKey: key, webhookSecret: secret, tls: trust.configuration)
+        }
+        hooks.dashboardURL = dashboardURL
+        hooks.mail = { [warnings] in try await warnings?.send(id: $0, to: $1, subject: $2, text: $3) }
+        return hooks
+    }
+
+    private struct SubscriptionRounds {
+        var minute: Int64?
+        var refreshDays: [TenantID: Int] = [:]
+    }
+
+    /// Maintains all subscriptions as each minute begins, and reads each from Stripe once a day.
+    func subscriptionJob() throws -> any Service {
+        var hooks = Administration.Hooks()
+        hooks.payments = paymentHooks
+        let administration = Administration(
+            store: control.store, billing: control.store, pepper: try context.directory.pepper(context.settings),
+            hooks: hooks, clock: { SystemClock().now() }, random: DataDirectory.randomBytes)
+        let bulkhead = Bulkhead("subscription maintenance", logger: context.logger)
+        return PeriodicJob(
+            "subscription maintenance", every: .seconds(1), state: SubscriptionRounds(), logger: context.logger,
+            when: isResponsible
+        ) { rounds in
+            let now = administration.clock()
+            guard rounds.minute != now.milliseconds / 60_000 else { return }
+            rounds.minute = now.milliseconds / 60_000
+            for subscription in try await administration.subscriptionsToMaintain() where !Task.isCancelled {
+                let tenant = subscription.tenant
+                await bulkhead.run(for: "tenant \(tenant)") {
+                    try await administration.maintain(subscription, refreshes: rounds.refreshDays[tenant] != now.day)
+                    rounds.refreshDays[tenant] = now.day
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,62 @@
+import Charges
+import ControlPlane
+import HTTPTypes
+import JSON
+import UseCases
+
+extension AdminRoute {
+    static let subscriptions: [AdminRoute] = [
+        AdminRoute(.get, "offers") { exchange in
+            .page(AdminPage(items: try await exchange.administration.offeredPlans()), \.json)
+        },
+        AdminRoute(.put, "plans/{plan}/offer") { exchange in
+            let prices = try exchange.read { body in
+                body.texts("stripe_prices", countMax: 10) {
+                    $0.wholeMatch(of: /[A-Za-z0-9_-]+/) == nil ? "Expected the ID of a Stripe price." : nil
+                }
+            }
+            let offered = try await exchange.administration.offerPlan(
+                exchange.id("plan"), stripePrices: prices ?? [], exchange.call)
+            return AdminAnswer(offered.json)
+        },
+        AdminRoute(.delete, "plans/{plan}/offer") { exchange in
+            try exchange.readNothing()
+            return AdminAnswer(
+                try await exchange.administration.withdrawOffer(of: exchange.id("plan"), exchange.call).json)
+        },
+        AdminRoute(.get, "tenants/{tenant}/subscription") { try await $0.subscription(checkoutURL: nil) },
+        AdminRoute(.put, "tenants/{tenant}/subscription") { exchange in
+            let plan: PlanID = try exchange.read { $0.id("plan", required: true) ?? Plan.free.id }
+            let url = try await exchange.administration.choosePlan(plan, for: exchange.id("tenant"), exchange.call)
+            return try await exchange.subscription(checkoutURL: url)
+        },
+        AdminRoute(.post, "tenants/{tenant}/subscription/portal") { exchange in
+            try exchange.readNothing()
+            let url = try await exchange.administration.portalURL(of: exchange.id("tenant"), exchange.call)
+            return AdminAnswer(["url": .string(url)])
+        },
+    ]
+}
+
+extension Exchange {
+    fileprivate func subscription(checkoutURL: String?) async throws -> AdminAnswer {
+        let summary = try await administration.subscription(of: id("tenant"), call)
+        let change = summary.scheduled?.change
+        return AdminAnswer([
+            "plan": .string(summary.plan.id.text), "status": .string(summary.status?.rawValue ?? "none"),
+            "stripe_customer": .optional(summary.customer), "next_plan": .optional(change?.plan.text),
+            "changes_at": .time(change?.time), "reason": .optional(change?.reason.rawValue),
+            "checkout_url": .optional(checkoutURL),
+        ])
+    }
+}
+
+extension OfferedPlan {
+    fileprivate var json: JSONValue {
+        [
+            "plan": .string(plan.id.text), "name": .string(plan.name), "offered": .boolean(!offer.isWithdrawn),
+            "base": .optional(prices?.base.rawValue), "currency": .optional(prices?.currency.rawValue),
+            "quota": plan.quota.json, "stripe_prices": .strings(offer.prices.map(\.id)),
+        ]
+    }
+}

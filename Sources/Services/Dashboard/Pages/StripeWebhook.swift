@@ -1,0 +1,18 @@
+import HTTPTypes
+import HummingbirdCore
+import NIOCore
+import UseCases
+
+/// Receives Stripe's events. Stripe retries any that don't get a 2xx response.
+enum StripeWebhook {
+    private static let bodyByteCountMax = 1 << 20
+    private static let signature = HTTPField.Name("Stripe-Signature")!
+
+    static func receive(_ visit: Visit) async throws -> Response {
+        guard visit.admin.hooks.payments.provider != nil else { throw AdminProblem.notFound }
+        let body = try await visit.request.body.collect(upTo: bodyByteCountMax)
+        try await visit.admin.receivePaymentWebhook(
+            Array(body.readableBytesView), signature: visit.request.headers[signature] ?? "")
+        return Response(status: .noContent)
+    }
+}

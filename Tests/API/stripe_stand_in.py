@@ -1,0 +1,243 @@
+"""A local stand-in for the parts of Stripe that Laurel uses. `stripe_contract` checks its exchanges against Stripe's own types."""
+
+import contextlib
+import hmac
+import http.client
+import itertools
+import json
+import re
+import threading
+import time
+from collections.abc import Callable
+from datetime import UTC, datetime
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from typing import Any, NamedTuple, Self
+from urllib.parse import parse_qsl, urlsplit
+
+from stage import PATIENCE, Document
+
+SECRET_KEY, WEBHOOK_SECRET, DAY = "sk_test_example", "whsec_example", 86400
+
+
+class Exchange(NamedTuple):
+    method: str
+    path: str
+    version: str
+    parameters: Document
+    response: Document
+
+
+class RefusalError(Exception):
+    """Its arguments are the status and the code."""
+
+
+def require(condition: object, code: str, status: int = 400) -> None:
+    if not condition:
+        raise RefusalError(status, code)
+
+
+def nested(form: str) -> Document:
+    """Parses `a[0][b]=c`. Lists stay dictionaries with numbered keys."""
+    result: Document = {}
+    for name, value in parse_qsl(form, keep_blank_values=True):
+        *parents, last = re.findall(r"[^\[\]]+", name)
+        place = result
+        for parent in parents:
+            place = place.setdefault(parent, {})
+        place[last] = value
+    return result
+
+
+def listing(items: list[Document]) -> Document:
+    return {"object": "list", "data": items, "has_more": False}
+
+
+class StripeStandIn:
+    def __init__(self, now: Callable[[], float] = time.time) -> None:
+        self.now, self.numbers = now, itertools.count(1)
+        self.webhook_url = ""  # While empty, events are only collected.
+        self.is_down = False
+        self.summaries_lag = False
+        self.duplicate_count = 0
+        self.objects: dict[str, Document] = {}
+        self.orders: dict[str, Document] = {}  # The parameters of each hosted page.
+        self.events: list[bytes] = []
+        self.usage: list[Document] = []
+        self.exchanges: list[Exchange] = []
+        self.server = ThreadingHTTPServer(("127.0.0.1", 0), lambda *arguments: Handler(self, *arguments))
+        threading.Thread(target=self.server.serve_forever, args=[0.05], daemon=True).start()
+        self.url = f"http://127.0.0.1:{self.server.server_port}"
+        self.settings = {"stripe-url": self.url, "stripe-secret-key": SECRET_KEY, "stripe-webhook-secret": WEBHOOK_SECRET}
+        self.assignments = [f"{name}={value}" for name, value in self.settings.items()]
+        self.flags = [f"--set={each}" for each in self.assignments]
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self.server.shutdown()
+        self.server.server_close()
+
+    def price(self, cents: int, meter: str = "", currency: str = "eur", interval: str = "month", formula: str = "sum") -> str:
+        meter_id = self.add("billing.meter", event_name=meter, default_aggregation={"formula": formula})["id"] if meter else None
+        recurring = {"interval": interval, "interval_count": 1, "meter": meter_id}
+        return str(self.add("price", active=True, currency=currency, unit_amount=cents, recurring=recurring)["id"])
+
+    def pay(self, checkout_url: str, status: str = "active") -> Document:
+        """Completes a checkout, and returns the subscription."""
+        session = self.find(checkout_url.rpartition("/")[2])
+        require(session["status"] == "open", "checkout_not_open")
+        session["status"], order = "complete", self.orders[session["id"]]
+        subscription = self.add(
+            "subscription", customer=order["customer"], status=status, start_date=int(self.now()), cancel_at=None,
+            cancel_at_period_end=False, metadata=order["subscription_data"]["metadata"],
+            items=listing([self.item(line["price"]) for line in order["line_items"].values()]))
+        self.emit("customer.subscription.created", subscription)
+        return subscription
+
+    def change(self, subscription: Document, **fields: object) -> None:
+        subscription.update(fields)
+        self.emit(f"customer.subscription.{'deleted' if subscription['status'] == 'canceled' else 'updated'}", subscription)
+
+    def emit(self, kind: str, subject: Document) -> None:
+        body = json.dumps(self.add("event", type=kind, created=int(self.now()), data={"object": subject}), indent=2).encode()
+        self.events.append(body)
+        if self.webhook_url:
+            status = self.deliver(body, self.webhook_url)
+            assert status == 204, f"the webhook got {status}"
+
+    def sign(self, body: bytes, secret: str = WEBHOOK_SECRET, age: int = 0) -> str:
+        seconds = int(self.now()) - age
+        return f"t={seconds},v1={hmac.digest(secret.encode(), f'{seconds}.'.encode() + body, 'sha256').hex()}"
+
+    def deliver(self, body: bytes, url: str, signature: str | None = None) -> int:
+        headers = {"Content-Type": "application/json", "Stripe-Signature": self.sign(body) if signature is None else signature}
+        with contextlib.closing(http.client.HTTPConnection(urlsplit(url).netloc, timeout=PATIENCE)) as connection:
+            connection.request("POST", urlsplit(url).path, body, headers)
+            return connection.getresponse().status
+
+    def add(self, kind: str, **fields: object) -> Document:
+        name = f"{kind.replace('.', '_')}_{next(self.numbers)}"
+        return self.objects.setdefault(name, {"id": name, "object": kind, **fields})
+
+    def find(self, name: str) -> Document:
+        require(name in self.objects, "resource_missing", 404)
+        return self.objects[name]
+
+    def item(self, price: str) -> Document:
+        return self.add("subscription_item", price=self.find(price), current_period_end=self.period_end())
+
+    def period_end(self) -> int:
+        today = datetime.fromtimestamp(self.now(), UTC)
+        return int(datetime(today.year + today.month // 12, today.month % 12 + 1, 1, tzinfo=UTC).timestamp())
+
+    def respond(self, method: str, path: str, given: Document) -> Document:
+        match method, *path.split("/")[2:]:
+            case ("GET", "prices", name) | ("GET", "billing", "meters", name) | ("GET", "checkout", "sessions", name):
+                return self.find(name)
+            case "POST", "customers":
+                return self.add("customer", **given)
+            case "POST", "checkout", "sessions":
+                for line in given["line_items"].values():
+                    require(("quantity" in line) != bool(self.find(line["price"])["recurring"]["meter"]), "parameter_invalid")
+                return self.host("checkout.session", given, status="open")
+            case "POST", "checkout", "sessions", name, "expire":
+                require(self.find(name)["status"] == "open", "checkout_not_open")
+                self.objects[name]["status"] = "expired"
+                return self.objects[name]
+            case "POST", "billing_portal", "sessions":
+                return self.host("billing_portal.session", given)
+            case "GET", "subscriptions":
+                return listing([each for each in list(self.objects.values())[::-1] if each["object"] == "subscription"
+                                and each["customer"] == given["customer"] and each["status"] != "canceled"])
+            case "POST", "subscriptions", name:
+                return self.update(self.find(name), given)
+            case "POST", "billing", "meter_events":
+                return self.record(given)
+            case "GET", "billing", "meters", name, "event_summaries":
+                return self.summarise(self.find(name), given)
+        raise RefusalError(404, "resource_missing")
+
+    def host(self, kind: str, given: Document, **fields: object) -> Document:
+        session = self.add(kind, customer=self.find(given["customer"])["id"], **fields)
+        session["url"], self.orders[session["id"]] = f"{self.url}/hosted/{session['id']}", given
+        return session
+
+    def update(self, subscription: Document, given: Document) -> Document:
+        require(subscription["status"] != "canceled", "subscription_canceled")
+        for item in given.get("items", {}).values():
+            if "deleted" in item:
+                subscription["items"]["data"].remove(self.find(item["id"]))
+            else:
+                subscription["items"]["data"].append(self.item(item["price"]))
+        if ("cancel_at" if subscription["cancel_at"] and not subscription["cancel_at_period_end"] else "cancel_at_period_end") in given:
+            ends = given.get("cancel_at_period_end") == "true"
+            subscription.update(cancel_at_period_end=ends, cancel_at=self.period_end() if ends else None)
+        self.change(subscription, metadata=subscription["metadata"] | given.get("metadata", {}))
+        return subscription
+
+    def record(self, event: Document) -> Document:
+        seconds, now = datetime.fromisoformat(event["timestamp"]).timestamp(), self.now()
+        require(now - 35 * DAY <= seconds <= now + 300, "timestamp_out_of_range")
+        if any(old["identifier"] == event["identifier"] and old["received"] > now - DAY for old in self.usage):
+            self.duplicate_count += 1
+            raise RefusalError(400, "duplicate_meter_event")
+        self.usage.append(event | {"seconds": seconds, "received": now})
+        return event | {"object": "v2.billing.meter_event"}
+
+    def summarise(self, meter: Document, given: Document) -> Document:
+        start, end = int(given["start_time"]), int(given["end_time"])
+        require(start % 60 == end % 60 == 0, "parameter_invalid")
+        total = sum(int(event["payload"]["value"]) for event in self.usage if start <= event["seconds"] < end and not self.summaries_lag
+                    and (event["event_name"], event["payload"]["stripe_customer_id"]) == (meter["event_name"], given["customer"]))
+        return listing([self.add("billing.meter_event_summary", aggregated_value=float(total))])
+
+
+class Handler(BaseHTTPRequestHandler):
+    def __init__(self, stripe: StripeStandIn, *arguments: Any) -> None:
+        self.stripe = stripe
+        super().__init__(*arguments)
+
+    def do_GET(self) -> None:
+        path, _, query = self.path.partition("?")
+        body = self.rfile.read(int(self.headers.get("Content-Length", 0))).decode()
+        try:
+            if path.startswith("/hosted/"):
+                self.hosted_page(path)
+            else:
+                self.api(path, body or query)
+        except RefusalError as refusal:
+            status, code = refusal.args
+            self.send(status, json.dumps({"error": {"type": "invalid_request_error", "code": code, "message": code}}))
+
+    def do_POST(self) -> None:
+        self.do_GET()
+
+    def api(self, path: str, text: str) -> None:
+        require(not self.stripe.is_down, "unavailable", 503)
+        require(self.headers["Authorization"] == f"Bearer {SECRET_KEY}", "api_key_invalid", 401)
+        given = json.loads(text) if path.startswith("/v2/") else nested(text)
+        response = json.dumps(self.stripe.respond(self.command, path, given))
+        self.stripe.exchanges.append(Exchange(self.command, path, self.headers["Stripe-Version"], given, json.loads(response)))
+        self.send(200, response)
+
+    def hosted_page(self, path: str) -> None:
+        order = self.stripe.orders[path.rpartition("/")[2]]
+        is_checkout = "success_url" in order
+        if self.command == "GET":
+            self.send(200, '<!doctype html><title>Stripe stand-in</title><link rel="icon" href="data:,"><h1>Stripe stand-in</h1>'
+                      f'<form method="post"><button>{"Pay" if is_checkout else "Return"}</button></form>', "text/html")
+            return
+        if is_checkout:
+            self.stripe.pay(path)
+        self.send(303, "", Location=order["success_url" if is_checkout else "return_url"])
+
+    def send(self, status: int, body: str, kind: str = "application/json", **headers: str) -> None:
+        self.send_response(status)
+        for name, value in {"Content-Type": kind, "Content-Length": str(len(body)), "Connection": "close", **headers}.items():
+            self.send_header(name, value)
+        self.end_headers()
+        self.wfile.write(body.encode())
+
+    def log_message(self, *_: Any, **__: Any) -> None:
+        """Keeps the output of the tests clean."""

@@ -134,6 +134,7 @@ extension OpenNode {
         hooks.accounts = AccountHooks(
             store: control.store, hasher: Argon2Hasher(), signUp: context.settings.signUp, dashboardURL: dashboardURL,
             mailer: mailer)
+        hooks.payments = paymentHooks
         hooks.backup = BackupHooks(engine.origin(context, checkpoints, control.store, node))
         if let origin = history.map({ engine.historyOrigin($0.store, node) }) {
             hooks.backup?.history = { try await origin.send($0) }

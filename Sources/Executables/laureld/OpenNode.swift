@@ -135,6 +135,7 @@ struct OpenNode {
         ]
         services += (historyJobs + retentionJobs + [settler, crossingFinisher]).map(Self.configuration)
         if history != nil { services.append(.init(service: backpressure)) }
+        services.append(.init(service: try subscriptionJob()))
         if let mailer { services.append(.init(service: mailer.job)) }
         services.append(.init(service: liveBoards))
         if let demonstration = try await demonstrationService(isResponsible: isResponsible) {

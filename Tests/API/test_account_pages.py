@@ -1,9 +1,11 @@
 """Invitations, sign-in, password reset, two-factor authentication and sessions, through the dashboard's forms."""
 
 import base64
+import contextlib
 import hmac
 import html
 import re
+import sqlite3
 import time
 
 from configured import ConfiguredTest
@@ -111,6 +113,11 @@ class WithoutMail(AccountPagesTest):
         self.assertTrue(before.is_signed_in)
         self.owner.post("/sign-out")
         self.assertFalse(before.is_signed_in)
+
+    def test_signing_out_clears_the_cookie_while_the_database_fails(self) -> None:
+        with contextlib.closing(sqlite3.connect(self.folder / "laurel-data/control.sqlite")) as database:
+            database.execute("ALTER TABLE account_tickets RENAME TO missing")
+        self.assertEqual((self.owner.post("/sign-out").status, self.owner.cookies["laurel"]), (503, ""))
 
     def test_other_sites_can_link_but_not_submit(self) -> None:
         for self.owner.headers in ({"Sec-Fetch-Site": "cross-site"}, {"Sec-Fetch-Site": "same-site"}, {"Origin": "https://other.example"}):

@@ -17,7 +17,7 @@ struct OpenRoute: Sendable {
         OpenRoute("/sign-in", get: SignInPage.show, post: SignInPage.submit),
         OpenRoute("/sign-in/code", get: SecondFactorPage.show, post: SecondFactorPage.submit),
         OpenRoute("/sign-up", get: SignUpPage.show, post: SignUpPage.submit),
-        OpenRoute("/sign-out", post: { try await $0.signOut() }),
+        OpenRoute("/sign-out", post: { await $0.signOut() }),
         OpenRoute("/forgot", get: ForgotPasswordPage.show, post: ForgotPasswordPage.submit),
         OpenRoute("/reset", get: ResetPasswordPage.show, post: ResetPasswordPage.submit),
         OpenRoute("/join", get: JoinPage.show, post: JoinPage.submit),

@@ -1,4 +1,5 @@
 import Admission
+import HTTPConventions
 import HTTPTypes
 import HummingbirdCore
 import PageParts
@@ -46,7 +47,18 @@ extension Visit {
         return try await replaceSession(with: sealed, lifetime: Sessions.lifetime, next: next)
     }
 
-    func signOut() async throws -> Response { try await replaceSession(with: "", lifetime: .zero, next: "/sign-in") }
+    /// Clears the cookie even while the database is down, so that a shared computer doesn't stay signed in.
+    func signOut() async -> Response {
+        do {
+            return try await replaceSession(with: "", lifetime: .zero, next: "/sign-in")
+        } catch {
+            dashboard.log(AdminProblem(explaining: error), of: error)
+            let detail = "This browser is signed out, but its session couldn’t be ended. End it later in your account."
+            var response = page(of: AdminProblem(.unavailable, detail))
+            setCookie(nil, "", lifetime: .zero, in: &response)
+            return response
+        }
+    }
 
     private func replaceSession(with value: String, lifetime: Duration, next: String) async throws -> Response {
         if let accountCookie { try await accounts.signOut(accountCookie) }

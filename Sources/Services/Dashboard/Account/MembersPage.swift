@@ -113,7 +113,7 @@ struct MembersPage: DashboardPage {
     private func invitationList(_ roles: [Member.Role]) -> HTML? {
         let rows: [HTML] = invitations.map { invitation in
             let withdrawal = button(
-                "Withdraw<span class=\"unseen\"> the invitation of \(invitation.email)</span>", to: "\(home)/members",
+                "Revoke<span class=\"unseen\"> the invitation of \(invitation.email)</span>", to: "\(home)/members",
                 [("do", "withdraw"), ("invitation", invitation.id.text)], kind: "quiet")
             return """
                 <tr><th scope="row"><strong><bdi>\(invitation.email)</bdi></strong></th><td class="extra">\(Words.date(invitation.expiresAt))</td>\
@@ -201,7 +201,7 @@ struct MembersPage: DashboardPage {
     private func memberChanged() -> HTML? {
         switch query["done"] {
         case "invite": toast("The invitation is on its way.")
-        case "withdraw": toast("The invitation is withdrawn, and its link no longer works.")
+        case "withdraw": toast("The invitation is revoked, and its link no longer works.")
         case "role": toast("The new role holds from now on.")
         case "remove": toast("The member is removed, and can’t sign in any more.")
         default: nil

@@ -17,7 +17,7 @@ enum JoinPage {
         return visit.page(
             invitation.isNewStudio ? "Welcome to Laurel" : "You’re invited",
             """
-            <p class="also">Join <strong><bdi>\(invitation.studio)</bdi></strong> as <bdi>\(invitation.email)</bdi>, with the \(invitation.role.rawValue) role.</p>
+            <p class="also">\(invitation.isNewStudio ? "Create" : "Join") <strong><bdi>\(invitation.studio)</bdi></strong> as <bdi>\(invitation.email)</bdi>, with the \(invitation.role.rawValue) role.</p>
             <form method="post" action="/join" class="stack"><input type="hidden" name="code" value="\(visit.linkCode)">
               \(Input.username(invitation.email))\(password)
               <p class="acts"><button class="button first">\(invitation.hasAccount ? "Join the studio" : "Create the account")</button>\(provider)</p></form>

@@ -115,15 +115,17 @@ class StandInTest(SignOnTest):
 class Protocol(StandInTest):
     def test_invalid_id_tokens_are_refused(self) -> None:
         now = time.time()
-        for self.provider.claims, reason in [
+        for claims, reason in [
             ({"iss": f"{self.issuer}/"}, "another issuer"), ({"aud": "other"}, "another client"), ({"azp": "other"}, "another client"),
             ({"aud": [CLIENT_ID, "other"]}, "another client"), ({"nonce": "other"}, "another sign-in"), ({"nonce": None}, "has no nonce"),
             ({"exp": now - 120}, "clocks"), ({"exp": None}, "has no exp"), ({"iat": now + 3000}, "clocks"), ({"nbf": now + 3000}, "clocks"),
             ({"sub": ""}, "invalid subject"), ({"sub": "a\0b"}, "invalid subject"), ({"email_verified": 0}, "malformed"),
         ]:
+            self.provider.claims = claims
             self.assert_logged(self.sign_in(), reason)
         self.provider.claims = {"aud": [CLIENT_ID, "other"], "azp": CLIENT_ID, "groups": ["a-long-list"] * 1000}
-        for self.provider.header in [{"alg": "none"}, {"alg": "HS256"}, {"alg": "RS256"}, {"kid": "unknown"}, {"crit": "b64"}]:
+        for header in [{"alg": "none"}, {"alg": "HS256"}, {"alg": "RS256"}, {"kid": "unknown"}, {"crit": "b64"}]:
+            self.provider.header = header
             self.assert_logged(self.sign_in(), "isn't signed")
         self.provider.header, self.provider.key = {}, SigningKey(self.folder / "rotated.pem", "ES256")
         self.assert_logged(self.sign_in(), "isn't signed")
@@ -142,13 +144,15 @@ class Protocol(StandInTest):
             self.assert_admitted(self.sign_in(start=f"/sso?next={destination}"), to="/")
 
     def test_a_failing_provider_is_explained_in_the_log(self) -> None:
-        for self.provider.metadata, reason in [({"issuer": f"{self.issuer}/"}, "oidc-issuer must equal"),
-                                               ({"authorization_endpoint": "http://login.example/"}, "isn't an https URL")]:
+        for metadata, reason in [({"issuer": f"{self.issuer}/"}, "oidc-issuer must equal"),
+                                 ({"authorization_endpoint": "http://login.example/"}, "isn't an https URL")]:
+            self.provider.metadata = metadata
             self.assert_logged(self.new_visitor().get("/sso"), reason)
         self.provider.metadata = {}
-        for self.provider.responses["/token"], reason in [
+        for response, reason in [
             ((401, {"error": "invalid_client"}), "invalid_client"), ((200, {}), "has no id_token"), ((200, "x" * 300_000), "TooManyBytes"),
         ]:
+            self.provider.responses["/token"] = response
             self.assert_logged(self.sign_in(), reason)
 
     def test_only_32_visitors_wait_for_a_slow_provider(self) -> None:
@@ -171,7 +175,8 @@ class Protocol(StandInTest):
 class Linking(StandInTest):
     def test_an_address_must_be_verified_or_in_a_listed_domain(self) -> None:
         self.assert_refused(self.sign_in("mar\N{KELVIN SIGN}eting@example.com"), "ASCII")
-        for self.provider.claims["email_verified"] in [False, "false", None]:
+        for verified in [False, "false", None]:
+            self.provider.claims["email_verified"] = verified
             self.assert_refused(self.sign_in(), "verified")
         self.configure("oidc-domains=example.org, Example.com")
         self.assert_admitted(self.sign_in(PRODUCER.upper()))

@@ -141,20 +141,22 @@ quick: test-tools ## Build and run only the unit tests of one module (MODULE=Ran
 	tests=$$(.ci/tests-of "$(MODULE)") && LAUREL_TESTS=$$tests $(build) $(release) --product laurelPackageTests
 	.ci/test --swift-only $(ARGS)
 
+browser_python = PYTHONPATH=.build-clients/python:Tests/API:Tests/SDKs:Tests/LaureldTests/Dashboard:cluster /usr/bin/python3 -B
+
 walkthrough: ## Film a studio's first day in a browser, and take the pictures of live boards (docs/)
-	.ci/install $(packages) chromium ffmpeg fonts-noto-cjk fonts-noto-core python3 python3-pip
+	.ci/install $(packages) $(test_packages) ffmpeg fonts-noto-cjk fonts-noto-core
 	.ci/install-clients
 	$(build) $(release) --product laureld
 	.ci/strip .build-release/release/laureld $(bin)
-	PYTHONPATH=.build-clients/python /usr/bin/python3 -B Tests/Walkthrough/film.py $(bin)/laureld docs/first-day.mp4
-	PYTHONPATH=.build-clients/python /usr/bin/python3 -B Tests/Walkthrough/pictures.py $(bin)/laureld docs
+	$(browser_python) Tests/Walkthrough/film.py docs/first-day.mp4
+	$(browser_python) Tests/Walkthrough/pictures.py $(bin)/laureld docs
 
 sheets: ## Picture each kind of page in light, dark and on a phone, into .build-release/sheets (ARGS="public review")
-	.ci/install $(packages) chromium fonts-noto-cjk fonts-noto-core python3 python3-pip
+	.ci/install $(packages) $(test_packages) fonts-noto-cjk fonts-noto-core
 	.ci/install-clients
 	$(build) $(release) --product laureld
 	.ci/strip .build-release/release/laureld $(bin)
-	PYTHONPATH=.build-clients/python /usr/bin/python3 -B Tests/Walkthrough/sheets.py $(bin)/laureld .build-release/sheets $(ARGS)
+	$(browser_python) Tests/Walkthrough/sheets.py $(bin)/laureld .build-release/sheets $(ARGS)
 
 lint: ## Formatting of the Swift files; ruff and mypy for the Python programs; tsc for JavaScript
 	.ci/install node-typescript python3 python3-pip

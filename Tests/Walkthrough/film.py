@@ -1,27 +1,24 @@
 #!/usr/bin/env python3
 """Films a studio's first day with Laurel: a real server, a real browser, and captions.
 
-    film.py LAURELD FILM
+    film.py FILM
 
 `make walkthrough` runs it. The film takes about as long as the recording, some three minutes.
 """
 
 import base64
-import contextlib
-import json
-import random
 import subprocess
 import sys
 import tempfile
-import threading
 import time
-import urllib.error
-import urllib.request
-from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-from playwright.sync_api import Browser, Locator, Page, sync_playwright
+from first_day.day import Day
+from first_day.service import service
+from first_day.user import User
+from pages import launch
+from playwright.sync_api import Locator, Page, sync_playwright
 
 SIZE = {"width": 1280, "height": 720}
 
@@ -59,39 +56,6 @@ addEventListener('DOMContentLoaded', () => {
 """
 
 
-class Server:
-    """laureld on free ports, with an empty data directory."""
-
-    def __init__(self, laureld: str, directory: str, *options: str) -> None:
-        arguments = [laureld, "--data-dir", directory, "--http", "127.0.0.1:0", "--admin", "127.0.0.1:0", *options]
-        self.process = subprocess.Popen(arguments, stdout=subprocess.PIPE, text=True)
-        self.http, self.link = "", ""
-        assert self.process.stdout is not None
-        while not (self.http and self.link):
-            line = self.process.stdout.readline()
-            if not line:
-                raise SystemExit("laureld did not start")
-            if line.startswith("Laurel listens on "):
-                self.http = line.split()[3].rstrip(",")
-            if line.startswith("The dashboard"):
-                self.link = line.split()[-1]
-        threading.Thread(target=self.process.stdout.read, daemon=True).start()
-        self.key = Path(directory, "admin.key").read_text().strip()
-        # It listens before it has recovered.
-        while True:
-            with contextlib.suppress(urllib.error.HTTPError), urllib.request.urlopen(self.http + "/readyz"):
-                return
-            time.sleep(0.05)
-
-    def send(self, method: str, path: str, body: bytes, kind: str = "application/json") -> Any:
-        request = urllib.request.Request(self.http + path, body, {"X-Api-Key": self.key, "Content-Type": kind}, method=method)
-        with urllib.request.urlopen(request) as answer:
-            return json.load(answer)
-
-    def score(self, user: str, score: float) -> None:
-        self.send("POST", "/v1/scores/update", json.dumps({"leaderboard": "lap-times", "user": user, "score": score}).encode())
-
-
 class Film:
     """What a page shows, as it changes."""
 
@@ -119,16 +83,13 @@ class Film:
         subprocess.run([*command.split(), "-movflags", "+faststart", target], check=True)
 
 
-class Guide:
+class Guide(User):
     """Moves as people do, and says what they see."""
 
-    def __init__(self, page: Page) -> None:
-        self.page = page
-
-    def say(self, text: str) -> None:
-        """As long as it takes to read."""
-        self.page.evaluate("text => say(text)", text)
-        self.page.wait_for_timeout(1300 + 60 * len(text))
+    def see(self, name: str, caption: str = "") -> None:
+        """Shows the caption for as long as it takes to read."""
+        self.page.evaluate("text => say(text)", caption)
+        self.page.wait_for_timeout(1000 + 55 * len(caption))
         self.page.evaluate("say('')")
 
     def point(self, at: Locator) -> None:
@@ -140,132 +101,24 @@ class Guide:
 
     def click(self, at: Locator) -> None:
         self.point(at)
-        self.page.mouse.down()
-        self.page.wait_for_timeout(90)
-        self.page.mouse.up()
-        self.page.wait_for_timeout(900)
+        at.click(delay=90)
+        self.page.wait_for_timeout(450)
 
-    def type(self, at: Locator, text: str) -> None:
-        self.click(at)
-        self.page.keyboard.type(text, delay=70)
-
-
-def players(server: Server) -> None:
-    """The first weekend: 60,000 players."""
-    chance = random.Random(7)
-    rows = [
-        json.dumps({"leaderboard": "lap-times", "user": f"player{number}", "score": round(38.7 + chance.expovariate(1 / 14), 2)})
-        for number in range(60_000)
-    ]
-    known = {"Mira": 38.21, "فهد": 38.34, "Łukasz": 38.42, "北风": 38.57, "NightOwl": 52.4}
-    rows += [json.dumps({"leaderboard": "lap-times", "user": name, "score": score}) for name, score in known.items()]
-    server.send("POST", "/v1/scores/bulk", "\n".join(rows).encode(), "application/x-ndjson")
-
-
-def play(server: Server, guide: Guide) -> None:
-    page = guide.page
-    guide.say("Laurel has just been started. It has printed a link, and this is what opens.")
-    guide.say("Our game counts lap times. So: four questions.")
-    guide.type(page.get_by_label("Name, as your game will send it"), "lap-times")
-    guide.click(page.get_by_label("low scores, as with lap times"))
-    guide.click(page.get_by_label("every Monday"))
-    guide.point(page.locator("#example"))
-    guide.say("Three made-up players show what the answers mean.")
-    guide.click(page.get_by_role("button", name="Create"))
-    guide.say("Now the game has to send a score. Here is the line for it, with the key already in.")
-    guide.point(page.locator("pre").first)
-    command = page.locator("pre", has_text="curl").inner_text()
-    guide.say("We paste it into a terminal, and watch this page.")
-    subprocess.run(["/bin/bash", "-c", command], capture_output=True, check=True)
-    page.get_by_text("1 score").first.wait_for()
-    guide.say("The first score is here. By now it's safe on disk.")
-
-    players(server)
-    # The history is a moment behind.
-    page.wait_for_timeout(2500)
-    page.reload()
-    guide.say("The weekend: 60,000 people play. Today says how it's going.")
-    guide.click(page.locator("table.list a", has_text="lap-times").first)
-    guide.say("Who leads, by how much, and what it takes to be in the top tenth.")
-    for name, score in [("Łukasz", 38.19), ("北风", 38.05), ("Mira", 37.98)]:
-        server.score(name, score)
-        page.wait_for_timeout(1500)
-    page.wait_for_timeout(2500)
-    guide.say("The page is live: Mira has just taken the lead back.")
-    guide.click(page.get_by_role("button", name="Make a public page"))
-    guide.click(page.locator("section a", has_text="/b/lap-times").first)
-    guide.say("One click, and all players can watch, on the web or beside a stream.")
-    page.go_back()
-    page.wait_for_timeout(900)
-
-    guide.click(page.get_by_role("link", name="Review").first)
-    guide.click(page.locator("main a[href$='/review/rules']").first)
-    guide.click(page.get_by_role("link", name="lap-times"))
-    guide.type(page.get_by_label("A score below"), "30")
-    guide.click(page.get_by_label("Hide such a player").first)
-    guide.say("Nobody drives a lap in less than 30 seconds. So we make that a rule.")
-    guide.click(page.get_by_role("button", name="Set the rules"))
-    server.score("NightOwl", 11.2)
-    page.wait_for_timeout(3000)
-    guide.click(page.get_by_role("link", name="Review").first)
-    guide.say("11 seconds? The rule has hidden that score until somebody decides.")
-    guide.say("Beside it: their other laps, and those of the best.")
-    guide.click(page.get_by_role("button", name="Hide it").first)
-    guide.say("One click, or the key H. And Undo, should we be wrong.")
-    guide.click(page.get_by_role("link", name="Players", exact=True).first)
-    guide.say("How many play each day, and how many come back.")
-    guide.click(page.get_by_role("link", name="Hidden and banned players"))
-    guide.say("Hidden players are listed here, and can be shown again at any time.")
-
-    guide.type(page.get_by_label("Find a player"), "Mira")
-    page.keyboard.press("Enter")
-    page.wait_for_timeout(900)
-    guide.say("A player asks for help? Their places and scores are one search away.")
-    guide.click(page.locator("table.list a", has_text="lap-times").first)
-    guide.click(page.get_by_role("link", name="Who would win if it ended now?"))
-    guide.say("Who would win on Monday, and what our own programs will hear.")
-    guide.click(page.get_by_role("link", name="Connections"))
-    guide.type(page.get_by_label("Who will use it?"), "website")
-    guide.click(page.get_by_label("read", exact=True))
-    guide.click(page.get_by_role("button", name="Make a key"))
-    guide.say("A key for the website, which can only read. It's shown this once.")
-    guide.click(page.get_by_role("link", name="Plan", exact=True).first)
-    guide.say("What the game uses, and how much the plan allows.")
-    guide.click(page.locator("details.project summary"))
-    guide.click(page.get_by_role("link", name="Members…"))
-    guide.type(page.get_by_label("E-mail address"), "team@example.com")
-    guide.click(page.get_by_role("button", name="Add the member"))
-    guide.say("And a token for a colleague.")
-    guide.click(page.get_by_role("link", name="Today"))
-    guide.say("That was the first day. Nobody had to read a manual.")
-
-
-@contextlib.contextmanager
-def studio(laureld: str, *options: str) -> Iterator[tuple[Server, Browser]]:
-    """An empty server and a browser, which both end with the block."""
-    with tempfile.TemporaryDirectory() as directory, sync_playwright() as tools:
-        server = Server(laureld, directory + "/data", *options)
-        try:
-            browser = tools.chromium.launch(executable_path="/usr/bin/chromium", args=["--no-sandbox"])
-            yield server, browser
-            browser.close()
-        finally:
-            server.process.terminate()
-            server.process.wait()
+    def fill(self, label: str, text: str) -> None:
+        self.click(self.page.get_by_label(label, exact=True))
+        self.page.keyboard.type(text, delay=45)
 
 
 def main() -> None:
-    laureld, target = sys.argv[1:]
-    with studio(laureld) as (server, browser), tempfile.TemporaryDirectory() as directory:
+    [target] = sys.argv[1:]
+    with service() as running, sync_playwright() as tools, launch(tools) as browser, tempfile.TemporaryDirectory() as directory:
         context = browser.new_context(viewport={"width": SIZE["width"], "height": SIZE["height"]})
         context.add_init_script(STAGE)
         page = context.new_page()
-        page.goto(server.link)
-        frames = Path(directory, "frames")
-        frames.mkdir()
-        film = Film(page, frames)
+        page.goto(running.balancer.url)
+        film = Film(page, Path(directory))
         begun = time.monotonic()
-        play(server, Guide(page))
+        Day(running, Guide(page), browser.new_page()).play()
         film.develop(target)
         print(f"{target}: {time.monotonic() - begun:.0f} s, {Path(target).stat().st_size / 1e6:.1f} MB")
 

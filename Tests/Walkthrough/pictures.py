@@ -11,8 +11,8 @@ import subprocess
 import sys
 from pathlib import Path
 
-from film import Server, studio
 from playwright.sync_api import Page
+from server import Server, studio
 
 SCENE = "html { min-height: 100vh; background: linear-gradient(160deg, #1b2a49, #41547a 55%, #7d6a75) !important }"
 

@@ -4,7 +4,7 @@
     sheets.py LAURELD FOLDER [WORD...]
 
 `make sheets` runs it. With words, it takes only the sheets that have one of them in their name.
-It finds the dashboard's pages by their links, so a new page needs no entry here.
+It finds the dashboard's pages by their links, so a new page needs no entry here. Sheets named `day-…` follow a studio's first day.
 """
 
 import base64
@@ -17,9 +17,12 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import parse_qsl, urldefrag, urlsplit
 
-from film import Server, players, studio
+from first_day.day import Day
+from first_day.service import service
+from first_day.user import User
 from pictures import play
 from playwright.sync_api import Page
+from server import Server, players, studio
 
 # Colour scheme, width and height of the window.
 LOOKS = [("light", 1280, 800), ("dark", 1280, 800), ("light", 360, 740)]
@@ -41,7 +44,7 @@ BOARDS: list[dict[str, Any]] = [
 ]
 NAMES = ["Mira", "فهد", "Łukasz", "北风", "NightOwl", "xX_TheLongestNameInTheWholeValley_Xx", "Ines", "Kofi", "Tuva", "Ravi", "Bo"]
 # In a path, what follows one of these is a name.
-COLLECTIONS = {"leaderboards", "connections", "rules"}
+COLLECTIONS = {"leaderboards", "connections", "rules", "members", "customers"}
 
 
 def fill(server: Server, page: Page, dashboard: str) -> None:
@@ -68,7 +71,7 @@ def fill(server: Server, page: Page, dashboard: str) -> None:
     for email in ["producer@example.com", "community-and-support@example.com"]:
         page.goto(dashboard + "/p/default/members")
         page.get_by_label("E-mail address").fill(email)
-        page.get_by_role("button", name="Add the member").click()
+        page.get_by_role("button", name="Add with a token").click()
         page.get_by_text("shown only this once").wait_for()
     # The node itself stands in for the game's server.
     page.goto(dashboard + "/p/default/connections")
@@ -123,11 +126,16 @@ def unlinked(server: Server, dashboard: str) -> dict[str, str]:
     }
 
 
-class Sheets:
+class Sheets(User):
     """Writes the pictures, and names the pages that are wider than their window."""
 
     def __init__(self, page: Page, table: Page, folder: Path, words: list[str]) -> None:
-        self.page, self.table, self.folder, self.words = page, table, folder, words
+        super().__init__(page)
+        self.table, self.folder, self.words = table, folder, words
+
+    def see(self, name: str, caption: str = "") -> None:
+        self.take(f"day-{name}")
+        self.page.set_viewport_size({"width": 1280, "height": 800})
 
     def take(self, name: str, url: str | None = None) -> None:
         """Without an address, the page as it is now."""
@@ -158,7 +166,10 @@ def main() -> None:
         page = browser.new_page(reduced_motion="reduce")
         table = browser.new_page(viewport={"width": 16 + sum(width + 16 for _, width, _ in LOOKS), "height": 100})
         sheets = Sheets(page, table, Path(folder), words)
-        sheets.take("sign-in", dashboard)
+        with service() as running:
+            day = Day(running, sheets, browser.new_page())
+            day.play()
+            day.visit_other_pages()
         page.goto(server.link)
         sheets.take("first-visit")
         fill(server, page, dashboard)

@@ -30,6 +30,7 @@ class Standalone:
         self.folder, self.ports, self.admin = folder, free_ports(self.size), free_port()
         self.environment = os.environ | {"LAUREL_PEPPER": secrets.token_hex(32)}
         self.processes: dict[str, subprocess.Popen[bytes]] = {}
+        self.extra_settings: list[Document] = [{} for _ in range(self.size)]
         self.generation = 0
         """The number of restores."""
 
@@ -38,7 +39,7 @@ class Standalone:
 
     def settings(self, index: int) -> Document:
         return {"shards": 4, "log-segment-bytes": 16 << 20, "http": f"127.0.0.1:{self.ports[index]}", "http-idle-seconds": 3600,
-                **({} if index else {"admin": f"127.0.0.1:{self.admin}"})}
+                **({} if index else {"admin": f"127.0.0.1:{self.admin}"}), **self.extra_settings[index]}
 
     def spawn(self, name: str, *command: str | Path, user: str | None = None, **variables: str) -> None:
         with (self.folder / f"{name}.log").open("a") as log:

@@ -18,6 +18,12 @@ RULES = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"]
 RACE = "/p/default/leaderboards/race"
 FIRST_VIEW_BYTES = 60_000
 FIRST_VIEW_REQUESTS = 6
+LOOKS: list[dict[str, Any]] = [
+    {"color_scheme": "light", "viewport": {"width": 1280, "height": 900}},
+    {"color_scheme": "dark", "viewport": {"width": 1280, "height": 900}},
+    # A small phone, or a screen at four times the usual size.
+    {"color_scheme": "light", "viewport": {"width": 320, "height": 640}},
+]
 
 
 class Visitor:
@@ -64,48 +70,50 @@ def arrive(page: Page, status: str) -> None:
 
 def barriers(page: Page) -> list[str]:
     """What somebody can't perceive or use."""
-    page.evaluate(AXE_SCRIPT)
+    if page.evaluate("!window.axe"):
+        page.evaluate(AXE_SCRIPT)
     found = page.evaluate("async runOnly => (await axe.run({ runOnly, resultTypes: ['violations'] })).violations", RULES)
     return [f"{rule['id']}: {node['html'][:200]}" for rule in found for node in rule["nodes"]]
 
 
+def flaws(page: Page) -> list[str]:
+    """Barriers, visible markup, and content that is wider than the window."""
+    found, text = barriers(page), page.locator("body").inner_text()
+    found += [f"shows its markup {tag}" for tag in ["<strong", "<a ", "<small", "&lt;p", "&amp;"] if tag in text]
+    excess = page.evaluate("document.documentElement.scrollWidth - innerWidth")
+    return [*found, f"{excess} pixels too wide"] if excess > 0 else found
+
+
+def unreachable(page: Page) -> int:
+    """The number of controls that the tab key doesn't reach."""
+    count = """() => [...document.querySelectorAll('a[href], button, input:enabled, select:enabled, summary, [tabindex="0"]')]
+        .filter(element => element.checkVisibility({ visibilityProperty: true }) && element.tabIndex >= 0
+            && !(element.type === 'radio' && !element.checked)).length"""
+    wanted: int = page.evaluate(count)
+    page.evaluate("window.reached = new Set(); addEventListener('focusin', event => reached.add(event.target))")
+    # A date or a time has a stop for each of its parts.
+    parts = 8 * page.locator("input[type^=date]:visible, input[type=time]:visible").count()
+    for _ in range(wanted + parts + 5):
+        page.keyboard.press("Tab")
+    return max(0, wanted - int(page.evaluate("reached.size")))
+
+
 def accessibility(visitor: Visitor, paths: list[str]) -> None:
-    looks = [
-        {"color_scheme": "light", "viewport": {"width": 1280, "height": 900}},
-        {"color_scheme": "dark", "viewport": {"width": 1280, "height": 900}},
-        # A small phone, or a screen at four times the usual size.
-        {"color_scheme": "light", "viewport": {"width": 320, "height": 640}},
-    ]
-    for look in looks:
+    for look in LOOKS:
         with visitor.page(**look) as page:
             for path in paths:
                 visitor.open(page, path)
-                where = f"{path} ({look['color_scheme']}, {look['viewport']})"
-                text = page.locator("body").inner_text()
-                visitor.expect(not any(tag in text for tag in ["<strong", "<a ", "<small", "&lt;p", "&amp;"]), f"{where}: shows its markup")
-                for barrier in barriers(page):
-                    visitor.expect(False, f"{where}: {barrier}")
-                width = page.evaluate("document.documentElement.scrollWidth")
-                visitor.expect(width <= look["viewport"]["width"], f"{where}: {width} pixels wide")  # type: ignore[index]
+                visitor.problems += [f"{path} {look}: {flaw}" for flaw in flaws(page)]
             page.evaluate("document.body.append(new Image())")
             visitor.expect(len(barriers(page)) > 0, "a picture without a text isn't found")
 
 
 def keyboard(visitor: Visitor, paths: list[str]) -> None:
     """Everything that can be used is reached with the tab key, and shows that it is."""
-    count = """() => [...document.querySelectorAll('a[href], button, input:not([type=hidden]), summary, [tabindex="0"]')]
-        .filter(element => element.checkVisibility({ visibilityProperty: true }) && element.tabIndex >= 0
-            && !(element.type === 'radio' && !element.checked)).length"""
     with visitor.page(viewport={"width": 1280, "height": 900}) as page:
         for path in paths:
             visitor.open(page, path)
-            wanted = page.evaluate(count)
-            page.evaluate("window.reached = new Set()")
-            for _ in range(wanted + 5):
-                page.keyboard.press("Tab")
-                page.evaluate("document.activeElement !== document.body && reached.add(document.activeElement)")
-            reached = page.evaluate("reached.size")
-            visitor.expect(reached >= wanted, f"{path}: the tab key reaches {reached} of {wanted}")
+            visitor.expect(not (count := unreachable(page)), f"{path}: the tab key misses {count} controls")
         for path, chart, first, last in [
             ("/p/default", ".landscape", "Scores", "Scores"),
             (RACE, ".sprouts", "10th", "1st"),

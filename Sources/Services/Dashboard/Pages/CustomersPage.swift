@@ -52,7 +52,7 @@ struct CustomersPage: DashboardPage {
             <header class="field"><div class="wide"><h1 class="say">\(title)</h1></div></header>
             <div class="wide page">\(issued.flatMap { shown($0) })\(tenantTable())\(invitations.isEmpty ? nil : invitationList())\(newCustomer())</div>
             \(query["done"] == "invited" ? toast("The invitation is on its way.") : nil)
-            \(query["done"] == "revoked" ? toast("The invitation is revoked.") : nil)
+            \(query["done"] == "withdrawn" ? toast("The invitation is withdrawn.") : nil)
             """)
     }
 
@@ -82,7 +82,8 @@ struct CustomersPage: DashboardPage {
     private func invitationList() -> HTML {
         let rows: [HTML] = invitations.map { ticket in
             let revoke = button(
-                "Revoke<span class=\"unseen\"> \(ticket.email)</span>", to: Self.path, [("invitation", ticket.id.text)],
+                "Withdraw<span class=\"unseen\"> \(ticket.email)</span>", to: Self.path,
+                [("invitation", ticket.id.text)],
                 kind: "quiet")
             return """
                 <tr><th scope="row"><strong><bdi>\(ticket.studio ?? "")</bdi></strong><small>\(ticket.email)</small></th>\
@@ -109,7 +110,7 @@ struct CustomersPage: DashboardPage {
         try context.state.administrator.check(.operate, in: nil)
         if context.form.has("invitation") {
             try await context.admin.accounts.revokeInvitation(context.ticketID("invitation"), context.call)
-            return .redirect(to: "\(path)?done=revoked")
+            return .redirect(to: "\(path)?done=withdrawn")
         }
         let link = try await context.admin.accounts.inviteCustomer(
             context.form["email"] ?? "", studio: context.form.trimmed("studio") ?? "", plan: plan(in: context.form),

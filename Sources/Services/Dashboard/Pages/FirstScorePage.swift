@@ -110,7 +110,8 @@ struct FirstScorePage: DashboardPage {
               </section>
               <div class="beside"><section><h2>What comes back</h2>
                 <p>The player’s place, in the same answer: <code>"rank":1</code>. By then it’s safe on disk.</p></section>
-              <section><h2>For an SDK</h2><p>URL: <code>\(state.publicURL)</code><br>Project: <code>\(project.id.text)</code></p></section>
+              <section><h2>For an SDK</h2><p>URL: <code>\(state.publicURL)</code><br>Project: <code>\(project.id.text)</code></p>
+                <p class="small">See the guides for <a href="/docs/build/godot">Godot</a>, and for <a href="/docs/reference/sdks#sign-in-without-a-backend">Unity, Swift and the web</a>.</p></section>
               <section><h2>Then</h2><ul class="links">
                 <li><a href="\(home)/new">Make another leaderboard</a></li>
                 <li><a href="\(home)/connections">Make a key for your servers</a></li>

@@ -12,17 +12,18 @@ struct NewGamePage: DashboardPage {
     static let path = "/new-game"
 
     static func load(_ context: RequestContext) async throws -> any View {
-        guard let id = tenantID(context) else { return try await CustomersPage.load(context) }
+        guard let id = try tenantID(context) else { return try await CustomersPage.load(context) }
         return Self(state: context.state, tenant: try await context.admin.tenant(id, context.call))
     }
 
-    /// Only the operator can choose. Nil if the operator hasn't, and there is no project.
-    private static func tenantID(_ context: RequestContext) -> TenantID? {
-        if case .member(_, let own, _) = context.state.administrator { return own }
-        guard let text = context.form["tenant"] ?? context.query["tenant"] else {
-            return context.state.menu.items.first?.tenant
+    /// Nil if the operator names no tenant, and there is no project.
+    private static func tenantID(_ context: RequestContext) throws -> TenantID? {
+        if let text = context.form["tenant"] ?? context.query["tenant"] {
+            guard let id = TenantID(text) else { throw AdminProblem.notFound }
+            return id
         }
-        return TenantID(text)
+        if case .member(_, let own, _) = context.state.administrator { return own }
+        return context.state.menu.items.first?.tenant
     }
 
     func render() -> HTML {
@@ -60,10 +61,7 @@ struct NewGamePage: DashboardPage {
     }
 
     static func submit(_ context: RequestContext) async throws -> Response {
-        // The form's tenant comes first, since the user may have switched studios in another tab.
-        guard let tenant = context.form["tenant"].flatMap({ TenantID($0) }) ?? tenantID(context) else {
-            throw AdminProblem.notFound
-        }
+        guard let tenant = try tenantID(context) else { throw AdminProblem.notFound }
         let game = try await context.admin.createGame(
             named: NamePage.name(in: context.form), withTwin: context.form.has("twin"), in: tenant, context.call)
         return .redirect(to: "/p/\(game.id.text)")

@@ -713,6 +713,72 @@ paths:
           content:
             application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: "#/components/schemas/Budget"}}}}}
         default: {$ref: "#/components/responses/Problem"}
+  /admin/v1/offers:
+    get:
+      operationId: listOffers
+      summary: List the plans that owners can choose, cheapest first.
+      responses:
+        "200":
+          description: The current state of the resource.
+          content:
+            application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: "#/components/schemas/Offer"}}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /admin/v1/plans/{plan}/offer:
+    parameters:
+      - {name: plan, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
+    put:
+      operationId: setOffer
+      summary: Let owners choose a plan.
+      requestBody: {required: true, content: {application/json: {schema: {type: object, additionalProperties: false, properties: {stripe_prices: {type: array, maxItems: 10, items: {type: string, maxLength: 255}}}}}}}
+      responses:
+        "200":
+          description: The current state of the resource.
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/Offer"}}
+        default: {$ref: "#/components/responses/Problem"}
+    delete:
+      operationId: withdrawOffer
+      summary: Stop offering a plan. Its tenants keep it.
+      responses:
+        "200":
+          description: The current state of the resource.
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/Offer"}}
+        default: {$ref: "#/components/responses/Problem"}
+  /admin/v1/tenants/{tenant}/subscription:
+    parameters:
+      - {name: tenant, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
+    get:
+      operationId: showSubscription
+      summary: Get a tenant's plan, payment status and next change.
+      responses:
+        "200":
+          description: The current state of the resource.
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/Subscription"}}
+        default: {$ref: "#/components/responses/Problem"}
+    put:
+      operationId: changeSubscription
+      summary: Choose an offered plan. Choosing the current one withdraws a requested change.
+      requestBody: {required: true, content: {application/json: {schema: {type: object, additionalProperties: false, required: [plan], properties: {plan: {$ref: "#/components/schemas/ID"}}}}}}
+      responses:
+        "200":
+          description: The current state of the resource.
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/Subscription"}}
+        default: {$ref: "#/components/responses/Problem"}
+  /admin/v1/tenants/{tenant}/subscription/portal:
+    parameters:
+      - {name: tenant, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
+    post:
+      operationId: openPortal
+      summary: Create a short-lived link to Stripe's customer portal.
+      responses:
+        "200":
+          description: The current state of the resource.
+          content:
+            application/json: {schema: {type: object, required: [url], properties: {url: {type: string}}}}
+        default: {$ref: "#/components/responses/Problem"}
   /admin/v1/projects/{project}/anomalies:
     parameters:
       - {name: project, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
@@ -1992,6 +2058,28 @@ components:
         used: {type: [string, integer], readOnly: true, description: Omitted for an `amount` budget if the plan has no prices.}
         reached: {type: integer, readOnly: true, description: The highest alert threshold reached. Omitted if none has been reached.}
     Budgets: {type: object, required: [budgets], properties: {budgets: {type: array, maxItems: 6, items: {$ref: "#/components/schemas/Budget"}}}}
+    Offer:
+      type: object
+      required: [plan, name, offered, base, currency, quota, stripe_prices]
+      properties:
+        plan: {$ref: "#/components/schemas/ID"}
+        name: {type: string}
+        offered: {type: boolean}
+        base: {type: [string, "null"], description: This month's base price.}
+        currency: {type: [string, "null"]}
+        quota: {$ref: "#/components/schemas/Quota"}
+        stripe_prices: {type: array, items: {type: string}}
+    Subscription:
+      type: object
+      required: [plan, status, stripe_customer, next_plan, changes_at, reason, checkout_url]
+      properties:
+        plan: {$ref: "#/components/schemas/ID"}
+        status: {enum: [none, incomplete, active, past_due], description: The state of the subscription at Stripe.}
+        stripe_customer: {type: [string, "null"]}
+        next_plan: {type: [string, "null"]}
+        changes_at: {type: [string, "null"], format: date-time}
+        reason: {enum: [requested, payment_failed, subscription_ended, null]}
+        checkout_url: {type: [string, "null"], description: Where to pay for the plan that was just chosen.}
     Quota:
       type: object
       additionalProperties: false

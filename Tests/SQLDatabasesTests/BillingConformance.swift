@@ -94,6 +94,47 @@ struct BillingConformance {
         }
     }
 
+    @Test(arguments: engines)
+    func `A stale subscription is refused together with its other writes`(_ engine: Engine?) async throws {
+        try await with(engine) { store, control in
+            let new = Subscription(tenant: TenantID("acme")!)
+            try await store.save(new)
+            var stored = try #require(try await store.subscription(of: new.tenant))
+            stored.customer = "cus_1"
+            try await store.save(stored, with: [.insert(.plan(.free))], .example, at: .example)
+            for stale in [new, stored] {
+                await #expect(throws: ControlError.conflict("The subscription of tenant acme")) {
+                    try await store.save(stale, with: [.insert(.plan(.studio))], .example, at: .example)
+                }
+            }
+            #expect(try await control.plans().map(\.id) == [Plan.free.id])
+            #expect(try await store.subscription(ofCustomer: "cus_1")?.version == 2)
+            #expect(try await store.subscriptions(after: nil, limit: 9).count == 1)
+            #expect(try await store.subscriptions(after: "acme", limit: 9) == [])
+        }
+    }
+
+    @Test(arguments: engines)
+    func `An offer replaces the plan's earlier one`(_ engine: Engine?) async throws {
+        try await with(engine) { store, _ in
+            var offer = Offer(plan: Plan.studio.id)
+            try await store.save(offer, .example, at: .example)
+            offer.isWithdrawn = true
+            try await store.save(offer, .example, at: .example)
+            #expect(try await store.offers() == [offer])
+        }
+    }
+
+    @Test func `Stored subscriptions keep their form`() throws {
+        let text = """
+            {"checkout":"cs_1","customer":"cus_1","remote":{"endSeconds":9,"endsWithPeriod":true,"id":"sub_1","plan":"studio",\
+            "prices":{"si_1":{"amount":1,"currency":"EUR","id":"price_1","meterID":"mtr_1"}},"startDay":3,"status":"past_due"},\
+            "scheduled":{"from":"studio","plan":"free","reason":"payment_failed","seconds":9},"tenant":"acme",\
+            "unreported":{"firstDay":3,"lastDay":4,"meters":["mtr_1"]},"version":2}
+            """
+        #expect(StoredDocument.text(try StoredDocument.value(Subscription.self, text)) == text)
+    }
+
     @Test func `Stored statements and budgets keep their form`() throws {
         let lines = ["scores", "entries", "stored_bytes", "webhooks"].map {
             #",{"amount":0,"meter":"\#($0)","quantity":0}"#

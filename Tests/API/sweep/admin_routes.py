@@ -38,7 +38,7 @@ LEAST_ROLES = {
     "listSessions": "admin", "recoverAccount": "operator",
     "listTokens": "admin", "showToken": "admin", "renameTenant": "owner", "deleteTenant": "owner",
     "restorePart": "operator", "setPlan": "operator", "suspendTenant": "operator", "resumeTenant": "operator", "undeleteTenant": "operator",
-    "listDeletedProjects": "viewer"}
+    "listDeletedProjects": "viewer", "listOffers": "viewer", "changeSubscription": "owner", "openPortal": "owner"}
 # These lock the sweep out, so they come last and succeed once.
 FINAL = ["deleteProject", "undeleteProject", "deleteProject", "purgeProject", "deleteTenant"]
 # A standalone node gets no further with the operations of clusters and regions.
@@ -110,7 +110,8 @@ class AdminRoutes:
     def send(self, operation: Operation, request: Request, secret: str) -> Response:
         """Undoes changes that would lock the sweep out."""
         response = self.checks.response(request, self.node.admin.send(request, bearer(secret)))
-        if response.code in STANDALONE:
+        # The portal needs Stripe. test_payments.py opens it.
+        if response.code in STANDALONE or (operation.name, response.code) == ("openPortal", "payment_refused"):
             self.checks.succeeded.add(operation.name)
         match operation.name if response.status < 300 else None:
             case "suspendTenant":
@@ -138,6 +139,8 @@ class AdminRoutes:
             "event": functools.cache(lambda: project.make_delivery(known["endpoint"]()))}
         if operation.name in ("recoverAccount", "endSession"):
             known["member"], known["session"] = project.make_session()
+        if operation.name == "changeSubscription":
+            known["plan"] = PLAN
         if operation.name == "createEndpoint":
             project.make_endpoint()
         return Arguments(operation, known, {}, self.sampling.chance)

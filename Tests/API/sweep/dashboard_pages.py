@@ -17,6 +17,8 @@ RANKS = [*ROLES, "operator"]
 EDGES = [*ODD_TEXTS, *map(str, ODD_NUMBERS)]
 # Only a node of a cluster offers it.
 CLUSTER_ACTIONS = {"drain"}
+# These succeed only with Stripe, in test_payments.py.
+STRIPE_ACTIONS = {"portal"}
 # A user's own account is independent of projects and roles. test_account_pages.py covers it.
 ACCOUNT_ACTIONS = {"password", "verify", "switch", "enable", "renew", "disable"}
 
@@ -30,6 +32,8 @@ def least_role(form: Form) -> str:
         return "admin"
     if form.method == "GET":
         return "developer" if form.path.endswith("/player/export") and "user" in form.fields else "viewer"
+    if form.path.endswith("/plan/change"):
+        return "owner"
     return "admin" if section in ("members", "name") or {"budget", "key", "can"} & set(form.fields) else "developer"
 
 
@@ -71,6 +75,7 @@ class DashboardPages:
         forms += [Form("POST", f"{self.home}/connections/{self.endpoint}", {"do": action, "event": ""})
                   for action in ("retry", "retry-failed", "skip")]
         forms += [Form("POST", "/service", {"do": action, "node": "1"}) for action in CLUSTER_ACTIONS]
+        forms += [Form("POST", f"{self.home}/plan/change", {"do": action}) for action in STRIPE_ACTIONS]
         forms.append(Form("POST", f"{self.home}/player", {"do": "reset-name", "user": PLAYER}))
         # A page may be out of date, so each leaderboard also gets the forms of the others.
         forms += [Form("POST", form.path.replace(own.id, board.id), form.fields)
@@ -80,7 +85,7 @@ class DashboardPages:
                 self.restore(form)
                 self.submit(form)
         return [*(f"GET /p/*{route}" for route in PAGES), *(f"POST /p/*{route}" for route in TARGETS),
-                *(f"do={action}" for action in ACTIONS if action not in ACCOUNT_ACTIONS | CLUSTER_ACTIONS)]
+                *(f"do={action}" for action in ACTIONS if action not in ACCOUNT_ACTIONS | CLUSTER_ACTIONS | STRIPE_ACTIONS)]
 
     def board_of(self, form: Form) -> Board | None:
         return next((board for board in self.boards if board.id in form.path.split("/")[4:]), None)

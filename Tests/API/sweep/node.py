@@ -34,6 +34,7 @@ class Node:
         self.webhook_url = f"http://127.0.0.1:{receiver.server_port}/"
         self.administer("POST", "/plans", {"id": PLAN, "name": "Priced", "quota": {"soft": True, "entries": 10**9}})
         self.administer("PUT", f"/plans/{PLAN}/prices", {"currency": "EUR", "base": "10"})
+        self.administer("PUT", f"/plans/{PLAN}/offer", {})
 
     def administer(self, method: str, path: str, body: object = None) -> Any:
         return self.admin.require(self.operator, method, f"/admin/v1{path}", body)

@@ -129,6 +129,10 @@ import Testing
         Case(.get, "statements/{month}", .operate), Case(.get, "plans/{plan}/prices", .operate),
         Case(.put, "plans/{plan}/prices", .operate, #"{"currency":"EUR"}"#),
         Case(.post, "plans/{plan}/prices/preview", .operate, #"{"currency":"EUR"}"#),
+        Case(.get, "offers", .own), Case(.put, "plans/{plan}/offer", .operate),
+        Case(.delete, "plans/{plan}/offer", .operate), Case(.get, "tenants/{tenant}/subscription", .right(.look)),
+        Case(.put, "tenants/{tenant}/subscription", .right(.own), #"{"plan":"unlimited"}"#),
+        Case(.post, "tenants/{tenant}/subscription/portal", .right(.own)),
         Case(.get, "plans", .operate),
         Case(.post, "plans", .operate, #"{"id":"indie","name":"Indie","quota":{}}"#),
         Case(.get, "plans/{plan}", .operate),
@@ -173,7 +177,8 @@ import Testing
             let needsDeletion = example.template.hasSuffix("/purge") || example.template.hasSuffix("/undelete")
             let cast = try await Cast(deletingProject: needsDeletion)
             let answer = try await cast.site.run { try await cast.send($0, example, as: caller) }
-            let expected = caller.expected(example)
+            // The tenant has never paid, so an authorised caller learns that it has no portal.
+            let expected = caller.expected(example) ?? (example.template.hasSuffix("/portal") ? "payment_refused" : nil)
             if answer.status < 300 ? expected != nil : answer.code != expected {
                 surprises.append("\(caller): \(answer.status) \(answer.body), expected \(expected ?? "success")")
             }

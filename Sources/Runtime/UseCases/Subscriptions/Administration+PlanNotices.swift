@@ -38,7 +38,7 @@ extension Administration {
     }
 
     private func mailOwners(of tenant: Tenant, _ subject: String, _ text: String, key: String) async throws {
-        let body = "\(text)\n\nYou can manage this under Plan in the dashboard:\n\(hooks.payments.dashboardURL())/\n"
+        let body = "\(text)\n\nYou can manage this under Plan in the dashboard.\n\(hooks.payments.dashboardURL())"
         try await hooks.payments.mail(key, tenant.id, subject, body)
     }
 }

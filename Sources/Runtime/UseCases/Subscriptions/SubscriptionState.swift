@@ -24,7 +24,8 @@ struct SubscriptionState: Equatable {
         trackUsage(of: remote, isNew: isNew, at: now)
         if remote.status == .pastDue {
             guard plan == paidPlan, subscription.scheduled?.reason != .paymentFailed else { return }
-            return schedule(Plan.free.id, at: now.advanced(by: Self.gracePeriod), .paymentFailed)
+            let deadline = min(now.advanced(by: Self.gracePeriod), subscription.scheduled?.time ?? .distantFuture)
+            return schedule(Plan.free.id, at: deadline, .paymentFailed)
         }
         let hasPaidUp = previous?.status == .pastDue && plan == Plan.free.id
         if isNew || hasPaidUp || previous?.plan != paidPlan { plan = paidPlan }

@@ -1,3 +1,4 @@
+import HTTPConventions
 import HTTPTypes
 import HummingbirdCore
 import NIOCore
@@ -10,7 +11,9 @@ enum StripeWebhook {
 
     static func receive(_ visit: Visit) async throws -> Response {
         guard visit.admin.hooks.payments.provider != nil else { throw AdminProblem.notFound }
-        let body = try await visit.request.body.collect(upTo: bodyByteCountMax)
+        guard let body = try? await visit.request.body.collect(upTo: bodyByteCountMax) else {
+            throw AdminProblem(.bodyTooLarge, "The event is incomplete or larger than 1 MiB.")
+        }
         try await visit.admin.receivePaymentWebhook(
             Array(body.readableBytesView), signature: visit.request.headers[signature] ?? "")
         return Response(status: .noContent)

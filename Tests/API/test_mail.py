@@ -134,7 +134,7 @@ class Delivery(MailTest):
         member = cluster.administer("POST /tenants/default/members", {"email": OWNER, "role": "owner"})
         token = cluster.administer(f"POST /members/{member['id']}/tokens", {"name": "test"})["token"]
         guests = [f"guest-{number}@example.com" for number in range(9)]
-        self.box.refusals = dict.fromkeys(guests[:3], "451 Greylisted")
+        self.box.refusals = dict.fromkeys(guests[:3], "554 5.7.1 Relay access denied")
         with ThreadPoolExecutor(3) as pool:
             list(pool.map(invite, ports * 3, [token] * 9, guests))
         eventually(lambda: len(self.box.messages) >= 6)

@@ -57,7 +57,7 @@ package struct SMTPTransport: MailTransport {
             context.toOpaque(), &buffer)
         if isAccepted { return nil }
         let reason = String(decoding: buffer.prefix { $0 >= UInt8(ascii: " ") }, as: UTF8.self)
-        // 55x rejects this message. The operator can still fix other 5xx replies, such as 535 for a wrong password.
-        return MailFailure(reason, isPermanent: reason.hasPrefix("55"))
+        // 55x rejects this message. The operator can still fix a wrong password (535) or a relay policy (5.7.x).
+        return MailFailure(reason, isPermanent: reason.hasPrefix("55") && !reason.dropFirst(4).hasPrefix("5.7."))
     }
 }

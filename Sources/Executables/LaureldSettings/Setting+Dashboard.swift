@@ -26,6 +26,9 @@ extension Settings {
     /// Whether browsers reach the public dashboard over TLS, directly or through a proxy.
     package var isDashboardHTTPS: Bool { isDashboardSecure || dashboardURL?.hasPrefix("https:") == true }
 
+    /// A wildcard listen address is of no use in links.
+    var lacksDashboardURL: Bool { dashboardURL == nil && ["0.0.0.0", "::"].contains((dashboard ?? admin)?.host) }
+
     var dashboardProblems: [String] {
         var problems: [String] = []
         if isDashboardSecure, tlsCertificate == nil { problems.append("dashboard-tls: needs a tls-certificate") }
@@ -33,6 +36,9 @@ extension Settings {
             problems.append(
                 "dashboard: '\(dashboard.host)' can be reached from other machines, and passwords would travel in clear text: set dashboard-tls: on, or set dashboard-url to your proxy's https:// URL"
             )
+        }
+        if lacksDashboardURL, stripeSecretKey != nil || singleSignOn.issuer != nil {
+            problems.append("dashboard-url: is needed for redirects from Stripe and single sign-on")
         }
         if signUp == .open, mail.url == nil { problems.append("sign-up: open needs smtp, to verify addresses") }
         return problems

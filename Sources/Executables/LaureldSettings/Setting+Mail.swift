@@ -51,7 +51,7 @@ extension Settings {
         if mail.isInsecure, mail.password != nil, url.hasPrefix("smtp:") {
             problems.append("smtp-insecure: would send smtp-password in clear text")
         }
-        if dashboardURL == nil, ["0.0.0.0", "::"].contains((dashboard ?? admin)?.host) {
+        if lacksDashboardURL {
             problems.append("smtp: needs dashboard-url for the links in its messages")
         }
         return problems

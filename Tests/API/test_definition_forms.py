@@ -7,6 +7,7 @@ from stage import Document, Stage
 from sweep.clients import Response
 from sweep.html_forms import Form, Page, link
 from sweep.node import Node
+from sweep.projects import Project
 
 EVERYTHING: Document = {
     "title": '<b>"Cup"</b>', "tie": "shared_dense", "hold_claims": "confirmation", "builds": {"required": True},
@@ -107,6 +108,27 @@ class DefinitionForms(Stage):
         self.save({"id": "copy"})
         self.assertEqual([self.stored("cup"), self.stored("copy")], [before, before])
 
+    def test_a_new_format_keeps_the_bounds(self) -> None:
+        self.create("cup", EVERYTHING)
+        wanted = self.stored("cup")
+        wanted["columns"][0]["format"] = "duration_ms"
+        self.open("leaderboards/cup/definition")
+        self.save({"columns-0-format": "duration_ms"})
+        self.assertEqual(self.stored("cup"), wanted)
+
+    def test_a_definition_is_copied_to_the_live_project_but_not_by_another_tenant(self) -> None:
+        self.create("cup", EVERYTHING)
+        rehearsed = self.stored("cup")
+        self.open("leaderboards/cup/definition")
+        self.show(self.send(next(each for each in self.page.links if each.path == "/p/default/define")))
+        self.save({})
+        self.project = "default"
+        self.key = self.make_key("read")
+        self.assertEqual(self.stored("cup"), rehearsed)
+        rival = Project(self.node, "outsider")
+        self.cookie = self.send(Form("POST", "/sign-in", {"token": rival.tokens["owner"]})).headers["set-cookie"]
+        self.assertEqual([self.send(link(f"/p/{rival.id}/define{query}")).status for query in ("", "?copy=lab/cup")], [200, 404])
+
     def test_templates_take_scores_and_use_the_time_zone_of_the_project(self) -> None:
         self.configure(time_zone="Asia/Tokyo")
         for template, board in (("time-trial", "time-trial"), ("weekly-league", "league"), ("clan-war", "clan-war")):
@@ -146,7 +168,7 @@ class DefinitionForms(Stage):
         self.create("cup", EVERYTHING)
         self.open("define?copy=cup")
         for name in self.form.fields.keys() - {"copy"}:
-            for value in ("", "nan", "0,0", "0000-01-01T00:00", "4294967295d", "-1", str(2**63 - 1), str(-2**63)):
+            for value in ("", "nan", "0,0", "0000-01-01T00:00", "4294967295d", "-1", "0", str(2**63 - 1), str(-2**63)):
                 self.assertEqual(self.send(self.form.having({name: value, "edit": "preview"})).status, 200, (name, value))
 
     def test_an_outdated_form_changes_nothing(self) -> None:

@@ -2,15 +2,14 @@ import Leaderboards
 
 /// Groups, the tournament and rewards.
 extension DefinitionFields {
-    private typealias Minimum = FieldFormat<Column.Value?>
+    typealias Minimum = FieldFormat<Column.Value?>
 
-    func contest(_ definition: inout LeaderboardDefinition, windows: References, dimensions: References) {
-        let minimum = FieldFormat.score(of: definition.columns.first ?? Template.points, definition.notations[0])
-        if !dimensions.isEmpty || !definition.contest.groups.isEmpty || form.submitted("groups") != nil {
-            groups(&definition.contest.groups, dimensions)
+    func contest(_ contest: inout Contest, _ windows: References, _ dimensions: References, _ minimum: Minimum) {
+        if !dimensions.isEmpty || !contest.groups.isEmpty || form.submitted("groups") != nil {
+            groups(&contest.groups, dimensions)
         }
-        tournament(&definition.contest.tournament, windows, dimensions, minimum.optional)
-        rewards(&definition.contest, windows, minimum.optional)
+        tournament(&contest.tournament, windows, dimensions, minimum)
+        rewards(&contest, windows, minimum)
     }
 
     private func groups(_ groups: inout [GroupRule], _ dimensions: References) {

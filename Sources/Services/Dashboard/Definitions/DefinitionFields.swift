@@ -22,10 +22,13 @@ struct DefinitionFields {
             if !exists, let problem = NewBoard.problem(withID: id) { form.fail("id", problem) }
             form.input("title", "Title", &definition.title, FieldFormat.plain.optional)
         }
+        let stored = definition.notations[0]
         scores(&definition)
+        let notation = exists ? stored : definition.notations[0]
+        let minimum = FieldFormat.score(of: definition.columns.first ?? Template.points, notation).optional
         let windows = seasons(&definition.windows)
         let dimensions = dimensions(&definition)
-        contest(&definition, windows: windows, dimensions: dimensions)
+        contest(&definition.contest, windows, dimensions, minimum)
         if !exists, definition.cohortWindow != nil, !definition.dimensions.contains(Tournament.cohortDimension) {
             definition.dimensions.append(Tournament.cohortDimension)
         }
@@ -85,9 +88,11 @@ struct DefinitionFields {
         var (format, unit) = (notation?.format, notation?.unit)
         form.select("format", "Format", &format, Self.formats)
         form.input("unit", "Unit", &unit, FieldFormat.plain.optional, hint: "Optional, such as m or coins.")
+        // A new format must not rescale stored bounds, as the game keeps sending the same numbers.
+        let stored = notation
         notation = Notation(format: format, unit: unit)
         form.more("Bounds and rounding") {
-            let score = FieldFormat.score(of: column, notation).optional
+            let score = FieldFormat.score(of: column, exists ? stored : notation).optional
             form.input("min", "Lowest possible score", &column.minimum, score)
             form.input("max", "Highest possible score", &column.maximum, score)
             form.locked(if: exists) {

@@ -24,16 +24,11 @@ struct DefinitionPage: DashboardPage {
 
     private static func read(_ context: RequestContext) async throws -> Self {
         if !context.id.isEmpty {
-            let current = try await definition(of: context.id, context)
+            let current = try await definition(of: context.key, context)
             let version = context.form["version"] ?? String(current.version)
             return Self(state: context.state, original: current, originalID: context.id, source: ("version", version))
         }
-        if let id = context.form["copy"] ?? context.query["copy"] {
-            var copy = try await definition(of: id, context)
-            copy.dimensions = copy.dimensions.filter { !copy.isCohort($0) }
-            copy.clockOffsetMilliseconds = 0
-            return Self(state: context.state, original: copy, source: ("copy", id))
-        }
+        if let path = context.form["copy"] ?? context.query["copy"] { return try await copy(of: path, context) }
         let name = context.form["template"] ?? context.query["template"] ?? Template.blank.rawValue
         guard let template = Template(rawValue: name) else { throw AdminProblem.notFound }
         return Self(
@@ -41,9 +36,25 @@ struct DefinitionPage: DashboardPage {
             originalID: template.about.id, source: ("template", name))
     }
 
-    private static func definition(of id: String, _ context: RequestContext) async throws -> LeaderboardDefinition {
-        guard LeaderboardDefinition.isID(Array(id.utf8)) else { throw AdminProblem.notFound }
-        let definition = try await context.service.describe(context.key(id)).value.definition
+    /// - Parameter path: `ID`, or `PROJECT/ID` for a leaderboard of another project
+    private static func copy(of path: String, _ context: RequestContext) async throws -> Self {
+        var (key, newID) = (context.key(path), "")
+        if case let parts = path.split(separator: "/"), parts.count == 2, let other = ProjectID(parts[0]) {
+            guard try await !context.admin.project(other, context.call).isDeleted else { throw AdminProblem.notFound }
+            newID = String(parts[1])
+            key = LeaderboardKey(project: other.text, id: newID)
+        }
+        var copy = try await definition(of: key, context)
+        copy.dimensions = copy.dimensions.filter { !copy.isCohort($0) }
+        copy.clockOffsetMilliseconds = 0
+        return Self(state: context.state, original: copy, originalID: newID, source: ("copy", path))
+    }
+
+    private static func definition(of key: LeaderboardKey, _ context: RequestContext) async throws
+        -> LeaderboardDefinition
+    {
+        guard LeaderboardDefinition.isID(Array(key.id.utf8)) else { throw AdminProblem.notFound }
+        let definition = try await context.service.describe(key).value.definition
         if definition.isPlainSet { throw ServiceError.refused(.objection(.plainSet)) }
         return definition
     }
@@ -83,7 +94,7 @@ struct DefinitionPage: DashboardPage {
               <form class="editor" method="post" action="\(exists ? boardPath + "/definition" : home + "/define")" autocomplete="off">
                 <button hidden></button><input type="hidden" name="\(source.name)" value="\(source.value)">
                 \(problems(binder))\(draft.fields)\(mayChange ? buttons : nil)</form>
-              <div class="beside">\(preview(draft))\(lockedFields)</div></div>
+              <div class="beside">\(preview(draft))\(lockedFields)\(copyLinks)</div></div>
             \(query["done"] == "save" && !form.has("edit") ? toast("Saved.") : nil)
             """)
     }
@@ -141,6 +152,18 @@ struct DefinitionPage: DashboardPage {
             <section><h2>What stays fixed</h2><p>Once created, a leaderboard keeps its ID, columns, ties, dimensions, \
             the schedule of each repeating window, and whether it has cohorts.</p>\(exists && mayChange ? ways : nil)</section>
             """
+    }
+
+    /// Takes a rehearsed definition to the live game, or a live one to a test project.
+    private var copyLinks: HTML? {
+        let others = state.menu.items.filter { $0.tenant == project.tenant && $0.environment != project.environment }
+        guard exists, mayChange, !others.isEmpty else { return nil }
+        let path = Form.encoded("\(project.id.text)/\(id)")
+        let links: [HTML] = others.map {
+            "<li><a href=\"/p/\($0.id.text)/define?copy=\(path)\"><bdi>\($0.name)</bdi></a></li>"
+        }
+        let kind = project.environment == .test ? "live" : "test"
+        return "<section><h2>Copy to a \(kind) project</h2><ul class=\"marks\">\(links)</ul></section>"
     }
 
     // MARK: Saving

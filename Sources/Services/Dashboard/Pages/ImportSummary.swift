@@ -24,11 +24,15 @@ struct ImportSummary: View {
         let late: HTML? =
             tally.late == 0
             ? nil : "<p>\(Words.count(tally.late, "score")) came too late for a season that has closed.</p>"
+        let skipped: HTML? =
+            tally.skipped == 0
+            ? nil
+            : "<p>A file is remembered for 24 hours, including its refused rows. Put those in a file of their own.</p>"
         return importFrame(
             "<strong>\(Words.count(tally.entered, "score"))</strong> entered.",
             "<a href=\"\(boardPath)\">See the ranking</a>, or <a href=\"\(boardPath)/import\">import another file</a>.",
             """
-            <div class="wide page split"><section><h2>\(Words.count(file.scoreCount + file.badRowCount, "row"))</h2><ul class="marks">\(items)</ul>\(late)</section>
+            <div class="wide page split"><section><h2>\(Words.count(file.scoreCount + file.badRowCount, "row"))</h2><ul class="marks">\(items)</ul>\(late)\(skipped)</section>
             \(rowProblems(reasons, of: tally.refused.count, "refused"))\(rowProblems(file.badRows, of: file.badRowCount, "left out"))</div>
             """)
     }

@@ -196,7 +196,9 @@ class Linking(StandInTest):
 
     def test_an_invitation_needs_its_address_and_consent(self) -> None:
         start, page = f"/sso?invitation={self.invitation}", f"/join?code={self.invitation}"
-        self.assert_refused(self.sign_in("other@example.com", start), "This invitation is for another")
+        refusal = self.sign_in("other@example.com", start)
+        self.assert_refused(refusal, "This invitation is for another")
+        self.assertIn(f'href="{page}"', refusal.text)
         self.visitor.headers["Sec-Fetch-Site"] = "cross-site"
         self.assertEqual(self.visitor.get(start).headers["location"], page)
         self.invite(tenant=self.ask("POST", "/admin/v1/tenants", {"name": "Rival"})["id"])

@@ -25,8 +25,8 @@ enum SingleSignOn {
         guard let provider = visit.settings.singleSignOn else { throw AdminProblem.notFound }
         let invitation = visit.query["invitation"]
         // The provider may not ask anything, so a link on another site could accept an invitation unnoticed.
-        if let invitation, visit.request.headers[.secFetchSite] ?? "same-origin" != "same-origin" {
-            return .redirect(to: "/join?code=\(Form.encoded(invitation))")
+        if invitation != nil, visit.request.headers[.secFetchSite] ?? "same-origin" != "same-origin" {
+            return .redirect(to: origin(visit.query))
         }
         let secret = base64URL(visit.settings.random(32))
         let now = visit.settings.now()
@@ -43,7 +43,7 @@ enum SingleSignOn {
             visit.setCookie(cookie, sealed, lifetime: lifetime, in: &response)
             return response
         } catch {
-            return page(of: error, next: visit.next, visit)
+            return page(of: error, backTo: origin(visit.query), visit)
         }
     }
 
@@ -65,7 +65,7 @@ enum SingleSignOn {
             visit.setCookie(cookie, "", lifetime: .zero, in: &response)
             return response
         } catch {
-            return page(of: error, next: state["next"] ?? "/", visit)
+            return page(of: error, backTo: origin(state), visit)
         }
     }
 
@@ -73,7 +73,13 @@ enum SingleSignOn {
         SignOnAttempt(secret: secret, redirectURI: visit.settings.dashboardURL() + callbackPath)
     }
 
-    private static func page(of error: any Error, next: String, _ visit: Visit) -> Response {
+    /// The page on which the sign-in began.
+    private static func origin(_ fields: Form) -> String {
+        if let code = fields["invitation"] { return "/join?code=\(Form.encoded(code))" }
+        return "/sign-in?next=\(Form.encoded(fields["next"] ?? "/"))"
+    }
+
+    private static func page(of error: any Error, backTo origin: String, _ visit: Visit) -> Response {
         let problem: AdminProblem
         switch error as? SignOnFailure {
         case .refused(let reason): problem = AdminProblem(.forbidden, reason)
@@ -90,7 +96,7 @@ enum SingleSignOn {
             "Single sign-on failed",
             """
             <p class="also">\(problem.detail)</p>
-            <p class="acts"><a class="button first" href="/sign-in?next=\(Form.encoded(next))">Back to sign-in</a></p>
+            <p class="acts"><a class="button first" href="\(origin)">Go back</a></p>
             """
         ).refusing(with: problem)
     }

@@ -64,7 +64,8 @@ struct Gateway {
             if addsKey, fields[.apiKey] == nil, fields[.authorization] == nil { fields[.apiKey] = Gateway.key.text }
             if fields[.requestID] == nil { fields[.requestID] = "test" }
             if body != nil, fields[.contentType] == nil { fields[.contentType] = "application/json" }
-            return try await client.send(method, path, fields, body.map { ByteBuffer(bytes: $0) })
+            let raw = try await client.send(method, path, fields, body.map { ByteBuffer(bytes: $0) })
+            return Answer(status: raw.status.code, headers: raw.headers, body: String(buffer: raw.body))
         }
 
         func get(_ path: String, headers: HTTPFields = [:]) async throws -> Answer {

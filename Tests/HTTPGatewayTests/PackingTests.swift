@@ -126,8 +126,6 @@ extension Gateway.Client {
     {
         var fields = headers
         fields[.apiKey] = Gateway.key.text
-        return try await client.execute(uri: path, method: method, headers: fields, body: nil) {
-            Gateway.RawAnswer(status: $0.status, headers: $0.headers, body: $0.body)
-        }
+        return try await client.send(method, path, fields, nil)
     }
 }

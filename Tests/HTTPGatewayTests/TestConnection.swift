@@ -13,7 +13,7 @@ struct TestConnection {
 
     /// Nil without a socket.
     var port: Int?
-    let send: @Sendable (HTTPRequest.Method, String, HTTPFields, ByteBuffer?) async throws -> Gateway.Answer
+    let send: @Sendable (HTTPRequest.Method, String, HTTPFields, ByteBuffer?) async throws -> Gateway.RawAnswer
 
     static func direct<Value>(to server: HTTPServer, _ story: @Sendable (Self) async throws -> Value) async throws
         -> Value
@@ -22,7 +22,7 @@ struct TestConnection {
             try await story(
                 Self { method, path, headers, body in
                     let answer = try await client.execute(uri: path, method: method, headers: headers, body: body)
-                    return .init(status: answer.status.code, headers: answer.headers, body: String(buffer: answer.body))
+                    return .init(status: answer.status, headers: answer.headers, body: answer.body)
                 })
         }
     }
@@ -40,8 +40,7 @@ struct TestConnection {
         let connection = Self(port: port) { method, path, headers, body in
             let answer = try await client.execute(
                 .init(path, method: method, authority: "localhost", headers: headers, body: body))
-            return .init(
-                status: answer.status.code, headers: answer.headers, body: String(buffer: answer.body ?? ByteBuffer()))
+            return .init(status: answer.status, headers: answer.headers, body: answer.body ?? ByteBuffer())
         }
         let value = try await story(connection)
         try await client.shutdown()

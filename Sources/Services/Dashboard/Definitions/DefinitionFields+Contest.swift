@@ -81,7 +81,7 @@ extension DefinitionFields {
         form.section("Rewards", "A player gets the first reward that they qualify for, so list the best one first.") {
             form.list(list, &contest.rewards) { reward, _ in
                 form.input("name", "Name", &reward.name, .plain)
-                limit("rank", "Down to place", &reward.rank)
+                limit("rank", "Down to rank", &reward.rank)
                 form.input("percent", "Or the top percent", &reward.millionths, FieldFormat.percent.optional)
                 form.input(
                     "prize", "Prize", &reward.prize, FieldFormat.jsonObject.optional,
@@ -92,7 +92,9 @@ extension DefinitionFields {
                     form.input("league", "Only in the league", &reward.league, FieldFormat.plain.optional)
                 }
             }
-            form.select("hold_claims", "Rewards can be claimed", &contest.claimHold, BoardRules.claimHolds)
+            form.wide {
+                form.select("hold_claims", "Rewards can be claimed", &contest.claimHold, BoardRules.claimHolds)
+            }
         }
     }
 

@@ -77,6 +77,9 @@ final class FormBinder {
         append("<details\(problemLinks.count > count ? " open" : "")><summary>\(summary)</summary>\(fields)</details>")
     }
 
+    /// Gives fields with long values a line of their own.
+    func wide(_ body: () -> Void) { append("<div class=\"stack\">\(capture(body))</div>") }
+
     /// Returns what `body` renders.
     func capture(_ body: () -> Void) -> HTML {
         let start = output.count

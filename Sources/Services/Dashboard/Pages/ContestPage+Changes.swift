@@ -36,7 +36,7 @@ extension ContestPage {
             + [button("Send 100 made-up scores", to: boardPath, [("do", "fill")], kind: "button")]
         return """
             <section><h2>Try it out</h2><p>Its clock shows <strong>\(moment(definition.time(at: now)))</strong>. It can’t go back once there are scores.</p>
-            \(mayChange ? "<div class=\"acts\">\(buttons)\(seasonSkip)</div>\(clockForm)" : nil)</section>
+            \(mayChange ? "<div class=\"acts\">\(buttons)\(seasonSkip)\(clockForm)</div>" : nil)</section>
             """
     }
 

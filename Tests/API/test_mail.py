@@ -22,7 +22,7 @@ def invite(port: int, token: str, address: str) -> None:
     visitor = Visitor(port)
     visitor.headers["Host"] = "forged.example"
     visitor.post("/sign-in", token=token)
-    response = visitor.post("/p/default/members", do="invite", email=address, role="viewer")
+    response = visitor.post("/p/default/members", do="invite", email=address, role="owner")
     assert response.status < 400 and "sign-in" not in response.headers.get("location", ""), response
 
 
@@ -108,7 +108,7 @@ class Delivery(MailTest):
                 database.execute("UPDATE mail_outbox SET queued_at = queued_at - 86400000")
                 database.executemany("INSERT INTO mail_outbox VALUES (?, x'00', 1 << 50, 1 << 50, 0)", ([n] for n in range(10_000)))
             self.node.line("couldn't be delivered within a day")
-            self.assertRaisesRegex(AssertionError, "status=503", self.invite, OWNER)
+            self.assertRaisesRegex(AssertionError, "^503", self.invite, OWNER)
             self.assertEqual(database.execute("SELECT COUNT(*) FROM mail_outbox").fetchall(), [(10_001,)])
 
     def test_a_silent_server_delays_neither_requests_nor_shutdown(self) -> None:

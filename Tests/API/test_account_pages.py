@@ -74,7 +74,7 @@ class WithoutMail(AccountPagesTest):
 
     def enable_second_factor(self) -> tuple[str, list[str]]:
         page = self.owner.get(FACTOR)
-        secret, setup = find(r'id="secret">(\w+)', page), find(r'name="setup" value="(.*?)"', page)
+        secret, setup = find(r'id="secret".*?>(\w+)', page), find(r'name="setup" value="(.*?)"', page)
         page = self.owner.post(FACTOR, do="enable", setup=setup, code="wrong", password=PASSWORD)
         self.assert_refused(page, 422, "code")
         self.assertIn(secret, page.text)

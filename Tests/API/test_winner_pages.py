@@ -67,7 +67,7 @@ class PublicPages(DisplayTest):
         self.assertEqual(self.post(f"{PAGE}/public?page=harbour", fields), 303)
 
     def pages(self) -> Any:
-        return self.do("GET", "/admin/v1/projects/default/settings")["public_boards"]
+        return self.do("GET", "/admin/v1/projects/default/settings")["settings"]["public_boards"]
 
     def test_the_page_and_its_stream_show_one_value(self) -> None:
         self.await_words("/b/gp", "Grand <Prix> & Co")

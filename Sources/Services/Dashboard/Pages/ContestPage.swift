@@ -121,7 +121,7 @@ struct ContestPage: DashboardPage {
             let cohort: HTML? = hasCohorts ? "<td class=\"num\">\(place.cohort.map { String($0) } ?? "")</td>" : nil
             return """
                 <tr><td class="place">\(award.rank)</td><th scope="row">\(link(to: text(of: place.user)))</th>\
-                <td>\(award.reward.name)</td>\(cohort)<td class="num extra soft">\(award.claimedAt.map(Words.shortDay) ?? unclaimed)</td></tr>
+                <td class="reward">\(award.reward.name)</td>\(cohort)<td class="num extra soft">\(award.claimedAt.map(Words.shortDay) ?? unclaimed)</td></tr>
                 """
         }
         let all = SeasonResultPage.address(boardPath, window: window, season: season)

@@ -66,8 +66,7 @@ struct ImportPreview: View {
         return """
             <section><h2>\(rows.count < file.scoreCount ? "The first scores" : "The scores")</h2>
             <table class="list"><thead><tr><th scope="col" class="extra">Row</th><th scope="col">Player</th><th scope="col">Time (UTC)</th><th scope="col" class="num">Score</th></tr></thead><tbody>\(rows)</tbody></table>
-            <p>\(warning)An import can’t be undone.</p>
-            <p class="acts"><button class="button first" name="confirm" value="\(fingerprint)">Import \(Words.count(file.scoreCount, "score"))</button></p></section>
+            <p class="acts"><button class="button first" name="confirm" value="\(fingerprint)">Import \(Words.count(file.scoreCount, "score"))</button> <span>\(warning)An import can’t be undone.</span></p></section>
             """
     }
 

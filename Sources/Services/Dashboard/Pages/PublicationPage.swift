@@ -21,9 +21,9 @@ struct PublicationPage: DashboardPage {
         let current = publicPages.first { $0.slug == query["page"] }
         let blank = PublicBoard(slug: publicPages.isEmpty ? PublicBoard.slug(of: id) : "", leaderboard: id)
         let mistake = mistake()
-        let link = current.map { "\(state.publicURL)/b/\($0.slug)" }
         let remark: HTML =
-            link.map { "It is at <a href=\"\($0)\"><bdi>\($0)</bdi></a>." } ?? "Everybody who has its link can see it."
+            current.map { "It is at <a href=\"\(state.publicURL)/b/\($0.slug)\"><bdi>/b/\($0.slug)</bdi></a>." }
+            ?? "Everybody who has its link can see it."
         let editor: HTML = """
             <form class="stack" method="post" action="\(boardPath)/public"><input type="hidden" name="page" value="\(current?.slug ?? "")">\(mistake.message)
               \(fields(mistake.isMade ? form : Form((current ?? blank).formText)))

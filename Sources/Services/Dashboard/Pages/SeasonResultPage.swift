@@ -116,8 +116,8 @@ struct SeasonResultPage: DashboardPage {
                     "<small><a href=\"\(address)\">cohort \(number)</a>\(place.league.map { ", " + $0 } ?? "")</small>"
             }
             return """
-                <tr><td class="place">\(place.rank)</td><th scope="row">\(link(to: text(of: place.user)))\(cohort)</th>\
-                <td>\(outcome(of: place))</td><td class="num score">\(format.text(place.score))</td></tr>
+                <tr><td class="place">\(place.rank)</td><th scope="row">\(link(to: text(of: place.user)))</th>\
+                <td class="reward">\(outcome(of: place))\(cohort)</td><td class="num score">\(format.text(place.score))</td></tr>
                 """
         }
         return """

@@ -37,6 +37,7 @@ class Winners(DisplayTest):
         self.assertEqual(self.players(f"{result}&dimension=clan&value=%3C1%26"), list(range(1, 600, 12)))
         self.assertEqual(self.post(f"{result}&show=winners", {"do": "confirm-result"}), 303)
         self.assertEqual(self.do("GET", f"{BOARD}/result?{season}")["state"], "settled")
+        self.assertIn('gold {"coins":5}', self.words(result))
         rows = list(csv.DictReader(self.browse(link(f"{PAGE}/winners.csv?{season}")).splitlines()))
         self.assertEqual([(row["cohort"], row["player"], row["prize"]) for row in rows],
                          [(str(n // 5 + 1), f"p{n}", '{"coins":5}') for n in winners])

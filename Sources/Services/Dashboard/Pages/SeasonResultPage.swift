@@ -69,7 +69,7 @@ struct SeasonResultPage: DashboardPage {
               <p class="when"><a href="\(home)/leaderboards">Leaderboards</a> / <a href="\(boardPath)">\(thisBoard)</a></p>
               <h1 class="say">The result of \(season) is <strong>\(result.state.inWords)</strong>.</h1><p class="also">\(status)</p></div></header>
             <div class="wide page split"><section><h2>\(heading)</h2>\(action)\(tabs)\(table)\(remarks)</section>
-              <div class="beside">\(dimensionFilter(definition, board, at: path))\(hiddenClaims)\(rules)\(ResultLinks.section(others, boardPath: boardPath))</div></div>
+              <div class="beside">\(dimensionFilter(definition, board, at: path))\(hiddenClaims)\(rules)\(prizes)\(ResultLinks.section(others, boardPath: boardPath))</div></div>
             \(mayConfirm ? confirmation : nil)\(isDone ? toast("The result is confirmed.") : nil)
             """)
     }
@@ -180,6 +180,13 @@ struct SeasonResultPage: DashboardPage {
             <section><h2>Rules of this season</h2>\(list)
             <p class="small">A player who is erased, or hidden by a rule after the closing, <a href="/docs/build/rewards">keeps their place</a>.</p></section>
             """
+    }
+
+    private var prizes: HTML? {
+        let items: [HTML] = result.rewards.compactMap { reward in
+            reward.prize.map { "<li>\(reward.name) <bdi>\(String(decoding: $0, as: UTF8.self))</bdi></li>" }
+        }
+        return items.isEmpty ? nil : "<section><h2>Prizes</h2><ul class=\"marks\">\(items)</ul></section>"
     }
 
     private var confirmation: HTML {

@@ -104,6 +104,14 @@ def accessibility(visitor: Visitor, paths: list[str]) -> None:
             for path in paths:
                 visitor.open(page, path)
                 visitor.problems += [f"{path} {look}: {flaw}" for flaw in flaws(page)]
+            visitor.open(page, "/sign-in")
+            page.fill("#email", "nobody@example.com")
+            page.fill("#password", "wrong")
+            with page.expect_navigation():
+                page.keyboard.press("Enter")
+            # axe doesn't judge the contrast of text over a picture.
+            page.locator(".crest").evaluate("crest => crest.remove()")
+            visitor.problems += [f"a refused sign-in {look}: {flaw}" for flaw in flaws(page)]
             page.evaluate("document.body.append(new Image())")
             visitor.expect(len(barriers(page)) > 0, "a picture without a text isn't found")
 

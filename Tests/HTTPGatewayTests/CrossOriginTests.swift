@@ -23,7 +23,8 @@ import Testing
     private func ask(_ client: Gateway.Client, _ path: String, origin: String, method: String = "POST") async throws
         -> Gateway.Answer
     {
-        try await client.client.send(.options, path, [.origin: origin, .accessControlRequestMethod: method], nil)
+        Gateway.Answer(
+            try await client.client.send(.options, path, [.origin: origin, .accessControlRequestMethod: method], nil))
     }
 
     @Test("A preflight request needs no key")

@@ -64,8 +64,7 @@ struct Gateway {
             if addsKey, fields[.apiKey] == nil, fields[.authorization] == nil { fields[.apiKey] = Gateway.key.text }
             if fields[.requestID] == nil { fields[.requestID] = "test" }
             if body != nil, fields[.contentType] == nil { fields[.contentType] = "application/json" }
-            let raw = try await client.send(method, path, fields, body.map { ByteBuffer(bytes: $0) })
-            return Answer(status: raw.status.code, headers: raw.headers, body: String(buffer: raw.body))
+            return Answer(try await client.send(method, path, fields, body.map { ByteBuffer(bytes: $0) }))
         }
 
         func get(_ path: String, headers: HTTPFields = [:]) async throws -> Answer {
@@ -114,5 +113,11 @@ struct Gateway {
 extension String {
     fileprivate func range(of other: String) -> Range<String.Index>? {
         ranges(of: other).first
+    }
+}
+
+extension Gateway.Answer {
+    init(_ raw: Gateway.RawAnswer) {
+        self.init(status: raw.status.code, headers: raw.headers, body: String(buffer: raw.body))
     }
 }

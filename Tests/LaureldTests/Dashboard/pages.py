@@ -98,20 +98,26 @@ def unreachable(page: Page) -> int:
     return max(0, wanted - int(page.evaluate("reached.size")))
 
 
+def refused_sign_in(visitor: Visitor, page: Page) -> Page:
+    visitor.open(page, "/sign-in")
+    page.fill("#email", "nobody@example.com")
+    page.fill("#password", "wrong")
+    with page.expect_navigation():
+        page.keyboard.press("Enter")
+    # axe doesn't judge the contrast of text over a picture.
+    page.locator(".crest").evaluate("crest => crest.remove()")
+    return page
+
+
 def accessibility(visitor: Visitor, paths: list[str]) -> None:
     for look in LOOKS:
         with visitor.page(**look) as page:
             for path in paths:
                 visitor.open(page, path)
                 visitor.problems += [f"{path} {look}: {flaw}" for flaw in flaws(page)]
-            visitor.open(page, "/sign-in")
-            page.fill("#email", "nobody@example.com")
-            page.fill("#password", "wrong")
-            with page.expect_navigation():
-                page.keyboard.press("Enter")
-            # axe doesn't judge the contrast of text over a picture.
-            page.locator(".crest").evaluate("crest => crest.remove()")
-            visitor.problems += [f"a refused sign-in {look}: {flaw}" for flaw in flaws(page)]
+            # In its own tab, since the console reports the refusal's status as an error.
+            with page.context.new_page() as tab:
+                visitor.problems += [f"a refused sign-in {look}: {flaw}" for flaw in flaws(refused_sign_in(visitor, tab))]
             page.evaluate("document.body.append(new Image())")
             visitor.expect(len(barriers(page)) > 0, "a picture without a text isn't found")
 

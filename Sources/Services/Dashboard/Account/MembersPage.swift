@@ -71,7 +71,7 @@ struct MembersPage: DashboardPage {
             "Members", in: nil,
             """
             <header class="field"><div class="wide"><h1 class="say">\(title)</h1>
-            <p class="also">A member has the same role in all projects of the tenant \(project.tenant.text).</p></div></header>
+            <p class="also">A member has the same role in all of this studio’s projects.</p></div></header>
             <div class="wide page">\(fresh)\(table)\(invitationList(roles))\(adding)</div>
             \(dialogs)
             \(memberChanged())
@@ -214,7 +214,7 @@ extension Member.Role {
     fileprivate var words: String {
         switch self {
         case .owner: "do everything"
-        case .admin: "do everything but change owners or delete the tenant"
+        case .admin: "do everything but change owners or delete the studio"
         case .developer: "change leaderboards, hide players and decide on scores"
         case .viewer: "look"
         }

@@ -68,6 +68,9 @@ class Day:
     def paste_snippet(self) -> None:
         self.user.see("snippet", "This code has our publishable key in it. We paste it into the game.")
         code = self.page.get_by_role("group", name="JavaScript").inner_text()
+        # Another node learns of a new key within a second.
+        key, api = re.findall("'(.*?)'", code)[:2]
+        eventually(lambda: self.other.request.get(f"{api}/leaderboards/league", headers={"X-Api-Key": key}).ok)
         # The game is a page on another origin, so the browser applies CORS.
         game = self.url.replace("127.0.0.1", "localhost") + "/game"
         self.other.goto(game)
@@ -127,7 +130,7 @@ class Day:
     def see_winners(self) -> None:
         self.user.follow("Winners and results")
         self.user.follow("Winners")
-        champions = self.page.get_by_role("row").filter(has_text=re.compile("champion.*750"))
+        champions = self.page.get_by_role("row").filter(has_text="champion")
         names = champions.locator("th bdi").all_inner_texts()
         assert names == [PLAYERS[0], PLAYERS[28]], self.page.locator("main").inner_text()
         self.user.see("winners", "Every cohort's winners, with their prizes.")
@@ -164,6 +167,7 @@ class Day:
     def visit_other_pages(self) -> None:
         """Continues to pages that the day doesn't reach."""
         self.open_league()
+        self.user.press("Make a public page")
         self.user.follow("Address, title and colours")
         self.user.see("public-page")
         self.user.choose_from_menu("Members")

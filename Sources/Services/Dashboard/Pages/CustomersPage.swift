@@ -72,9 +72,9 @@ struct CustomersPage: DashboardPage {
             """
         let search = query["find"].map { "find=\(Form.encoded($0))&" } ?? ""
         return """
-            <section aria-labelledby="customers"><h2 id="customers">Customers</h2>
-              <form class="inline" action="\(Self.path)"><div class="input"><label for="customer">Find by name or ID</label>
+            <form class="inline" action="\(Self.path)"><div class="input"><label for="customer">Find a customer by name or ID</label>
               <input id="customer" name="find" type="search" value="\(query["find"] ?? "")"></div><button class="button">Find</button></form>
+            <section aria-labelledby="customers"><h2 id="customers">Customers</h2>
               \(rows.isEmpty ? "<p>No customer found.</p>" as HTML : table)\(tenants.link("More customers", to: "\(Self.path)?\(search)after="))</section>
             """
     }

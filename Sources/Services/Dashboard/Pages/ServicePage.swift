@@ -58,13 +58,13 @@ struct ServicePage: DashboardPage {
         return frame(
             "Service", in: "Service",
             """
-            <header class="field"><div class="wide"><h1 class="say">\(title)</h1>
-            <p class="also"><a href="\(CustomersPage.path)">Customers and their plans</a></p></div></header>
+            <header class="field"><div class="wide"><h1 class="say">\(title)</h1></div></header>
             <div class="wide page">\(todo)\(nodes(report))\(readers(report))\(panels())
               <div class="half">
               <section aria-labelledby="node"><h2 id="node">This node</h2><table class="list"><thead class="unseen"><tr><th scope="col">What</th><th scope="col">Value</th></tr></thead><tbody>\(figures)</tbody></table></section>
-              <section aria-labelledby="audit"><h2 id="audit">Who changed what</h2><ol class="happened dated">\(audit)</ol>\(changes.link("Earlier changes", to: "/service?before="))</section>
+              <section><h2>Customers</h2><p><a href="\(CustomersPage.path)">Add or suspend a customer, or change their plan</a></p></section>
               </div>
+              <section aria-labelledby="audit"><h2 id="audit">Who changed what</h2><ol class="happened dated">\(audit)</ol>\(changes.link("Earlier changes", to: "/service?before="))</section>
             </div>
             """)
     }

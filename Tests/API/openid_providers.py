@@ -91,9 +91,10 @@ def serve_toolkit(key: Path, certificate: Path, redirect_uri: str) -> None:
     from django.core.wsgi import get_wsgi_application
 
     settings.configure(
-        SECRET_KEY=secrets.token_hex(), ALLOWED_HOSTS=["localhost"], USE_TZ=True, USE_I18N=False,
+        SECRET_KEY=secrets.token_hex(), ALLOWED_HOSTS=["localhost"], USE_TZ=True, USE_I18N=False, DEBUG_PROPAGATE_EXCEPTIONS=True,
         DATABASES={"default": {"ENGINE": "django.db.backends.sqlite3", "NAME": ":memory:"}},
         INSTALLED_APPS=["django.contrib.auth", "django.contrib.contenttypes", "oauth2_provider"],
+        MIDDLEWARE=["django.middleware.common.CommonMiddleware"],
         MIGRATION_MODULES=dict.fromkeys(["auth", "contenttypes", "oauth2_provider"]),
         OAUTH2_PROVIDER={"OIDC_ENABLED": True, "OIDC_RSA_PRIVATE_KEY": key.read_text(), "PKCE_REQUIRED": True,
                          "SCOPES": dict.fromkeys(["openid", "email"], "")})
@@ -112,10 +113,11 @@ def set_up_toolkit(redirect_uri: str) -> tuple[object, ...]:
     from django.contrib.auth.models import User
     from django.core.management import call_command
     from django.urls import include, path
+    from django.utils import timezone
     from oauth2_provider import models, oauth2_validators, views
 
     def authorize(request: Any) -> Any:
-        request.user, _ = User.objects.get_or_create(username=request.GET["login_hint"])
+        request.user, _ = User.objects.get_or_create(username=request.GET["login_hint"], defaults={"last_login": timezone.now()})
         return views.AuthorizationView.as_view()(request)
 
     call_command("migrate", run_syncdb=True, verbosity=0)

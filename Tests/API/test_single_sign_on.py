@@ -36,7 +36,9 @@ class SignOnTest(ConfiguredTest):
                    LAUREL_OIDC_CLIENT_SECRET=CLIENT_SECRET)
 
     def invite(self, email: str = PRODUCER, tenant: str = "default") -> str:
-        return link(self.ask("POST", f"/admin/v1/tenants/{tenant}/invitations", {"email": email, "role": "viewer"})["url"]).fields["code"]
+        invitation = self.ask("POST", f"/admin/v1/tenants/{tenant}/invitations", {"email": email, "role": "owner"})
+        self.assertIn("url", invitation)
+        return link(invitation["url"]).fields["code"]
 
     def new_visitor(self) -> Visitor:
         return Visitor(self.ports["admin"])
@@ -44,7 +46,10 @@ class SignOnTest(ConfiguredTest):
     def authorize(self, email: str = PRODUCER, start: str = "/sso") -> str:
         """Takes a new visitor to the provider, and returns the address of the callback."""
         self.visitor = self.new_visitor()
-        url = urlsplit(self.visitor.get(start).headers["location"])
+        response = self.visitor.get(start)
+        if response.status == 503:
+            self.fail(self.node.line("single sign-on failed"))
+        url = urlsplit(response.headers["location"])
         self.assertEqual(url.netloc, urlsplit(self.issuer).netloc)
         connection = (http.client.HTTPSConnection(url.netloc, timeout=PATIENCE, context=self.trust) if self.trust
                       else http.client.HTTPConnection(url.netloc, timeout=PATIENCE))
@@ -217,7 +222,7 @@ class Linking(StandInTest):
     def test_the_second_factor_is_still_required(self) -> None:
         self.sign_in()
         page = self.visitor.get("/account/two-factor").text
-        [secret], [setup] = re.findall(r'id="secret">(\w+)', page), re.findall(r'name="setup" value="([^"]+)', page)
+        [secret], [setup] = re.findall(r'id="secret".*?>(\w+)', page), re.findall(r'name="setup" value="([^"]+)', page)
         self.assertEqual(self.visitor.post("/account/two-factor", do="enable", setup=setup, code=totp(secret)).status, 201)
         prompt = self.sign_in(start="/sso?next=/account").headers["location"]
         self.assertFalse(self.visitor.is_signed_in)

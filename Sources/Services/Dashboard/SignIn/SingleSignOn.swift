@@ -93,7 +93,7 @@ enum SingleSignOn {
             visit.dashboard.log(problem, of: error)
         }
         return visit.page(
-            "Single sign-on failed",
+            "Sign-in failed",
             """
             <p class="also">\(problem.detail)</p>
             <p class="acts"><a class="button first" href="\(origin)">Go back</a></p>

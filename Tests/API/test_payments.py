@@ -146,6 +146,7 @@ class FailedPayments(StripeTest):
         self.stripe.change(subscription, status="past_due")
         self.assertIn("2025-03-24", self.mail.take(OWNER, "payment failed").text)
         self.assertEqual(self.choose("pro").code, "payment_refused")
+        self.assertIn("Your payment failed", self.visitor().get("/p/rally").text)
         self.travel("03-24T11:00")
         self.stripe.change(subscription, status="unpaid")
         self.assertEqual(self.state(), "studio past_due free 03-24 payment_failed")

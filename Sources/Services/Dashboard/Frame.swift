@@ -39,6 +39,7 @@ extension View {
               <input id="find" name="user" type="search" placeholder="Find a player" autocomplete="off">
             </form>
             """
+        let notice = state.planNotice.map { toast("\($0)") }
         let body: HTML = """
             <a class="skip" href="#main">Skip to the content</a>
             <header class="bar">
@@ -53,7 +54,7 @@ extension View {
               </div>
             </header>
             <main id="main" tabindex="-1">
-            \(main)\(refusalToast(besides: main))
+            \(main)\(refusalToast(besides: main) ?? notice)
             </main>
             <footer class="foot">
               <div class="wide">

@@ -28,6 +28,8 @@ struct PageState: Sendable {
     var hasMoreReviews = false
     /// Why the submitted form was refused, when its page is shown again.
     var refusal: AdminProblem?
+    /// A warning about the plan, shown as a toast.
+    var planNotice: String?
     let labels = Labels()
 }
 

@@ -28,9 +28,13 @@ struct TodayPage: DashboardPage {
     static func load(_ context: RequestContext) async throws -> any View {
         let listing = try await context.summaries(limit: todayBoardCountMax)
         let (boards, isPartial) = (listing.items, listing.next != nil)
-        guard !boards.isEmpty else { return NewLeaderboardPage(state: context.state, isFirst: true) }
+        let subscription = try await context.admin.subscription(of: context.project.tenant, context.call)
+        // The pages of an empty project have no to-do list.
+        var empty = context
+        empty.state.planNotice = subscription.notice.map { "\($0.headline). \($0.text)" }
+        guard !boards.isEmpty else { return NewLeaderboardPage(state: empty.state, isFirst: true) }
         guard isPartial || boards.contains(where: { $0.description.entryCount > 0 }) else {
-            return try await FirstScorePage.load(context, boards: boards.map(\.description), isWaiting: true)
+            return try await FirstScorePage.load(empty, boards: boards.map(\.description), isWaiting: true)
         }
         // Two weeks, and the two before.
         let counts = try await context.admin.scoreCounts(
@@ -38,7 +42,6 @@ struct TodayPage: DashboardPage {
         let news = try await context.history?.latest(of: context.project.id.text, user: nil, limit: 100) ?? []
         let endpoints = context.project.settings.endpoints.isEmpty ? [] : try await EndpointSummary.all(context) ?? []
         let account = try await context.account()
-        let subscription = try await context.admin.subscription(of: context.project.tenant, context.call)
         let checksScores = try await ReviewPage.hasReviewRules(context)
         let history = try await HistoryPage.read(context)
         return Self(

@@ -261,6 +261,26 @@ final class WebhookSenderTests: Sendable {
         #expect(receiver.take() == ids(1...4))
     }
 
+    @Test("A warning that fails is retried, and holds up neither the pause nor other endpoints")
+    func failingWarning() async throws {
+        struct Outage: Error {}
+        let (key, other) = (makeEndpoint(), makeEndpoint("end_b"))
+        try await happen(1...3)
+        receiver.answer(410, at: "https://end_a")
+        var (round, sender) = (WebhookSender.Round(), sender())
+        sender.warn = { _ in throw Outage() }
+        try await work(sender, &round)
+        #expect(try await history.standings(in: "p")[key]?.pause?.reason == .gone)
+        #expect(try await history.waiting(for: other, limit: 1).isEmpty)
+        try await confirmation { warned in
+            sender.warn = { if $0.map(\.id) == ["evt_end_a_1800000000000"] { warned() } }
+            for _ in 1...2 {
+                clock.advance(5)
+                try await work(sender, &round)
+            }
+        }
+    }
+
     @Test("An endpoint that takes nothing for five days is paused")
     func failing() async throws {
         let key = makeEndpoint()

@@ -33,9 +33,10 @@ package struct WebhookSender: Service {
     private static let keptTime = Duration.seconds(7 * 86_400)
     private static let keptCountMax = 10_000
 
-    /// Also gets the notice of a paused endpoint.
+    /// Also gets the notice of a paused endpoint, in a task of its own, until it succeeds.
     package var warn: Notice.Post = { _ in }
 
+    private let warnings = PendingWarnings()
     private let history: any History
     private let changes: @Sendable () -> Wakeup
     private let endpoints: @Sendable () -> Endpoints
@@ -45,7 +46,10 @@ package struct WebhookSender: Service {
     private let clock: any NodeClock
     private let logger: Logger
     private let bulkheads:
-        (fetching: Bulkhead, sending: Bulkhead, results: Bulkhead, standings: Bulkhead, cleaning: Bulkhead)
+        (
+            fetching: Bulkhead, sending: Bulkhead, results: Bulkhead, standings: Bulkhead, cleaning: Bulkhead,
+            warnings: Bulkhead
+        )
 
     /// - Parameter changes: returns a wakeup that is signalled when the history changes
     package init(
@@ -84,7 +88,8 @@ package struct WebhookSender: Service {
             Bulkhead("queueing webhooks", logger: logger), Bulkhead("sending webhooks", logger: logger),
             Bulkhead("storing webhook attempts", logger: logger),
             Bulkhead("storing the webhook status", logger: logger),
-            Bulkhead("removing old webhook deliveries", logger: logger)
+            Bulkhead("removing old webhook deliveries", logger: logger),
+            Bulkhead("warning of a paused webhook", logger: logger)
         )
     }
 
@@ -126,6 +131,7 @@ package struct WebhookSender: Service {
     ///
     /// - Parameter begin: runs work beside the next looks
     func look(_ round: inout Round, begin: (@escaping Work) -> Void) async throws {
+        if let work = warnings.attempt(at: clock.uptime(), within: bulkheads.warnings, warn) { begin(work) }
         guard await isResponsible() else { return round.closeAll() }
         clean(&round, begin: begin)
         let wanted = endpoints()
@@ -219,7 +225,7 @@ package struct WebhookSender: Service {
                 "endpoint": .string(key.id), "url": .string(ended.shownURL), "reason": .string(pause.reason.rawValue),
             ])
         try await post([notice], to: [key.project: all.filter { $0.id != ended.id }])
-        try await warn([notice])
+        warnings.add(notice, about: key)
     }
 
     // MARK: Notices

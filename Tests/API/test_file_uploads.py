@@ -92,10 +92,16 @@ class Uploads(DisplayTest):
     def test_every_row_is_accounted_for(self) -> None:
         self.create(columns=[{"type": "integer", "max": 100}], dimensions=["car"])
         words = self.load(f"user,score,at,Car\n<b>,9,,red\n<b>,5\nc,<i>\nd,101\ne,1.5\nf,1,2099-01-01\ng,1,,{'x' * 300}")
-        for expected in ("7 rows", "Entered 1", "all-time score 1", "Refused 1", "Left out 4", "row 4: '<i>'",
+        for expected in ("7 rows", "Entered 1", "all-time score 1", "Left out 5", "row 4: '<i>'",
                          "row 5: The score is outside", "row 6: The leaderboard takes whole", "row 7: Its time", "row 8: The car"):
             self.assertIn(expected, words)
         self.assertEqual(self.top("dimension=car:red"), [("<b>", 9)])
+
+    def test_a_tournament_takes_old_rows_only_without_their_times(self) -> None:
+        self.create(windows=[{"name": "weekly", "every": "week"}], tournament={"capacity": 2})
+        self.assertRegex(self.send({"file": CLEAN}), "3 rows will be left out.*outside the running tournament")
+        self.adjust({"time": "none"})
+        self.assertRegex(self.confirm(), "(?s)Entered 2Refused 1.*row 4: The tournament is full")
 
     def test_a_file_counts_once_where_scores_add_up(self) -> None:
         self.create(columns=[{"operator": "sum"}])

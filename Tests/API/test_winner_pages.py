@@ -32,6 +32,7 @@ class Winners(DisplayTest):
         self.assertEqual(self.post(f"{PAGE}/end", {"do": "end"}), 303)
         season = "window=weekly&season=" + link(self.response.headers["location"]).fields["season"]
         result = f"{PAGE}/result?{season}"
+        self.assertIn(link(result), Page(PAGE, self.browse(link(PAGE))).links)
         self.assertEqual(self.players(f"{result}&show=winners"), winners)
         self.assertEqual(self.players(f"{result}&dimension=cohort&value=3"), list(range(10, 15)))
         self.assertEqual(self.players(f"{result}&dimension=clan&value=%3C1%26"), list(range(1, 600, 12)))

@@ -43,6 +43,7 @@ struct ImportPage: DashboardPage {
         if upload.bytes.isEmpty { throw AdminProblem(.invalidFields, "Choose a file that isn’t empty.") }
         let zone = TimeZoneRules(id: upload.form.trimmed("zone") ?? "UTC")
         var file = await reader.read(upload.bytes, ImportOptions(upload.form, zone: zone ?? .utc), for: board)
+        file.removeUntimelyRows(for: board.definition, at: context.now)
         if zone == nil { file.problem = "Enter a time zone such as Europe/Oslo." }
         let attempt = upload.form.integer("attempt", in: 0...Int.max) ?? Int(context.now.milliseconds)
         var preview = ImportPreview(state: context.state, board: board, upload: upload, file: file, attempt: attempt)
@@ -68,6 +69,29 @@ struct ImportPage: DashboardPage {
                 problem.code, "\(cause) Some rows may be entered. Import again to continue: none counts twice.")
             return preview.response
         }
+    }
+}
+
+extension ScoreFile {
+    /// Lets the preview show the rows that the shard would refuse for their time.
+    fileprivate mutating func removeUntimelyRows(for definition: LeaderboardDefinition, at realTime: Timestamp) {
+        let now = definition.time(at: realTime)
+        let season = definition.windows.first { $0.name == definition.contest.tournament?.window }?.season(at: now)
+        func reason(against time: Timestamp) -> String? {
+            if time > now.advanced(by: .seconds(5 * 60)) { return "Its time is in the future." }
+            return season?.contains(time) == false
+                ? "Its time is outside the running tournament. To count it now, set the time column to None." : nil
+        }
+        for (index, batch) in batches.enumerated() {
+            let timely = batch.submissions.filter { submission in
+                guard let reason = submission.at.flatMap(reason) else { return true }
+                badRowCount += 1
+                if badRows.count < 20 { badRows.append("row \(rows[Int(submission.line) - 1]): \(reason)") }
+                return false
+            }
+            batches[index].submissions = timely
+        }
+        batches.removeAll { $0.count == 0 }
     }
 }
 

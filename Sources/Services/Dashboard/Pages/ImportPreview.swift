@@ -38,7 +38,8 @@ struct ImportPreview: View {
             isReady
             ? "<strong>\(Words.count(file.scoreCount, "score"))</strong> can be imported."
             : "This file <strong>can’t be imported</strong> yet."
-        let reason = interruption?.detail ?? file.problem ?? (isReady ? nil : "It has no readable scores.")
+        let reason =
+            interruption?.detail ?? file.problem ?? (isReady ? nil : "It has no scores that the leaderboard can take.")
         let alert: HTML? = reason.map { "<p class=\"error\" role=\"alert\">\($0)</p>" }
         // Enter presses the first button, which must not be the one that imports.
         return importFrame(

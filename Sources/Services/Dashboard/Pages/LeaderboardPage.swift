@@ -104,9 +104,12 @@ struct LeaderboardPage: DashboardPage {
             ? "<p class=\"links\"><a href=\"\(boardPath)/import\">Import a file</a></p>" : nil
     }
 
+    /// Until the running season has scores, it leads to the latest one that has.
     private var winnersLink: HTML? {
-        board.window == nil
-            ? nil : "<p class=\"links\"><a href=\"\(boardPath)/result?\(board.query)\">Winners and results</a></p>"
+        if board.window == nil { return nil }
+        var shown = board
+        if shown.season == nil, page.total == 0 { shown.season = seasons.first { $0.entryCount > 0 }?.season.id }
+        return "<p class=\"links\"><a href=\"\(boardPath)/result?\(shown.query)\">Winners and results</a></p>"
     }
 
     private var filterNote: HTML? {
@@ -254,9 +257,9 @@ struct LeaderboardPage: DashboardPage {
                 <td class="act">\(mayChange ? hiding(name) : nil)</td></tr>
                 """
         }
-        let first = page.offset + 1
+        let places = "Places \(Words.number(page.offset + 1)) to \(Words.number(page.offset + rows.count))"
         return """
-            <table class="ranking" data-fresh="ranking"><caption class="unseen">Places \(Words.number(first)) to \(Words.number(page.offset + page.entries.count)) of \(Words.number(page.total))</caption>
+            <table class="ranking" data-fresh="ranking"><caption class="unseen">\(rows.isEmpty ? "No players" : "\(places) of \(Words.number(page.total))")</caption>
             <thead><tr><th scope="col" class="place">Place</th><th scope="col">Player</th><th scope="col" class="num">Score</th><th scope="col" class="num extra">Behind</th><th scope="col" class="num extra">Last score</th><th scope="col" class="act"><span class="unseen">Action</span></th></tr></thead>
             <tbody>\(rows)</tbody></table>
             """

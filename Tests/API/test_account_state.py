@@ -39,7 +39,7 @@ class AccountState(Shipping):
 
     def enable_second_factor(self, owner: Visitor) -> tuple[str, list[str]]:
         page = owner.get(FACTOR)
-        secret, setup = find(r'id="secret">(\w+)', page), find(r'name="setup" value="(.*?)"', page)
+        secret, setup = find(r"secret=(\w+)", page), find(r'name="setup" value="(.*?)"', page)
         return secret, shown(owner.post(FACTOR, do="enable", setup=setup, code=totp(secret), password=PASSWORD)).split()
 
     def signs_in(self, email: str = OWNER, code: str = "", node: int = 0) -> bool:

@@ -58,7 +58,8 @@ class Uploads(DisplayTest):
         return [(entry["user"], entry["score"]) for entry in self.do("GET", f"/v1/leaderboards/{self.board}/top?{query}")["entries"]]
 
     def test_every_format_is_previewed_and_then_imported(self) -> None:
-        for number, file in enumerate((CLEAN, CLEAN.encode("utf-16"), gzip.compress(CLEAN.encode()), json.dumps(RECORDS), workbook(SHEET))):
+        files: list[str | bytes] = [CLEAN, CLEAN.encode("utf-16"), gzip.compress(CLEAN.encode()), json.dumps(RECORDS), workbook(SHEET)]
+        for number, file in enumerate(files):
             self.create(f"race{number}")
             self.assertRegex(self.send({"file": file}), "(?s)3 scores can be imported.*Zoë & Co2024-02-01 19:30")
             self.assertEqual(self.top(), [])

@@ -48,9 +48,16 @@ class Winners(DisplayTest):
         self.assertEqual(self.players(f"{PAGE}/result?show=winners"), list(range(501)))
         self.assertEqual(len(self.browse(link(f"{PAGE}/winners.csv")).splitlines()), 1 + 501)
 
+    def test_an_ended_season_shows_the_winning_clan_and_the_best_of_each(self) -> None:
+        self.play(36, groups=[{"dimension": "clan"}])
+        self.post(f"{PAGE}/end", {"do": "end"})
+        result = f"{PAGE}/result?window=weekly&season=" + link(self.response.headers["location"]).fields["season"]
+        self.assertRegex(self.words(result), "(?s)By clan.*1<0&32,964")
+        self.assertRegex(self.words(f"{result}&dimension=clan&value=%3C2%26"), r"Score\s+1p2998")
+
     def test_a_filter_holds_in_the_download_and_after_hiding(self) -> None:
         self.play(36, groups=[{"dimension": "clan"}])
-        self.assertIn("<11&", self.words(f"{PAGE}/contest?offset=10"))
+        self.assertIn("<11&", self.words(f"{PAGE}/contest?groups=10"))
         clan = "dimension=clan&value=%3C1%26"
         self.assertEqual(self.players(f"{PAGE}?{clan}"), [1, 13, 25])
         self.assertEqual(re.findall(r"p\d+", self.browse(link(f"{PAGE}/table.csv?{clan}"))), ["p1", "p13", "p25"])

@@ -22,13 +22,7 @@ struct ContestPage: DashboardPage {
         let standing =
             definition.contest.tournament == nil
             ? nil : try await context.service.apply(TournamentRequest(context.key, user: [])).value
-        var groups: [GroupPage] = []
-        for rule in definition.contest.groups {
-            var board = definition.usualBoard
-            board.dimension = rule.dimension
-            let question = GroupQuestion(context.key, board, offset: context.groupOffset, limit: contestRowCount)
-            groups.append(try await context.service.answer(question).value)
-        }
+        let groups = try await context.groups(of: definition, in: definition.usualBoard)
         var rewards: [SeasonResult] = []
         for window in definition.windows where definition.contest.rewards.map(\.window).contains(window.name) {
             for season in [BoardSelector.currentSeason, BoardSelector.previousSeason] {
@@ -48,7 +42,8 @@ struct ContestPage: DashboardPage {
 
     func render() -> HTML {
         let sections: [HTML] =
-            zip(definition.contest.groups, groups).map { section($0, $1) } + rewards.compactMap(winners)
+            groupSections(groups, of: definition, in: definition.usualBoard, at: "\(boardPath)/contest?")
+            + rewards.compactMap(winners)
         let title: HTML =
             standing.map {
                 "<strong>\(Words.count($0.playerCount, "player"))</strong> joined \(thisBoard) in \($0.season)."
@@ -86,29 +81,6 @@ struct ContestPage: DashboardPage {
 
     func moment(_ time: Timestamp) -> String { "\(Words.date(time)) at \(Words.clock(time)) UTC" }
 
-    private func section(_ rule: GroupRule, _ page: GroupPage) -> HTML {
-        let format = ScoreFormat(page.groups.map(\.score), of: definition)
-        let rows: [HTML] = page.groups.map { group in
-            let members = BoardSelector(
-                window: definition.usualBoard.window, dimension: rule.dimension, value: text(of: group.name))
-            return """
-                <tr><td class="place">\(group.rank)</td><th scope="row"><a href="\(boardPath)?\(members.query)"><bdi>\(text(of: group.name))</bdi></a></th>\
-                <td class="num extra soft">\(Words.number(group.memberCount))</td><td class="num score">\(format.text(group.score))</td></tr>
-                """
-        }
-        let end = groupOffset + page.groups.count
-        let more: HTML? =
-            end < page.total
-            ? "<p><a class=\"more\" href=\"\(boardPath)/contest?offset=\(end)\">More groups</a></p>" : nil
-        let counted = rule.top.map { "its best \(Words.count($0, "member"))" } ?? "all its members"
-        return """
-            <section><h2>By \(rule.dimension)\(page.season.map { ", \($0)" } ?? "")</h2>
-            <p>\(Words.count(page.total, "group")), each with the \(rule.isAverage ? "average" : "sum") of \(counted).</p>
-            <table class="ranking"><thead><tr><th scope="col" class="place">Place</th><th scope="col">Group</th><th scope="col" class="num extra">Members</th><th scope="col" class="num">Score</th></tr></thead>
-            <tbody>\(rows)</tbody></table>\(more)</section>
-            """
-    }
-
     private func winners(_ result: SeasonResult) -> HTML? {
         guard let season = result.season, let window = result.rewards.first?.window, !result.places.isEmpty else {
             return nil
@@ -142,8 +114,4 @@ struct ContestPage: DashboardPage {
         let list: HTML = items.isEmpty ? "<p>There are none.</p>" : "<ul class=\"marks\">\(items)</ul>"
         return "<section><h2>The next seasons</h2>\(list)</section>"
     }
-}
-
-extension RequestScoped {
-    fileprivate var groupOffset: Int { query.integer("offset", in: 0...Int(UInt32.max)) ?? 0 }
 }

@@ -13,6 +13,7 @@ struct SeasonResultPage: DashboardPage {
     let offset: Int
     let result: SeasonResult
     let showsWinners: Bool
+    let groups: [GroupPage]
     let others: [ResultLinks]
 
     private static let rowCount = 50
@@ -34,10 +35,11 @@ struct SeasonResultPage: DashboardPage {
             } else {
                 try await context.result(of: board, offset: offset, limit: rowCount)
             }
+        let groups = try await board.value == nil && offset == 0 ? context.groups(of: definition, in: board) : []
         let others = try await ResultLinks.load(context, definition)
         return Self(
             state: context.state, definition: definition, window: window, offset: offset, result: result,
-            showsWinners: showsWinners, others: others)
+            showsWinners: showsWinners, groups: groups, others: others)
     }
 
     static func submit(_ context: RequestContext) async throws -> Response {
@@ -61,6 +63,7 @@ struct SeasonResultPage: DashboardPage {
         let mayConfirm = mayChange && result.state == .held
         let action: HTML? =
             mayConfirm ? "<p><a class=\"button\" href=\"#confirm\">Confirm the result…</a></p>" : nil
+        let groupTables = groupSections(groups, of: definition, in: whole, at: "\(path)?\(whole.query)&")
         let isDone = query["done"] == "confirm-result" && result.state == .settled
         return frame(
             "The result of \(thisBoardText)", in: "Leaderboards",
@@ -68,7 +71,7 @@ struct SeasonResultPage: DashboardPage {
             <header class="field"><div class="wide">
               <p class="when"><a href="\(home)/leaderboards">Leaderboards</a> / <a href="\(boardPath)">\(thisBoard)</a></p>
               <h1 class="say">The result of \(season) is <strong>\(result.state.inWords)</strong>.</h1><p class="also">\(status)</p></div></header>
-            <div class="wide page split"><section><h2>\(heading)</h2>\(action)\(tabs)\(table)\(remarks)</section>
+            <div class="wide page split">\(groupTables)<section><h2>\(heading)</h2>\(action)\(tabs)\(table)\(remarks)</section>
               <div class="beside">\(dimensionFilter(definition, board, at: path))\(hiddenClaims)\(rules)\(prizes)\(ResultLinks.section(others, boardPath: boardPath))</div></div>
             \(mayConfirm ? confirmation : nil)\(isDone ? toast("The result is confirmed.") : nil)
             """)
@@ -142,7 +145,7 @@ struct SeasonResultPage: DashboardPage {
         let back = showsWinners ? 0 : max(offset - Self.rowCount, 0)
         let pages = [(showsWinners ? "First page" : "Previous", offset > 0 ? back : nil), ("Next", result.next)]
         let ranking: HTML? = board.value.map {
-            "<p class=\"small\">Places and scores are those that earn rewards. See also <a href=\"\(boardPath)?\(board.query)\">the ranking of \(board.dimension ?? "") <bdi>\($0)</bdi></a>.</p>"
+            "<p class=\"small\">Rewards follow the place \(window == definition.cohortWindow ? "in the cohort" : "among all players"). See also <a href=\"\(boardPath)?\(board.query)\">the ranking of \(board.dimension ?? "") <bdi>\($0)</bdi></a>.</p>"
         }
         let links: [HTML] = pages.compactMap { label, offset in
             offset.map { "<a href=\"\(path + "&offset=" + String($0))\">\(label)</a> " }

@@ -1,3 +1,4 @@
+import Leaderboards
 import NodeCalls
 import ShardModel
 import TaskGroups
@@ -33,15 +34,19 @@ extension RequestContext {
         }
     }
 
-    /// The places of the players who have the selector's value of a dimension.
+    /// The places of the players who have the selector's value of a dimension, ranked among each other.
     func filteredResult(of board: BoardSelector, offset: Int, limit: Int) async throws -> SeasonResult {
         let page = try await service.page(key, board, .from(offset: offset, limit: limit), ReadOptions()).value
         let season = BoardSelector(window: board.window, season: page.season)
         var found = try await result(of: season, limit: 0)
-        let places = try await page.entries.concurrentMap {
-            try await result(of: season, user: $0.user, limit: 1).places
+        let places = try await page.entries.concurrentMap { entry -> SeasonResult.Place? in
+            guard var place = try await result(of: season, user: entry.user, limit: 1).places.first else { return nil }
+            // A cohort's places already are, and they count those kept for erased players.
+            if place.cohort != nil, board.dimension == Tournament.cohortDimension { return place }
+            (place.rank, place.score) = (entry.rank.number, entry.score)
+            return place
         }
-        (found.places, found.playerCount) = (places.flatMap(\.self), page.total)
+        (found.places, found.playerCount) = (places.compactMap(\.self), page.total)
         found.next = offset + limit < page.total ? offset + limit : nil
         return found
     }

@@ -134,6 +134,12 @@ class Subscriptions(StripeTest):
         self.laurel("offers", "set", "pro", "--stripe-price", price(7900))
         self.assertIn("/hosted/checkout", self.laurel("subscriptions", "change", "acme", "pro"))
 
+    def test_keeping_an_assigned_plan_needs_no_checkout(self) -> None:
+        self.operate("PUT", "/tenants/acme/plan", {"plan": "studio"})
+        self.assertEqual(self.choose("free").json()["next_plan"], "free")
+        self.assertIsNone(self.choose("studio").json()["checkout_url"])
+        self.assertEqual(self.state(), "studio none")
+
 
 class FailedPayments(StripeTest):
     def setUp(self) -> None:

@@ -13,7 +13,8 @@ extension ScheduledChange.Reason {
     package var remedy: String {
         switch self {
         case .requested: "To keep your current plan, choose it again."
-        case .paymentFailed: "To keep your plan, pay the open invoice or subscribe again."
+        case .paymentFailed:
+            "To keep your plan, pay the open invoice, or subscribe again if your subscription has ended."
         case .subscriptionEnded: "To keep your plan, subscribe again."
         }
     }

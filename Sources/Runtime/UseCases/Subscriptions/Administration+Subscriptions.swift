@@ -44,9 +44,10 @@ extension Administration {
         }
         return try await paying {
             let subscription = try await closeCheckout(of: id)
+            let withdrawsChange = subscription.scheduled?.reason == .requested && subscription.scheduled?.from == plan
             if let remote = subscription.remote {
                 try await change(remote, of: id, to: plan, offer, call)
-            } else if let offer, try await needsPayment(offer) {
+            } else if !withdrawsChange, let offer, try await needsPayment(offer) {
                 return try await openCheckout(of: offer, for: tenant, subscription, returningTo: path, call)
             } else {
                 try await changeWithoutPayment(tenant, to: plan, call)

@@ -36,7 +36,7 @@ extension PlanPage {
         return """
             <header class="field"><div class="wide">
               <h1 class="say">\(month.name) will cost about <strong>\(currency.words(expected))</strong>\(comparison).</h1>
-              <p class="also">So far it’s <strong>\(currency.words(statement.total))</strong>. \(rule)</p>\(figures.table)</div>
+              <p class="also">So far it’s <strong>\(currency.words(statement.total))</strong>\(subscription.status == nil ? "" : ", before any proration"). \(rule)</p>\(figures.table)</div>
               \(chart)</header>
             """
     }

@@ -55,6 +55,7 @@ class Day:
         self.user.fill("Name of the game", "Harbour GP")
         self.user.see("first-game", "The game gets a test twin, and each gets a key.")
         self.user.press("Create the game")
+        self.user.read("use its test twin")
         self.user.see("first-leaderboard", "We want a weekly league, and there is a template for that.")
 
     def create_league(self) -> None:
@@ -133,6 +134,7 @@ class Day:
         champions = self.page.get_by_role("row").filter(has_text="champion")
         names = champions.locator("th bdi").all_inner_texts()
         assert names == [PLAYERS[0], PLAYERS[28]], self.page.locator("main").inner_text()
+        self.user.read('{"coins":750}')
         self.user.see("winners", "Every cohort's winners, with their prizes.")
 
     def upgrade_plan(self) -> None:

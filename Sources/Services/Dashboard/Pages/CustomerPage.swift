@@ -62,7 +62,7 @@ struct CustomerPage: DashboardPage {
 
     private func access() -> HTML {
         let effect: HTML =
-            "<p>While a customer is suspended, its games’ requests are refused and its members can’t sign in. Its data is kept.</p>"
+            "<p>While a customer is suspended, its games’ requests are refused and its members can’t sign in. Its data is kept, and a Stripe subscription keeps running.</p>"
         guard tenant.status == .active else {
             return "<div class=\"stack\">\(effect)\(button("Resume", to: address, [("status", "active")]))</div>"
         }

@@ -107,6 +107,14 @@ struct NewLeaderboardPage: DashboardPage {
     private var otherProjects: HTML? {
         let others = state.menu.items.filter { $0.id != project.id }
         if others.isEmpty { return nil }
+        if let twin = others.first(where: { $0.isTwin(of: project) }) {
+            return
+                "<p class=\"also\">This is the live game. To experiment, use its <a href=\"/p/\(twin.id.text)\">test twin</a>.</p>"
+        }
+        if let live = others.first(where: { project.isTwin(of: $0) }) {
+            return
+                "<p class=\"also\">This is the test twin. Nothing here affects the <a href=\"/p/\(live.id.text)\">live game</a>.</p>"
+        }
         var links: [HTML] = others.prefix(5).enumerated().map { index, other in
             "\(index == 0 ? "" : ", ")<a href=\"/p/\(other.id.text)\"><bdi>\(other.name)</bdi></a>"
         }

@@ -3,6 +3,9 @@ internal import NIOCore
 
 /// The functions that libnghttp2 calls. They only change streams and note that they did.
 extension HTTP2Session {
+    /// The protocol's initial window, which the server doesn't change.
+    private static let windowByteCount = 65_535
+
     /// Never changed after it is made, like `callbacks`.
     nonisolated(unsafe) static let options: OpaquePointer? = {
         var options: OpaquePointer?
@@ -90,6 +93,11 @@ extension HTTP2Session {
         // Only the stream's window waits for the reader, so a slow upload doesn't block other requests.
         unsafe nghttp2_session_consume_connection(handle, bytes.count)
         guard let stream = stream(id) else { return }
+        // The library resets a stream that overruns its window, but still delivers that frame.
+        guard stream.input.readableBytes + bytes.count <= Self.windowByteCount else {
+            unsafe nghttp2_session_set_stream_user_data(handle, id, nil)
+            return close(stream)
+        }
         unsafe stream.input.writeBytes(bytes)
         noteChange(of: stream)
     }

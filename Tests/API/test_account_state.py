@@ -24,7 +24,7 @@ class Dashboards(Cluster):
 
 class AccountState(Shipping):
     def visitor(self, node: int = 0) -> Visitor:
-        return Visitor(self.servers.dashboards[node] if node else self.servers.admin)
+        return Visitor(self.servers.dashboards[node] if isinstance(self.servers, Dashboards) else self.servers.admin)
 
     def invite(self, email: str) -> str:
         operator = self.visitor()

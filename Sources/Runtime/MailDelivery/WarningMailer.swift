@@ -22,7 +22,9 @@ package struct WarningMailer: Sendable {
         for notice in notices where seen.insert(notice.id).inserted {
             guard let id = ProjectID(notice.project), let project = try await store.project(id),
                 let tenant = try await store.tenant(project.tenant),
-                let warning = Warning(notice, tenant: tenant.name, project: project.name)
+                let warning = Warning(
+                    notice, tenant: tenant.name, project: project.name + (project.environment == .test ? " (test)" : "")
+                )
             else { continue }
             let base = dashboardURL()
             let link = base.isEmpty ? "" : "\(base)/p/\(notice.project)/\(warning.page)\n\n"

@@ -203,6 +203,9 @@ class DashboardPages:
 
     def try_edges(self, blank: Form, names: list[str]) -> None:
         form = self.filled(blank)
+        if form.method == "POST" and form.path.endswith(("/define", "/definition")):
+            # These have up to a hundred fields, so the projects divide them.
+            names = self.sampling.share(names, 0)
         for name in names:
             for edge in self.share(["a\0", *self.sampling.chance.sample(EDGES, 2)], form):
                 self.send(form.having({name: edge}), "operator")

@@ -15,7 +15,7 @@ import openid_providers
 from configured import ConfiguredTest
 from identity_providers import SigningKey, openssl
 from openid_providers import CLIENT_ID, CLIENT_SECRET, StandIn
-from stage import PATIENCE, PROGRAMS, Child
+from stage import PATIENCE, PROGRAMS, Child, Document
 from sweep.clients import Response
 from sweep.html_forms import link
 from test_account_pages import totp
@@ -120,12 +120,13 @@ class StandInTest(SignOnTest):
 class Protocol(StandInTest):
     def test_invalid_id_tokens_are_refused(self) -> None:
         now = time.time()
-        for claims, reason in [
+        cases: list[tuple[Document, str]] = [
             ({"iss": f"{self.issuer}/"}, "another issuer"), ({"aud": "other"}, "another client"), ({"azp": "other"}, "another client"),
             ({"aud": [CLIENT_ID, "other"]}, "another client"), ({"nonce": "other"}, "another sign-in"), ({"nonce": None}, "has no nonce"),
             ({"exp": now - 120}, "clocks"), ({"exp": None}, "has no exp"), ({"iat": now + 3000}, "clocks"), ({"nbf": now + 3000}, "clocks"),
             ({"sub": ""}, "invalid subject"), ({"sub": "a\0b"}, "invalid subject"), ({"email_verified": 0}, "malformed"),
-        ]:
+        ]
+        for claims, reason in cases:
             self.provider.claims = claims
             self.assert_logged(self.sign_in(), reason)
         self.provider.claims = {"aud": [CLIENT_ID, "other"], "azp": CLIENT_ID, "groups": ["a-long-list"] * 1000}

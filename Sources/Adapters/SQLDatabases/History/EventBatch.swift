@@ -26,7 +26,7 @@ struct EventBatch: Sendable {
     init(packs: Bool, compresses: Bool, events: (_ add: (FeedEvent, _ isReserve: Bool) -> Void) -> Void) {
         var (streams, number) = (Streams(), EventPlace.start.number)
         events { event, isReserve in
-            guard packs, case .score = event.content else { return }
+            guard packs, event.type.isScore, case .score = event.content else { return }
             let stream = streams.stream(of: event.key.project, isReserve: isReserve)
             if stream.packer == nil { stream.packer = ScorePacker(for: event, compresses: compresses) }
             stream.packer?.total += 1
@@ -35,7 +35,7 @@ struct EventBatch: Sendable {
             number += 1
             let stream = streams.stream(of: event.key.project, isReserve: isReserve)
             if !isReserve { stream.lastNumber = number }
-            if let packer = stream.packer, case .score(let run) = event.content {
+            if let packer = stream.packer, event.type.isScore, case .score(let run) = event.content {
                 return packer.add(event, run, number: number)
             }
             let document = EventDocument(event)

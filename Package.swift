@@ -794,7 +794,7 @@ let package = Package(
         .testTarget(
             name: "HTTPGatewayTests",
             dependencies: [
-                "AccessSupport", "Admission", "ControlPlane", "Cryptography", "DirectSockets", "EventDocuments",
+                "AccessSupport", "Admission", "ControlPlane", "Cryptography", "EventDocuments",
                 "Feeds", "Gzip",
                 "HTTPConventions", "HTTPGateway", "InMemoryPorts", "JSON", "Leaderboards", "LogRecords",
                 "LoggingSupport", "NodeCalls", "ShardEngine", "ShardModel", "Sheets", "SigningSupport", "Tenancy",

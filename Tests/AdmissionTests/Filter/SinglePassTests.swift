@@ -16,8 +16,9 @@ import Testing
     func everyPlace() {
         var texts = RandomTexts(seed: 57)
         var matched = Set<Int>()
-        for _ in 0..<2000 {
-            let text = texts.next()
+        // The random texts have these only percent-encoded, and a scan doesn't decode.
+        let lines = ["a\r\nSet-Cookie:", "a\nhttp/", "a\n[", "a\n 2020-1", "a\u{85}warn "].map { Array($0.utf8) }
+        for text in lines + (0..<2000).map({ _ in texts.next() }) {
             text.withUnsafeBytes { bytes in
                 let found = ProbeTable.shared.scan(bytes, lanes: ProbeTable.shared.lanes(of: .all)).matches
                 let expected = Probe.all.enumerated().compactMap { index, probe in

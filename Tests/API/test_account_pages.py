@@ -184,12 +184,20 @@ class WithoutMail(AccountPagesTest):
         self.ask("POST", "/admin/v1/tenants/second/projects", {"id": "puzzle", "name": "Puzzle"})
         self.assertGreaterEqual(self.owner.post("/account", do="switch", tenant="second").status, 400)
         link = self.invite(page="/p/puzzle/members")
+        self.assertEqual(self.owner.get("/p/puzzle").status, 404)
         self.assertIn("&lt;b&gt;Second", self.visitor().get(link).text)
         self.assert_refused(self.visitor().submit(link, password=OTHER), 403, "password")
         self.owner.submit(link)
-        self.assertEqual([self.owner.get(f"/p/{name}").status for name in ("default", "puzzle")], [404, 200])
+        self.assertEqual([self.owner.get(f"/p/{name}").status for name in ("default", "puzzle")], [409, 200])
         self.owner.submit("/account", do="switch")
-        self.assertEqual([self.owner.get(f"/p/{name}").status for name in ("default", "puzzle")], [200, 404])
+        self.assertEqual([self.owner.get(f"/p/{name}").status for name in ("default", "puzzle")], [200, 409])
+        self.assertIn("changed nothing", self.owner.post("/p/puzzle/members", do="invite", email=VIEWER, role="viewer").text)
+        address = "/p/puzzle/members?after=a"
+        offer = self.owner.get(address)
+        self.assertIn("&lt;b&gt;Second", offer.text)
+        (form,) = (form for form in Page("/", offer.text).targets() if form.method == "POST")
+        self.assertEqual(self.owner.send(form).headers["location"], address)
+        self.assertEqual(self.owner.get(address).status, 200)
 
     def test_odd_input_is_refused(self) -> None:
         pages = ("/sign-in", self.invite(VIEWER, "viewer"), "/verify", "/account", FACTOR)

@@ -116,21 +116,22 @@ extension RequestContext {
         }
         var match = Route.match(path[...], form: isChange ? form : nil, in: Route.outside)
         if match == nil {
-            state.project = try await project(at: path)
+            guard path[0] == "p", path.count > 1, let id = ProjectID(path[1]) else { throw AdminProblem.notFound }
+            guard let found = try await project(id, seenBy: call) else { return try await switchOffer(for: id) }
+            state.project = found
             match = Route.match(path.dropFirst(2), form: isChange ? form : nil)
         }
         state.id = match?.id ?? ""
         return try await isChange ? submit(match) : show(match)
     }
 
-    private func project(at path: [String]) async throws -> Project {
-        guard path[0] == "p", path.count > 1, let id = ProjectID(path[1]) else { throw AdminProblem.notFound }
+    /// Nil if the project is deleted, or doesn't exist for the caller.
+    func project(_ id: ProjectID, seenBy call: AdminCall) async throws -> Project? {
         do {
             let project = try await admin.project(id, call)
-            if project.isDeleted { throw AdminProblem.notFound }
-            return project
+            return project.isDeleted ? nil : project
         } catch let problem as AdminProblem where problem.code == .unknownProject {
-            throw AdminProblem.notFound
+            return nil
         }
     }
 

@@ -41,7 +41,7 @@ struct AccountPage: DashboardPage {
         case "switch":
             guard let tenant = form["tenant"].flatMap({ TenantID($0) }) else { throw AdminProblem.notFound }
             try await accounts.switchTenant(to: tenant, context.accountSession())
-            return .redirect(to: "/")
+            return .redirect(to: context.visit.next)
         default: throw AdminProblem.notFound
         }
         return .redirect(to: "\(path)?done=\(action)")

@@ -22,17 +22,11 @@ final class DeferredParser: ChannelInboundHandler {
 
     func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
         guard install != nil else { return context.fireUserInboundEventTriggered(event) }
-        if event as? ChannelEvent == .inputClosed { return closeAfterOutput(context) }
-        if event is ChannelShouldQuiesceEvent { context.close(promise: nil) }
+        if event as? ChannelEvent == .inputClosed || event is ChannelShouldQuiesceEvent { context.close(promise: nil) }
     }
 
     func errorCaught(context: ChannelHandlerContext, error: any Error) {
         if install == nil { context.fireErrorCaught(error) } else { context.close(promise: nil) }
-    }
-
-    /// A client that has closed its side may still read. The idle timeout limits the wait.
-    private func closeAfterOutput(_ context: ChannelHandlerContext) {
-        context.writeAndFlush(NIOAny(ByteBuffer())).assumeIsolated().whenComplete { _ in context.close(promise: nil) }
     }
 
     private func installHandlers(_ context: ChannelHandlerContext) {

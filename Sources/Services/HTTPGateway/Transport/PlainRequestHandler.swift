@@ -73,6 +73,7 @@ final class PlainRequestHandler: ChannelDuplexHandler, RemovableChannelHandler, 
     private var isWritable = true
     private var hasPassedOn = false
     private var isReadPutOff = false
+    private var isInputClosed = false
     /// Once the client watches boards, the connection serves nothing else.
     private var live: LiveSender?
 
@@ -173,6 +174,7 @@ final class PlainRequestHandler: ChannelDuplexHandler, RemovableChannelHandler, 
         }
         if lastWrite != nil { return closeAfterLastWrite(on: event, context) }
         events.append(event)
+        if event as? ChannelEvent == .inputClosed { isInputClosed = true }
         if event is ChannelShouldQuiesceEvent { isOver = true }
         proceed(context)
     }
@@ -185,7 +187,23 @@ final class PlainRequestHandler: ChannelDuplexHandler, RemovableChannelHandler, 
 
     /// The later handlers don't know of a live stream, so only its sender may end it.
     func close(context: ChannelHandlerContext, mode: CloseMode, promise: EventLoopPromise<Void>?) {
-        if live == nil { context.close(mode: mode, promise: promise) } else { promise?.succeed() }
+        if live != nil {
+            promise?.succeed()
+        } else if isInputClosed, isActive, mode != .input {
+            closeAfterOutput(context, promise: promise)
+        } else {
+            context.close(mode: mode, promise: promise)
+        }
+    }
+
+    /// A client that has closed its side may still read, for as long as the idle timeout. NIO would drop pending writes,
+    /// even when only the output is closed.
+    private func closeAfterOutput(_ context: ChannelHandlerContext, promise: EventLoopPromise<Void>?) {
+        let timer = idleTimeout.map { eventLoop.assumeIsolated().scheduleTask(in: $0) { context.close(promise: nil) } }
+        context.writeAndFlush(wrapOutboundOut(.byteBuffer(ByteBuffer()))).assumeIsolated().whenComplete { _ in
+            timer?.cancel()
+            context.close(promise: promise)
+        }
     }
 
     func read(context: ChannelHandlerContext) {

@@ -2,6 +2,7 @@
 
 import json
 import random
+import re
 import select
 import socket
 import ssl
@@ -57,7 +58,9 @@ class Clients(SecureTest):
         self.assertEqual(summary["accepted"] + summary["unchanged"], 5000)
         for path in (f"{TOP}?limit=1000", "/docs/"):
             text = run("nghttp", "--window-bits=8", "--padding=20", "-H", f"x-api-key: {self.key}", self.url + path)
-            self.assertEqual(text, self.curl(path, "--http1.1"))
+            # Usage records advance the log's position between the two reads.
+            found, expected = (re.sub(r'("position":)"\d+"', r"\1", each) for each in (text, self.curl(path, "--http1.1")))
+            self.assertEqual(found, expected)
 
     def test_responses_wait_for_a_full_socket(self) -> None:
         self.serve()

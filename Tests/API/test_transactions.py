@@ -15,7 +15,7 @@ from ports import free_port
 from redis import ConnectionError as Disconnected
 from redis import Redis
 from stage import PATIENCE, eventually
-from test_restores import RestoreTest, passed_moment
+from test_restores import BOARDS, RestoreTest, passed_moment
 from test_shipping import Shipping, header
 
 COUNTERS = [f"count{number}" for number in range(8)]
@@ -152,6 +152,9 @@ class Transactions(RestoreTest):
                 self.assertEqual(done.returncode, 0, done)
                 totals.add(self.total(redis))
                 self.assertNotIn("in part", done.stdout + done.stderr)
+                # An ID can have only five deleted copies.
+                for board in BOARDS:
+                    self.ask(f"POST /leaderboards/{board}/purge")
         self.assertGreater(len(totals), 2)
 
     def test_a_blocked_client_is_served_between_pipelined_transactions(self) -> None:

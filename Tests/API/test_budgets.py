@@ -24,7 +24,7 @@ BUDGETS = {
     "get": 0.9,
     "hset": 0.9,
     "hgetall": 0.9,
-    "multi": 7,
+    "multi": 4.3,
 }
 
 

@@ -154,7 +154,7 @@ class Transactions(RestoreTest):
                 self.assertNotIn("in part", done.stdout + done.stderr)
                 # An ID can have only five deleted copies.
                 for board in BOARDS:
-                    self.ask(f"POST /leaderboards/{board}/purge")
+                    self.assertNotIn("code", self.ask(f"POST /v1/leaderboards/{board}/purge"))
         self.assertGreater(len(totals), 2)
 
     def test_a_blocked_client_is_served_between_pipelined_transactions(self) -> None:

@@ -70,7 +70,7 @@ class DashboardPages:
         self.project.require("POST", "/v1/scores/update", {"leaderboard": "ghosts", "user": "ghost", "score": 1, "attachment": "Z2hvc3Q="})
         self.crawl([link(f"{self.home}/leaderboards/ghosts/attachment?user=ghost")])
         self.project.require("DELETE", "/v1/leaderboards/ghosts")
-        forms = self.crawl([*pages, link("/service"), link("/p"), link(f"{self.home}/plan/current")])
+        forms = self.crawl([self.held_result(), *pages, link("/service"), link("/p"), link(f"{self.home}/plan/current")])
         # Pages offer these only after deliveries have failed, or on a node of a cluster.
         forms += [Form("POST", f"{self.home}/connections/{self.endpoint}", {"do": action, "event": ""})
                   for action in ("retry", "retry-failed", "skip")]
@@ -86,6 +86,11 @@ class DashboardPages:
                 self.submit(form)
         return [*(f"GET /p/*{route}" for route in PAGES), *(f"POST /p/*{route}" for route in TARGETS),
                 *(f"do={action}" for action in ACTIONS if action not in ACCOUNT_ACTIONS | CLUSTER_ACTIONS | STRIPE_ACTIONS)]
+
+    def held_result(self) -> Form:
+        """Links to other seasons have the same shape, and only the first is followed."""
+        season = self.project.require("GET", "/v1/leaderboards/all-hidden/result?window=weekly")["held_seasons"][0]
+        return Form("GET", f"{self.home}/leaderboards/all-hidden/result", {"window": "weekly", "season": season})
 
     def board_of(self, form: Form) -> Board | None:
         return next((board for board in self.boards if board.id in form.path.split("/")[4:]), None)

@@ -35,6 +35,17 @@ def package(pattern: str) -> Path:
     return next((WORK / "dist").glob(pattern))
 
 
+def publish(origin: Path, version: str) -> None:
+    """Makes a repository with all files of HEAD. It has no history, which each installer would copy."""
+    def git(*arguments: str) -> str:
+        return run("git", "-c", "user.name=Release", "-c", "user.email=release@example.com", *arguments, cwd=origin).strip()
+
+    run("git", "clone", "--bare", "--single-branch", "--no-tags", REPOSITORY, origin)
+    git("update-ref", "HEAD", git("commit-tree", "-m", version, "HEAD^{tree}"))
+    git("tag", version)
+    git("gc", "--prune=now")
+
+
 def compile_runtime(folder: Path, sdk: Path, *flags: str) -> None:
     run(*MCS, "-target:library", "-out:Laurel.dll", *flags, *sdk.glob("Runtime/*.cs"), cwd=folder)
 

@@ -16,6 +16,7 @@ import contextlib
 import http.client
 import re
 import select
+import socket
 import ssl
 import threading
 import time
@@ -53,9 +54,12 @@ class Proxy(ThreadingHTTPServer):
         self.names: dict[str, str] = {}
         # On a kept connection, HTTP libraries repeat lost requests by themselves, so that tries can't be counted.
         self.keeps_connections = False
-        threading.Thread(target=self.serve_forever, args=[0.01], daemon=True).start()
+        threading.Thread(target=self.serve_forever, args=[10], daemon=True).start()
 
     def close(self) -> None:
+        # Wakes the thread, so that the dozens of proxies of a test needn't poll.
+        with contextlib.suppress(OSError):
+            self.socket.shutdown(socket.SHUT_RDWR)
         self.shutdown()
         self.server_close()
 

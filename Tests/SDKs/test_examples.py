@@ -30,6 +30,7 @@ from languages import (
     package,
     program,
     project,
+    publish,
     write_manifest,
 )
 from pages import barriers, launch
@@ -89,8 +90,7 @@ class Documents(Reader):
     def test_each_sdk_installs_from_a_git_url(self) -> None:
         self.create("race", SUM)
         origin = self.folder / "laurel.git"
-        run("git", "clone", "--bare", REPOSITORY, origin)
-        run("git", "tag", "--force", "99.0.0", cwd=origin)
+        publish(origin, "99.0.0")
         for language in SDKS:
             (self.folder / language).mkdir()
         run(*NPM, f"git+{origin.as_uri()}", cwd=self.folder / "javascript")

@@ -16,7 +16,20 @@ from described.description import API, STATUSES, Operation, parts, properties
 
 FORMATS = jsonschema.FormatChecker(["date"])
 FORMATS.checks("date-time")(lambda value: not isinstance(value, str) or re.fullmatch(r"\d{4}(-\d\d){2}T\d\d(:\d\d){2}(\.\d{3})?Z", value))
-VALIDATOR = jsonschema.Draft202012Validator(API, format_checker=FORMATS)
+KNOWN_TO_FIT: set[tuple[str, str]] = set()
+
+
+def check_reference(validator: Any, reference: str, value: object, schema: Document) -> list[Any]:
+    """Validation is slow, and many answers share their entries and definitions."""
+    if (pair := (reference, repr(value))) in KNOWN_TO_FIT:
+        return []
+    errors = list(jsonschema.Draft202012Validator.VALIDATORS["$ref"](validator, reference, value, schema))
+    if not errors:
+        KNOWN_TO_FIT.add(pair)
+    return errors
+
+
+VALIDATOR = jsonschema.validators.extend(jsonschema.Draft202012Validator, {"$ref": check_reference})(API, format_checker=FORMATS)
 
 
 @dataclass

@@ -2,12 +2,16 @@
 
 import csv
 import re
+from datetime import UTC, datetime, timedelta
 from typing import Any
 
+from stage import eventually
 from sweep.html_forms import Form, Page, link
 from test_display import BOARD, HOME, PAGE, DisplayTest
 
-WEEKLY = {"id": "harbour", "windows": [{"name": "weekly", "every": "week"}]}
+# No test runs into the end of this week.
+WEEK = {"name": "weekly", "every": "week", "weekday": f"{datetime.now(UTC) - timedelta(days=2):%A}".lower()}
+WEEKLY = {"id": "harbour", "windows": [WEEK]}
 
 
 class Winners(DisplayTest):
@@ -24,13 +28,19 @@ class Winners(DisplayTest):
         following = re.search('href="([^"]*)">Next<', page)
         return found + (self.players(following[1]) if following else [])
 
+    def end_season(self) -> str:
+        """Returns the season's query. A season closes a moment after it ends, even without a grace period."""
+        self.assertEqual(self.post(f"{PAGE}/end", {"do": "end"}), 303)
+        season = "window=weekly&season=" + link(self.response.headers["location"]).fields["season"]
+        eventually(lambda: re.search(r"The result of \S+ is (on hold|settled)", self.words(f"{PAGE}/result?{season}")))
+        return season
+
     def test_every_cohorts_winner_is_listed_downloaded_and_confirmed(self) -> None:
         self.play(600, tournament={"cohort_size": 5}, hold_claims="confirmation",
                   rewards=[{"name": "gold", "rank": 1, "prize": {"coins": 5}}])
         winners = list(range(0, 600, 5))
         self.assertEqual(self.players(f"{PAGE}/contest"), winners[:20])
-        self.assertEqual(self.post(f"{PAGE}/end", {"do": "end"}), 303)
-        season = "window=weekly&season=" + link(self.response.headers["location"]).fields["season"]
+        season = self.end_season()
         result = f"{PAGE}/result?{season}"
         self.assertIn(link(result), Page(PAGE, self.browse(link(PAGE))).links)
         self.assertEqual(self.players(f"{result}&show=winners"), winners)
@@ -50,8 +60,7 @@ class Winners(DisplayTest):
 
     def test_an_ended_season_shows_the_winning_clan_and_the_best_of_each(self) -> None:
         self.play(36, groups=[{"dimension": "clan"}])
-        self.post(f"{PAGE}/end", {"do": "end"})
-        result = f"{PAGE}/result?window=weekly&season=" + link(self.response.headers["location"]).fields["season"]
+        result = f"{PAGE}/result?{self.end_season()}"
         self.assertRegex(self.words(result), "(?s)By clan.*1<0&32,964")
         self.assertRegex(self.words(f"{result}&dimension=clan&value=%3C2%26"), r"Score\s+1p2998")
 

@@ -902,7 +902,14 @@ let staticLinking = (["--start-group"] + staticLibraries.map { "-l" + $0 } + ["-
     ["-Xlinker", $0]
 }
 
+/// Modules that only pass a person's requests on to others. Optimising them would take four fifths of their build time
+/// (docs/decisions/0051). Work for each score, row or key belongs elsewhere.
+let cold = ["laurel"]
+
 for target in package.targets {
+    if cold.contains(target.name) {
+        target.swiftSettings?.append(.unsafeFlags(["-Onone"], .when(configuration: .release)))
+    }
     if target.type == .executable {
         // With Swift's libraries in the program, calls to them are shorter, and it runs where Swift isn't installed.
         // `--static-swift-stdlib` would also apply to the tests, and Swift Testing has no static library.
@@ -914,9 +921,11 @@ for target in package.targets {
     }
 }
 
-// No test runs the benchmarks, so `make test` leaves them to `make check`.
+// No test runs the benchmarks, and the SDK's tests build its package. So `make test` leaves both to `make check`.
 if Context.environment["LAUREL_BENCHMARKS"] == "0" {
-    package.targets.removeAll { ["laurel-bench", "laurel-gossip", "laurel-bare-handler"].contains($0.name) }
+    let unused = ["laurel-bench", "laurel-gossip", "laurel-bare-handler", "LaurelClient"]
+    package.targets.removeAll { unused.contains($0.name) }
+    package.products.removeAll { unused.contains($0.name) }
 }
 
 // `make fuzz` sets it, and what the fuzzer needs of the compiler: nothing else can be built that way.

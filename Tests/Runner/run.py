@@ -30,7 +30,7 @@ def arguments() -> argparse.Namespace:
     parser.add_argument("--programs", type=Path, default=ROOT / ".build-release/bin", help="folder of laureld, laurel and laurel-load")
     parser.add_argument("--workers", type=int, default=min(2 * len(os.sched_getaffinity(0)), 12), help="suites that run at once")
     parser.add_argument("--timeout", type=float, default=1800, metavar="SECONDS", help="time limit for each suite")
-    parser.add_argument("--steps", type=Path, help="file of .ci/timed, whose steps join the list of the slowest")
+    parser.add_argument("--steps", type=Path, help="file of .ci/timed, whose steps are listed with the totals")
     parser.add_argument("--record", action="store_true", help=f"update {DURATIONS.name}")
     return parser.parse_args()
 

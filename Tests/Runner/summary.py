@@ -1,4 +1,4 @@
-"""The end of a run's output: the slowest steps, then skips and failures, then the counts."""
+"""The end of a run's output: the slowest suites and the totals, then skips and failures, then the counts."""
 
 import textwrap
 from collections.abc import Iterator
@@ -15,15 +15,18 @@ def shortened(text: str) -> str:
 
 
 def summary(outcomes: list[Outcome], earlier_steps: dict[str, float]) -> Iterator[str]:
-    steps = [(seconds, name) for name, seconds in earlier_steps.items()]
+    steps: list[tuple[float, str]] = []
     for outcome in outcomes:
         text = f"{outcome.name} ({outcome.processor_seconds:.0f} s of CPU)"
         if outcome.ended:
             seconds, test = max((seconds, test) for test, seconds in outcome.ended.items())
             text += f", slowest test {seconds:.0f} s: {test[len(outcome.name) + 1:]}"
         steps.append((outcome.seconds, text))
-    yield "Slowest steps:"
+    yield "Slowest suites:"
     for seconds, name in sorted(steps, reverse=True)[:SLOWEST_COUNT]:
+        yield f"{seconds:6.0f} s  {name}"
+    yield "Totals:"
+    for name, seconds in (earlier_steps | {"CPU time of all suites": sum(each.processor_seconds for each in outcomes)}).items():
         yield f"{seconds:6.0f} s  {name}"
     failed = {test: text for outcome in outcomes for test, text in outcome.failed.items()}
     skipped = {test: reason for outcome in outcomes for test, reason in outcome.skipped.items() if test not in failed}

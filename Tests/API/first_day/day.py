@@ -1,6 +1,7 @@
 """The steps of the day, with their captions and checks. The studio has nothing but a browser and a mailbox."""
 
 import re
+from datetime import UTC, datetime
 
 from playwright.sync_api import Page
 from stage import eventually
@@ -22,6 +23,8 @@ class Day:
         """`other` is the colleague's browser."""
         self.url, self.mail = service.balancer.url, service.mail
         self.user, self.page, self.other = user, user.page, other
+        # The league's week mustn't end during the day.
+        self.weekday = "Saturday" if datetime.now(UTC).isoweekday() == 7 else "Monday"
 
     def play(self) -> None:
         self.sign_up()
@@ -60,6 +63,7 @@ class Day:
 
     def create_league(self) -> None:
         self.user.follow("Weekly league")
+        self.page.get_by_label("Weeks start on").select_option(self.weekday.lower(), force=True)
         prize = self.page.locator("#rewards-0-prize")
         self.user.click(prize)
         prize.fill('{"coins":750}')
@@ -124,13 +128,15 @@ class Day:
     def end_season(self) -> None:
         self.open_league()
         self.user.follow("Who would win if it ended now?")
-        self.user.see("season-end", "The season would end on Monday. We end it now.")
+        self.user.see("season-end", f"The season would end on {self.weekday}. We end it now.")
         self.user.click(self.page.get_by_role("link", name="End the season…"))
         self.user.press("End it")
 
     def see_winners(self) -> None:
         self.user.follow("Winners and results")
         self.user.follow("Winners")
+        # A season closes a moment after it ends.
+        eventually(lambda: self.page.reload() and re.search("settled|on hold", self.page.locator("h1").inner_text()))
         champions = self.page.get_by_role("row").filter(has_text="champion")
         names = champions.locator("th bdi").all_inner_texts()
         assert names == [PLAYERS[0], PLAYERS[28]], self.page.locator("main").inner_text()
@@ -177,6 +183,11 @@ class Day:
         self.user.see("member")
         self.user.choose_from_menu("Your account")
         self.user.see("account")
+        # Only its form checks the code.
+        self.page.goto(f"{self.url}/verify?code=unused")
+        self.user.read(f"Confirm that {OWNER} is yours")
+        self.user.see("verify")
+        self.page.goto(f"{self.url}/account")
         self.user.follow("Set up")
         self.user.see("two-factor")
         self.user.fill("Password", NEW_PASSWORD)

@@ -161,15 +161,15 @@ class Sheets(User):
 def main() -> None:
     laureld, folder, *words = sys.argv[1:]
     Path(folder).mkdir(parents=True, exist_ok=True)
-    with studio(laureld, "--set", "demo=on", "--set", "webhook-allow=127.0.0.1") as (server, browser):
+    # The mail server can't start once the browser's event loop runs.
+    with service() as running, studio(laureld, "--set", "demo=on", "--set", "webhook-allow=127.0.0.1") as (server, browser):
         dashboard = "/".join(server.link.split("/")[:3])
         page = browser.new_page(reduced_motion="reduce")
         table = browser.new_page(viewport={"width": 16 + sum(width + 16 for _, width, _ in LOOKS), "height": 100})
         sheets = Sheets(page, table, Path(folder), words)
-        with service() as running:
-            day = Day(running, sheets, browser.new_page())
-            day.play()
-            day.visit_other_pages()
+        day = Day(running, sheets, browser.new_page())
+        day.play()
+        day.visit_other_pages()
         page.goto(server.link)
         sheets.take("first-visit")
         fill(server, page, dashboard)

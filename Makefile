@@ -50,7 +50,7 @@ dashboard = $(if $(LAUREL_ADMIN)$(LAUREL_CONFIG)$(findstring --admin,$(ARGS))$(f
 .PHONY: help run demo cli settings cluster test lint check format bench bench-http bench-tenants bench-leaderboards bench-redis
 .PHONY: bench-all bench-tenfold bench-cluster gossip-curves load torture tree package install image chart test-deploy test-godot sdks reference
 .PHONY: torture-analytics torture-webhooks torture-cluster drill fuzz walkthrough sheets clean quick test-tools test-build
-.PHONY: test-large-writes costs twin twin-cluster bench-launch backup-tools bench-backup bench-names bench-tls bench-device bench-filter bench-follow dead-disks
+.PHONY: test-long test-large-writes costs twin twin-cluster bench-launch backup-tools bench-backup bench-names bench-tls bench-device bench-filter bench-follow dead-disks
 
 help: ## List these targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-18s  %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -137,8 +137,11 @@ test-build:
 	exit $$status
 	for program in laureld laurel laurel-load; do .ci/strip .build-release/release/$$program $(bin); done
 
-test: test-build ## Install missing packages, build as `make run` does, run all tests (ARGS="--filter RankTrees")
+test: test-build ## Install missing packages, build as `make run` does, run the tests (ARGS="--filter RankTrees")
 	.ci/contain $(TEST_SECONDS) .ci/test --steps $(steps) $(ARGS)
+
+test-long: test-build ## Run the long tests that `make test` leaves out (Tests/Runner/long-runs.txt)
+	.ci/contain $(TEST_SECONDS) .ci/test --steps $(steps) --long $(ARGS)
 
 quick: test-tools ## Build and run only the unit tests of one module (MODULE=RankTrees)
 	tests=$$(.ci/tests-of "$(MODULE)") && LAUREL_TESTS=$$tests $(build) $(release) --product laurelPackageTests

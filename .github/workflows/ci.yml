@@ -11,6 +11,10 @@ permissions:
 
 jobs:
   test:
+    strategy:
+      fail-fast: false
+      matrix:
+        command: [.ci/run, make test-long DEBUG_INFO=none]
     runs-on: ubuntu-latest
     timeout-minutes: 100
     container:
@@ -18,9 +22,9 @@ jobs:
       # io_uring, and loop devices for the power cuts. Without them the log writes plainly and those tests are skipped.
       options: --privileged
     steps:
-      - run: apt-get update -q && apt-get install -q -y --no-install-recommends git make
+      - run: apt-get update -q && apt-get install -q -y --no-install-recommends git make python3
       - uses: actions/checkout@v4
-      - run: .ci/run
+      - run: ${{ matrix.command }}
 
   check:
     runs-on: ubuntu-latest

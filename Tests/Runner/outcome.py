@@ -54,6 +54,7 @@ def run(suite: Suite, logs: Path, seconds_max: float) -> Outcome:
         _, status, usage = os.wait4(process.pid, 0)
         process.returncode = os.waitstatus_to_exitcode(status)
         outcome = judge(suite, events.read_text(errors="replace"), log.read_text(errors="replace"), process.returncode)
+    log.with_suffix(".seconds.json").write_text(json.dumps(outcome.ended, indent=2))
     outcome.seconds, outcome.processor_seconds = time.monotonic() - start, usage.ru_utime + usage.ru_stime
     return outcome
 

@@ -12,6 +12,7 @@ from concurrent.futures import FIRST_COMPLETED, Future, ThreadPoolExecutor, wait
 from pathlib import Path
 
 from outcome import Outcome, run
+from selection import LONG_RUNS, Selection, long_runs
 from suites import HERE, PYTHON_FOLDERS, ROOT, Suite, python_suites, swift_suites
 from summary import summary
 
@@ -25,6 +26,7 @@ def arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog=".ci/test", description=__doc__)
     parser.add_argument("--filter", action="append", default=[], type=re.compile, metavar="REGEX", help="run the tests that match")
     parser.add_argument("--skip", action="append", default=[], type=re.compile, metavar="REGEX", help="leave out the tests that match")
+    parser.add_argument("--long", action="store_true", help=f"run the tests of {LONG_RUNS.name} instead of the others")
     parser.add_argument("--swift-only", action="store_true", help="leave out the tests in Python")
     parser.add_argument("--build", type=Path, default=ROOT / ".build-release/release", help="folder of the Swift test program")
     parser.add_argument("--programs", type=Path, default=ROOT / ".build-release/bin", help="folder of laureld, laurel and laurel-load")
@@ -36,14 +38,13 @@ def arguments() -> argparse.Namespace:
 
 
 def chosen_suites(options: argparse.Namespace) -> list[Suite]:
-    def is_chosen(test: str) -> bool:
-        is_wanted = not options.filter or any(pattern.search(test) for pattern in options.filter)
-        return is_wanted and not any(pattern.search(test) for pattern in options.skip)
-
-    suites = list(swift_suites(options.build.resolve(), is_chosen))
+    selection = Selection(long_runs(), options.long, options.filter, options.skip)
+    suites = list(swift_suites(options.build.resolve(), selection.includes))
     if not options.swift_only:
         for target, folder in PYTHON_FOLDERS.items():
-            suites += python_suites(target, ROOT / folder, is_chosen)
+            suites += python_suites(target, ROOT / folder, selection.includes)
+    if selection.deferred:
+        print(f"{len(selection.deferred)} long runs are left to `make test-long`.")
     return suites
 
 

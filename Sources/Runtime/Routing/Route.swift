@@ -29,7 +29,7 @@ struct Route: Sendable {
     static let hopCountMax = 2
     static let firstWait = Duration.milliseconds(20)
     static let longestWait = Duration.milliseconds(400)
-    /// The longest wait while the owner is dead: asking is cheap, and a fail-over is due within a second.
+    /// The longest wait while the shard has no owner: asking is cheap, and a fail-over is due within a second.
     static let longestWaitForOwner = Duration.milliseconds(100)
 
     /// Whether the next attempt exceeds what every request may have.
@@ -55,7 +55,8 @@ struct Route: Sendable {
         switch error {
         case .moved(let owner):
             guard let owner, owner != home, owner != node, hopCount < Self.hopCountMax, now < deadline else {
-                return wait(or: .unavailable("no node owns the shard at the moment", retryAfter: 1), at: now, spread)
+                let error = ServiceError.unavailable("no node owns the shard at the moment", retryAfter: 1)
+                return wait(or: error, at: now, spread, atMost: Self.longestWaitForOwner)
             }
             hopCount += 1
             sendCount += 1

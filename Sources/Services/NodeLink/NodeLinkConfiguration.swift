@@ -30,8 +30,8 @@ package struct NodeLinkConfiguration: Sendable {
     package var farewellSeconds: Int64 = 5
     /// Pause after a failed connection, in milliseconds. It doubles each time…
     package var firstPauseMilliseconds: Int64 = 50
-    /// …up to this.
-    package var longestPauseMilliseconds: Int64 = 1000
+    /// …up to this. A node that has restarted may own shards soon after.
+    package var longestPauseMilliseconds: Int64 = 200
 
     package init(cluster: String, node: UInt64, security: LinkSecurity) {
         self.cluster = cluster

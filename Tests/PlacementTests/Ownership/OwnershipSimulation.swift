@@ -208,6 +208,9 @@ struct OwnershipSimulation {
             me: nodes[index].id, incarnation: nodes[index].incarnation, target: target, follows: true,
             lease: nodes[index].declared == nil ? nil : nodes.first { $0.id == nodes[index].watch.last?.node }?.declared
         ) { standings[$0] ?? .gone }
+        if let writer = nodes[index].watch.last?.node, let lease = surroundings.lease {
+            nodes[index].watch.hear([writer: lease])
+        }
         switch nodes[index].watch.step(as: nodes[index].role, among: surroundings, at: clock(nodes[index])) {
         case .follow, .catchUp:
             nodes[index].role = .follower

@@ -25,12 +25,56 @@ struct ShardWatchTests {
         watch.saw(word(3, of: me), at: .seconds(7), spread: 0)
         watch.saw(word(4, of: me), at: .seconds(8), spread: 0)
         #expect(watch.step(as: .owner, among: surroundings, at: .seconds(8)) == .wait)
-        #expect(watch.step(as: .owner, among: surroundings, at: .seconds(36)) == .wait)
-        #expect(watch.step(as: .owner, among: surroundings, at: .seconds(37)) == .handOver(to: heir))
+        #expect(watch.step(as: .owner, among: surroundings, at: .seconds(9)) == .handOver(to: heir))
+        watch.saw(word(5, of: me, releasedTo: heir), at: .seconds(9), spread: 0)
+        watch.saw(word(6, of: me), at: .seconds(11), spread: 0)
+        #expect(watch.step(as: .owner, among: surroundings, at: .seconds(40)) == .wait)
+        #expect(watch.step(as: .owner, among: surroundings, at: .seconds(41)) == .handOver(to: heir))
         // Other nodes may have it.
         var others = surroundings
         others.target = NodeID(3)
-        #expect(watch.step(as: .owner, among: others, at: .seconds(8)) == .handOver(to: NodeID(3)))
+        #expect(watch.step(as: .owner, among: others, at: .seconds(12)) == .handOver(to: NodeID(3)))
+    }
+
+    private let short = LeaseTerms(duration: .milliseconds(800))
+
+    @Test("A node takes a shard back if its heir hasn't claimed it within a lease")
+    func slowHeir() {
+        var watch = ShardWatch(terms: short, at: .zero, spread: 0)
+        watch.saw(word(1, of: me, releasedTo: heir), at: .zero, spread: 0)
+        var others = surroundings
+        others.follows = false
+        #expect(watch.step(as: .follower, among: others, at: .milliseconds(799)) == .wait)
+        #expect(watch.step(as: .follower, among: others, at: .milliseconds(800)).isClaim)
+        watch.saw(word(2, of: heir), at: .seconds(1), spread: 0)
+        #expect(watch.step(as: .follower, among: others, at: .seconds(1)) == .vacate)
+    }
+
+    @Test("A follower takes over from a node that has restarted, after the lease of its previous process")
+    func restartedOwner() {
+        var watch = ShardWatch(terms: short, at: .zero, spread: 0)
+        watch.saw(word(1, of: heir), at: .zero, spread: 0)
+        var others = surroundings
+        let lease = DeclaredLease(LeaseTerms(duration: .milliseconds(500)), incarnation: 99)
+        others.lease = lease
+        // This could be old gossip about an earlier process.
+        watch.hear([heir: lease])
+        #expect(watch.step(as: .follower, among: others, at: .seconds(60)) == .wait)
+        watch.hear([heir: DeclaredLease(short, incarnation: heir.number)])
+        watch.hear([heir: lease])
+        #expect(watch.step(as: .follower, among: others, at: .milliseconds(800)) == .wait)
+        #expect(watch.step(as: .follower, among: others, at: .milliseconds(900)).isClaim)
+    }
+
+    @Test("Any follower claims a dead owner's shard soon after the target should have")
+    func slowTarget() {
+        var watch = ShardWatch(terms: short, at: .zero, spread: 0)
+        watch.saw(word(1, of: NodeID(3)), at: .zero, spread: 0)
+        var others = surroundings
+        others.lease = DeclaredLease(short, incarnation: 3)
+        others.standing = { $0 == NodeID(3) ? .suspect : .alive }
+        #expect(watch.step(as: .follower, among: others, at: .seconds(1)) == .wait)
+        #expect(watch.step(as: .follower, among: others, at: .milliseconds(1100)).isClaim)
     }
 
     @Test("While the log is late, the shard of a dead owner is claimed, and not that of one that has lost the log")

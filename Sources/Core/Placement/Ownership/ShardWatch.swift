@@ -53,8 +53,10 @@ package struct ShardWatch: Sendable {
     private var spread: Double
     /// Whether the log was unreadable after its last record was seen.
     private var hasLostSight = false
-    /// The last heir that didn't take the shard, so that another node had to, and when that was seen.
-    private var declined: (by: NodeID, at: Duration)?
+    /// The last heir that didn't take the shard, so that another node had to, and when it may get another chance.
+    private var declined: (by: NodeID, until: Duration)?
+    /// The lease of the process that wrote the last record. Gossip forgets it when the node restarts.
+    private var writerLease: DeclaredLease?
     private let terms: LeaseTerms
 
     package init(terms: LeaseTerms, at now: Duration, spread: Double) {
@@ -66,11 +68,22 @@ package struct ShardWatch: Sendable {
     /// The log was read up to its end, as far as that can be seen.
     package mutating func saw(_ word: LastWord, at now: Duration, spread: Double) {
         guard last.map({ $0.position < word.position }) ?? true else { return }
-        if let heir = last?.heir, !word.isRelease { declined = heir == word.node ? nil : (by: heir, at: now) }
+        if let heir = last?.heir, !word.isRelease {
+            // The first time, the heir may only have been busy.
+            let delay = terms.grace * (declined?.by == heir ? Self.declinedLeases : 1)
+            declined = heir == word.node ? nil : (by: heir, until: now + delay)
+        }
+        if word.incarnation != last?.incarnation { writerLease = nil }
         last = word
         quietSince = now
         self.spread = spread
         hasLostSight = false
+    }
+
+    /// Takes the leases that the nodes currently declare.
+    package mutating func hear(_ leases: [NodeID: DeclaredLease]) {
+        guard let last, let lease = leases[last.node], lease.incarnation == last.incarnation else { return }
+        writerLease = lease
     }
 
     /// The log couldn't be read. When it can again, the owner gets time to renew its lease first.
@@ -137,6 +150,8 @@ package struct ShardWatch: Sendable {
     package func step(as role: ShardRole, among surroundings: Surroundings, at now: Duration) -> Step {
         let me = surroundings.me
         let shouldOwn = surroundings.target == me
+        // A node that has released the shard keeps it in memory, in case the heir doesn't claim it.
+        let isKept = shouldOwn || surroundings.follows || (last?.heir != nil && last?.node == me)
         switch role {
         case .owner:
             guard let target = surroundings.target, target != me, surroundings.standing(target) == .alive else {
@@ -144,18 +159,14 @@ package struct ShardWatch: Sendable {
             }
             // The target may not be able to take it. Handing it over again at once would leave the shard without an
             // owner most of the time.
-            if let declined, declined.by == target, now - declined.at < terms.grace * Self.declinedLeases {
-                return .wait
-            }
+            if let declined, declined.by == target, now < declined.until { return .wait }
             return .handOver(to: target)
         case .vacant:
             return shouldOwn || surroundings.follows ? .follow : .wait
         case .follower where surroundings.isBehind:
-            return shouldOwn || surroundings.follows ? .catchUp : .vacate
+            return isKept ? .catchUp : .vacate
         case .follower:
-            guard let reason = reasonToClaim(surroundings, at: now) else {
-                return shouldOwn || surroundings.follows ? .wait : .vacate
-            }
+            guard let reason = reasonToClaim(surroundings, at: now) else { return isKept ? .wait : .vacate }
             let number = last?.number ?? 0
             if number < surroundings.knownNumber {
                 // Records may come into sight late. One that never does is lost.
@@ -173,7 +184,7 @@ package struct ShardWatch: Sendable {
         }
     }
 
-    /// For how many leases a node that hasn't taken a shard isn't handed it again.
+    /// For how many leases a node that has twice failed to take a shard isn't handed it again.
     private static let declinedLeases = 15
 
     private enum Reason { case now, whenQuiet }
@@ -182,30 +193,38 @@ package struct ShardWatch: Sendable {
         let me = surroundings.me
         guard let last else { return surroundings.target == me ? .now : nil }
         if last.isRelease {
-            // The heir may claim first while it is alive.
-            if let heir = last.heir, heir != me, surroundings.standing(heir) == .alive,
-                now - quietSince < terms.grace
-            {
-                return nil
-            }
-            return last.heir == me || surroundings.target == me || isOverdue(at: now) ? .now : nil
+            guard let heir = last.heir else { return surroundings.target == me || isOverdue(at: now) ? .now : nil }
+            // Clients wait for the heir no longer than for a dead owner.
+            if heir == me || now - quietSince >= (hasLostSight ? terms.grace : terms.duration) { return .now }
+            return surroundings.target == me && surroundings.standing(heir) != .alive ? .now : nil
         }
         // An earlier process of this node had it. That one is gone, since this one has its data directory.
         if last.node == me { return last.incarnation != surroundings.incarnation ? .now : .whenQuiet }
+        // A node that has restarted looks alive, but has yet to load the shard.
+        if hasRestarted(declaring: surroundings.lease) { return .whenQuiet }
         switch surroundings.standing(last.node) {
         case .alive: return nil
-        case .suspect, .gone: return surroundings.target == me || isOverdue(at: now) ? .whenQuiet : nil
+        case .suspect, .gone:
+            return surroundings.target == me || isOverdue(for: surroundings.lease, at: now) ? .whenQuiet : nil
         }
     }
 
-    /// Whether the node that should have claimed hasn't done so in twice the time.
-    private func isOverdue(at now: Duration) -> Bool { now - quietSince >= patience(for: nil) * 2 }
+    private func hasRestarted(declaring lease: DeclaredLease?) -> Bool {
+        lease != nil && writerLease != nil && lease != writerLease
+    }
+
+    /// Whether the node that should have claimed has had its time. It may be loading the shard, or see another target.
+    private func isOverdue(for lease: DeclaredLease? = nil, at now: Duration) -> Bool {
+        let patience = patience(for: lease)
+        return now - quietSince >= patience + (lease == nil ? patience : terms.duration / 3)
+    }
 
     private func isQuietLongEnough(for lease: DeclaredLease? = nil, at now: Duration) -> Bool {
         now - quietSince >= patience(for: lease)
     }
 
     private func patience(for lease: DeclaredLease?) -> Duration {
+        let lease = hasRestarted(declaring: lease) ? writerLease : lease
         let declared = lease?.incarnation == last?.incarnation ? lease?.duration : nil
         let patience = terms.patience(for: declared, spread: spread)
         return hasLostSight ? max(patience, terms.patience(spread: spread)) + terms.grace : patience

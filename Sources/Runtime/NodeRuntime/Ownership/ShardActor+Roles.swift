@@ -30,7 +30,8 @@ extension ShardActor {
     /// Applies new records of the log. Records applied before are skipped, and missing ones before those given are read
     /// from the log.
     func apply(_ entries: [LogEntry]) async throws(RecoveryError) {
-        guard let last = entries.last else { return }
+        // Waiting for a checkpoint would delay the claims and records of other shards. The keeper catches up after it.
+        guard let last = entries.last, !isTakingCheckpoint else { return }
         try await advance(to: last.record.number) { recovered throws(RecoveryError) in
             let next = entries.first { $0.record.number > recovered.tail.number }
             let recovery = ShardRecovery(environment: self.environment)

@@ -183,6 +183,7 @@ actor ShardKeeper {
 
     private func react(to state: ShardActor.Condition, of shard: ShardActor, _ view: ClusterView) async {
         let id = shard.id
+        kept[id].watch.hear(view.leases)
         if state.role == .follower { followed.insert(id) } else { followed.remove(id) }
         if let damage = state.damage, !kept[id].remembersLoss { await quarantine(shard, damage) }
         // Gossip knows the owner where this node can't read the log.

@@ -534,8 +534,8 @@ let package = Package(
         .target(
             name: "LaureldSettings",
             dependencies: [
-                "Admission", "ControlPlane", "HostProcess", "Leaderboards", "Mailing", "NATSClient", "ObjectStores",
-                "Regions", "Yams", logging, .product(name: "HTTPTypes", package: "swift-http-types"),
+                "Admission", "ControlPlane", "HostProcess", "JetStreamLog", "Leaderboards", "Mailing", "NATSClient",
+                "ObjectStores", "Regions", "Yams", logging, .product(name: "HTTPTypes", package: "swift-http-types"),
             ],
             path: "Sources/Executables/LaureldSettings", swiftSettings: shared),
         .target(
@@ -563,8 +563,8 @@ let package = Package(
         .target(
             name: "NodeStorage",
             dependencies: [
-                "CheckpointStores", "CommitLogs", "ControlPlane", "Cryptography", "Feeds", "HostProcess",
-                "JetStreamLog", "LaureldSettings", "Leaderboards", "NATSClient", "NodeCalls", "NodeRuntime",
+                "CheckpointStores", "CommitLogs", "ControlPlane", "Cryptography", "Feeds",
+                "JetStreamLog", "LaureldSettings", "Leaderboards", "NodeCalls", "NodeRuntime",
                 "RocksDBCheckpoints", "SQLDatabases", "Tenancy", "UringLog", "UseCases", logging,
             ], path: "Sources/Executables/NodeStorage", swiftSettings: shared),
 
@@ -590,9 +590,9 @@ let package = Package(
             name: "laurel",
             dependencies: [
                 "BackupArchives", "BackupFiles", "Cryptography", "EventDocuments", "HostProcess", "JSON",
-                "Leaderboards", "NodeCalls", "NodeRuntime", "RedisFrontend", "RedisMigration", "ScoreFiles",
-                "ScoreRows", "ShardModel",
-                "Sheets",
+                "JetStreamLog", "LaureldSettings", "Leaderboards", "NATSClient", "NodeCalls", "NodeRuntime",
+                "RedisFrontend", "RedisMigration", "SQLDatabases", "ScoreFiles", "ScoreRows", "ShardModel", "Sheets",
+                "TaskGroups",
                 nioCore, tls,
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
                 .product(name: "AsyncHTTPClient", package: "async-http-client"),

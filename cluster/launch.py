@@ -2,7 +2,7 @@
 """Runs a Laurel cluster on one machine, to try it out: three NATS servers for the log, and some nodes.
 
     launch.py LAURELD NATS_SERVER [--nodes 3] [--directory ./laurel-cluster] [--http 8080] [--redis 6380] [--shards 64]
-              [--telemetry 9464] [--regions eu,us] [--latency-ms 40] [--jitter-ms 0] [--seed 1]
+              [--all-features] [--telemetry 9464] [--regions eu,us] [--latency-ms 40] [--jitter-ms 0] [--seed 1]
     launch.py [--directory ./laurel-cluster] --start node-2
 
 With --regions, it runs one such cluster per region, each of which mirrors the logs of the others. Connections between regions have a
@@ -35,6 +35,7 @@ import time
 from collections.abc import Callable, Iterable
 from typing import Any, TypeVar
 
+from features import Features
 from ports import free_ports
 
 HERE = os.path.dirname(os.path.abspath(__file__))
@@ -66,6 +67,7 @@ class Cluster:
         self.gone: set[str] = set()
         os.makedirs(os.path.join(self.directory, "logs"), exist_ok=True)
         self.state = self.load_state()
+        self.features = Features(self.directory, self.state["password"]) if getattr(options, "all_features", False) else None
 
     def load_state(self) -> Document:
         """Ports and secrets stay the same at each start, since servers are known by their names and addresses."""
@@ -109,7 +111,7 @@ class Cluster:
 
     def own_settings(self, index: int) -> dict[str, str]:
         """Those that an older release may not know."""
-        settings = {"node-name": f"node-{index + 1}"}
+        settings = {"node-name": f"node-{index + 1}"} | (self.features.settings(index) if self.features else {})
         if address := self.telemetry(index):
             settings["telemetry"] = address
         return settings | dict(pair.split("=", 1) for pair in getattr(self.options, "set", []))
@@ -176,6 +178,7 @@ class Cluster:
             "LAUREL_PEPPER": self.region.pepper if self.region else self.state["pepper"],
             "LAUREL_CLUSTER_LOG_PASSWORD": self.state["password"],
             "LAUREL_CLUSTER_LOG_SYSTEM_PASSWORD": self.state["system"],
+            **({"PGPASSWORD": self.features.password} if self.features else {}),
         })
 
     def prepare_node(self, index: int) -> None:
@@ -197,6 +200,8 @@ class Cluster:
         sys.exit(f"{name} is not ready after a minute, see {self.directory}/logs/{name}.log")
 
     def run(self, servers: bool = True) -> None:
+        if self.features:
+            self.features.start()
         if servers:
             for index in range(SERVERS):
                 self.start_server(index)
@@ -259,6 +264,8 @@ class Cluster:
                     process.wait(timeout=40)
                 except subprocess.TimeoutExpired:
                     process.kill()
+        if self.features:
+            self.features.stop()
 
 
 class Wish:
@@ -461,6 +468,7 @@ def main() -> None:
     parser.add_argument("--redis", type=int, default=6380)
     parser.add_argument("--admin", type=int, default=8079)
     parser.add_argument("--telemetry", type=int, metavar="PORT", help="serve metrics to Prometheus, from this port upwards")
+    parser.add_argument("--all-features", action="store_true", help="add Postgres for the history, a backup, the demo and more")
     parser.add_argument("--shards", type=int, default=64)
     parser.add_argument(
         "--weights", type=lambda text: text.split(","), help="the cluster-weight of each node, such as 100,100,0")

@@ -17,7 +17,7 @@ class Lint(Case):
         run("lintian", "--allow-root", "--fail-on", "error", PACKAGE)
 
 
-class Installation(Case):
+class Machine(Case):
     def setUp(self) -> None:
         super().setUp()
         if not DEBIAN.exists():
@@ -42,6 +42,8 @@ class Installation(Case):
             lambda script: self.shell(f"cd {prefix}/share/laurel\n" + script.replace("laurel-data", "/var/lib/laurel")),
             only_last=only_last)
 
+
+class Installation(Machine):
     def previous(self, target: Path) -> None:
         """The package of an earlier version, or else this one under a lower number."""
         if os.environ.get("PREVIOUS"):

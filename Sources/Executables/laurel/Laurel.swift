@@ -27,7 +27,7 @@ struct Laurel: AsyncParsableCommand {
             CopyRedis.self, Export.self,
             Sets.self, Strikes.self, Players.self, Webhooks.self,
             Backup.self, Restore.self, RestorePart.self,
-            Migrate.self, Dashboard.self, OwnToken.self, Health.self, Size.self,
+            Migrate.self, Dashboard.self, OwnToken.self, Health.self, Doctor.self, Size.self,
         ])
 
     static func main() async {

@@ -23,7 +23,7 @@ extension Backup {
     }
 }
 
-private struct BackupReport: Decodable, Sendable {
+struct BackupReport: Decodable, Sendable {
     var state: String
     var location: String?
     var encrypted: Bool

@@ -1,12 +1,11 @@
 import HostProcess
-import JetStreamLog
-package import LaureldSettings
+package import JetStreamLog
 package import NATSClient
 
 /// How a node and the log's servers authenticate each other.
 package struct LogAccess {
     package let client: ClientOptions
-    let inspection: StreamLogOptions.Inspection
+    package let inspection: StreamLogOptions.Inspection
 
     package init(_ cluster: ClusterSettings) throws {
         var client = ClientOptions(servers: cluster.logServers)

@@ -1,0 +1,32 @@
+/// The settings of a Postgres server that matter to Laurel. Unlike opening a store, reading them migrates nothing.
+package struct PostgresReport: Sendable {
+    package var majorVersion: Int
+    package var syncs: Bool
+    /// Without those reserved for superusers.
+    package var connectionsMax: Int
+
+    package struct Failure: Error, CustomStringConvertible {
+        package let description: String
+    }
+
+    package static func of(_ configuration: PostgresConfiguration) async throws(Failure) -> PostgresReport {
+        let statement = """
+            SELECT CAST(current_setting('server_version_num') AS BIGINT) / 10000, current_setting('fsync'),
+                CAST(current_setting('max_connections') AS BIGINT)
+                    - CAST(current_setting('superuser_reserved_connections') AS BIGINT)
+            """
+        let database = PostgresDatabase(configuration)
+        do throws(SQLError) {
+            let report = try await database.read { (connection) throws(SQLError) -> PostgresReport in
+                guard var row = try connection.run(statement, []).first else { throw .failed("it has no settings") }
+                return try PostgresReport(
+                    majorVersion: Int(row.integer()), syncs: row.text() == "on", connectionsMax: Int(row.integer()))
+            }
+            await database.close()
+            return report
+        } catch {
+            await database.close()
+            throw Failure(description: error.reason)
+        }
+    }
+}

@@ -1,0 +1,99 @@
+import Foundation
+import HostProcess
+import LaureldSettings
+
+/// The checks that ask a running node's admin API: the cluster's health, versions and the backup.
+struct ServiceChecks {
+    private var options: AdminOptions
+    private let settings: LaureldSettings.Settings?
+    private(set) var findings: [Finding] = []
+    /// The cluster's live nodes. Empty for a standalone node, and if the admin API doesn't respond.
+    private(set) var nodes: [Node] = []
+
+    init(options: AdminOptions, settings: LaureldSettings.Settings?) {
+        self.options = options
+        self.settings = settings
+        guard let settings, let (host, port) = settings.admin else { return }
+        self.options.admin = options.admin ?? AdminAddress("\(host):\(port)")?.url(isSecure: settings.isAdminSecure)
+        let token = settings.dataDirectory + "/operator.key"
+        if options.token == nil, FileManager.default.isReadableFile(atPath: token) { self.options.token = "@" + token }
+    }
+
+    mutating func run() async {
+        let skipped = "The cluster, versions and backup weren't checked"
+        guard settings == nil || options.admin != nil else {
+            return findings.append(.warning(.node, "\(skipped): the admin API is off.", "Set admin to 127.0.0.1:8081."))
+        }
+        do {
+            if let status = try await clusterStatus() { check(status) }
+            let backup: Answer<BackupReport> = try await options.run { try await $0.send(.get, "backup/status") }
+            findings.append(Self.check(backup.content))
+        } catch {
+            findings.append(
+                .problem(
+                    .node, "\(skipped):\n\(error)", "If the node is running, check --admin, --token and --ca-file."))
+        }
+    }
+
+    private func clusterStatus() async throws -> ClusterStatus? {
+        do {
+            let status: Answer<ClusterStatus> = try await options.run { try await $0.send(.get, "cluster") }
+            return status.content
+        } catch let failure as Failure where failure.problemCode == "not_clustered" {
+            return nil
+        }
+    }
+
+    private mutating func check(_ status: ClusterStatus) {
+        nodes = status.nodes.filter { $0.state == "alive" && !$0.removed }
+        findings += status.problems.map { .problem(.cluster, $0, advice(for: $0)) }
+        if status.healthy {
+            findings.append(.ok(.cluster, "\(status.cluster) is healthy. Live nodes: \(nodes.count)."))
+        }
+        // A node that gossip has never reached isn't reported as dead.
+        if nodes.count < max(2, settings?.cluster.seeds.count ?? 0) {
+            findings.append(
+                .warning(
+                    .cluster, "This node sees only \(Self.names(of: nodes)).",
+                    "Start the other nodes, give them the same cluster-keys, and \(firewallAdvice)."))
+        }
+        let versions = Dictionary(grouping: nodes, by: \.version).map { "\($0.key) on \(Self.names(of: $0.value))" }
+        let message = versions.sorted().joined(separator: "\n")
+        findings.append(
+            versions.count > 1
+                ? .warning(.versions, message, "Finish the upgrade: new features stay off until all nodes have it.")
+                : .ok(.versions, message))
+    }
+
+    private var firewallAdvice: String {
+        guard let gossip = settings?.cluster.gossip, let link = settings?.cluster.listen else {
+            return "open the cluster-gossip and cluster-listen ports between the nodes"
+        }
+        return "open UDP port \(gossip.port) and TCP port \(link.port) between the nodes"
+    }
+
+    /// The admin API reports problems as sentences, which begin with their subject.
+    private func advice(for problem: String) -> String {
+        if problem.hasPrefix("node ") {
+            return "Start that node, and \(firewallAdvice). If it is gone for good, run laurel nodes remove."
+        }
+        if problem.hasPrefix("log ") { return "Check the NATS servers, their disks, and laurel log consumers." }
+        if problem.contains("database") { return "Start Postgres, or restore the connection to it." }
+        return "If this lasts more than a few seconds, laurel shards show SHARD gives the reason."
+    }
+
+    private static func names(of nodes: [Node]) -> String {
+        nodes.map { $0.name ?? $0.id }.sorted().joined(separator: ", ")
+    }
+
+    private static func check(_ backup: BackupReport) -> Finding {
+        switch backup.state {
+        case "off": .warning(.backup, "There is no continuous backup.", "Set backup, for example to s3://bucket/path.")
+        case "ok": .ok(.backup, "\(backup.location ?? "The backup") is current.")
+        default:
+            .problem(
+                .backup, (["The backup is \(backup.state)."] + backup.problems).joined(separator: "\n"),
+                "Check the location and its credentials. laurel backup status has the details.")
+        }
+    }
+}

@@ -1,0 +1,42 @@
+import Foundation
+
+/// A cluster's private CA, operated with the `openssl` command.
+struct CertificateAuthority {
+    /// The path of its files, without `.pem` and `.key`.
+    let stem: String
+
+    func create() throws {
+        try Self.generate(
+            stem, name: "Laurel cluster CA",
+            extensions: ["basicConstraints=critical,CA:TRUE,pathlen:0", "keyUsage=critical,keyCertSign"])
+    }
+
+    /// Nodes and NATS servers use the same certificate to accept connections and to open them.
+    func issue(for host: ClusterPlan.Host, as target: String) throws {
+        let extensions = [
+            "basicConstraints=critical,CA:FALSE", "keyUsage=critical,digitalSignature",
+            "extendedKeyUsage=serverAuth,clientAuth",
+            "subjectAltName=\(host.isIPAddress ? "IP" : "DNS"):\(host.address)",
+        ]
+        try Self.generate(
+            target, name: host.node, extensions: extensions, signer: ["-CA", stem + ".pem", "-CAkey", stem + ".key"])
+    }
+
+    private static func generate(_ stem: String, name: String, extensions: [String], signer: [String] = []) throws {
+        // The system's configuration would add extensions of its own.
+        let command =
+            "openssl req -config /dev/null -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 3650"
+        var arguments = command.components(separatedBy: " ") + signer
+        arguments += ["-subj", "/CN=\(name)", "-keyout", stem + ".key", "-out", stem + ".pem"]
+        arguments += extensions.flatMap { ["-addext", $0] }
+        let (process, errors) = (Process(), Pipe())
+        process.executableURL = URL(filePath: "/usr/bin/env")
+        process.arguments = arguments
+        process.standardError = errors
+        let advice = "\(stem).pem can't be created, which needs openssl 3.0 or later"
+        do { try process.run() } catch { throw Failure(.unavailable, advice + ".") }
+        let message = String(decoding: errors.fileHandleForReading.readDataToEndOfFile(), as: UTF8.self)
+        process.waitUntilExit()
+        guard process.terminationStatus == 0 else { throw Failure(.unavailable, "\(advice): \(message)") }
+    }
+}

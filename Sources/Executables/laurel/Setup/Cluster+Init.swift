@@ -1,0 +1,82 @@
+import ArgumentParser
+import Foundation
+import HostProcess
+
+extension Cluster {
+    struct Init: ParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Write each host's settings, certificates and service units. Contacts no host.",
+            discussion: """
+                Every host runs a node, and the first three also run NATS. Run the command again to add hosts or change \
+                settings: it keeps the earlier ones, and all secrets. It needs openssl.
+                """)
+        @Argument(help: ArgumentHelp("Names or IP addresses on a private network.", valueName: "host[=zone]"))
+        var hosts: [String] = []
+        @Option(help: ArgumentHelp("The database for tenants and events, or @FILE with its URL.", valueName: "url"))
+        var postgres: String?
+        @Option(help: "The cluster's name. Default laurel.")
+        var name: String?
+        @Option(help: "Where to write the files.")
+        var directory = "cluster-config"
+        @Option(name: .customLong("set"), help: "A setting of all nodes, as key=value or key=@FILE. Can be repeated.")
+        var assignments: [String] = []
+        @Flag(help: "Run from the directory and keep the data there, instead of installing systemd services.")
+        var inPlace = false
+
+        func run() throws {
+            let output = try ClusterDirectory(directory)
+            let previous = try output.plan()
+            var plan = previous ?? ClusterPlan(inPlace: inPlace)
+            guard plan.inPlace || !inPlace else {
+                throw Failure(.conflict, "\(directory) was created without --in-place. Choose another --directory.")
+            }
+            try plan.add(hosts.map { try ClusterPlan.Host(argument: $0) })
+            plan.settings.merge(try changes()) { $1 }
+            try plan.check(replacing: previous)
+            try output.write(plan)
+            report(plan, isNew: previous == nil)
+        }
+
+        private func changes() throws -> [String: String] {
+            var changes: [String: String] = [:]
+            changes["cluster"] = name
+            changes["control"] = try postgres.map(Self.value)
+            changes["history"] = changes["control"]
+            for assignment in assignments {
+                let parts = assignment.split(separator: "=", maxSplits: 1).map(String.init)
+                guard parts.count == 2 else { throw Failure(.usage, "--set takes key=value, not '\(assignment)'.") }
+                changes[parts[0]] = try Self.value(parts[1])
+            }
+            return changes
+        }
+
+        private static func value(_ text: String) throws -> String {
+            guard text.hasPrefix("@") else { return text }
+            do {
+                return try TextFile.read(String(text.dropFirst())).trimmingCharacters(in: .newlines)
+            } catch {
+                throw Failure(.usage, error.description)
+            }
+        }
+
+        private func report(_ plan: ClusterPlan, isNew: Bool) {
+            let columns: [Column<ClusterPlan.Host>] = [
+                Column("host", \.address), Column("node", \.node), Column("nats", \.nats), Column("zone", \.zone),
+            ]
+            Output.say(Table(columns: columns, items: plan.hosts).text)
+            Output.say("\n\(directory) has the cluster's secrets. Keep a private copy: a restore needs them.")
+            if plan.settings["tls-certificate"] == nil {
+                Output.say("Clients connect without TLS. Put a proxy in front, or set tls-certificate.")
+            }
+            if Set(plan.logHosts.map(\.zone)).count < ClusterPlan.logServerCount {
+                Output.complain("Two NATS servers share a zone, so the cluster doesn't survive the loss of that zone.")
+            }
+            guard plan.inPlace else { return Output.say("Next: \(directory)/deploy\(isNew ? " --create-log" : "")") }
+            Output.say(
+                """
+                Next, in each folder of \(directory)/hosts: nats-server -c nats.conf, and laureld --config laurel.yaml
+                Only for a new cluster's first start, add --set cluster-log-create-once=true on one node.
+                """)
+        }
+    }
+}

@@ -1,0 +1,86 @@
+import Foundation
+import HostProcess
+
+/// The output of `laurel cluster init`, readable only by its owner:
+///
+///     cluster.json      the `ClusterPlan`
+///     cluster-ca.key    the CA's key, which no host gets
+///     cluster-ca.pem    its certificate
+///     hosts/HOST/       a host's settings, certificate, units and scripts
+///     files/            the operator's own files for /etc/laurel
+///     deploy            installs them over SSH
+///     log-created       left by `deploy --create-log`
+///
+/// The CA is written first, then the plan, then what follows from them, so an interrupted run can be repeated.
+struct ClusterDirectory {
+    private let path: String
+    private let manager = FileManager.default
+
+    init(_ path: String) throws {
+        if let problem = LocalPath.problem(path) { throw Failure(.usage, "\(path) \(problem)") }
+        self.path = URL(filePath: path).standardizedFileURL.path
+    }
+
+    /// Nil for a new cluster.
+    func plan() throws -> ClusterPlan? {
+        guard has("cluster.json") else {
+            let names = (try? manager.contentsOfDirectory(atPath: path)) ?? []
+            guard names.contains("hosts") || names.contains("deploy") else { return nil }
+            throw Failure(.conflict, "\(path) has no cluster.json. Restore it, or choose an empty --directory.")
+        }
+        do {
+            return try JSONDecoder().decode(ClusterPlan.self, from: Data(TextFile.read(path + "/cluster.json").utf8))
+        } catch {
+            throw Failure(.usage, "\(path)/cluster.json can't be used: \(error)")
+        }
+    }
+
+    /// Writes nothing if the settings are invalid.
+    func write(_ plan: ClusterPlan) throws {
+        let configurations = try plan.hosts.map {
+            try HostConfiguration(plan: plan, host: $0, folder: "\(path)/hosts/\($0.address)").files()
+        }
+        umask(0o077)
+        do {
+            let authority = try authority()
+            let encoder = JSONEncoder()
+            encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]
+            try write(String(decoding: encoder.encode(plan), as: UTF8.self), to: "cluster.json")
+            for (host, var files) in zip(plan.hosts, configurations) {
+                let folder = "hosts/\(host.address)"
+                try manager.createDirectory(atPath: "\(path)/\(folder)", withIntermediateDirectories: true)
+                if !has("\(folder)/node.pem") || !has("\(folder)/node.key") {
+                    try authority.issue(for: host, as: "\(path)/\(folder)/node")
+                }
+                files["cluster-ca.pem"] = try TextFile.read(path + "/cluster-ca.pem")
+                if !plan.inPlace { files.merge(ServiceFiles.of(host)) { $1 } }
+                for (name, text) in files { try write(text, to: "\(folder)/\(name)") }
+            }
+            guard !plan.inPlace else { return }
+            try manager.createDirectory(atPath: path + "/files", withIntermediateDirectories: true)
+            try write(ServiceFiles.deploy(to: plan.hosts), to: "deploy")
+        } catch let error as CocoaError {
+            throw Failure(.refused, "\(path) can't be written: \(error.localizedDescription)")
+        }
+    }
+
+    private func authority() throws -> CertificateAuthority {
+        let authority = CertificateAuthority(stem: path + "/cluster-ca")
+        if has("cluster-ca.pem"), has("cluster-ca.key") { return authority }
+        guard !has("cluster.json") else {
+            throw Failure(
+                .conflict, "Restore cluster-ca.pem and cluster-ca.key in \(path): the hosts trust only that CA.")
+        }
+        try manager.createDirectory(atPath: path, withIntermediateDirectories: true)
+        try authority.create()
+        return authority
+    }
+
+    private func has(_ name: String) -> Bool { manager.fileExists(atPath: "\(path)/\(name)") }
+
+    private func write(_ text: String, to name: String) throws {
+        let file = "\(path)/\(name)"
+        try Data((text.hasSuffix("\n") ? text : text + "\n").utf8).write(to: URL(filePath: file), options: .atomic)
+        try manager.setAttributes([.posixPermissions: text.hasPrefix("#!") ? 0o700 : 0o600], ofItemAtPath: file)
+    }
+}

@@ -1,0 +1,118 @@
+import Cryptography
+import LaureldSettings
+import NIOCore
+
+/// A cluster's hosts, shared settings and secrets: the content of `cluster.json`, from which all settings files follow.
+///
+/// Invariant: secrets are generated once, and a host keeps its names, because NATS assigns replicas to a name.
+struct ClusterPlan: Codable {
+    struct Host: Codable {
+        var address: String
+        var zone = ""
+        var node = ""
+        /// The name of its NATS server, if it has one.
+        var nats: String?
+    }
+
+    static let logServerCount = 3
+
+    var inPlace: Bool
+    var hosts: [Host] = []
+    var settings = ["cluster": "laurel"]
+    /// The lines of the `cluster-keys` file.
+    var gossipKeys = ["1 \(secret())"]
+
+    private static let secrets = ["pepper", "keys-seed", "cluster-log-password", "cluster-log-system-password"]
+
+    init(inPlace: Bool) {
+        self.inPlace = inPlace
+        for key in Self.secrets { settings[key] = Self.secret() }
+    }
+
+    var logHosts: [Host] { hosts.filter { $0.nats != nil } }
+
+    /// Names the new hosts. A known host can only change its zone.
+    mutating func add(_ added: [Host]) throws {
+        try Self.requireDistinct(added.map(\.address))
+        for var host in added {
+            if let index = hosts.firstIndex(where: { $0.address == host.address }) {
+                if !host.zone.isEmpty { hosts[index].zone = host.zone }
+                continue
+            }
+            let last = hosts.compactMap { UInt16($0.node.trimmingPrefix("node-")) }.max() ?? 0
+            host.node = "node-\(Int(last) + 1)"
+            host.nats = (1...Self.logServerCount).map { "log-\($0)" }.first { !hosts.map(\.nats).contains($0) }
+            if host.zone.isEmpty { host.zone = host.node }
+            hosts.append(host)
+        }
+    }
+
+    /// Covers mistakes in an edited `cluster.json` too.
+    func check(replacing previous: ClusterPlan?) throws {
+        guard logHosts.count == Self.logServerCount else {
+            throw Failure(.usage, "A cluster needs three hosts for NATS, and has \(logHosts.count).")
+        }
+        for host in hosts { try host.check() }
+        for names in [hosts.map(\.address), hosts.map(\.node), hosts.compactMap(\.nats)] {
+            try Self.requireDistinct(names)
+        }
+        guard Set(hosts.map(\.isIPv6)).count == 1 else {
+            throw Failure(.usage, "Give IPv6 addresses for all hosts, or for none.")
+        }
+        try checkSettings()
+        guard let previous else { return }
+        for key in ["cluster", "shards", "cluster-log-groups"] + Self.secrets
+        where value(of: key) != previous.value(of: key) {
+            throw Failure(
+                .conflict, "Changing \(key) would break a running cluster. If it isn't running, edit cluster.json.")
+        }
+    }
+
+    private func checkSettings() throws {
+        guard settings["control"]?.hasPrefix("postgres") == true, !value(of: "history").hasPrefix("sqlite") else {
+            throw Failure(.usage, "The nodes share a database: give --postgres postgres://user:password@host/database.")
+        }
+        guard value(of: "cluster") != "off" else { throw Failure(.usage, "A cluster can't be named off.") }
+        for key in Self.secrets where settings[key] == nil {
+            throw Failure(.usage, "cluster.json has no \(key). Copy it from a host's laurel.yaml.")
+        }
+        for key in settings.keys where key.hasPrefix("cluster-log-create") {
+            throw Failure(.usage, "\(key) would hide a lost log. Use deploy --create-log for the first start.")
+        }
+    }
+
+    func value(of key: String) -> String { settings[key] ?? Setting.all.first { $0.key == key }?.defaultText ?? "" }
+
+    private static func requireDistinct(_ names: [String]) throws {
+        var seen: Set<String> = []
+        for name in names where !seen.insert(name).inserted { throw Failure(.usage, "\(name) is given twice.") }
+    }
+
+    private static func secret() -> String { (0..<32).map { _ in UInt8.random(in: 0...255) }.hexadecimal }
+}
+
+extension ClusterPlan.Host {
+    /// Parses `host` or `host=zone`.
+    init(argument: String) throws {
+        self.init(address: argument.prefix { $0 != "=" }.lowercased())
+        zone = String(argument.drop { $0 != "=" }.dropFirst())
+        if address.hasPrefix("["), address.hasSuffix("]") { address = String(address.dropFirst().dropLast()) }
+        try check()
+    }
+
+    var isIPAddress: Bool { !address.contains("%") && (try? SocketAddress(ipAddress: address, port: 0)) != nil }
+    var isIPv6: Bool { address.contains(":") }
+
+    func endpoint(_ port: Int) -> String { isIPv6 ? "[\(address)]:\(port)" : "\(address):\(port)" }
+
+    /// The address of a name can change, so such a host listens on all.
+    func listener(_ port: Int) -> String { isIPAddress ? endpoint(port) : "0.0.0.0:\(port)" }
+
+    /// The address becomes part of paths, scripts and certificates.
+    fileprivate func check() throws {
+        let isName = address.wholeMatch(of: /([a-z0-9][a-z0-9-]*\.)*[a-z0-9][a-z0-9-]*/) != nil
+        guard isIPAddress ? !["0.0.0.0", "::"].contains(address) : isName && address.contains(where: \.isLetter) else {
+            throw Failure(.usage, "'\(address)' isn't a host's name or IP address. Leave out the user and the port.")
+        }
+    }
+}

@@ -1,0 +1,125 @@
+import Foundation
+import LaureldSettings
+
+/// The settings files of one host's node and NATS server.
+///
+/// They name no other hosts than those of NATS, so adding a node changes nothing on the existing ones.
+struct HostConfiguration {
+    let plan: ClusterPlan
+    let host: ClusterPlan.Host
+    /// The absolute path that the files are written to.
+    let folder: String
+
+    static let heading = "# Written by `laurel cluster init`, which overwrites changes."
+
+    private var installed: String { plan.inPlace ? folder : "/etc/laurel" }
+
+    /// The files by name. Throws if a node would reject the settings.
+    func files() throws -> [String: String] {
+        let values = try defaults.merging(plan.settings) { $1 }.merging(derived()) { $1 }.sorted { $0.key < $1.key }
+        let settings: LaureldSettings.Settings
+        do {
+            settings = try SettingsReader.read(file: nil, environment: [:], flags: values)
+        } catch {
+            throw Failure(.usage, error.description.replacing("  --", with: "  "))
+        }
+        let lines = try values.map { "\($0.key): \(try Self.quoted($0.value))" }
+        var files = [
+            "laurel.yaml": ([Self.heading] + lines).joined(separator: "\n"),
+            "gossip.keys": plan.gossipKeys.joined(separator: "\n"),
+        ]
+        files["nats.conf"] = try host.nats.map { try nats(named: $0, settings.cluster) }
+        return files
+    }
+
+    private var defaults: [String: String] {
+        [
+            "http": host.listener(8080), "redis": host.listener(6379), "telemetry": host.listener(9464),
+            "admin": "127.0.0.1:8081",
+        ]
+    }
+
+    /// The settings that must match the certificates, the units and the other hosts.
+    private func derived() throws -> [String: String] {
+        var values: [String: String] = [
+            "data-dir": plan.inPlace ? "\(folder)/data" : "/var/lib/laurel",
+            "node-name": host.node, "cluster-zone": host.zone,
+            "cluster-listen": host.listener(7947), "cluster-announce": host.endpoint(7947),
+            "cluster-gossip": host.listener(7946), "cluster-keys": "\(installed)/gossip.keys",
+            "cluster-log-user": "laurel", "cluster-log-system-user": "system", "cluster-log-tls": "true",
+        ]
+        values["cluster-seeds"] = plan.logHosts.map { $0.endpoint(7946) }.joined(separator: ",")
+        values["cluster-log"] = plan.logHosts.map { $0.endpoint(4222) }.joined(separator: ",")
+        for prefix in ["cluster", "cluster-log"] {
+            values["\(prefix)-authority"] = "\(installed)/cluster-ca.pem"
+            values["\(prefix)-certificate"] = "\(installed)/node.pem"
+            values["\(prefix)-certificate-key"] = "\(installed)/node.key"
+        }
+        for key in plan.settings.keys where values[key] != nil {
+            throw Failure(.usage, "\(key) can't be set, because this command chooses it for each host.")
+        }
+        return values
+    }
+
+    /// The settings of cluster/jetstream/server.conf, with mutual TLS.
+    private func nats(named name: String, _ cluster: ClusterSettings) throws -> String {
+        let tls = try """
+        tls {
+            cert_file: \(Self.quoted("\(installed)/node.pem"))
+            key_file: \(Self.quoted("\(installed)/node.key"))
+            ca_file: \(Self.quoted("\(installed)/cluster-ca.pem"))
+            verify: true
+            # The default of 2 s is too short for a busy machine.
+            timeout: 5
+        }
+        """
+        return try """
+        \(Self.heading)
+        server_name: \(Self.quoted(name))
+        listen: "\(host.listener(4222))"
+        # The certificate is valid only for this address.
+        client_advertise: "\(host.endpoint(4222))"
+        \(tls)
+
+        jetstream {
+            store_dir: \(Self.quoted(plan.inPlace ? "\(folder)/nats" : "/var/lib/laurel-nats"))
+            # With any other value, a power cut could lose acknowledged records.
+            sync_interval: always
+            # Twice the streams, because a restore creates new ones beside the old.
+            max_file_store: \(2 * (cluster.logGroups * cluster.logBytesMax + cluster.eventBytesMax))
+            max_memory_store: 64MB
+        }
+
+        cluster {
+            name: laurel
+            listen: "\(host.listener(6222))"
+            advertise: "\(host.endpoint(6222))"
+            routes: \(plan.logHosts.map { "nats://\($0.endpoint(6222))" })
+            \(tls.replacing("\n", with: "\n    "))
+        }
+
+        max_payload: 1MB
+        max_pending: 64MB
+        ping_interval: "10s"
+        ping_max: 2
+
+        accounts {
+            SYS: {
+                users: [ { user: system, password: \(Self.quoted(cluster.systemPassword ?? "")) } ]
+            }
+            LAUREL: {
+                jetstream: enabled
+                users: [ { user: laurel, password: \(Self.quoted(cluster.logPassword ?? "")) } ]
+            }
+        }
+        system_account: SYS
+        """
+    }
+
+    /// YAML and NATS both read JSON's strings.
+    private static func quoted(_ text: String) throws -> String {
+        let encoder = JSONEncoder()
+        encoder.outputFormatting = .withoutEscapingSlashes
+        return String(decoding: try encoder.encode(text), as: UTF8.self)
+    }
+}

@@ -1,0 +1,114 @@
+"""The files that `laurel cluster init` writes, and its scripts. Each host is a DESTDIR, so nothing is installed or started."""
+
+import os
+import re
+import shutil
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+
+from stage import PROGRAMS, REPOSITORY, run
+
+HOSTS = ["127.0.0.2", "127.0.0.3", "127.0.0.4"]
+DATABASE = "--postgres=postgres://laurel@127.0.0.1/laurel"
+
+
+class Init(unittest.TestCase):
+    def setUp(self):
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="laurel-init-")))
+        self.output, tools = self.folder / "cluster-config", self.folder / "bin"
+        tools.mkdir()
+        for name, script in {"ssh": f'DESTDIR={self.folder}/$1 exec sh -c "$2"', "sudo": 'exec "$@"'}.items():
+            (tools / name).write_text(f"#!/bin/sh\n{script}\n")
+            (tools / name).chmod(0o755)
+        self.environment = {"PATH": f"{tools}:{PROGRAMS}:{REPOSITORY}/.build-nats:{os.environ['PATH']}", "SSH": f"sh {tools}/ssh"}
+
+    def command(self, *command, code=0):
+        done = subprocess.run(command, cwd=self.folder, env=self.environment, capture_output=True, text=True, timeout=120, check=False)
+        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
+        return done.stdout + done.stderr
+
+    def init(self, *arguments, code=0):
+        return self.command("laurel", "cluster", "init", *arguments, code=code)
+
+    def deploy(self, *arguments, code=0):
+        return self.command("cluster-config/deploy", *arguments, code=code)
+
+    def files(self, folder):
+        return {path: path.read_text() for path in (self.folder / folder).rglob("*") if path.is_file()}
+
+    def test_bad_input_is_explained_and_writes_nothing(self):
+        for arguments, message in [
+                ([*HOSTS[:2], DATABASE], "three hosts"), (HOSTS, "--postgres"), ([*HOSTS, "--postgres=@none"], "can't be read"),
+                *(([*HOSTS, DATABASE, extra], message) for extra, message in {
+                    HOSTS[0]: "twice", "root@one": "isn't a host", "one:22": "isn't a host", "../one": "isn't a host",
+                    "127.0.0.256": "isn't a host", "::1": "IPv6", "--set=shard=4": "no such setting", "--set=shards": "key=value",
+                    "--set=durability=relaxed": "must be durable", "--set=node-name=one": "each host", "--name=a b": "cluster:",
+                    "--set=cluster-log-create-once=true": "lost log"}.items())]:
+            with self.subTest(arguments):
+                self.assertIn(message, self.init(*arguments, code=2))
+                self.assertFalse(self.output.exists())
+
+    def test_secrets_are_private_and_never_replaced(self):
+        self.init(*HOSTS, DATABASE, "--set=shards=8")
+        self.assertEqual([path for path in [self.output, *self.output.rglob("*")] if path.stat().st_mode & 0o077], [])
+        before = self.files("cluster-config/hosts")
+        self.init("127.0.0.5=west", *reversed(HOSTS), DATABASE)
+        self.assertIn('cluster-zone: "west"', (self.output / "hosts/127.0.0.5/laurel.yaml").read_text())
+        self.assertFalse((self.output / "hosts/127.0.0.5/nats.conf").exists())
+        for change in ("--set=shards=16", "--name=other", "--set=pepper=" + "0" * 64, "--in-place"):
+            self.init(change, code=4)
+        for name in ("cluster-ca.key", "cluster.json"):
+            (self.output / name).unlink()
+            self.assertIn(name, self.init(*HOSTS, DATABASE, code=4))
+        self.assertLessEqual(before.items(), self.files("cluster-config/hosts").items())
+
+    def test_names_and_ipv6_addresses_get_valid_files(self):
+        for hosts, check in [(["a.example", "b.example", "c.example"], "-verify_hostname"), (["::1", "[::2]", "::3"], "-verify_ip")]:
+            self.init(*hosts, DATABASE, "--in-place", f"--directory=a b{check}", '--set=cluster-log-password=$a "b" \\ #é')
+            host = self.folder / f"a b{check}/hosts" / hosts[0]
+            run("openssl", "verify", "-x509_strict", "-CAfile", "cluster-ca.pem", check, hosts[0], "node.pem", cwd=host)
+            self.command("nats-server", "-t", "-c", host / "nats.conf")
+            self.command("laureld", "settings", "--config", host / "laurel.yaml")
+        for line in re.findall(r"(?m)^ *\w+: [^${\n]+$", (REPOSITORY / "cluster/jetstream/server.conf").read_text()):
+            self.assertIn(line, (host / "nats.conf").read_text())
+
+    def test_the_log_is_created_once_even_if_all_disks_are_lost(self):
+        self.init(*HOSTS, DATABASE)
+        output = self.deploy("--create-log")
+        self.assertEqual(output.count("Creating the log"), 1)
+        self.assertLess(output.rindex("laurel-nats"), output.index("Creating the log"))
+        for host in HOSTS:
+            permitting = [path.name for path, text in self.files(host).items() if re.search("(?i)cluster.log.create", text)]
+            self.assertEqual(permitting, ["start"])
+            shutil.rmtree(self.folder / host)
+        self.init(*HOSTS, DATABASE)
+        self.assertIn("restore a backup", self.deploy("--create-log", code=1))
+        self.assertNotIn("Creating the log", self.deploy())
+
+    def test_only_changed_nodes_restart_and_systemd_accepts_the_units(self):
+        self.init(*HOSTS, DATABASE)
+        self.assertEqual(self.deploy("--create-log").count("systemctl restart laurel\n"), 3)
+        self.init("127.0.0.5")
+        self.assertEqual(self.deploy().count("systemctl restart laurel\n"), 1)
+        (self.output / "files/environment").write_text("AWS_REGION=west\n")
+        self.assertEqual(self.deploy().count("systemctl restart laurel\n"), 4)
+        self.assertIn("unknown host", self.deploy("--create", code=1))
+        units = self.folder / HOSTS[0] / "etc/systemd/system"
+        service = (REPOSITORY / "deploy/systemd/laurel.service").read_text()
+        (units / "laurel.service").write_text(service.replace("/usr/local/bin", str(PROGRAMS)))
+        self.assertNotIn("laurel", self.command("systemd-analyze", "verify", "--man=no", *units.glob("*.service")))
+
+    def test_a_standalone_node_and_another_cluster_keep_their_data(self):
+        data = self.folder / HOSTS[0] / "var/lib/laurel"
+        (data / "log").mkdir(parents=True)
+        (data / "log/segment").write_text("scores")
+        self.init(*HOSTS, DATABASE)
+        kept = re.search(r"are now in (.*)\.", self.deploy("--create-log"))[1]
+        self.assertEqual((Path(kept, "log/segment").read_text(), list(data.iterdir())), ("scores", []))
+        before = self.files(HOSTS[0])
+        shutil.rmtree(self.output)
+        self.init(*HOSTS, DATABASE)
+        self.assertIn("another cluster", self.deploy("--create-log", code=1))
+        self.assertEqual(self.files(HOSTS[0]), before)

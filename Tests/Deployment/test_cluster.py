@@ -1,0 +1,58 @@
+"""A cluster's three commands under a real systemd. One machine is the first host, and runs the other two as transient units."""
+
+import shutil
+from pathlib import Path
+
+from support import REPOSITORY, eventually, run
+from test_package import TARBALL, Machine
+
+DEPLOY = "SSH='sh /ssh' /cluster-config/deploy"
+
+
+class Cluster(Machine):
+    def install(self) -> None:
+        run("tar", "-xf", TARBALL, "-C", self.root / "opt", "--strip-components=1")
+        self.boot()
+        self.shell(self.shell("/opt/install").split("as root: ")[1])
+
+    def postgres(self) -> None:
+        programs, data = max(Path("/usr/lib/postgresql").glob("*/bin")), self.folder / "postgres"
+        run("install", "-d", "-o", "postgres", data)
+        run(programs / "initdb", "--no-sync", "--username=laurel", "--encoding=UTF8", data, user="postgres", cwd=data)
+        inside = ["nsenter", "--net", "--target", self.init, "setpriv", "--reuid=postgres"]
+        self.start("postgres", *inside, programs / "postgres", "-D", data, "-k", data, cwd=data)
+        eventually(lambda: run(programs / "pg_isready", "--host", data))
+        self.addCleanup(self.shell, "systemctl stop laurel 'node-*'")
+
+    def others(self, unit: str, command: str) -> None:
+        for number in (2, 3):
+            paths = f"/cluster-config/hosts/127.0.0.{number}:/etc/laurel"
+            self.shell(f"systemd-run --collect --unit {unit}-{number} -p BindPaths={paths} -p TemporaryFileSystem=/var/lib {command}")
+
+    def test_a_cluster_is_created_changed_and_never_gets_a_second_log(self) -> None:
+        for program in (REPOSITORY / ".build-nats/nats-server", Path("/usr/bin/openssl")):
+            shutil.copy(program, self.root / "usr/local/bin")
+        (self.root / "ssh").write_text('exec sh -c "$2"')
+        self.install()
+        self.postgres()
+        self.shell("laurel cluster init 127.0.0.{1,2,3} --postgres postgres://laurel@127.0.0.1/postgres?sslmode=disable"
+                   f" --directory /cluster-config --set shards=6 --set cluster-log-bytes={64 << 20}")
+        self.others("nats", "nats-server -c /etc/laurel/nats.conf")
+        self.assertIn("standalone node was stopped", self.shell(f"{DEPLOY} --create-log 127.0.0.1"))
+        self.others("node", "laureld --config /etc/laurel/laurel.yaml --admin off")
+        eventually(lambda: self.shell("report=$(laurel doctor); echo $report | grep 'Live nodes: 3'"))
+        self.quickstart("/usr/local")
+
+        processes = "systemctl show --value --property MainPID laurel laurel-nats"
+        before = self.shell(processes).split()
+        self.shell(f"{DEPLOY} 127.0.0.1")
+        self.assertEqual(self.shell(processes).split(), before)
+        self.shell(f"laurel cluster init --directory /cluster-config --set http-idle-seconds=90; {DEPLOY} 127.0.0.1")
+        self.assertEqual([process in before for process in self.shell(processes).split()], [False, True])
+        self.assertIn("Reloaded server configuration", self.shell("journalctl --unit laurel-nats"))
+        self.quickstart("/usr/local", only_last=True)
+
+        self.shell("systemctl stop laurel 'node-*'; systemctl stop laurel-nats 'nats-*'; rm -r /var/lib/laurel{,-nats} /etc/laurel/*")
+        self.others("nats", "nats-server -c /etc/laurel/nats.conf")
+        self.assertIn("does not exist", self.shell(f"! {DEPLOY} 127.0.0.1 2>&1"))
+        self.assertIn("The log is missing", self.shell("! laurel doctor"))

@@ -239,6 +239,14 @@ backup-tools: cli
 bench-backup: backup-tools ## Measure the cost of shipping to S3, and the restore of 10 million members
 	PYTHONPATH=Tests/API:Tests/SDKs:cluster /usr/bin/python3 -B loadtest/backups/costs.py $(ARGS)
 
+.PHONY: bench-log-reads
+bench-log-reads: ## Count the log bytes that 3, 6 and 12 nodes read under the same load (ARGS=--record updates the scale model)
+	.ci/install $(packages) postgresql python3 python3-pip
+	.ci/install-nats
+	$(build) $(release) --product laureld
+	TEST_PROGRAMS=$(CURDIR)/.build-release/release PYTHONPATH=Tests/API:Tests/SDKs:cluster \
+		/usr/bin/python3 -B loadtest/scale/log_reads.py $(ARGS)
+
 bench-names: ## Measure memory, reads and renames with a million profiles (ARGS=--cluster)
 	.ci/install $(packages) python3 $(if $(findstring --cluster,$(ARGS)),postgresql python3-pip && .ci/install-nats)
 	$(build) $(release) --product laureld

@@ -133,6 +133,21 @@ extension RealServers {
             }
         }
 
+        @Test("A replica without a shard's last record doesn't hide it from a selective reader")
+        func lostHead() async throws {
+            try await withDamagedFollower { bytes in
+                bytes.removeLast(500)
+            } _: { cluster, options, _, writer in
+                let log = try await cluster.open(options)
+                // JetStream picks a replica at random.
+                for _ in 0..<12 {
+                    let read = try await follow([1], of: log, from: writer.last!, through: writer.last!)
+                    #expect(read.map(\.position) == [writer.last!])
+                }
+                await log.close()
+            }
+        }
+
         /// Three servers with 300 records. One was stopped, its file changed, and started again.
         private func withDamagedFollower(
             _ damage: (inout [UInt8]) -> Void,

@@ -35,6 +35,8 @@ package struct LogGroup: Hashable, Sendable {
     package func subject(of shard: ShardID) -> String { prefix + String(shard.number) }
     /// For `AppendSignal`. It has one token more than the subjects of the stream.
     var signalSubject: String { prefix + "signal.appended" }
+    /// For copies of claims and releases.
+    var ownerSubject: String { prefix + "signal.owner" }
 
     /// Nil if the subject isn't in this group.
     func shard(of subject: String) -> ShardID? {

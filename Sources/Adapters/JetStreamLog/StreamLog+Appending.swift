@@ -26,6 +26,7 @@ extension StreamLog {
             let position = LogPosition(sequence)
             witness.note(LogEntry(position: position, record: decoded, hash: record.hash))
             signal.send(for: group, on: replicas.main)
+            if decoded.kind == .claim || decoded.kind == .release { announce(record, at: position) }
             return position
         case .refused(.quarantined(let reason)):
             gates.quarantine(record.shard, reason)

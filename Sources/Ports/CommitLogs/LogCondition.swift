@@ -4,10 +4,16 @@ package struct LogCondition: Hashable, Sendable {
         package var name: String
         /// The replica has all records of the leader.
         package var isCurrent: Bool
+        /// The replica answers the leader and lacks only its latest records, as one of three usually does under load.
+        package var isCloseBehind: Bool
 
-        package init(name: String, isCurrent: Bool) {
+        /// The replica is offline or far behind.
+        package var isMissing: Bool { !isCurrent && !isCloseBehind }
+
+        package init(name: String, isCurrent: Bool, isCloseBehind: Bool = false) {
             self.name = name
             self.isCurrent = isCurrent
+            self.isCloseBehind = isCloseBehind
         }
     }
 

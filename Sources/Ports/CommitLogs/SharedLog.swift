@@ -25,6 +25,22 @@ package protocol SharedLog: CommitLog {
     /// The records of one shard or of all from `position` on, including new ones. Doesn't end by itself.
     func watch(_ scope: WatchScope, from position: LogPosition) async throws(ReadError) -> any LogEntries
 
+    /// Delivers the records of the selected shards from `position` on, until the task is cancelled.
+    ///
+    /// A shard that is selected later gets every record appended after that. Around a change of the selection, records
+    /// may be delivered twice, and those of other shards too.
+    func follow(
+        _ selection: ShardSelection, from position: LogPosition,
+        _ take: @escaping @Sendable (LogProgress) async -> Void
+    ) async throws(ReadError)
+
+    /// The last record of each of these shards that has one from `position` on. Much cheaper than `tail`, but only a
+    /// hint: it may be outdated, and omits records that can't be decoded.
+    func survey(_ shards: [ShardID], from position: LogPosition) async throws(ReadError) -> LogSurvey
+
+    /// Delivers newly committed claims and releases of all shards, until the task is cancelled. Any may be missing.
+    func listenForOwners(_ hear: @escaping @Sendable (LogEntry) async -> Void) async
+
     /// For a shard that continues another history: its next record, appended after the foundation's position, must
     /// follow the foundation. Precondition: nothing is known of the shard, or it was forgotten.
     func found(_ shard: ShardID, on foundation: LogFoundation)

@@ -48,6 +48,8 @@ enum JetStreamAPI {
             /// Nanoseconds since the leader last heard from it; 0 if never.
             var active: Int64?
             var current: Bool?
+            /// Committed Raft entries that it hasn't stored yet.
+            var lag: UInt64?
         }
         struct Cluster: Decodable {
             var leader: String?

@@ -61,7 +61,7 @@ extension LogReader {
     }
 
     /// A server refuses a request that matches more subjects, with the status 413.
-    private static let subjectCountMax = 1024
+    static let subjectCountMax = 1024
     /// The most that a cluster can have.
     private static let shardCountMax: UInt16 = 4096
 

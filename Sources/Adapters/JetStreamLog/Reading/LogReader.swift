@@ -23,7 +23,7 @@ struct LogReader: Sendable {
     /// Enough questions to reach all replicas: the chance that all of them go to the same one of three is 1 in 177,147.
     var askCount: Int { options.replicas == .oneForTests ? 1 : 12 }
 
-    private static let batchCount = 256
+    static let batchCount = 256
     /// Size of a reply; the last record may exceed it. A server disconnects clients for which it has to buffer too
     /// much.
     static let batchByteCount = 4 << 20

@@ -1,6 +1,7 @@
 internal import CommitLogs
 internal import Leaderboards
 internal import LogRecords
+internal import NIOCore
 
 /// Reads the records of a subject in order and verifies them.
 ///
@@ -18,6 +19,10 @@ struct LogRun {
     let scope: WatchScope
     let end: End
     private(set) var next: UInt64
+    /// How many records to request at once.
+    var batchCount = LogReader.batchCount
+    /// Whether the last batch was probably all that its replica had.
+    private(set) var isAtEnd = false
     private var verifier: ChainVerifier
     private var choice = 0
 
@@ -102,12 +107,14 @@ struct LogRun {
     private mutating func step() async throws(ReadError) -> Step {
         let messages: [StoredMessage]
         do throws(LogReader.Trouble) {
-            messages = try await reader.batch(from: next, subject: subject, choice: choice)
+            messages = try await reader.batch(from: next, subject: subject, count: batchCount, choice: choice)
         } catch {
             if error.isClosed { throw .failed(error.reason) }
             return .trouble(error.reason)
         }
         let (entries, stop) = take(messages)
+        let byteCount = messages.reduce(0) { $0 + $1.payload.readableBytes }
+        isAtEnd = stop == nil && messages.count < batchCount && byteCount < LogReader.batchByteCount / 2
         if !entries.isEmpty { return .entries(entries) }
         guard let stop else { return .behind }
         if case .newer(let shard, let sequence, let what) = stop {

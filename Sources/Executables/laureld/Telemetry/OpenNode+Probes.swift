@@ -74,7 +74,7 @@ extension OpenNode {
             log.consumers.map { ("\(log.name)/\($0.name)", $0.unacknowledgedCount.map { Double($0) }) }
         }
         let missing = logs.map { log -> (String, Double?) in
-            let count = log.replicas.count { !$0.isCurrent }
+            let count = log.replicas.count { $0.isMissing }
             return (log.name, log.problem == nil ? Double(count) : nil)
         }
         return [

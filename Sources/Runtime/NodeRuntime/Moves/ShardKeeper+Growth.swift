@@ -7,7 +7,7 @@ internal import ShardModel
 
 extension ShardKeeper {
     /// Exchanges layouts with the other nodes, and begins to keep the shards that a division adds.
-    func grow(_ view: ClusterView, _ orders: ShardOrders, _ group: inout DiscardingTaskGroup) {
+    func grow(_ view: ClusterView, _ orders: ShardOrders) {
         let table = environment.table
         if let layout = view.layout { table.learn(layout) }
         if table.layout > view.layout ?? ShardLayout(environment.configuration.shardCount) {
@@ -22,24 +22,6 @@ extension ShardKeeper {
         shards += added
         shardSet = ShardSet(count: shards.count)
         environment.logger.notice("the cluster has \(shards.count) shards")
-        for some in Dictionary(grouping: added, by: { self.group(of: $0.id) }).values {
-            group.addTask { await self.look(atNew: some) }
-        }
-    }
-
-    /// The watch has passed over the records that these shards had before this node knew of them.
-    private func look(atNew added: [ShardActor]) async {
-        var rest = added
-        while !rest.isEmpty, !Task.isCancelled {
-            let shard = rest.removeFirst()
-            do throws(ReadError) {
-                if let tail = try await cluster.logs[group(of: shard.id)].tail(of: shard.id) {
-                    await saw(LastWord(tail), of: shard)
-                }
-            } catch {
-                if kept[shard.id].hindrance == nil { rest.append(shard) }
-                try? await environment.clock.sleep(for: .milliseconds(100))
-            }
-        }
+        for place in selections.indices { updateSelection(of: place) }
     }
 }

@@ -9,6 +9,16 @@ internal import Placement
 struct KeptShard {
     /// The shard's owner according to its log, and whether this node should claim it.
     var watch: ShardWatch
+    /// Whether the node reads the shard's records. If not, `watch` sees only some claims and releases.
+    var isSelected = false
+    /// Gossip's last note while the shard wasn't selected.
+    var hint: ShardNote?
+    /// The epoch of the last claim or release that was broadcast.
+    var announcedEpoch: UInt64?
+    /// Surveys have covered the log before this position.
+    var surveysFrom = LogPosition.start
+    /// The earliest time to look for a missed record again.
+    var nextSearch = Duration.zero
     /// Why the node leaves the shard alone.
     var quarantine: Quarantine?
     /// The last release from a quarantine that the node has acted on (`ShardOrders.releases`).

@@ -10,7 +10,7 @@ struct LogCompleteness {
     /// Nil if nothing is known yet.
     private(set) var time: Duration?
     /// Everything before this position was read.
-    private var next = LogPosition.start
+    private(set) var next = LogPosition.start
     /// Known ends of the log after `next`, oldest first.
     private var ends: [(last: LogPosition, time: Duration)] = []
 

@@ -4,6 +4,7 @@ internal import LogRecords
 internal import Logging
 import NodeCalls
 internal import Placement
+internal import ShardModel
 
 // Orders of operators about shards. `PlacementTable` follows those about pins and drained nodes.
 extension ShardKeeper {
@@ -122,9 +123,15 @@ extension ShardKeeper {
             sight.quarantine = reason
             return sight
         }
+        let target = table.nodes.isEmpty ? nil : table.owner(of: id)?.number
+        if reason == nil, let hint = kept[id].newerHint {
+            return LogSight(
+                number: hint.point.number, epoch: hint.point.epoch, position: hint.point.position,
+                owner: hint.owner?.number, heir: nil, target: target, quarantine: nil)
+        }
         return LogSight(
             number: last?.number ?? 0, epoch: last?.epoch ?? 0, position: last?.position ?? .start,
             owner: last.flatMap { $0.isRelease ? nil : $0.node.number }, heir: last?.heir?.number,
-            target: table.nodes.isEmpty ? nil : table.owner(of: id)?.number, quarantine: reason)
+            target: target, quarantine: reason)
     }
 }

@@ -20,11 +20,3 @@ extension ShardKeeper {
         await shard.vacate()
     }
 }
-
-extension ShardActor {
-    /// Takes the owner from gossip for a shard whose log this node can't read.
-    func hear(owner: NodeID?) {
-        guard role == .vacant, let owner, owner.number != environment.configuration.node else { return }
-        ownerNumber = owner.number
-    }
-}

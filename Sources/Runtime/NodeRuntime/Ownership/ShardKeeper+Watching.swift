@@ -5,8 +5,9 @@ internal import Logging
 import NodeCalls
 internal import Placement
 internal import ShardModel
+internal import TaskGroups
 
-// The keeper reads all logs: for the last record of each shard, and for the records that followers apply.
+// The keeper reads the selected shards of all logs: for the last record of each, and for the records that followers apply.
 extension ShardKeeper {
     /// Runs until cancelled. Starts again when `rewatch` asks for it.
     func watch(group place: Int) async {
@@ -27,19 +28,14 @@ extension ShardKeeper {
             do throws(ReadError) {
                 if next == nil { next = try await look(at: log, group: place) }
                 completeness[place].read(upTo: next!)
-                let entries = try await log.watch(.everything, from: next!)
-                var iterator = entries.makeRecoveryIterator()
-                while let batch = try await iterator.next() {
-                    await take(batch)
-                    next = LogPosition(batch[batch.count - 1].position.value + 1)
-                    completeness[place].read(upTo: next!)
-                }
+                try await log.follow(selections[place], from: next!) { await self.take($0, of: place) }
             } catch {
                 if Task.isCancelled { return }
                 if case .newer(let id, let position, let what) = error, let shard = self.shard(id) {
-                    // The other shards' records can still be read.
+                    // The other shards' records can still be read. Only a mirror gets them in the order of the log.
                     await leaveToNewerNodes(shard, what)
-                    next = LogPosition(position.value + 1)
+                    if await shard.role == .vacant, !busy.contains(id) { select(id, false) }
+                    next = cluster.isMirror ? LogPosition(position.value + 1) : nil
                     continue
                 }
                 environment.logger.warning("log group \(place) can't be watched: \(error)")
@@ -79,16 +75,16 @@ extension ShardKeeper {
     /// `reachesLog` ends on any, although they ask at different moments.
     func awaitsLog(_ place: Int) -> Bool { now - heardAt[place] >= cluster.terms.grace - Self.askingInterval * 1.5 }
 
-    /// Finds out how each shard of a group ends. Returns the position from which to watch the log.
+    /// Finds out how each selected shard of a group ends. Returns the position from which to watch the log.
     ///
-    /// Shards are read one after the other. Records appended in the meantime must be seen as well, here or by the
-    /// watch.
+    /// Records appended in the meantime must be seen as well, here or by the watch.
     private func look(at log: any SharedLog, group place: Int) async throws(ReadError) -> LogPosition {
         // A mirror may not have everything up to the end that its origin names.
         if !cluster.isMirror, let end = try? await log.end() {
             _ = try await lookOnce(at: log, group: place)
             return max(await log.firstPosition(), end.last.map { LogPosition($0.value + 1) } ?? .start)
         }
+        if selections[place].shards == [] { throw .failed("its end isn't known") }
         // The second look sees everything that was there before the first one ended.
         let next = try await lookOnce(at: log, group: place)
         _ = try await lookOnce(at: log, group: place)
@@ -98,21 +94,33 @@ extension ShardKeeper {
     private func lookOnce(at log: any SharedLog, group place: Int) async throws(ReadError) -> LogPosition {
         var end = await log.firstPosition()
         // A quarantined shard may be unreadable, and must not keep the others from being watched.
-        for shard in shards(of: place) where kept[shard.id].quarantine == nil {
-            do throws(ReadError) {
-                guard let tail = try await log.tail(of: shard.id) else { continue }
-                await saw(LastWord(tail), of: shard)
-                end = max(end, LogPosition(tail.position.value + 1))
-            } catch {
-                guard case .newer(_, let position, let what) = error else { throw error }
-                await leaveToNewerNodes(shard, what)
-                end = max(end, LogPosition(position.value + 1))
+        let wanted = shards(of: place).filter {
+            kept[$0.id].quarantine == nil && (cluster.isMirror || kept[$0.id].isSelected)
+        }
+        for start in stride(from: 0, to: wanted.count, by: Self.looksAtOnce) {
+            let lasts = try await wanted[start...].prefix(Self.looksAtOnce).concurrentMap {
+                shard throws(ReadError) -> LogPosition? in
+                do throws(ReadError) { return try await self.look(at: shard) } catch {
+                    guard case .newer(_, let position, let what) = error else { throw error }
+                    await self.leaveToNewerNodes(shard, what)
+                    return position
+                }
             }
+            for case let last? in lasts { end = max(end, LogPosition(last.value + 1)) }
         }
         return end
     }
 
-    private func shards(of group: Int) -> [ShardActor] {
+    private static let looksAtOnce = 8
+
+    /// Reads a shard's last record, and returns its position.
+    func look(at shard: ShardActor) async throws(ReadError) -> LogPosition? {
+        guard let tail = try await cluster.logs[group(of: shard.id)].tail(of: shard.id) else { return nil }
+        await saw(LastWord(tail), of: shard)
+        return tail.position
+    }
+
+    func shards(of group: Int) -> [ShardActor] {
         shards.filter { self.group(of: $0.id) == group }
     }
 
@@ -125,8 +133,9 @@ extension ShardKeeper {
         }
     }
 
-    private func take(_ batch: [LogEntry]) async {
-        let parts = Dictionary(grouping: batch, by: \.record.shard).sorted { $0.key < $1.key }
+    private func take(_ progress: LogProgress, of place: Int) async {
+        defer { completeness[place].read(upTo: progress.next) }
+        let parts = Dictionary(grouping: progress.entries, by: \.record.shard).sorted { $0.key < $1.key }
         for (id, entries) in parts where Int(id.number) < shards.count {
             let shard = shards[Int(id.number)]
             await saw(LastWord(entries[entries.count - 1]), of: shard)
@@ -149,7 +158,9 @@ extension ShardKeeper {
 
     func saw(_ word: LastWord, of shard: ShardActor) async {
         kept[shard.id].watch.saw(word, at: now, spread: spread)
-        await shard.hear(word)
+        // Words come from several sources, in any order.
+        guard kept[shard.id].watch.last?.position == word.position else { return }
+        if kept[shard.id].newerHint == nil || kept[shard.id].isSelected { await shard.hear(word) }
     }
 }
 

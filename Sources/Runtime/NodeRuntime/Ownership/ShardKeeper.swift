@@ -22,6 +22,8 @@ actor ShardKeeper {
     var kept: [KeptShard]
     /// By log group.
     var completeness: [LogCompleteness]
+    let selections: [ShardSelection]
+    var surveys: [SurveyTimes]
     /// When each log answered last.
     var heardAt: [Duration]
     private(set) var table: PlacementTable
@@ -76,6 +78,8 @@ actor ShardKeeper {
             return kept
         }
         completeness = cluster.logs.map { _ in LogCompleteness() }
+        selections = cluster.logs.map { _ in ShardSelection() }
+        surveys = cluster.logs.map { _ in SurveyTimes() }
         heardAt = cluster.logs.map { _ in now }
         table = PlacementTable(shardSet, on: [])
         let signals = cluster.logs.map { _ in
@@ -94,6 +98,8 @@ actor ShardKeeper {
     func run() async {
         await withDiscardingTaskGroup { group in
             for place in cluster.logs.indices {
+                updateSelection(of: place)
+                group.addTask { await self.cluster.logs[place].listenForOwners { await self.hear(announced: $0) } }
                 group.addTask { await self.watch(group: place) }
                 group.addTask { await self.askForEnd(of: place) }
             }
@@ -112,11 +118,13 @@ actor ShardKeeper {
                 let view = cluster.membership.view()
                 environment.ownership?.forms.update(cluster.membership.members())
                 let orders = cluster.orders?.current() ?? ShardOrders()
-                grow(view, orders, &group)
+                grow(view, orders)
                 updateTable(view, orders.placement)
                 note(orders.losses)
                 note(releases: orders.releases)
                 note(orders.quarantines)
+                startSurveys(view, &group)
+                findMissedRecords(view, &group)
                 var notes: [ShardNote] = []
                 var wishes: [ShardID: HeirWatch.Wish] = [:]
                 let states = await attend(view)
@@ -129,6 +137,9 @@ actor ShardKeeper {
                         cluster.orders?.completeMove(of: shard.id)
                     }
                     let wanted = nextStep(of: shard.id, in: state, view)
+                    if state.role == .vacant, wanted != .follow || kept[shard.id].hindrance != nil {
+                        select(shard.id, false)
+                    }
                     switch kept[shard.id].next(as: state.role, isStopping: isDraining, at: now, wanted) {
                     case .wait: break
                     case .proceed(.handOver(let heir)):
@@ -166,10 +177,10 @@ actor ShardKeeper {
         let briefings = shards.map { shard -> Briefing? in
             let id = shard.id
             if busy.contains(id) { return nil }
+            let (rumour, read) = (rumour(of: id, in: view), completeness[group(of: id)])
+            let isIncomplete = kept[id].isTooNew || kept[id].hasMissed(rumour, before: read.next)
             return Briefing(
-                number: kept[id].watch.last?.number ?? 0,
-                completeAt: kept[id].isTooNew ? nil : completeness[group(of: id)].time, rumour: rumour(of: id, in: view)
-            )
+                number: kept[id].watch.last?.number ?? 0, completeAt: isIncomplete ? nil : read.time, rumour: rumour)
         }
         return await shards.inspect { shard -> ShardActor.Condition? in
             guard let known = briefings[Int(shard.id.number)] else {
@@ -186,12 +197,7 @@ actor ShardKeeper {
         kept[id].watch.hear(view.leases)
         if state.role == .follower { followed.insert(id) } else { followed.remove(id) }
         if let damage = state.damage, !kept[id].remembersLoss { await quarantine(shard, damage) }
-        // Gossip knows the owner where this node can't read the log.
-        if kept[id].hindrance == .newerLog, let note = view.notes[id],
-            note.point.epoch > kept[id].watch.last?.epoch ?? 0
-        {
-            await shard.hear(owner: note.owner)
-        }
+        await note(rumour(of: id, in: view), of: shard)
     }
 
     private static let interval: Duration = .milliseconds(100)
@@ -226,15 +232,14 @@ actor ShardKeeper {
         return isFollower
     }
 
-    /// The node that has a shard according to the log.
-    private func owner(of id: ShardID) -> NodeID? {
-        kept[id].watch.last.flatMap { $0.isRelease ? $0.heir : $0.node }
-    }
+    private func owner(of id: ShardID) -> NodeID? { kept[id].owner }
 
     /// The number of each shard's last record.
     var lastNumbers: [ShardID: UInt64] {
         var numbers: [ShardID: UInt64] = [:]
-        for shard in shards { numbers[shard.id] = kept[shard.id].watch.last?.number }
+        for shard in shards {
+            numbers[shard.id] = kept[shard.id].newerHint?.point.number ?? kept[shard.id].watch.last?.number
+        }
         return numbers
     }
 
@@ -289,6 +294,9 @@ actor ShardKeeper {
         case .wait: break
         case .follow:
             do throws(RecoveryError) {
+                // In this order, each record is found by the look or delivered by the watch.
+                select(shard.id, true)
+                do throws(ReadError) { _ = try await look(at: shard) } catch { throw RecoveryError(error) }
                 try await shard.follow()
                 kept[shard.id].followsFrom = nil
                 kept[shard.id].isReportedUnreachable = false

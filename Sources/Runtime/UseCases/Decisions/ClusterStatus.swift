@@ -44,7 +44,7 @@ package struct ClusterStatus {
         }
         for group in logGroups {
             if let problem = group.problem { problems.append("log \(group.name): \(problem)") }
-            let behind: [String] = group.replicas.filter { !$0.isCurrent }.map(\.name)
+            let behind: [String] = group.replicas.filter(\.isMissing).map(\.name)
             if !behind.isEmpty {
                 let are = behind.count == 1 ? "1 replica is" : "\(behind.count) replicas are"
                 problems.append("log \(group.name): \(are) behind or unreachable: \(behind.joined(separator: ", "))")

@@ -204,7 +204,7 @@ extension LogCondition {
         [
             "name": .string(name), "leader": .optional(leader), "records": .number(recordCount),
             "bytes": .number(byteCount), "bytes_max": .number(byteCountMax),
-            "replicas": .integer(replicas.count), "replicas_current": .integer(replicas.count { $0.isCurrent }),
+            "replicas": .integer(replicas.count), "replicas_current": .integer(replicas.count { !$0.isMissing }),
             "problem": .optional(problem),
         ]
     }

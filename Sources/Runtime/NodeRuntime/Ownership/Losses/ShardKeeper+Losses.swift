@@ -40,6 +40,8 @@ extension ShardKeeper {
         kept[id].watch = ShardWatch(terms: cluster.terms, at: now, spread: spread)
         kept[id].doubtedSince = nil
         kept[id].seenBefore = nil
+        kept[id].hint = nil
+        kept[id].surveysFrom = .start
         kept[id].remembersLoss = false
         let number = kept[id].losses.all.max { $0.epoch < $1.epoch }?.number ?? 0
         environment.logger.critical(

@@ -1,0 +1,106 @@
+internal import CommitLogs
+internal import Leaderboards
+internal import LogRecords
+import NodeCalls
+internal import Placement
+internal import ShardModel
+
+// Which shards the node reads, and how it learns the owners of the others: from broadcast claims and releases, from
+// gossip, and from a survey of the log where neither names a living owner (docs/decisions/0094).
+extension ShardKeeper {
+    /// Starts or stops reading a shard's records. A mirror reads all.
+    func select(_ id: ShardID, _ isSelected: Bool) {
+        guard kept[id].isSelected != isSelected else { return }
+        kept[id].isSelected = isSelected
+        updateSelection(of: group(of: id))
+    }
+
+    func updateSelection(of place: Int) {
+        let all = shards(of: place).map(\.id)
+        let selected = all.filter { kept[$0].isSelected }
+        selections[place].shards = cluster.isMirror || selected.count == all.count ? nil : Set(selected)
+    }
+
+    /// Takes the owner of a shard that isn't read from gossip.
+    func note(_ rumour: ShardNote?, of shard: ShardActor) async {
+        let id = shard.id
+        guard !kept[id].isSelected, rumour == nil || rumour?.owner != nil else { return }
+        let owner = kept[id].owner
+        kept[id].hint = rumour
+        if kept[id].owner != owner { await shard.hear(owner: kept[id].owner) }
+    }
+
+    func hear(announced entry: LogEntry) async {
+        guard let shard = shard(entry.record.shard) else { return }
+        kept[shard.id].announcedEpoch = entry.record.epoch
+        if !kept[shard.id].isSelected { await learn(LastWord(entry), of: shard) }
+    }
+
+    private func learn(_ word: LastWord, of shard: ShardActor) async {
+        let known = kept[shard.id]
+        guard !known.remembersLoss, !known.losses.voids(number: word.number, epoch: word.epoch) else { return }
+        await saw(word, of: shard)
+    }
+
+    /// Reads the last record of shards of which the watch has missed one.
+    func findMissedRecords(_ view: ClusterView, _ tasks: inout DiscardingTaskGroup) {
+        for shard in shards where kept[shard.id].isSelected && !busy.contains(shard.id) {
+            let id = shard.id
+            guard kept[id].hindrance == nil, now >= kept[id].nextSearch,
+                kept[id].hasMissed(rumour(of: id, in: view), before: completeness[group(of: id)].next)
+            else { continue }
+            kept[id].nextSearch = now + Self.searchInterval
+            tasks.addTask { _ = try? await self.look(at: shard) }
+        }
+    }
+
+    private static let searchInterval = Duration.seconds(5)
+
+    // MARK: Surveys
+
+    /// The timing of a log's surveys.
+    struct SurveyTimes {
+        /// Nil while one is under way.
+        var next: Duration? = .zero
+        /// When to start from the beginning again, in case a replica has omitted a record. Nil before the first survey.
+        var restart: Duration?
+    }
+
+    private static let surveyInterval = Duration.milliseconds(500)
+    private static let restartInterval = Duration.seconds(30)
+
+    func startSurveys(_ view: ClusterView, _ tasks: inout DiscardingTaskGroup) {
+        for place in surveys.indices where !cluster.isMirror {
+            guard let next = surveys[place].next, now >= next else { continue }
+            surveys[place].next = nil
+            tasks.addTask { await self.survey(place, view) }
+        }
+    }
+
+    private func survey(_ place: Int, _ view: ClusterView) async {
+        defer { surveys[place].next = now + Self.surveyInterval }
+        // The first covers all shards: this node's previous process may have claimed one without telling anybody.
+        let isFirst = surveys[place].restart == nil
+        let restarts = now >= surveys[place].restart ?? .zero
+        let open = shards(of: place).map(\.id).filter { id in
+            kept[id].hindrance == nil && (isFirst || !kept[id].isSelected && !kept[id].isSettled(view.standing(of:)))
+        }
+        let parts = Dictionary(grouping: open) { restarts ? LogPosition.start : kept[$0].surveysFrom }
+        for (position, ids) in parts.sorted(by: { $0.key < $1.key }) {
+            guard let survey = try? await cluster.logs[place].survey(ids, from: position) else { return }
+            for id in ids {
+                kept[id].surveysFrom = survey.next
+                if let tail = survey.tails[id] { await learn(LastWord(tail), of: shards[Int(id.number)]) }
+            }
+        }
+        if restarts { surveys[place].restart = now + Self.restartInterval }
+    }
+}
+
+extension ShardActor {
+    /// Takes the owner from gossip.
+    func hear(owner: NodeID?) {
+        guard role == .vacant, let owner, owner.number != environment.configuration.node else { return }
+        ownerNumber = owner.number
+    }
+}

@@ -1,0 +1,57 @@
+import CommitLogs
+import Leaderboards
+import NodeCalls
+import Placement
+import ShardModel
+import Testing
+
+@testable import NodeRuntime
+
+@Suite("Which shards a node reads", .timeLimit(.minutes(20)))
+struct SelectionTests {
+    @Test("Of five nodes, three read a shard, and all know its owner and its last record")
+    func readers() async throws {
+        let place = ClusterPlace(shardCount: 1)
+        let members = (1...5).map { place.member($0) }
+        try await place.run(members) {
+            try await place.pass { await owner(of: .a, among: members) != nil }
+            let holder = try #require(await owner(of: .a, among: members))
+            _ = try await holder.node.create(.a, .points())
+            try await holder.node.add("ann", points: 3)
+            let last = try #require(await holder.node.shards()[0].lastWord())
+            try await place.pass {
+                var readerCount = 0
+                for member in members {
+                    guard let keeper = member.node.keeper else { return false }
+                    let sight = await keeper.sight(of: ShardID(0))
+                    guard sight.owner == holder.id.number, sight.number >= last.number else { return false }
+                    if await keeper.selections[0].shards != [] { readerCount += 1 }
+                }
+                return readerCount == 3
+            }
+        }
+    }
+
+    @Test("A follower finds a record that its replica has omitted, although no other record follows")
+    func omittedRecord() async throws {
+        let place = ClusterPlace(shardCount: 1)
+        let members = [place.member(1), place.member(2)]
+        try await place.run(members) {
+            try await place.pass { await owner(of: .a, among: members) != nil }
+            let holder = try #require(await owner(of: .a, among: members))
+            let follower = try #require(members.first { $0.id != holder.id }).node
+            func rows() async -> String? {
+                let options = ReadOptions(ageMax: .seconds(1))
+                return try? await follower.page(.a, BoardSelector(), .from(offset: 0, limit: 10), options).rows
+            }
+            _ = try await holder.node.create(.a, .points())
+            try await holder.node.add("ann", points: 3)
+            try await place.pass { await rows() == "ann 3" }
+            // From now on the log passes the shard's records without delivering them.
+            let selection = try #require(await follower.keeper?.selections[0])
+            selection.shards = []
+            try await holder.node.add("bob", points: 5)
+            try await place.pass { await rows() == "bob 5, ann 3" }
+        }
+    }
+}

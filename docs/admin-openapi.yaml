@@ -976,6 +976,17 @@ paths:
       responses:
         "200": {description: The current state of the resource., content: {application/json: {schema: {$ref: "#/components/schemas/ClusterStatus"}}}}
         default: {$ref: "#/components/responses/Problem"}
+  /admin/v1/cluster/jobs:
+    get:
+      operationId: listJobs
+      summary: List the node that runs each project's background jobs.
+      parameters:
+        - $ref: "#/components/parameters/query_limit"
+        - $ref: "#/components/parameters/query_cursor"
+        - $ref: "#/components/parameters/query_tenant"
+      responses:
+        "200": {description: "A page of projects. Without `tenant`, the first page also has the coordinator.", content: {application/json: {schema: {$ref: "#/components/schemas/JobPage"}}}}
+        default: {$ref: "#/components/responses/Problem"}
   /admin/v1/nodes:
     get:
       operationId: listNodes
@@ -2379,6 +2390,22 @@ components:
         unacknowledged: {type: [integer, "null"], description: The number of unacknowledged records. Null if the consumer doesn't report its position.}
         oldest: {type: [integer, "null"], description: "A position at or before the first unacknowledged record, or null if unknown. Nothing earlier is retained for this consumer."}
         holds_cut: {type: boolean, description: "Whether the consumer has unacknowledged records that are already checkpointed. It alone blocks their truncation, at the latest once they are older than `cluster-log-keep`."}
+    JobPage:
+      type: object
+      required: [items, next]
+      properties:
+        items: {type: array, items: {$ref: "#/components/schemas/JobAssignment"}}
+        next: {type: [string, "null"]}
+    JobAssignment:
+      type: object
+      required: [jobs, project, tenant, shard, node, node_name]
+      properties:
+        jobs: {type: string, enum: [coordinator, project]}
+        project: {type: [string, "null"]}
+        tenant: {type: [string, "null"]}
+        shard: {type: integer}
+        node: {type: [string, "null"], description: Null while the shard has no owner.}
+        node_name: {type: [string, "null"]}
     ConsumerPage:
       type: object
       required: [items, next, unanswered]

@@ -41,14 +41,14 @@ final class BookkeeperTests: NodeClock {
         let meters = MeterReader(
             source: "log", start: tenant.createdAt,
             customers: { [(self.tenant, project, Quota(requestsPerMonth: 10_000))] },
-            accounts: { [usage] in ["game": usage] }, webhooks: { [:] })
+            accounts: { [usage] _ in ["game": usage] }, webhooks: { [:] })
         posted.withLock { $0 = [] }
         let keeper = Bookkeeper(
             control, store, reading: meters,
             post: { notices in
                 if postFails { throw FeedError.unavailable("gone") }
                 self.posted.withLock { $0 = notices.map(\.id) }
-            }, isResponsible: { true }, clock: self, logger: Logger(label: "billing") { _ in SwiftLogNoOpLogHandler() })
+            }, share: { .all }, clock: self, logger: Logger(label: "billing") { _ in SwiftLogNoOpLogHandler() })
         var memory = Bookkeeper.Memory()
         try await keeper.step(&memory)
         return posted.withLock { $0 }
@@ -94,9 +94,9 @@ final class BookkeeperTests: NodeClock {
         func started() async throws -> Bookkeeper {
             let meters = MeterReader(
                 source: "log", start: now(), customers: { [(self.tenant, project, Quota())] },
-                accounts: { [usage] in ["game": usage] }, webhooks: { [:] })
+                accounts: { [usage] _ in ["game": usage] }, webhooks: { [:] })
             let keeper = Bookkeeper(
-                control, store, reading: meters, post: { _ in }, isResponsible: { true }, clock: self,
+                control, store, reading: meters, post: { _ in }, share: { .all }, clock: self,
                 logger: Logger(label: "billing"))
             try await keeper.storeBaseline()
             return keeper

@@ -60,6 +60,23 @@ struct BillingConformance {
     }
 
     @Test(arguments: engines)
+    func `A node's share counts once, with a slow clock too, but can't begin a log`(_ engine: Engine?) async throws {
+        func share(_ time: String, _ requests: Int64) -> MeterRound {
+            var partial = round(time, requests, isNew: false)
+            partial.isPartial = true
+            return partial
+        }
+        try await with(engine) { store, _ in
+            #expect(try await days(store, share("03T10:00", 100)).isEmpty)
+            #expect(try await days(store, round("03T10:02", 100, isNew: false), share("03T10:01", 107)) == [[7, 0]])
+            let overlapping = try await days(
+                store, round("03T10:03", 109), share("03T10:03", 108), share("03T10:04", 110))
+            #expect(overlapping == [[10, 0]])
+            #expect(try await store.keyDays(of: "game", in: november.days).map(\.requests) == [10])
+        }
+    }
+
+    @Test(arguments: engines)
     func `Nothing changes a closed month`(_ engine: Engine?) async throws {
         try await with(engine) { store, _ in
             #expect(try await store.firstOpenMonth() == nil)

@@ -83,7 +83,7 @@ struct HistoryBackupTests {
         }
     }
 
-    private static func frames(in bytes: [UInt8]) throws -> [HistoryFrame] {
+    static func frames(in bytes: [UInt8]) throws -> [HistoryFrame] {
         var (rest, frames) = (bytes[...], [HistoryFrame]())
         while !rest.isEmpty {
             let header = try #require(HistoryFrame.parse(header: Array(rest.prefix(HistoryFrame.headerByteCount))))

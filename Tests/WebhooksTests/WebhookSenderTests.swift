@@ -76,7 +76,7 @@ final class WebhookSenderTests: Sendable {
         WebhookSender(
             history, endpoints: { self.endpoints.withLock { $0.isEmpty ? [:] : ["p": $0] } }, messenger: receiver,
             clock: clock,
-            isResponsible: { true }, logger: Logger(label: "webhooks") { _ in SwiftLogNoOpLogHandler() })
+            share: { .all }, logger: Logger(label: "webhooks") { _ in SwiftLogNoOpLogHandler() })
     }
 
     /// Looks until there is nothing left to do now.

@@ -70,6 +70,7 @@ package struct PlayTally: Sendable {
     package init() {}
 
     package var isEmpty: Bool { projects.isEmpty }
+    package var projectIDs: [String] { Array(projects.keys) }
 
     /// - Parameter position: of the record that has them
     package mutating func add(_ plays: [Play], at position: LogPosition, zone: (_ project: String) -> TimeZoneRules) {

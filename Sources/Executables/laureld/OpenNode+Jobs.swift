@@ -15,9 +15,11 @@ import ServiceLifecycle
 import Tenancy
 import Webhooks
 
-/// Background jobs. Most run on one node for the whole cluster.
+/// Background jobs. Those of projects are spread over the nodes, and the coordinator runs the others.
 extension OpenNode {
-    /// Whether this node is that one.
+    private var share: JobShare.Source { { [node, jobShares] in await jobShares.share(of: node) } }
+
+    /// Whether this node is the coordinator.
     var isResponsible: @Sendable () async -> Bool {
         let (node, isAlone) = (node, peers == nil)
         return { isAlone ? true : await node.ownsFirstShard() }
@@ -26,7 +28,7 @@ extension OpenNode {
     /// The jobs that need a history.
     var historyJobs: [any Service] {
         guard let history, let sender else { return [] }
-        let directory = control.directory
+        let (directory, share) = (control.directory, share)
         let reviewer = Reviewer(history.store, of: service, post: { try await sender.post($0) }, logger: context.logger)
         let migration = ReviewMigration(history.store, to: service, logger: context.logger)
         let replayer = Replayer(
@@ -37,8 +39,11 @@ extension OpenNode {
         let (awaitReviews, awaitReplays) = (waitForWrite(to: history.store), waitForWrite(to: history.store))
         var jobs: [any Service] = [
             repairer.job(when: isResponsible),
-            job("score erasure", every: .seconds(3), state: ()) { _ in try await history.store.finishErasures() },
-            job("score review", every: .seconds(1), state: Reviewer.State()) { state in
+            job("score erasure", every: .seconds(3), state: ()) { _ in
+                let own = await share()
+                try await history.store.finishErasures { own.includes($0) }
+            },
+            job("score review", every: .seconds(1), state: Reviewer.State(), isSpread: false) { state in
                 try await migration.run(&state.handovers) { SystemClock().now() }
                 try await reviewer.check(&state.judges, after: state.handovers)
                 if state.handovers.isEmpty, let awaitReviews, try await history.store.reviewedProjects().isEmpty {
@@ -46,7 +51,7 @@ extension OpenNode {
                 }
             },
             job("re-ranking", every: .milliseconds(250), state: ()) { _ in
-                try await replayer.advance()
+                try await replayer.advance(share)
                 if let awaitReplays, try await history.store.replayedLeaderboards().isEmpty { await awaitReplays() }
             },
             sender,
@@ -54,7 +59,7 @@ extension OpenNode {
         if let sampler {
             jobs.append(
                 job("distribution sampling", every: .seconds(5), state: SpreadSampler.Progress()) {
-                    try await sampler.sample(&$0, at: SystemClock().now())
+                    try await sampler.sample(&$0, at: SystemClock().now(), in: await share())
                 })
         }
         if let stream = history.stream {
@@ -67,7 +72,10 @@ extension OpenNode {
             let hasStream = history.stream != nil
             jobs.append(
                 job("history polling", every: .milliseconds(150), state: HistoryMark?.none) {
-                    if hasStream || !directory.endpoints.isEmpty { try await history.store.poll(&$0) }
+                    let own = await share()
+                    if hasStream && own.isCoordinator || directory.endpoints.keys.contains(where: own.includes) {
+                        try await history.store.poll(&$0)
+                    }
                 })
         }
         return jobs
@@ -101,7 +109,11 @@ extension OpenNode {
         let meters = MeterReader(
             source: cluster.name.map { "\(cluster.region ?? "")/\($0)" } ?? context.directory.nodeName,
             start: control.openedAt,
-            customers: { directory.customers }, accounts: { try await service.usageOfAll().value },
+            customers: { directory.customers },
+            accounts: { [routed = peers?.routed] projects in
+                guard let routed else { return try await service.usageOfAll().value }
+                return try await routed.accounts(of: projects).value
+            },
             // Totals never fall, so a later reading brings what the history can't say now.
             webhooks: { (try? await history?.deliveredTotals()) ?? [:] })
         return Bookkeeper(
@@ -110,7 +122,7 @@ extension OpenNode {
                 try await sender?.post($0)
                 try await warnings?.post($0)
             },
-            isResponsible: isResponsible,
+            share: share,
             clock: SystemClock(), logger: context.logger)
     }
 
@@ -131,7 +143,7 @@ extension OpenNode {
                 endpoints: { directory.endpoints }, leaderboards: service, names: names, rules: webhookRules,
                 trust: trust,
                 trace: { await traces.context(of: $0) }, clock: SystemClock(),
-                isResponsible: isResponsible, logger: context.logger)
+                share: share, logger: context.logger)
             sender.warn = { [warnings] in try await warnings?.post($0) }
             return sender
         }
@@ -141,12 +153,13 @@ extension OpenNode {
     var warnings: WarningMailer? { mailer.map { WarningMailer($0, store: control.store, dashboardURL: dashboardURL) } }
 
     private func job<State: Sendable>(
-        _ name: String, every interval: Duration, state: State,
+        _ name: String, every interval: Duration, state: State, isSpread: Bool = true,
         step: @escaping @Sendable (inout State) async throws -> Void
     ) -> any Service {
-        let isDue: @Sendable () async -> Bool = { [node, isResponsible] in
+        let isDue: @Sendable () async -> Bool = { [node, share] in
             if case .starting = await node.readiness() { return false }
-            return await isResponsible()
+            let own = await share()
+            return isSpread ? !own.isEmpty : own.isCoordinator
         }
         return PeriodicJob(name, every: interval, state: state, logger: context.logger, when: isDue, step: step)
     }

@@ -45,6 +45,7 @@ struct OpenNode {
     let servedAddress = ServedAddress()
     let dashboardAddress = ServedAddress()
     let listeners = ReadyAnnouncement.Listeners()
+    let jobShares = JobShareCache()
     let liveBoards: LiveBoards
     let names: NameDirectory
     let watchdog: Watchdog

@@ -20,6 +20,9 @@ package protocol PlayerScoreStore: BacklogStore {
 extension EventQuery {
     /// The name under which a project's reserve scores are stored, so that no reader of its events sees them.
     package static func reserve(of project: String) -> String { project + "/reserve" }
+
+    /// The project itself, given its own name or that of its reserve.
+    package static func project(owning name: String) -> String { String(name.prefix { $0 != "/" }) }
 }
 
 extension FeedPart {

@@ -4,7 +4,7 @@ import ServiceLifecycle
 
 /// Runs a step repeatedly until the node shuts down. A failed step is retried after the usual interval.
 ///
-/// Most jobs run on one node for the whole cluster. During a failover two nodes may both run a step, so steps must be
+/// A job runs on one node per project or cluster. During a failover two nodes may both run a step, so steps must be
 /// idempotent or detect the conflict. Each distinct failure is logged once, and so is the recovery.
 package struct PeriodicJob<State: Sendable>: Service, CustomStringConvertible {
     /// The job's name in the log, such as "event publishing".

@@ -27,20 +27,20 @@ package struct SpreadSampler: Sendable {
 
     package struct Progress: Sendable {
         fileprivate var lastRound: Timestamp?
-        /// Projects that are owed a sample.
+        /// Projects that are owed a sample, including those of other nodes, which this one may take over.
         fileprivate var due: Set<String> = []
 
         package init() {}
     }
 
     /// Takes the samples that are due.
-    package func sample(_ progress: inout Progress, at now: Timestamp) async throws {
+    package func sample(_ progress: inout Progress, at now: Timestamp, in share: JobShare = .all) async throws {
         if progress.lastRound.map({ now >= $0.advanced(by: Self.interval) }) ?? true {
             // Counting may have been behind the last time.
             progress.due.formUnion(try await store.projects(playedSince: now.advanced(by: Self.interval * -2)))
             progress.lastRound = now
         }
-        for project in progress.due.sorted() {
+        for project in progress.due.filter(share.includes).sorted() {
             await bulkhead.run(for: "project \(project)") {
                 try await sample(project, at: now)
                 progress.due.remove(project)

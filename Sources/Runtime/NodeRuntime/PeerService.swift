@@ -55,7 +55,9 @@ package struct PeerService: PeerHandler {
                 try await node.usage(of: question.project, in: shard)
             }
         case .usageOfAll:
-            return await forEachShard(request) { shard, _ throws(ServiceError) in try await node.namedUsage(in: shard) }
+            return await forEachShard(request) { shard, question throws(ServiceError) in
+                try await node.namedUsage(of: question.project, in: shard)
+            }
         case .reportUsage:
             return await carryOut(request) { (report: UsageReport) async throws(ServiceError) in
                 try await node.report(report.reports, in: report.shard)
@@ -135,9 +137,16 @@ extension Node {
         try await self.shard(numbered: shard).usage(of: project, at: ShardPlace(number: shard))
     }
 
-    package func namedUsage(in shard: Int) async throws(ServiceError) -> Positioned<PeerList<NamedUsage>> {
+    /// - Parameter projects: separated by spaces; empty for all
+    package func namedUsage(of projects: String, in shard: Int) async throws(ServiceError) -> Positioned<
+        PeerList<NamedUsage>
+    > {
         let usage = try await self.shard(numbered: shard).usageOfAll(at: ShardPlace(number: shard))
-        return Positioned(PeerList(usage.value.map { NamedUsage($0.project, $0.usage) }), at: usage.position)
+        let wanted = Set(projects.split(separator: " ").map(String.init))
+        let own = usage.value.filter {
+            wanted.isEmpty || wanted.contains(ReportedUsage.owner(ofAccount: $0.project).project)
+        }
+        return Positioned(PeerList(own.map { NamedUsage($0.project, $0.usage) }), at: usage.position)
     }
 
     package func report(_ reports: [ReportedUsage], in shard: Int) async throws(ServiceError) {

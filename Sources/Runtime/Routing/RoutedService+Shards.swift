@@ -17,8 +17,15 @@ extension RoutedService: UsageService {
     }
 
     package func usageOfAll() async throws(ServiceError) -> Positioned<[String: ProjectUsage]> {
-        let shares = try await gather(.usageOfAll) { (shard) async throws(ServiceError) in
-            try await self.node.namedUsage(in: shard)
+        try await accounts(of: nil)
+    }
+
+    /// The usage of some projects and their keys, or of all. Older nodes always return all.
+    package func accounts(of projects: Set<String>?) async throws(ServiceError) -> Positioned<[String: ProjectUsage]> {
+        if projects?.isEmpty == true { return Positioned([:], at: .start) }
+        let names = projects?.joined(separator: " ") ?? ""
+        let shares = try await gather(.usageOfAll, of: names) { (shard) async throws(ServiceError) in
+            try await self.node.namedUsage(of: names, in: shard)
         }
         var sums = Positioned([String: ProjectUsage](), at: .start)
         for share in shares {

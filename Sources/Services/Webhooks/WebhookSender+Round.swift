@@ -1,6 +1,7 @@
 import ControlPlane
 import Feeds
 import Leaderboards
+import NodeCalls
 import Synchronization
 
 extension WebhookSender {
@@ -33,6 +34,7 @@ extension WebhookSender {
         var problem: String?
         var lastCleaning = Duration.zero
         private var endpoints: Endpoints = [:]
+        private var selection: (all: Endpoints, share: JobShare, own: Endpoints)?
         private var lastMark: HistoryMark?
         private var lastScan = Duration.zero
 
@@ -44,6 +46,14 @@ extension WebhookSender {
             if uptime - lastScan >= .milliseconds(5000 + 10 * max(posts.count, ends.count)) { lastMark = nil }
             if lastMark == nil { lastScan = uptime }
             return lastMark
+        }
+
+        /// This node's endpoints: the same dictionary, as long as nothing changes.
+        mutating func select(_ all: Endpoints, in share: JobShare) -> Endpoints {
+            if let selection, selection.share == share, selection.all == all { return selection.own }
+            let own = all.filter { share.includes($0.key) }
+            selection = (all, share, own)
+            return own
         }
 
         mutating func closeAll() {

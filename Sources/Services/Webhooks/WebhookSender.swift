@@ -14,7 +14,7 @@ import Synchronization
 /// Sends the events of projects to their endpoints, each at least once and always under the same id.
 ///
 /// What is to be sent is written down before, and what came of it after. So after a crash nothing is missing, and only
-/// what was under way comes twice. One node of a cluster sends for all.
+/// what was under way comes twice. Each node of a cluster sends for the projects in its `JobShare`.
 ///
 /// The sender sleeps until the history changes, and then visits only the endpoints concerned.
 package struct WebhookSender: Service {
@@ -40,7 +40,7 @@ package struct WebhookSender: Service {
     private let history: any History
     private let changes: @Sendable () -> Wakeup
     private let endpoints: @Sendable () -> Endpoints
-    private let isResponsible: @Sendable () async -> Bool
+    private let share: JobShare.Source
     private let messenger: any Messenger
     private let names: NameDirectory
     private let clock: any NodeClock
@@ -58,7 +58,7 @@ package struct WebhookSender: Service {
         leaderboards: any LeaderboardService, names: NameDirectory,
         rules: TargetRules, trust: OutboundTrust, trace: @escaping @Sendable (_ event: String) async -> TraceContext?,
         clock: any NodeClock,
-        isResponsible: @escaping @Sendable () async -> Bool, logger: Logger
+        share: @escaping JobShare.Source, logger: Logger
     ) {
         self.init(
             history, changes: changes, endpoints: endpoints, names: names,
@@ -66,20 +66,20 @@ package struct WebhookSender: Service {
                 base: WatchedMessenger(base: HTTPMessenger(rules, trust: trust, clock: clock), trace: trace),
                 leaderboards: leaderboards, clock: clock),
             clock: clock,
-            isResponsible: isResponsible, logger: logger)
+            share: share, logger: logger)
     }
 
     init(
         _ history: any History, changes: @escaping @Sendable () -> Wakeup = { Wakeup() },
         endpoints: @escaping @Sendable () -> Endpoints,
         names: NameDirectory = NameDirectory(),
-        messenger: any Messenger, clock: any NodeClock, isResponsible: @escaping @Sendable () async -> Bool,
+        messenger: any Messenger, clock: any NodeClock, share: @escaping JobShare.Source,
         logger: Logger
     ) {
         self.history = history
         self.changes = changes
         self.endpoints = endpoints
-        self.isResponsible = isResponsible
+        self.share = share
         self.messenger = messenger
         self.names = names
         self.clock = clock
@@ -132,9 +132,10 @@ package struct WebhookSender: Service {
     /// - Parameter begin: runs work beside the next looks
     func look(_ round: inout Round, begin: (@escaping Work) -> Void) async throws {
         if let work = warnings.attempt(at: clock.uptime(), within: bulkheads.warnings, warn) { begin(work) }
-        guard await isResponsible() else { return round.closeAll() }
-        clean(&round, begin: begin)
-        let wanted = endpoints()
+        let share = await share()
+        if share.isEmpty { return round.closeAll() }
+        clean(&round, removesExpired: share.isCoordinator, begin: begin)
+        let wanted = round.select(endpoints(), in: share)
         if wanted.isEmpty { return round.closeAll() }
         let mark = round.mark(at: clock.uptime())
         let overview = try await history.deliveryOverview(since: mark)
@@ -161,13 +162,14 @@ package struct WebhookSender: Service {
     }
 
     /// Also without endpoints, since a deleted project leaves its deliveries behind.
-    private func clean(_ round: inout Round, begin: (@escaping Work) -> Void) {
+    private func clean(_ round: inout Round, removesExpired: Bool, begin: (@escaping Work) -> Void) {
         guard clock.uptime() - round.lastCleaning >= Self.cleaningInterval,
             !round.inbox.isCleaning.exchange(true, ordering: .relaxed)
         else { return }
         begin { [inbox = round.inbox, untrimmed = round.untrimmed] in
             await bulkheads.cleaning.run(for: "all endpoints") {
                 for key in untrimmed { try await history.trimDeliveries(of: key, to: Self.keptCountMax) }
+                guard removesExpired else { return }
                 try await history.removeDeliveries(queuedBefore: clock.now().advanced(by: .zero - Self.keptTime))
             }
             inbox.isCleaning.store(false, ordering: .relaxed)

@@ -150,6 +150,7 @@ import Testing
         Case(.post, "shards/{shard}/quarantine", .operate, #"{"reason":"a doubt"}"#),
         Case(.post, "shards/{shard}/release", .operate), Case(.get, "shards/{shard}/log", .operate),
         Case(.get, "checkpoints", .operate), Case(.post, "shards/{shard}/checkpoints/verify", .operate),
+        Case(.get, "cluster/jobs", .operate),
         Case(.get, "log/consumers", .operate),
         Case(.post, "log/consumers/remove", .operate, #"{"consumer":"rows"}"#),
         Case(.get, "regions", .operate), Case(.get, "regions/{region}", .operate),

@@ -7,8 +7,7 @@ extension SQLControlStore {
     package func enter(_ round: MeterRound) async throws(ControlError) -> Set<String> {
         let last = lastRound.withLock { $0.take() }
         let tenants = try await write { (connection) throws(SQLError) -> Set<String>? in
-            // Rounds of several logs add to the same days, so they take turns.
-            try connection.run("UPDATE revision_counter SET value = value WHERE id = 1")
+            try connection.lock(round)
             let day = round.at.day
             if let closed = try connection.lastClosedMonth(), Month(day: day) <= closed { return nil }
             let (source, times) = (SQLValue.text(round.source), try connection.readingTimes())
@@ -17,14 +16,15 @@ extension SQLControlStore {
                 try MergedTable.sources.merge(time, connection)
                 return []
             }
-            let today = try connection.run("\(MeterDay.select) WHERE day = $1", .number(day)).map(MeterDay.init(row:))
-            guard let changes = round.changes(after: try connection.sources(times), today: today) else { return nil }
-            try MergedTable.sources.merge(time, connection)
+            let (sources, today) = (try connection.sources(times, for: round), try connection.days(for: round))
+            guard let changes = round.changes(after: sources, today: today) else { return nil }
             try MergedTable.totals.merge(changes.totals.map { [source, .text($0)] + $1.cells }, connection)
             try MergedTable.meterDays.merge(changes.days.map(\.cells), connection)
             try MergedTable.keyDays.merge(
                 changes.keys.map { [.text($0.project), .number($0.day), .text($0.key), .integer($0.requests)] },
                 connection)
+            // Last, since all nodes share this row.
+            try MergedTable.sources.merge(time, connection)
             return Set(changes.days.map(\.tenant))
         }
         if tenants != nil { lastRound.withLock { $0 = round } }
@@ -70,6 +70,34 @@ extension SQLControlStore {
 }
 
 extension SQLConnection {
+    /// Rounds that have a project in common add to the same day, so they take turns.
+    fileprivate func lock(_ round: MeterRound) throws(SQLError) {
+        guard round.isPartial, isPostgres else {
+            try run("UPDATE revision_counter SET value = value WHERE id = 1")
+            return
+        }
+        // Conflicts with that update, but not with itself.
+        try define("LOCK TABLE revision_counter IN SHARE MODE")
+        try run(each: round.readings.map(\.project).sorted().map { [.text($0)] }) {
+            "SELECT id FROM projects WHERE id IN (\($0)) ORDER BY id FOR NO KEY UPDATE"
+        }
+    }
+
+    fileprivate func days(for round: MeterRound) throws(SQLError) -> [MeterDay] {
+        let (selection, day) = ("\(MeterDay.select) WHERE day = $1", SQLValue.number(round.at.day))
+        guard round.isPartial else { return try run(selection, day).map(MeterDay.init(row:)) }
+        let tenants: [[SQLValue]] = Set(round.readings.map(\.tenant)).map { [.text($0)] }
+        return try run([day], each: tenants) { "\(selection) AND tenant IN (\($0))" }.map(MeterDay.init(row:))
+    }
+
+    private func totals(for round: MeterRound) throws(SQLError) -> [SQLRow] {
+        let selection = "SELECT source, account, \(Quantities.columns) FROM billing_totals"
+        guard round.isPartial else { return try run(selection) }
+        return try run(each: round.accounts.map { [.text($0)] }) {
+            "\(selection) WHERE source IN (SELECT source FROM billing_sources) AND account IN (\($0))"
+        }
+    }
+
     fileprivate func readingTimes() throws(SQLError) -> [String: Timestamp] {
         var times: [String: Timestamp] = [:]
         for var row in try run("SELECT source, read_at FROM billing_sources") {
@@ -79,9 +107,11 @@ extension SQLConnection {
         return times
     }
 
-    fileprivate func sources(_ times: [String: Timestamp]) throws(SQLError) -> [String: MeterRound.Source] {
+    fileprivate func sources(_ times: [String: Timestamp], for round: MeterRound) throws(SQLError) -> [String:
+        MeterRound.Source]
+    {
         var sources = times.mapValues { MeterRound.Source(readAt: $0) }
-        for var row in try run("SELECT source, account, \(Quantities.columns) FROM billing_totals") {
+        for var row in try totals(for: round) {
             let (name, account) = (try row.text(), try row.text())
             sources[name]?.totals[account] = try Quantities(from: &row)
         }

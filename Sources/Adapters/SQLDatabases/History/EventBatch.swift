@@ -10,6 +10,7 @@ struct EventBatch: Sendable {
     private var blocks: [(project: String, blocks: [NewBlock])] = []
     /// The number of each project's last event.
     private var lastNumbers: [String: Int64] = [:]
+    private(set) var projects: Set<String> = []
 
     private static let columns = ["project", "number", "id", "type", "at", "leaderboard", "member", "details", "turn"]
     private static let projects = "history_projects (project, turn, number, published_turn, published_number)"
@@ -46,9 +47,21 @@ struct EventBatch: Sendable {
             ])
         }
         for (name, stream) in streams.all.sorted(by: { $0.key < $1.key }) {
+            projects.insert(stream.project)
             lastNumbers[name] = stream.lastNumber
             if let packer = stream.packer { blocks.append((name, packer.blocks)) }
         }
+    }
+
+    /// False if `insert` would begin an hour or a volume, or add tables. That takes an exclusive turn.
+    func hasTables(_ volumes: VolumeChoice, _ connection: any SQLConnection) throws(SQLError) -> Bool {
+        if rows.isEmpty, blocks.isEmpty { return true }
+        let statement = """
+            SELECT (SELECT COUNT(*) FROM history_packed_volumes p WHERE p.number = v.number) FROM history_volumes v
+            WHERE period >= $1 AND EXISTS (SELECT 1 FROM history_hours WHERE hour = $2) ORDER BY v.number DESC LIMIT 1
+            """
+        let packedCount = try connection.integer(statement, .integer(volumes.period), .integer(volumes.now.hour))
+        return packedCount.map { $0 > 0 || blocks.isEmpty } ?? false
     }
 
     /// Returns whether it began a volume.
@@ -75,6 +88,7 @@ struct EventBatch: Sendable {
         try connection.run(each: ends) {
             "INSERT INTO \(Self.projects) VALUES \($0)"
                 + " ON CONFLICT (project) DO UPDATE SET turn = excluded.turn, number = excluded.number"
+                + (connection.isPostgres ? ", writer = excluded.writer" : "")
         }
         return isNew
     }

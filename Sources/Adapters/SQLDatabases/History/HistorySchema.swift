@@ -14,7 +14,7 @@ enum HistorySchema {
         ], notedIn: "history_schema_version")
 
     private static let tables = [
-        // Each transaction of a reader first increments row 1, so they run one after another. Row 2, if there is one,
+        // Row 1 has the last exclusive turn (`beginTurn`). Row 2, if there is one,
         // has the turn up to which gaps were checked by a `HistoryRepair`.
         "CREATE TABLE history_turn (id BIGINT NOT NULL PRIMARY KEY, value BIGINT NOT NULL, log_end BIGINT)",
         "INSERT INTO history_turn (id, value) VALUES (1, 0)",

@@ -18,11 +18,12 @@ extension MergedTable {
 }
 
 extension SQLConnection {
-    /// Adds plays. Precondition: the transaction has the readers' turn.
+    /// Adds plays. Precondition: the transaction has their projects' locks.
     ///
     /// - Parameter mayQueue: false while there are older nodes, whose reports and erasures would miss queued visits
     func count(
-        _ tally: PlayTally, at now: Timestamp, keepingHoursSince oldest: Timestamp, mayQueue: Bool = false
+        _ tally: PlayTally, at now: Timestamp, keepingHoursSince oldest: Timestamp, mayQueue: Bool = false,
+        isExclusive: Bool = true
     ) throws(SQLError) {
         if tally.isEmpty { return }
         let minutes = try sums(ofMinutes: tally.minutes)
@@ -32,7 +33,7 @@ extension SQLConnection {
             try removeSpans(.hour, before: Int(oldest.hour - 24))
         }
         var tally = tally
-        try add(tally.takeVisits(), at: now, mayQueue: mayQueue)
+        try add(tally.takeVisits(), at: now, mayQueue: mayQueue, isExclusive: isExclusive)
         let changes = tally.changes(players: [:], minutes: minutes)
         try MergedTable.spans.merge(changes.spans.map { $0.values + $1.values }, self)
         try MergedTable.counted.merge(
@@ -41,7 +42,7 @@ extension SQLConnection {
             }, self)
     }
 
-    /// Updates the days of players, in the order of their table. Precondition: the transaction has the readers' turn.
+    /// Updates the days of players, in the order of their table. Precondition: the transaction has their projects' locks.
     func count(_ visits: Visits) throws(SQLError) {
         let players = visits.players
         let changes = visits.changes(to: try days(of: players))

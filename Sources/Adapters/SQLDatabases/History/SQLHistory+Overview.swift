@@ -5,7 +5,9 @@ internal import Leaderboards
 extension SQLHistory {
     /// Wakes the observers of this process if events or endpoints have changed on any node.
     package func poll(_ last: inout HistoryMark?) async throws(FeedError) {
-        let mark = try await read { (connection) throws(SQLError) in try connection.mark() }
+        var mark = try await read { (connection) throws(SQLError) in try connection.mark() }
+        // Any write to the server changes it.
+        mark.snapshot = nil
         if mark != last { sharing.announceChange() }
         last = mark
     }
@@ -17,10 +19,8 @@ extension SQLHistory {
             if overview.mark.endpointChange != last?.endpointChange {
                 overview.endpoints = try connection.standings("changed > $1", .integer(last?.endpointChange ?? -1))
             }
-            if overview.mark.turn == last?.turn { return overview }
-            for var row in try connection.run(
-                "SELECT project, turn, number FROM history_projects WHERE turn > $1", .integer(last?.turn ?? -1))
-            {
+            if overview.mark.turn == last?.turn, overview.mark.turnSum == last?.turnSum { return overview }
+            for var row in try connection.projectEnds(since: last) {
                 let project = try row.text()
                 overview.ends[project] = EventPlace(turn: try row.integer(), number: try row.integer())
             }
@@ -37,13 +37,26 @@ extension SQLHistory {
 
 extension SQLConnection {
     fileprivate func mark() throws(SQLError) -> HistoryMark {
+        let concurrent = "(SELECT COALESCE(SUM(turn), 0) FROM history_shard_turns), txid_current_snapshot()::text"
         let statement =
-            "SELECT t.value, (SELECT c.value FROM history_endpoint_changes c WHERE c.id = 1)"
-            + " FROM history_turn t WHERE t.id = 1"
+            "SELECT \(lastTurnExpression), value, \(isPostgres ? concurrent : "0, NULL")"
+            + " FROM history_endpoint_changes WHERE id = 1"
         guard var row = try run(statement).first else {
             throw .failed("the history has no counter of its transactions")
         }
-        return HistoryMark(turn: try row.integer(), endpointChange: try row.integer())
+        var mark = HistoryMark(turn: try row.integer(), endpointChange: try row.integer())
+        (mark.turnSum, mark.snapshot) = (try row.integer(), try row.optionalText())
+        return mark
+    }
+
+    fileprivate func projectEnds(since mark: HistoryMark?) throws(SQLError) -> [SQLRow] {
+        let statement = "SELECT project, turn, number FROM history_projects WHERE turn > $1"
+        guard let mark, let snapshot = mark.snapshot else { return try run(statement, .integer(mark?.turn ?? -1)) }
+        // A lower turn can only be that of a transaction which hadn't committed at the mark.
+        return try run(
+            statement + " OR writer >= txid_snapshot_xmin($2::text::txid_snapshot)"
+                + " AND NOT txid_visible_in_snapshot(writer, $2::text::txid_snapshot)",
+            .integer(mark.turn), .text(snapshot))
     }
 
     fileprivate func standings(

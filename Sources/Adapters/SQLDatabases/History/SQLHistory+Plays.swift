@@ -33,7 +33,7 @@ extension SQLHistory: PlayStore {
         // One transaction each, so that events are stored in between.
         for bucket in buckets {
             try await write { (connection) throws(SQLError) in
-                try connection.beginTurn()
+                try connection.lock(project: project)
                 try connection.countQueued(of: project, in: bucket)
             }
         }

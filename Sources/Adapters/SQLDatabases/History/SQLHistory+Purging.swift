@@ -77,7 +77,7 @@ extension SQLHistory: PurgeableHistory {
         while !isDone {
             if Task.isCancelled { throw .unavailable("the purge was interrupted") }
             isDone = try await write { (connection) throws(SQLError) in
-                try connection.beginTurn()
+                try connection.lock(project: project)
                 let users = try connection.scores(of: owner, in: volume)?.removeLast() ?? []
                 try connection.removeActivity(of: users.compactMap(EventDocument.name(of:)), in: project)
                 return users.isEmpty

@@ -10,37 +10,17 @@ extension SQLHistory {
     package func take(
         _ parts: [FeedPart], upTo end: LogPosition?, at now: Timestamp
     ) async throws(FeedError) -> Set<ShardID> {
-        // In the order of shards, so that two nodes can't wait for each other.
-        let parts = parts.sorted { $0.shard < $1.shard }
-        let volumes = VolumeChoice(at: now, volumes, keepingDays: keptDays)
-        // Outside the turn, which all nodes wait for.
-        let compresses = database is SQLiteDatabase
-        let whole = EventBatch(parts, compresses: compresses)
-        let (taken, isVolumeNew): (Set<ShardID>, Bool) = try await write { (connection) throws(SQLError) in
-            let turn = try connection.beginTurn(atLeast: self.clock.turn)
-            var taken: Set<ShardID> = []
-            var stored: [FeedPart] = []
-            var plays = PlayTally()
-            for part in parts where try connection.hasBacklogs(expectedBy: part) {
-                guard try connection.move(part) else { continue }
-                try connection.storeBacklogs(of: part, at: now)
-                taken.insert(part.shard)
-                for change in part.boards { try connection.change(change, of: part.shard) }
-                if let gap = part.gap { try connection.note(gap, of: part.shard, turn, now) }
-                stored.append(part)
-                plays.add(part.plays)
+        let (volumes, isSQLite) = (VolumeChoice(at: now, volumes, keepingDays: keptDays), database is SQLiteDatabase)
+        let transaction = FeedTransaction(parts, upTo: end, volumes, clock, compresses: isSQLite)
+        var outcome: FeedTransaction.Outcome?
+        if !isSQLite, transaction.mayBeConcurrent {
+            outcome = try await write { (connection) throws(SQLError) in try transaction.runConcurrently(on: connection)
             }
-            let erased = Set(parts.filter { taken.contains($0.shard) }.flatMap(\.erased))
-            try connection.count(
-                plays, at: now, keepingHoursSince: volumes.oldest, mayQueue: parts.allSatisfy(\.areNodesCurrent))
-            try connection.erase(erased, before: stored)
-            if let end, taken.count == parts.count {
-                try connection.run(
-                    "UPDATE history_turn SET log_end = $1 WHERE id = 1", .integer(Int64(bitPattern: end.value)))
-            }
-            let batch = stored.count == parts.count ? whole : EventBatch(stored, compresses: compresses)
-            return (taken, try batch.insert(in: turn, volumes, connection))
         }
+        let (taken, isVolumeNew): FeedTransaction.Outcome =
+            if let outcome { outcome } else {
+                try await write { (connection) throws(SQLError) in try transaction.runExclusively(on: connection) }
+            }
         await dropExpiredVolumes(at: now, isVolumeNew: isVolumeNew)
         return taken
     }
@@ -72,7 +52,7 @@ extension SQLHistory: GapFilling {
             }
             if found.isEmpty { return false }
             try connection.count(plays, at: now, keepingHoursSince: volumes.oldest)
-            try connection.erase(Set(erased))
+            try connection.erase(Set(erased), in: turn)
             // A refill doesn't know the nodes' versions, but only current nodes write blocks.
             let packs = try !connection.run("SELECT number FROM history_packed_volumes LIMIT 1").isEmpty
             let batch = EventBatch(packs: packs, compresses: !connection.isPostgres) { add in
@@ -97,18 +77,8 @@ extension Timestamp {
 }
 
 extension SQLConnection {
-    /// Waits for other readers' transactions.
-    @discardableResult
-    func beginTurn(atLeast bound: Int64 = 0) throws(SQLError) -> Int64 {
-        let statement =
-            "UPDATE history_turn SET value = CASE WHEN value < $1 THEN $1 ELSE value + 1 END WHERE id = 1 RETURNING value"
-        guard var row = try run(statement, .integer(bound)).first
-        else { throw .failed("the history has no counter of its transactions") }
-        return try row.integer()
-    }
-
     /// Moves a shard's place to that of the part. False if it isn't where the part begins.
-    fileprivate func move(_ part: FeedPart) throws(SQLError) -> Bool {
+    func move(_ part: FeedPart) throws(SQLError) -> Bool {
         let shard = SQLValue.integer(Int64(part.shard.number))
         guard let after = part.after else {
             return try !run(
@@ -124,7 +94,7 @@ extension SQLConnection {
         ).isEmpty
     }
 
-    fileprivate func change(_ change: FeedBoards.Change, of shard: ShardID) throws(SQLError) {
+    func change(_ change: FeedBoards.Change, of shard: ShardID) throws(SQLError) {
         let place: [SQLValue] = [.integer(Int64(shard.number)), .integer(Int64(change.number))]
         guard let board = change.board else {
             try run("DELETE FROM history_boards WHERE shard = $1 AND number = $2", place)
@@ -137,7 +107,7 @@ extension SQLConnection {
             place + [.text(board.key.project), .text(board.key.id), .text(board.encodedDefinition.hexadecimal)])
     }
 
-    fileprivate func note(_ gap: FeedGap, of shard: ShardID, _ turn: Int64, _ now: Timestamp) throws(SQLError) {
+    func note(_ gap: FeedGap, of shard: ShardID, _ turn: Int64, _ now: Timestamp) throws(SQLError) {
         try run(
             "INSERT INTO history_gaps (shard, first_record, last_record, reason, at, turn)"
                 + " VALUES ($1, $2, $3, $4, $5, $6)",
@@ -150,7 +120,7 @@ extension SQLConnection {
     /// Every shard logs an erasure. One that lags must spare what happened after the player came back.
     ///
     /// - Parameter parts: those whose events are about to be stored
-    fileprivate func erase(_ users: Set<ErasedUser>, before parts: [FeedPart] = []) throws(SQLError) {
+    func erase(_ users: Set<ErasedUser>, in turn: Int64, before parts: [FeedPart] = []) throws(SQLError) {
         if users.isEmpty { return }
         for user in users {
             try run(
@@ -169,7 +139,7 @@ extension SQLConnection {
                     .text(EventDocument.text(of: user.name)), user.timeLimit)
                 try forget(user, in: volume)
             }
-            try removeScores(of: users, in: volume, sparing: &later, &budget)
+            try removeScores(of: users, in: volume, turn, sparing: &later, &budget)
             for user in users {
                 let statement = "SELECT id, type FROM history_events_\(volume) WHERE project = $1 AND member = $2"
                 for var row in try run(statement, .text(user.project), .text(EventDocument.text(of: user.name))) {
@@ -183,7 +153,8 @@ extension SQLConnection {
     }
 
     private func removeScores(
-        of users: Set<ErasedUser>, in volume: Int64, sparing later: inout LaterEvents, _ budget: inout Int
+        of users: Set<ErasedUser>, in volume: Int64, _ turn: Int64, sparing later: inout LaterEvents,
+        _ budget: inout Int
     )
         throws(SQLError)
     {
@@ -193,7 +164,7 @@ extension SQLConnection {
             let erasedAt = Dictionary(zip(names.map { PackedMember($0) }, times), uniquingKeysWith: max)
             var scorers: Set<PackedMember> = []
             for project in [project, EventQuery.reserve(of: project)] {
-                for score in try scores(of: project, in: volume)?.erase(erasedAt, budget: &budget) ?? [] {
+                for score in try scores(of: project, in: volume)?.erase(erasedAt, in: turn, budget: &budget) ?? [] {
                     later.ids.insert(score.event.id)
                     scorers.insert(PackedMember(score.event.user ?? ""))
                 }

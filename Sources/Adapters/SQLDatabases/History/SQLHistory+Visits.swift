@@ -5,7 +5,7 @@ internal import ShardModel
 /// The queued visits of one range of `history_players` (decision 0060).
 ///
 /// Counting a visit at once reads and writes a random page of that table. A bucket collects thousands, which then share
-/// the pages of its range.
+/// the pages of its range. In SQLite all projects share 16 buckets. In Postgres each has its own, under its lock.
 ///
 /// Invariant: every row of `history_visits` has a bucket with `number < count` and `firstDay <= day`.
 private struct VisitBucket {
@@ -27,12 +27,16 @@ private struct VisitBucket {
     func isDue(at now: Timestamp) -> Bool { count >= Self.fullCount || since.advanced(by: Self.ageMax) <= now }
 }
 
-// Precondition, except for `removeActivity` and `queuedBuckets`: the transaction has the readers' turn.
+// Precondition, except for `removeActivity` and `queuedBuckets`: the transaction has the projects' locks.
 extension SQLConnection {
-    /// Counts or queues visits, and counts buckets that are due.
-    func add(_ visits: Visits, at now: Timestamp, mayQueue: Bool) throws(SQLError) {
+    /// Counts or queues visits, and counts buckets that are due: those of other projects only in an exclusive turn.
+    func add(_ visits: Visits, at now: Timestamp, mayQueue: Bool, isExclusive: Bool) throws(SQLError) {
         guard let lastDay = visits.groups.keys.map(\.day).max() else { return }
-        var buckets = try visitBuckets()
+        var queues: [Int: Visits] = [:]
+        for (group, players) in visits.groups {
+            queues[firstBucket(of: group.project), default: Visits()].groups[group] = players
+        }
+        var buckets = try visitBuckets(from: isExclusive ? nil : Array(queues.keys))
         // Buckets fill up together. Counting twice as much as arrives bounds both the queue and the transaction.
         var allowance = 2 * visits.count
         for (number, bucket) in buckets.sorted(by: { $0.value.count > $1.value.count }) {
@@ -44,8 +48,22 @@ extension SQLConnection {
             buckets[number] = nil
             allowance -= bucket.count
         }
-        guard mayQueue, visits.count >= VisitBucket.queuedCountMin else { return try count(visits) }
-        try enqueue(visits, into: buckets, at: now)
+        var few = Visits()
+        for (first, own) in queues {
+            if mayQueue, own.count >= VisitBucket.queuedCountMin {
+                try enqueue(own, into: buckets, from: first, at: now)
+            } else {
+                few.groups.merge(own.groups) { $1 }
+            }
+        }
+        try count(few)
+    }
+
+    /// Postgres has some for a few minutes after a restore from SQLite.
+    func hasSharedVisitBuckets() throws(SQLError) -> Bool { try !visitBuckets(from: [0]).isEmpty }
+
+    private func firstBucket(of project: String) -> Int {
+        isPostgres ? ProjectLock.id(of: project) * PlayerDigest.bucketCount : 0
     }
 
     /// The buckets with visits of a project.
@@ -67,7 +85,10 @@ extension SQLConnection {
     func forgetPlayers(_ users: some Sequence<ErasedUser>, returned: Set<ErasedUser>) throws(SQLError) {
         for (project, users) in Dictionary(grouping: users, by: \.project) {
             let players = users.map { PlayerDigest(of: $0.name, in: project) }
-            for bucket in Set(players.map(\.bucket)) { try countQueued(of: project, in: bucket) }
+            // A restored history may have the other database's buckets.
+            for first in [0, ProjectLock.id(of: project) * PlayerDigest.bucketCount] {
+                for bucket in Set(players.map(\.bucket)) { try countQueued(of: project, in: first + bucket) }
+            }
             let known = try days(of: players)
             // Several shards may have logged one person's erasure, or the person was erased twice.
             for (player, erasures) in Dictionary(grouping: users, by: { PlayerDigest(of: $0.name, in: project) }) {
@@ -96,9 +117,18 @@ extension SQLConnection {
         try run(each: players.map { [.text($0.text)] }) { "DELETE FROM history_players WHERE player IN (\($0))" }
     }
 
-    private func visitBuckets() throws(SQLError) -> [Int: VisitBucket] {
+    /// - Parameter firsts: the first bucket of each wanted project; nil for all
+    private func visitBuckets(from firsts: [Int]?) throws(SQLError) -> [Int: VisitBucket] {
+        let selection = "SELECT bucket, visits, first_day, since FROM history_visit_buckets"
+        let rows: [SQLRow] =
+            if let firsts {
+                try run(each: firsts.map { [.number($0)] }) {
+                    "\(selection) JOIN (VALUES \($0)) AS firsts ON bucket BETWEEN CAST(column1 AS BIGINT)"
+                        + " AND CAST(column1 AS BIGINT) + \(PlayerDigest.bucketCount - 1)"
+                }
+            } else { try run(selection) }
         var buckets: [Int: VisitBucket] = [:]
-        for var row in try run("SELECT bucket, visits, first_day, since FROM history_visit_buckets") {
+        for var row in rows {
             let number = try row.number()
             buckets[number] = VisitBucket(
                 count: try row.number(), firstDay: try row.number(), since: Timestamp(milliseconds: try row.integer()))
@@ -106,13 +136,15 @@ extension SQLConnection {
         return buckets
     }
 
-    private func enqueue(_ visits: Visits, into buckets: [Int: VisitBucket], at now: Timestamp) throws(SQLError) {
-        var (buckets, rows) = (buckets, [[SQLValue]]())
+    private func enqueue(_ visits: Visits, into stored: [Int: VisitBucket], from first: Int, at now: Timestamp)
+        throws(SQLError)
+    {
+        var (buckets, rows) = ([Int: VisitBucket](), [[SQLValue]]())
         for (group, players) in visits.groups {
             var sorted = [[PlayerDigest]](repeating: [], count: PlayerDigest.bucketCount)
             for player in players { sorted[player.bucket].append(player) }
-            for (number, players) in sorted.enumerated() where !players.isEmpty {
-                var bucket = buckets[number] ?? VisitBucket(since: now)
+            for (number, players) in zip(first..., sorted) where !players.isEmpty {
+                var bucket = buckets[number] ?? stored[number] ?? VisitBucket(since: now)
                 for start in stride(from: 0, to: players.count, by: VisitBucket.rowCountMax) {
                     rows.append([
                         .number(number), .number(bucket.count + start), .text(group.project), .number(group.day),

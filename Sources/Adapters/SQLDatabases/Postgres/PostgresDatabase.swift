@@ -36,7 +36,7 @@ final class PostgresDatabase: SQLDatabase {
         }
     }
 
-    // READ COMMITTED: each statement sees everything committed before it. Since all writers take the same lock first, a
+    // READ COMMITTED: each statement sees everything committed before it. Since writers first lock what they change, a
     // transaction sees all earlier ones, and none fails with a serialization error.
     func write<Value: Sendable>(
         _ body: @escaping @Sendable (any SQLConnection) throws(SQLError) -> Value

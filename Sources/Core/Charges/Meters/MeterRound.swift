@@ -1,6 +1,6 @@
 package import Leaderboards
 
-/// The counters of one log for all projects, read at one time.
+/// The counters of one log, read at one time.
 ///
 /// Counters are totals since the log began. A day gets what they have grown beyond the last stored reading, in the
 /// transaction that stores this one. So a round that is repeated, lost or overtaken counts nothing twice, and the next
@@ -10,6 +10,8 @@ package struct MeterRound: Sendable {
     package var source: String
     package var at: Timestamp
     package var readings: [Reading]
+    /// Whether other nodes read the log's other projects, by their own clocks.
+    package var isPartial = false
 
     package struct Reading: Equatable, Sendable {
         package var tenant: String
@@ -33,6 +35,12 @@ package struct MeterRound: Sendable {
         self.source = source
         self.at = at
         self.readings = readings
+    }
+
+    /// The keys of `Source.totals` that `changes` needs.
+    package var accounts: [String] {
+        readings.flatMap { reading in [reading.project] + reading.requestsOfKeys.keys.map { "\(reading.project)/\($0)" }
+        }
     }
 
     /// A log that wasn't read for this time is gone, and its levels with it.
@@ -65,12 +73,14 @@ package struct MeterRound: Sendable {
             && readings == last.readings
     }
 
-    /// Nil if a later round is stored.
+    /// Nil if a later round has made this one obsolete, or if a log's first round is partial: the projects that it leaves
+    /// out would later be billed for their whole past.
     ///
     /// - Parameter today: what is stored of the round's day
     package func changes(after sources: [String: Source], today: [MeterDay]) -> Changes? {
         let own = sources[source]
-        if let own, at < own.readAt, own.readAt < at.advanced(by: Self.silenceMax) { return nil }
+        if isPartial, own == nil { return nil }
+        if !isPartial, let own, at < own.readAt, own.readAt < at.advanced(by: Self.silenceMax) { return nil }
         let others = sources.filter { $0.key != source && at < $0.value.readAt.advanced(by: Self.silenceMax) }.values
         let stored = Dictionary(uniqueKeysWithValues: today.map { ($0.project, $0) })
         var changes = Changes()

@@ -3,7 +3,7 @@ import JSON
 
 struct Cluster: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "The cluster as a whole.", subcommands: [Init.self, Status.self])
+        abstract: "The cluster as a whole.", subcommands: [Init.self, Status.self, Jobs.self])
 
     struct Status: AsyncParsableCommand {
         static let configuration = CommandConfiguration(

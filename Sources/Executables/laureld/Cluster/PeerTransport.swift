@@ -19,6 +19,8 @@ typealias AnyNodeService = any LeaderboardService & SortedSetService & UsageServ
 /// The connections between the nodes of a cluster, and to other regions.
 struct PeerTransport {
     let service: any LeaderboardService & UsageService & ShardRouting
+    /// The same within this region.
+    let routed: RoutedService
     /// Nil if there is only one region.
     let regions: RegionInspector?
     /// Stop after the node: when it ends it asks other nodes who can take its shards.
@@ -59,6 +61,7 @@ struct PeerTransport {
         let regions = try RegionTransport(
             context, routed, forClients: RoutedService(node, links: links, directory: directory), configuration,
             mirrors, redis: redis)
+        self.routed = routed
         self.regions = regions?.inspector
         service = regions?.service ?? routed
         services = (watcher.map { [$0] } ?? []) + [server] + (regions?.services ?? [])

@@ -65,10 +65,14 @@ package protocol DeliveryStore: Sendable {
     func trimDeliveries(of endpoint: EndpointKey, to countMax: Int) async throws(FeedError)
 }
 
-/// A moment in a history. Both counters rise in commit order.
+/// A moment in a history. Its counters never fall.
 package struct HistoryMark: Hashable, Sendable {
     package var turn: Int64
     package var endpointChange: Int64
+    /// Where writers are concurrent: rises with each commit, even if its turn isn't the greatest.
+    package var turnSum: Int64 = 0
+    /// Where writers are concurrent: which transactions had committed, in the database's notation.
+    package var snapshot: String?
 
     package init(turn: Int64, endpointChange: Int64) {
         self.turn = turn

@@ -8,7 +8,8 @@ import ServiceLifecycle
 
 /// Reads the meters, warns of budgets and limits, and closes months.
 ///
-/// One node of a cluster does it for all. Every step can be repeated, also by two nodes at once.
+/// Each node does it for the projects in its `JobShare`, and the coordinator closes months.
+/// Every step can be repeated, also by two nodes at once.
 package struct Bookkeeper: Service {
     private static let interval = Duration.seconds(15)
     /// Until the first reading has succeeded: for a log that is new to the store, counting begins with it.
@@ -18,7 +19,7 @@ package struct Bookkeeper: Service {
     private let store: any BillingStore
     private let meters: MeterReader
     private let post: Notice.Post
-    private let isResponsible: @Sendable () async -> Bool
+    private let share: JobShare.Source
     private let clock: any NodeClock
     private let logger: Logger
     private let closing: Bulkhead
@@ -27,13 +28,13 @@ package struct Bookkeeper: Service {
     package init(
         _ control: any ControlStore, _ store: any BillingStore, reading meters: MeterReader,
         post: @escaping Notice.Post,
-        isResponsible: @escaping @Sendable () async -> Bool, clock: any NodeClock, logger: Logger
+        share: @escaping JobShare.Source, clock: any NodeClock, logger: Logger
     ) {
         self.control = control
         self.store = store
         self.meters = meters
         self.post = post
-        self.isResponsible = isResponsible
+        self.share = share
         self.clock = clock
         self.logger = logger
         closing = Bulkhead("closing a statement", logger: logger)
@@ -42,7 +43,9 @@ package struct Bookkeeper: Service {
 
     /// What is remembered from one step to the next.
     struct Memory {
-        var hasRead = false
+        /// The share at the last reading.
+        var share: JobShare?
+        var hasRead: Bool { share != nil }
         /// Tenants whose usage has changed since they were checked.
         var unchecked: Set<String> = []
         var budgets: [String: [MonthlyBudget]] = [:]
@@ -56,28 +59,40 @@ package struct Bookkeeper: Service {
     /// Works until the service shuts down, and then reads the meters once more.
     package func run() async {
         var job = PeriodicJob(
-            "billing", every: Self.interval, state: Memory(), clock: clock, logger: logger, when: isResponsible
+            "billing", every: Self.interval, state: Memory(), clock: clock, logger: logger,
+            when: { await !share().isEmpty }
         ) { memory in
             do { try await step(&memory) } catch is ServiceError where !memory.hasRead {
                 // Shards don't respond while the node starts.
             }
         }
-        job.interval = { $0.hasRead ? Self.interval : Self.firstInterval }
+        job.interval = { memory in
+            guard let share = memory.share else { return Self.firstInterval }
+            // All nodes read at the same moments, so that an idle shard renews its lease only once for them.
+            let elapsed = share.isSpread ? clock.now().milliseconds % (1000 * Self.interval.components.seconds) : 0
+            return Self.interval - .milliseconds(elapsed)
+        }
         job.keepsStateAfterError = true
         await job.run()
-        guard !Task.isCancelled, await isResponsible() else { return }
-        do { _ = try await store.enter(meters.read(by: clock)) } catch {
+        let last = await share()
+        if Task.isCancelled || last.isEmpty { return }
+        do { _ = try await store.enter(meters.read(last, by: clock)) } catch {
             logger.notice("the latest usage is counted with the next reading: \(error)")
         }
     }
 
     func step(_ memory: inout Memory) async throws {
-        let round = try await meters.read(by: clock)
+        let share = await share()
+        if share.isEmpty { return }
+        // The store may not know this log yet, and then needs the starting point of every project.
+        let round = try await meters.read(memory.hasRead ? share : .all, by: clock)
         memory.unchecked.formUnion(try await store.enter(round))
-        if !memory.hasRead { memory.unchecked.formUnion(round.readings.map(\.tenant)) }
-        memory.hasRead = true
-        try await closeMonths(at: round.at)
-        try await warn(&memory, at: round.at)
+        let tenants = Set(round.readings.map(\.tenant))
+        // Another node may have stored a reading, and died before its warnings.
+        if share != memory.share { memory.unchecked.formUnion(tenants) }
+        memory.share = share
+        if share.isCoordinator { try await closeMonths(at: round.at) }
+        try await warn(tenants, &memory, at: round.at)
     }
 
     /// A month stays open until every tenant has its statement. The others get theirs on time, also for later months.
@@ -105,8 +120,10 @@ package struct Bookkeeper: Service {
         }
     }
 
-    private func warn(_ memory: inout Memory, at now: Timestamp) async throws {
-        let customers = Dictionary(grouping: meters.customers().filter { !$0.project.isDeleted }, by: \.tenant.id.text)
+    private func warn(_ tenants: Set<String>, _ memory: inout Memory, at now: Timestamp) async throws {
+        let wanted = tenants.union(memory.unchecked)
+        let own = meters.customers().filter { !$0.project.isDeleted && wanted.contains($0.tenant.id.text) }
+        let customers = Dictionary(grouping: own, by: \.tenant.id.text)
         memory.unchecked.formIntersection(customers.keys)
         memory.budgets = memory.budgets.filter { customers[$0.key] != nil }
         let ids = customers.keys.sorted()

@@ -6,8 +6,7 @@ package import NodeCalls
 
 /// Ranks earlier scores by other rules: drives drafts, and supplies them with scores from the history.
 ///
-/// One node of a cluster does it for all. If two believe that they are that one, the scores count once nevertheless, and
-/// only one of them moves on.
+/// If two nodes both take a project for theirs, the scores still count once, and only one of them moves on.
 package struct Replayer: Sendable {
     package typealias History = EventHistory & ReplayStore
 
@@ -39,13 +38,14 @@ package struct Replayer: Sendable {
         bulkhead = Bulkhead("replaying scores", logger: logger)
     }
 
-    /// Goes on with all replays until each has what happened up to now.
-    package func advance() async throws {
+    /// Goes on with this node's replays until each has what happened up to now.
+    package func advance(_ share: JobShare.Source = { .all }) async throws {
         var supplies: [LeaderboardKey: ScoreSupply] = [:]
         var (round, hasMore) = (0, true)
         while hasMore, !Task.isCancelled {
             (round, hasMore) = (round + 1, false)
-            let all = try await history.replayedLeaderboards()
+            let own = await share()
+            let all = try await history.replayedLeaderboards().filter { own.includes($0.project) }
             supplies = supplies.filter { all.contains($0.key) }
             for (_, keys) in Dictionary(grouping: all, by: \.project).sorted(by: { $0.key < $1.key }) {
                 let deadline = ContinuousClock.now + turn

@@ -105,7 +105,7 @@ def operations() -> Iterator[Step]:
                     "GET /projects/race/usage?from=2026-12-18&to=2026-12-18"):  # fmt: skip
         yield admin(request, loose=True)
     for request in ("GET /cluster", "GET /nodes", "POST /nodes/1/drain", "POST /nodes/1/resume", "POST /nodes/1/remove",
-                    "GET /shards",
+                    "GET /shards", "GET /cluster/jobs",
                     "POST /shards/rebalance", "GET /shards/1", "POST /shards/1/unpin", "POST /shards/1/verify",
                     "POST /shards/1/release", "GET /log/consumers", "GET /regions", "GET /regions/eu",
                     "POST /regions/eu/promote"):  # fmt: skip

@@ -2,7 +2,7 @@ package import Feeds
 internal import Leaderboards
 internal import ShardModel
 
-// All new events wait while a transaction rewrites blocks, and a very active player can be in millions. So an erasure
+// New events wait while a transaction rewrites blocks, and a very active player can be in millions. So an erasure
 // that exceeds its budget is stored, hides its scores from searches, and continues in later transactions.
 extension ProjectScores {
     /// The budget of one transaction: about 30 ms.
@@ -21,8 +21,8 @@ extension ProjectScores {
 
     /// Erases the scores of each player up to a time. Returns their later ones.
     ///
-    /// Precondition: the transaction has the readers' turn.
-    func erase(_ times: [PackedMember: Int64], budget: inout Int) throws(SQLError) -> [PlacedEvent] {
+    /// Precondition: the transaction has the project's lock.
+    func erase(_ times: [PackedMember: Int64], in turn: Int64, budget: inout Int) throws(SQLError) -> [PlacedEvent] {
         guard let earliest = times.values.min() else { return [] }
         let names = times.keys.map(\.text)
         if budget > 0 {
@@ -32,10 +32,10 @@ extension ProjectScores {
             try connection.run(
                 """
                 INSERT INTO history_erasures (project, volume, member, at, turn)
-                VALUES ($1, $2, $3, $4, (SELECT value FROM history_turn WHERE id = 1))
+                VALUES ($1, $2, $3, $4, $5)
                 ON CONFLICT (project, volume, member) DO UPDATE SET turn = excluded.turn,
                 at = CASE WHEN excluded.at > history_erasures.at THEN excluded.at ELSE history_erasures.at END
-                """, .text(project), .integer(volume), .text(member.text), .integer(at))
+                """, .text(project), .integer(volume), .text(member.text), .integer(at), .integer(turn))
         }
         if earliest == .max { return [] }
         let recent = ScoreRange(of: names, after: try place(before: Timestamp(milliseconds: earliest)))
@@ -70,15 +70,17 @@ extension ProjectScores {
 }
 
 extension SQLHistory {
-    /// Finishes all erasures. Projects take turns, and new events get at least half of the time.
-    package func finishErasures() async throws(FeedError) {
+    /// Finishes the erasures. Projects take turns, and new events get at least half of the time.
+    package func finishErasures(where includes: @escaping @Sendable (_ project: String) -> Bool = { _ in true })
+        async throws(FeedError)
+    {
         while true {
             let volumes: [String: Int64] = try await read { (connection) throws(SQLError) in
                 var volumes: [String: Int64] = [:]
                 for var row in try connection.run("SELECT project, MIN(volume) FROM history_erasures GROUP BY project")
                 {
                     let project = try row.text()
-                    volumes[project] = try row.integer()
+                    if includes(EventQuery.project(owning: project)) { volumes[project] = try row.integer() }
                 }
                 return volumes
             }
@@ -86,7 +88,7 @@ extension SQLHistory {
             for (project, volume) in volumes {
                 let begun = ContinuousClock.now
                 try await write(for: project) { (connection) throws(SQLError) in
-                    try connection.beginTurn()
+                    try connection.lock(project: EventQuery.project(owning: project))
                     try ProjectScores(project: project, volume: volume, connection: connection).continueErasures()
                 }
                 do { try await Task.sleep(for: begun.duration(to: .now)) } catch { return }

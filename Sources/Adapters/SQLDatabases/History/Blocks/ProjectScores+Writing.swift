@@ -1,6 +1,6 @@
 internal import Feeds
 
-// Precondition of everything here: the transaction has the readers' turn.
+// Precondition of everything here: the transaction has the project's lock.
 extension ProjectScores {
     /// A block with this many scores is sealed. It has fewer than twice as many.
     static let sealedCountMin = 192

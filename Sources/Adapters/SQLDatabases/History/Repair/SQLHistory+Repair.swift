@@ -17,8 +17,7 @@ extension SQLHistory: RepairableHistory {
             for var row in try connection.run("SELECT project FROM history_projects") {
                 projects.append(try row.text())
             }
-            var turn = try connection.run("SELECT value FROM history_turn WHERE id = 1")
-            return HistoryRepair(gaps, lastTurn: try turn[0].integer(), projects: projects)
+            return HistoryRepair(gaps, lastTurn: try connection.lastTurn(), projects: projects)
         }
     }
 

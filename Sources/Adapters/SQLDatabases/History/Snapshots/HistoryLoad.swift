@@ -34,6 +34,8 @@ package struct HistoryLoad: Sendable {
         case (.rows, .changes?), (.removal, .changes?): try change(frame, connection)
         case (.end, let ended?):
             if case .changes(let last) = ended, !isChainBroken { turn = last }
+            // The copied row has only the last exclusive turn.
+            if case .snapshot = ended { try raiseTurn(to: snapshotTurn, connection) }
             section = nil
         default: throw HistoryFrame.damaged
         }
@@ -66,11 +68,15 @@ package struct HistoryLoad: Sendable {
         let time = Timestamp(milliseconds: try header.integer())
         let (end, start) = (try header.integer(), try header.optionalInteger())
         // Cursors may have been handed out up to here, even beyond the restored point.
-        try connection.run("UPDATE history_turn SET value = $1 WHERE id = 1 AND value < $1", .integer(end))
+        try raiseTurn(to: end, connection)
         section = .skipped
         if time > limit ?? time { return }
         if start ?? end > turn || start == nil && time > snapshotTime { isChainBroken = true }
         if end >= turn { section = .changes(turn: end) }
+    }
+
+    private func raiseTurn(to turn: Int64, _ connection: any SQLConnection) throws(SQLError) {
+        try connection.run("UPDATE history_turn SET value = $1 WHERE id = 1 AND value < $1", .integer(turn))
     }
 
     private func change(_ frame: HistoryFrame, _ connection: any SQLConnection) throws(SQLError) {

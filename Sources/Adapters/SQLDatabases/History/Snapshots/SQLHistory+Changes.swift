@@ -9,7 +9,7 @@ extension SQLHistory: HistoryChangeSource {
 
 extension SQLConnection {
     fileprivate func changes(since last: HistoryCursor?, at now: Timestamp) throws(SQLError) -> HistoryChanges {
-        let turn = try lastTurn()
+        let turn = try settledTurn()
         var cursor = HistoryCursor(turn: turn, at: now, identity: try identity(at: turn))
         var isReplaced = false
         if let last { isReplaced = try !continues(last) || turn < last.turn }

@@ -18,6 +18,7 @@ extension SQLHistory {
             guard turn == 0 || mark == -1 || isResuming && mark == turn else { return false }
             for table in try connection.volumeTables() { try connection.define("DROP TABLE \(table.name)") }
             for table in HistoryTable.all { try connection.define("DELETE FROM \(table.name)") }
+            if connection.isPostgres { try connection.define("DELETE FROM history_shard_turns") }
             try connection.run("INSERT INTO history_turn (id, value) VALUES (\(HistorySchema.restoreRow), -1)")
             return true
         }

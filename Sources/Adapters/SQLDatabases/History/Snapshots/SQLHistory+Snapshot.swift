@@ -35,8 +35,6 @@ extension SQLHistory {
 }
 
 extension SQLConnection {
-    func lastTurn() throws(SQLError) -> Int64 { try integer("SELECT value FROM history_turn WHERE id = 1") ?? 0 }
-
     /// The first value of a result, if there is one.
     func integer(_ statement: String, _ values: SQLValue...) throws(SQLError) -> Int64? {
         var row = try run(statement, values).first
@@ -52,6 +50,7 @@ extension SQLConnection {
     }
 
     fileprivate func writeSnapshot(to pipe: SnapshotPipe, at now: Timestamp) throws(SQLError) {
+        let turn = try settledTurn()
         let tables = HistoryTable.all + (try volumeTables())
         if isPostgres {
             try define("SET LOCAL idle_in_transaction_session_timeout = \(2000 * SnapshotPipe.stallSecondsMax)")
@@ -59,7 +58,7 @@ extension SQLConnection {
             try define("LOCK TABLE \(tables.map(\.name).joined(separator: ", ")) IN ACCESS SHARE MODE")
         }
         try pipe.begin()
-        var bytes = HistoryFrame(.snapshot, rows: [[.integer(now.milliseconds), .integer(try lastTurn())]]).encoded
+        var bytes = HistoryFrame(.snapshot, rows: [[.integer(now.milliseconds), .integer(turn)]]).encoded
         for table in tables {
             var last: [SQLValue]?
             while case let rows = try table.page(after: last, in: self), !rows.isEmpty {

@@ -1,0 +1,17 @@
+import ArgumentParser
+import JSON
+
+extension Cluster {
+    struct Jobs: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Show which node runs each project's webhooks, replays and billing, and which is the coordinator."
+        )
+        @Option(help: "Show only this tenant's projects.") var tenant: String?
+        @OptionGroup var options: AdminOptions
+
+        func run() async throws {
+            let columns: [JSONColumn] = ["jobs", "project", "tenant", "shard", "node", "node_name"]
+            try await options.list("cluster/jobs", query: [("tenant", tenant)], show: columns)
+        }
+    }
+}

@@ -1,0 +1,12 @@
+internal import Leaderboards
+package import NodeCalls
+internal import Placement
+internal import ShardModel
+
+extension Node {
+    package func jobShare() async -> JobShare {
+        guard cluster != nil else { return .all }
+        let owned = await ((try? shards()) ?? []).matching { $0.role == .owner }
+        return JobShare(owning: Set(owned.map { Int($0.id.number) }), in: areNodesCurrent ? places.layout : nil)
+    }
+}

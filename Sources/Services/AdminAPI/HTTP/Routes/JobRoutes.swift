@@ -1,0 +1,27 @@
+import ControlPlane
+import HTTPTypes
+import JSON
+import NodeCalls
+import Placement
+import UseCases
+
+extension AdminRoute {
+    static let jobs: [AdminRoute] = [
+        AdminRoute(.get, "cluster/jobs", [.limit, .cursor, .tenant]) { exchange in
+            .page(
+                try await exchange.administration.jobs(
+                    of: exchange.tenant, after: exchange.after(), limit: exchange.limit, exchange.call), \.json)
+        }
+    ]
+}
+
+extension JobAssignment {
+    fileprivate var json: JSONValue {
+        let name: String? = node.flatMap { $0.name.isEmpty ? nil : $0.name }
+        return [
+            "jobs": .string(project == nil ? "coordinator" : "project"), "project": .optional(project?.id.text),
+            "tenant": .optional(project?.tenant.text), "shard": .integer(shard), "node": .node(node?.id.number),
+            "node_name": .optional(name),
+        ]
+    }
+}

@@ -1,0 +1,30 @@
+"""Events, webhooks and meters through a rolling upgrade from the program in LAUREL_EARLIER_LAURELD."""
+
+import os
+from pathlib import Path
+
+from test_jobs import PROJECTS, JobsTest, Sending
+
+
+class Mixed(Sending):
+    """Each node runs the earlier program until it is restarted."""
+
+    def spawn(self, name: str, *command: str | Path, user: str | None = None, **variables: str) -> None:
+        is_old = name.startswith("node") and not (self.folder / f"{name}.log").exists()
+        super().spawn(name, os.environ["LAUREL_EARLIER_LAURELD"] if is_old else command[0], *command[1:], user=user, **variables)
+
+
+class Upgrade(JobsTest):
+    def test_nothing_is_skipped_or_billed_twice(self) -> None:
+        self.open(Mixed)
+        for index in range(3):
+            self.play(3)
+            with self.cluster.processes.pop(f"node-{index}") as old:
+                old.terminate()
+            self.cluster.start()
+            self.settle(3)
+            self.play(3)
+            nodes = set(self.check_senders().values())
+            self.assertEqual(len(nodes) > 1, index == 2, "jobs spread only after the last old node has left")
+            for project in PROJECTS:
+                self.check_meters(project)

@@ -162,6 +162,8 @@ class Cluster:
             "cluster-zone": f"zone-{index + 1}", "cluster-listen": f"127.0.0.1:{self.state['links'][index]}",
             "cluster-cleartext": "true",
         }
+        if index >= self.nodes - getattr(self.options, "dedicated", 0):
+            settings["cluster-pool"] = "dedicated"
         if self.options.weights:
             settings["cluster-weight"] = self.options.weights[index]
         if self.region:
@@ -472,6 +474,7 @@ def main() -> None:
     parser.add_argument("--shards", type=int, default=64)
     parser.add_argument(
         "--weights", type=lambda text: text.split(","), help="the cluster-weight of each node, such as 100,100,0")
+    parser.add_argument("--dedicated", type=int, default=0, help="how many of the nodes, the last ones, form the pool 'dedicated'")
     parser.add_argument("--set", action="append", default=[], metavar="KEY=VALUE", help="a setting of all nodes; can be repeated")
     parser.add_argument("--regions", help="names separated by commas; the first is the home of leaderboards without a region's prefix")
     parser.add_argument("--latency-ms", type=float, default=40)

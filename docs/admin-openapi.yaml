@@ -1223,6 +1223,22 @@ paths:
       responses:
         "200": {description: The current state of the resource., content: {application/json: {schema: {$ref: "#/components/schemas/Tenant"}}}}
         default: {$ref: "#/components/responses/Problem"}
+  /admin/v1/tenants/{tenant}/pool:
+    parameters:
+      - {name: tenant, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
+    get:
+      operationId: showPool
+      summary: Get the pool of nodes that serves a tenant, and the progress of its move.
+      responses:
+        "200": {description: The progress so far., content: {application/json: {schema: {$ref: "#/components/schemas/TenantPool"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+    put:
+      operationId: moveTenant
+      summary: Move a tenant to dedicated nodes, or back, while it stays online. Safe to retry.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/TenantMove"}}}}
+      responses:
+        "200": {description: The progress so far., content: {application/json: {schema: {$ref: "#/components/schemas/TenantPool"}}}}
+        default: {$ref: "#/components/responses/Problem"}
   /admin/v1/tenants/{tenant}/scripts:
     parameters:
       - {name: tenant, in: path, required: true, schema: {$ref: "#/components/schemas/ID"}}
@@ -2195,6 +2211,23 @@ components:
         dry_run: {type: boolean, default: false, description: "With `accept_loss`, reports the known loss without changing anything."}
         last_record: {type: integer, minimum: 1, description: "The last record in the log. Required with `accept_loss`, except in a dry run."}
         from_checkpoint: {type: boolean, default: false, description: "With `accept_loss`, recovers from the newest checkpoint on any node. `last_record` then refers to that checkpoint."}
+    TenantMove:
+      type: object
+      additionalProperties: false
+      required: [pool]
+      properties:
+        pool: {type: string, description: "The nodes' `cluster-pool` setting, or `none` for the shared nodes."}
+        dry_run: {type: boolean, default: false}
+    TenantPool:
+      type: object
+      required: [tenant, pool, shards, arrived, shared_projects, done]
+      properties:
+        tenant: {$ref: "#/components/schemas/ID"}
+        pool: {type: string}
+        shards: {type: array, items: {type: integer}, description: The shards that only this tenant uses.}
+        arrived: {type: integer, description: How many of them are served by a node of the pool.}
+        shared_projects: {type: array, items: {type: string}, description: Projects in shared shards that no move covers yet.}
+        done: {type: boolean}
     DivisionOrder:
       type: object
       additionalProperties: false
@@ -2207,7 +2240,7 @@ components:
       description: The progress of resharding. Null in the cluster status unless shards are being split.
       required: [from, to, divided, done]
       properties:
-        from: {type: integer, description: The original number of shards. Equals `to` once resharding is complete.}
+        from: {type: integer, description: The original number of shards. Equals `to` once resharding is complete and while a tenant moves to its own shards.}
         to: {type: integer}
         divided: {type: integer, description: The number of original shards that have been split.}
         done: {type: boolean}
@@ -2268,12 +2301,13 @@ components:
             properties: {shard: {type: integer}, from: {type: [string, "null"], description: The node ID.}, to: {$ref: "#/components/schemas/NodeNumber"}}
     Node:
       type: object
-      required: [id, name, address, zone, weight, state, version, load, drained, removed, owned, followed, quarantined, problem]
+      required: [id, name, address, zone, pool, weight, state, version, load, drained, removed, owned, followed, quarantined, problem]
       properties:
         id: {$ref: "#/components/schemas/NodeNumber"}
         name: {type: [string, "null"], description: The node's `node-name` setting.}
         address: {type: string}
         zone: {type: string}
+        pool: {type: string, description: The node's `cluster-pool` setting.}
         weight: {type: integer}
         state: {enum: [alive, suspect, dead, left]}
         version: {type: string}

@@ -10,7 +10,8 @@
   owner on a core of its own, and the other node with the load on another, as if each node had a machine.
 - **handover**: one shard, moved from node to node, while four clients write to it without a pause by way of all nodes. The gap of a
   move is the longest time in which nothing was acknowledged.
-- **division**: 64 shards into 256, with one leaderboard of --members and as many in sets of a thousand.
+- **division**: 64 shards into 256, with one leaderboard of --members and as many in sets of 200.
+- **dedication**: a tenant with the same data moves from two shared nodes to two dedicated ones, and back.
 
 Everything shares the machine's cores and its one disk, load included. Medians of the runs. Prints a Markdown table.
 """
@@ -52,14 +53,14 @@ duration: {seconds}
 class Cluster:
     """Started by cluster/launch.py, which says when it is ready."""
 
-    def __init__(self, options, nodes, weights="", shards=64):
+    def __init__(self, options, nodes, weights="", shards=64, dedicated=0):
         self.directory = os.path.join(options.directory, "cluster")
         shutil.rmtree(self.directory, ignore_errors=True)
         self.http, self.redis = self.free_run(nodes), self.free_run(nodes)
         command = [
             sys.executable, os.path.join(HERE, "..", "..", "cluster", "launch.py"), options.laureld, options.nats_server,
             "--nodes", str(nodes), "--directory", self.directory, "--http", str(self.http), "--redis", str(self.redis),
-            "--admin", str(free_port()), "--shards", str(shards)]
+            "--admin", str(free_port()), "--shards", str(shards), "--dedicated", str(dedicated)]
         self.admin = int(command[command.index("--admin") + 1])
         if weights:
             command += ["--weights", weights]
@@ -246,6 +247,7 @@ class Writers:
         with open(cluster.key) as file:
             self.headers = {"X-Api-Key": file.read().strip(), "Content-Type": "application/json"}
         self.board, self.is_over, self.ends, self.problems = board, False, [], []
+        self.members = 0  # If set, the writes are spread over this many.
         self.send(http.client.HTTPConnection("127.0.0.1", ports[0], timeout=30), "/v1/leaderboards", {
             "id": board, "columns": [{"name": "points", "type": "integer", "operator": "sum"}]})
         self.threads = [threading.Thread(target=self.write, args=(port, number)) for number, port in enumerate(ports)]
@@ -263,7 +265,8 @@ class Writers:
     def write(self, port, number):
         connection = http.client.HTTPConnection("127.0.0.1", port, timeout=30)
         while not self.is_over:
-            if self.send(connection, "/v1/scores/update", {"leaderboard": self.board, "user": f"u{number}", "score": 1}):
+            user = f"player-{len(self.ends) * 7919 % self.members}" if self.members else f"u{number}"
+            if self.send(connection, "/v1/scores/update", {"leaderboard": self.board, "user": user, "score": 1}):
                 self.ends.append(time.monotonic())
 
     def longest_gap(self, since):
@@ -302,8 +305,8 @@ def hand_overs(cluster, count):
     return moved, quiet
 
 
-def division(cluster, members):
-    """Divides 64 shards into 256, while clients write to a small leaderboard and to a large one. Both leave their shards."""
+def relocation(cluster, members, orders):
+    """Gives each order in turn, while clients write to a small leaderboard and to a large one. Both leave their shards."""
     small, large = (Writers(cluster, [cluster.http + number for number in range(3)], board) for board in leaving_boards())
     try:
         with socket.create_connection(("127.0.0.1", cluster.redis)) as connection, connection.makefile() as replies:
@@ -312,15 +315,18 @@ def division(cluster, members):
                     for start in range(0, members, 200) for key in (large.board, f"set-{start}"))]:
                 connection.sendall(command.encode() + b"\r\n")
                 assert (reply := replies.readline())[0] != "-", reply
-        began = time.monotonic()
-        while not cluster.ask("POST", "shards/divide", {"to": 256})["done"]:
-            time.sleep(0.5)
-        print(f"\n256 shards after {time.monotonic() - began:.0f} s")
+        large.members = members
+        for title, order in orders.items():
+            began = time.monotonic()
+            while not cluster.ask(*order)["done"]:
+                time.sleep(0.5)
+            print(f"\n{title} after {time.monotonic() - began:.0f} s")
+            time.sleep(2)  # The last pause counts only once it has ended.
+            for size, writers in ((3, small), (members, large)):
+                print(f"{size} members: at most {writers.longest_gap(began):.0f} ms without a write, {len(writers.problems)} failed")
     finally:
         small.stop()
         large.stop()
-    for size, writers in ((3, small), (members, large)):
-        print(f"{size} members: at most {writers.longest_gap(began):.0f} ms without a write, {len(writers.problems)} failed")
 
 
 def leaving_boards():
@@ -342,7 +348,7 @@ def main():
     parser.add_argument("--seconds", type=int, default=6)
     parser.add_argument("--directory", default="/tmp/laurel-cluster-figures")
     parser.add_argument("--moves", type=int, default=100)
-    parser.add_argument("--only", choices=["idle", "updates", "forwarding", "handover", "division"])
+    parser.add_argument("--only", choices=["idle", "updates", "forwarding", "handover", "division", "dedication"])
     parser.add_argument("--members", type=int, default=1_000_000)
     options = parser.parse_args()
     for name in ("laureld", "nats_server", "laurel_load"):
@@ -390,7 +396,14 @@ def main():
     if options.only in (None, "division"):
         cluster = Cluster(options, 3)
         try:
-            division(cluster, options.members)
+            relocation(cluster, options.members, {"256 shards": ("POST", "shards/divide", {"to": 256})})
+        finally:
+            cluster.stop()
+    if options.only in (None, "dedication"):
+        cluster = Cluster(options, 4, dedicated=2)
+        try:
+            relocation(cluster, options.members,
+                       {f"Pool {pool}": ("PUT", "tenants/default/pool", {"pool": pool}) for pool in ("dedicated", "none")})
         finally:
             cluster.stop()
     shutil.rmtree(options.directory, ignore_errors=True)

@@ -40,9 +40,9 @@ extension Shard {
         }
     }
 
-    private typealias Load = (StoredLeaderboard) throws(LoadError) -> LoadedLeaderboard
-    private typealias Read = (SealedSeason) throws(LoadError) -> Void
-    private typealias List = (StoredLeaderboard) throws(LoadError) -> StoredPieces
+    typealias Load = (StoredLeaderboard) throws(LoadError) -> LoadedLeaderboard
+    typealias Read = (SealedSeason) throws(LoadError) -> Void
+    typealias List = (StoredLeaderboard) throws(LoadError) -> StoredPieces
 
     private func apply(_ tag: OperationTag, from reader: inout ByteReader, _ load: Load, _ list: List, _ read: Read)
         throws
@@ -50,6 +50,7 @@ extension Shard {
         switch tag {
         case .define:
             let operation = try DefineOperation(from: &reader)
+            if moves.isRelayed { nextNumber = operation.leaderboard }
             guard operation.leaderboard == nextNumber, numbers[operation.key] == nil else {
                 throw ReplayError.outOfOrder("creation of \(operation.key) as \(operation.leaderboard)")
             }
@@ -140,13 +141,14 @@ extension Shard {
         case .move:
             let operation = try MoveOperation(from: &reader)
             for number in shelvesSorted(by: operation) { try require(number, load) }
-            try replayMove(operation, from: &reader, list)
+            try replayMove(operation, from: &reader, load, list, read)
         case .restore:
             let operation = try RestoreOperation(from: &reader)
             if let key = operation.keys.first, let shelf = numbers[key.shelf] { try require(shelf, load) }
             try replayRestore(operation, from: &reader)
         case .rename:
             let operation = try RenameOperation(from: &reader)
+            if moves.isRelayed { nextNumber = operation.newNumber }
             try require(operation.leaderboard, load)
             guard apply(operation) else { throw ReplayError.outOfOrder("renaming of set \(operation.leaderboard)") }
         case .trash:
@@ -269,7 +271,7 @@ extension Shard {
     }
 
     /// Loads a leaderboard unless it's in memory.
-    private func require(_ number: UInt32, _ load: Load) throws(ReplayError) {
+    func require(_ number: UInt32, _ load: Load) throws(ReplayError) {
         switch leaderboards[number] {
         case .resident(let leaderboard): leaderboard.draft?.abandonFill()
         case .stored(let stored):

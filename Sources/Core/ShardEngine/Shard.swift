@@ -53,6 +53,8 @@ package final class Shard {
     package var extraCost = 0
     var usage = UsageTable()
     package internal(set) var moves = MoveState()
+    /// Set by the owner while it divides the shard.
+    package var journal: RelayJournal?
     /// The record that has changed `moves` last. The node sets it to nil when it has taken note.
     package var untoldMove: UInt64? = 0
     /// Returns the budget of a project that has no account here yet. Set by the owner of the shard.

@@ -37,6 +37,18 @@ struct UploadTable {
         earliest = uploads.values.map(\.time).min() ?? .distantFuture
     }
 
+    static func project(of upload: String) -> String {
+        String(decoding: upload.utf8.prefix { $0 != UInt8(ascii: "/") }, as: UTF8.self)
+    }
+
+    mutating func keep(projects isKept: (String) -> Bool) {
+        uploads = uploads.filter { isKept(Self.project(of: $0.key)) }
+    }
+
+    mutating func add(_ other: UploadTable) {
+        for (name, progress) in other.sorted { advance(name, to: progress.line, at: progress.time) }
+    }
+
     private mutating func forgetOldest() {
         let oldest = uploads.min { ($0.value.time, $0.key) < ($1.value.time, $1.key) }
         if let oldest { uploads[oldest.key] = nil }

@@ -19,7 +19,7 @@ extension SharedLogAid {
                     throw BackupError.unavailable("\(error)")
                 }
             }, relay: { try await node.relayCheckpoint(of: $0, $1) })
-        shardCount = { node.places.layout.to }
+        shardCount = { node.places.layout.shardCount }
     }
 }
 

@@ -28,6 +28,7 @@ struct Restoration: Sendable {
     let request: RestoreRequest
     let backup: BackupDirectory
     let manifest: BackupManifest
+    let layout: ShardLayout
     /// Whether the files were compared with their checksums while they were fetched.
     let isChecked: Bool
     /// From an encrypted archive.
@@ -38,6 +39,11 @@ struct Restoration: Sendable {
 
     func run() async throws {
         try check()
+        for dedication in layout.dedications.all where !keepsLayout && !dedication.pool.isEmpty {
+            say(
+                "Warning: tenant \(dedication.tenant) loses its pool \(dedication.pool). "
+                    + "Only a cluster with \(layout.to) shards keeps it.")
+        }
         var reading = RestoreProgress("Finding a consistent point", of: manifest.shards.count, "shards", say)
         let cut = try RestoreCut(manifest, in: backup, at: request.time, records: request.records) { reading.advance() }
         let histories = try manifest.shards.map { try ShardHistory($0, to: cut.point(of: $0), in: backup) }
@@ -57,6 +63,8 @@ struct Restoration: Sendable {
     }
 
     var isCluster: Bool { settings.cluster.name != nil }
+    /// A standalone node has no dedicated shards.
+    private var keepsLayout: Bool { settings.shardCount == layout.to && (isCluster || layout.dedications.all.isEmpty) }
     private var targets: [String] { request.targets }
     private var moment: String { request.time?.description ?? manifest.begun }
     private var hasControl: Bool { !controlFiles.isEmpty }
@@ -93,7 +101,7 @@ struct Restoration: Sendable {
         let what = isCluster ? "the new cluster \(settings.cluster.name!)" : "a data directory"
         say(
             "\(histories.count) of \(manifest.shardCount) shards would be restored as \(what) in \(targets.joined(separator: ", "))"
-                + (settings.shardCount == manifest.shardCount ? "" : ", as \(settings.shardCount) shards")
+                + (keepsLayout ? "" : ", as \(settings.shardCount) shards")
                 + (hasControl ? ", with" : ", without")
                 + " tenants, projects and keys, as of \(moment). Nothing was done.")
     }
@@ -138,7 +146,8 @@ struct Restoration: Sendable {
         let events =
             request.hasHistory
             ? try await HistoryRestoration(
-                backup, manifest, at: request.time, into: first, settings, isResuming: isResuming, say: say) : nil
+                backup, manifest, layout, at: request.time, into: first, settings, isResuming: isResuming, say: say)
+            : nil
         closer.add { await events?.close() }
         let stores = try directories.map { try $0.openStore() }
         closer.add { for store in stores { store.close() } }
@@ -149,7 +158,7 @@ struct Restoration: Sendable {
         let isControlLocal = settings.controlURL == nil
         async let loading: Void = load(databases, completingAt: isControlLocal ? cut : nil)
         let settlings =
-            settings.shardCount == manifest.shardCount
+            keepsLayout
             ? try settle(histories, into: stores, heir) : try redistribute(histories, into: stores, heir)
         try await loading
         if isCluster || !isControlLocal || (events != nil && settings.history != "sqlite") {
@@ -161,7 +170,7 @@ struct Restoration: Sendable {
         } else {
             try await appendToOwnLog(settlings, first)
         }
-        try await events?.finish(from: stores[0])
+        try await events?.finish(from: stores[0], shardCount: keepsLayout ? layout.shardCount : settings.shardCount)
     }
 
     private func settle(_ histories: [ShardHistory], into stores: [RocksDBCheckpointStore], _ heir: ShardSettling.Heir)
@@ -181,7 +190,7 @@ struct Restoration: Sendable {
         let store = try workspaces[0].makeScratchDirectory(settings).openStore()
         defer { store.close() }
         let old = try settle(histories, into: [store], heir)
-        let shards = try Redistribution(old, in: store, from: manifest.shardCount, to: settings.shardCount)
+        let shards = try Redistribution(old, in: store, from: layout, to: settings.shardCount)
         var progress = RestoreProgress("Redistributing", of: settings.shardCount, "shards", say)
         return try (0..<settings.shardCount).map { number in
             defer { progress.advance() }
@@ -206,7 +215,7 @@ struct Restoration: Sendable {
             progress.advance(by: 0, ", and shard \(history.shard) up to record \(folding.number)")
         }
         guard folding.number > 0 else { return nil }
-        guard folding.isAtRest(among: manifest.shardCount) else {
+        guard folding.isAtRest(in: layout) else {
             throw StartError(
                 "shard \(history.shard) hadn't been divided yet at that point: choose a time (--at) or a backup from before or after the division"
             )

@@ -2,7 +2,9 @@ import BackupArchives
 import BackupFiles
 package import LaureldSettings
 package import Leaderboards
+import NodeRuntime
 import NodeStorage
+import ShardModel
 
 /// What `laureld restore` or the setting `restore-from` asks for.
 package struct RestoreRequest: Sendable {
@@ -41,16 +43,31 @@ package struct RestoreRequest: Sendable {
         _ = try await archive?.fetch(to: backup, at: time, timeline: timeline, say: say)
         let pepper = try await archive?.pepper()
         let manifest = try backup.existingManifest()
+        let layout = try layout(of: manifest, in: backup)
         try await Restoration(
-            request: self, backup: backup, manifest: manifest, isChecked: archive != nil, pepper: pepper,
-            settings: try withShardCount(settings, manifest, say), workspaces: workspaces, say: say
+            request: self, backup: backup, manifest: manifest, layout: layout, isChecked: archive != nil,
+            pepper: pepper,
+            settings: try withShardCount(settings, layout, say), workspaces: workspaces, say: say
         ).run()
     }
 
-    private func withShardCount(_ settings: Settings, _ manifest: BackupManifest, _ say: (String) -> Void) throws
+    private func layout(of manifest: BackupManifest, in backup: BackupDirectory) throws -> ShardLayout {
+        guard manifest.source.cluster != nil, let first = manifest.shards.first else {
+            return ShardLayout(manifest.shardCount)
+        }
+        let point = records[first.shard].map(RestorePoint.record) ?? time.map(RestorePoint.time) ?? .end
+        let history = try ShardHistory(first, to: point, in: backup)
+        for file in history.files { try backup.check(file) }
+        let checkpoint = try history.checkpoint.map { try backup.checkpoint($0, of: history.shard) }
+        let folding = try ShardFolding(history.shard, from: checkpoint)
+        while let entry = try history.next() { try folding.apply(entry) }
+        return folding.layout(among: manifest.shardCount)
+    }
+
+    private func withShardCount(_ settings: Settings, _ layout: ShardLayout, _ say: (String) -> Void) throws
         -> Settings
     {
-        let (count, configured) = (shardCount ?? manifest.shardCount, settings.shardCount)
+        let (count, configured) = (shardCount ?? layout.to, settings.shardCount)
         let isDefault =
             settings.sources["shards"] == nil || settings.cluster.name == nil && configured == Settings().shardCount
         guard configured == count || isDefault else {

@@ -140,7 +140,7 @@ package final class GossipMembership: ClusterMembership, PeerDirectory, Service 
             $0.present = present
             if !profiles.isEmpty { $0.view = ClusterView(profiles: profiles, standings: standings, notes: notes) }
             $0.view.leases = leases
-            $0.view.layout = pieces.last { $0.key.kind == .layout }.flatMap { ShardLayout(number: $0.number) }
+            $0.view.layoutNumber = pieces.last { $0.key.kind == .layout }?.number ?? 0
         }
     }
 
@@ -181,6 +181,7 @@ extension ClusterMember {
             address: description.services[.nodes] ?? "\(description.endpoint)", zone: description.zone.name,
             weight: description.weight, version: description.version,
             load: description.load == 0 ? nil : description.load)
+        pool = description.pools.max()?.name ?? ""
     }
 }
 

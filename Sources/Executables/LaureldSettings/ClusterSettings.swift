@@ -27,6 +27,7 @@ package struct ClusterSettings: Sendable {
     package var seeds: [Settings.Address] = []
     package var keyFile: String?
     package var zone = ""
+    package var pool = ""
     package var weight = 100
     package var followers = 2
     package var hotReads = 2000

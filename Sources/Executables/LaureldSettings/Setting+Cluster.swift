@@ -118,6 +118,15 @@ extension Setting {
             settings.cluster.zone = text == "none" ? "" : text
             return text.utf8.count > 64 ? "is too long" : nil
         },
+        Setting(
+            key: "cluster-pool", kind: .text, values: "none, or 1 to 32 letters, digits, - and _", defaultText: "none",
+            scope: .node,
+            meaning:
+                "Pool of dedicated nodes that this node belongs to. It then holds only the shards of tenants that were moved to this pool."
+        ) { text, settings in
+            settings.cluster.pool = text == "none" ? "" : text
+            return isClusterName(text) ? nil : "is not the name of a pool: 1 to 32 letters, digits, - and _"
+        },
         number(
             "cluster-weight", \.cluster.weight, 0...1_000_000, .node,
             "This node's relative share of the shards. With 0, it takes no shards while other nodes are up."),

@@ -76,7 +76,7 @@ extension Node {
     package func keys(
         of project: String, from place: KeyPlace, countMax: Int
     ) async throws(ServiceError) -> [LeaderboardKey] {
-        var gathering = KeyGathering(from: place, countMax: countMax, shards: places.all.map(\.number))
+        var gathering = KeyGathering(from: place, countMax: countMax, shards: places.all(of: project).map(\.number))
         while true {
             let questions = gathering.nextQuestions()
             if questions.isEmpty { return gathering.keys }

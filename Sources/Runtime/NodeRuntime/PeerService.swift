@@ -83,6 +83,11 @@ package struct PeerService: PeerHandler {
                 try await node.shard(at: ShardPlace(index: step.shard)).move(step.operation)
                 return PeerNothing()
             }
+        case .layout:
+            return await carryOut(request) { (layout: ShardLayout) async throws(ServiceError) in
+                node.environment.table.learn(layout)
+                return node.places.layout
+            }
         case .arrival:
             return await carryOut(request) { (arrival: ArrivalRequest) async throws(ServiceError) in
                 try await node.take(arrival)

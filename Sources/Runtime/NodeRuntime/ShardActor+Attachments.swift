@@ -22,7 +22,7 @@ extension ShardActor {
                 try await load(missing)
                 continue
             }
-            try expect(place) { batch.names(in: project, at: indices, $0) }
+            try expect(place, of: project) { batch.names(in: project, at: indices, $0) }
             let done: Positioned<SubmissionOutcome?> = try await write { shard, record in
                 shard.submitWithAttachment(batch, project: project, upload: upload, into: &record)
             }

@@ -21,7 +21,7 @@ extension ShardActor {
             try await load(missing)
             try admitWrite()
         }
-        try expect(place) { batch.names(in: project, at: indices, $0) }
+        try expect(place, of: project) { batch.names(in: project, at: indices, $0) }
         return try await write { shard, record in
             shard.submit(batch, at: indices, project: project, upload: upload, into: &record)
         }
@@ -71,7 +71,12 @@ extension ShardActor {
         async throws(ServiceError) -> Value
     {
         while true {
-            let shown = try await show(at: place) { $0.missingShelf(of: project).isEmpty ? body($0) : nil }
+            var isServed = true
+            let shown = try await show(at: place) { shard in
+                isServed = place == nil || serves(project)
+                return shard.missingShelf(of: project).isEmpty ? body(shard) : nil
+            }
+            guard isServed else { throw .divided }
             if let value = shown.value { return value }
             try await admitRead()
             try await load(shard.missingShelf(of: project))
@@ -86,7 +91,7 @@ extension ShardActor {
     {
         while true {
             try await admitRead()
-            if let place, !has(place) { throw .divided }
+            if let place, !has(place) || place.separationCount != separationCount { throw .divided }
             let value = body(shard)
             if let position = try await shown(fresh(commits.newest)) {
                 return Positioned(value, at: position)

@@ -86,8 +86,12 @@ extension ShardActor {
         let (shard, now) = (shard, environment.clock.now())
         shard.mayUseNewOperations = !isShared || environment.ownership?.forms.mayBeNew == true
         shard.areNodesCurrent = !isShared || environment.ownership?.forms.areNodesCurrent == true
-        guard let spare = committer.memory.takeBuilder() else { return shard.makeRecord(at: now) }
-        return shard.makeRecord(at: now, reusing: spare)
+        var record =
+            if let spare = committer.memory.takeBuilder() { shard.makeRecord(at: now, reusing: spare) } else {
+                shard.makeRecord(at: now)
+            }
+        if shard.journal != nil { record.trackOperations() }
+        return record
     }
 
     /// Appends a record without commands, if no other is open. It renews the lease, and brings the shard's last record
@@ -119,6 +123,7 @@ extension ShardActor {
         keeping.isAppendingLease = isLease
         let record = nextRecord(kind: isLease ? .lease : .data, epoch: tail.epoch, payload: [])
         let encoded = isLease ? record.encoded() : builder.encoded(as: record, reusing: committer.memory.takeBuffer())
+        shard.journal?.add(builder, number: encoded.number)
         committer.memory.keep(builder)
         shard.noteSealedRecord(encoded.number)
         // At this point, memory equals the log with this record.

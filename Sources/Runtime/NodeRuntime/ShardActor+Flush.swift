@@ -13,7 +13,7 @@ extension ShardActor {
         while true {
             await outlastHold(on: LeaderboardKey(project: project, id: LeaderboardKey.shelfID))
             try admitWrite()
-            guard has(place) else { throw .divided }
+            guard has(place), serves(project) else { throw .divided }
             try expectNoneLeaving(project)
             if database != nil, case let shelf = shard.missingShelf(of: project), !shelf.isEmpty {
                 try await load(shelf)

@@ -37,7 +37,7 @@ extension ShardActor: @preconcurrency WorkReceiver {
         }
         do throws(ServiceError) {
             if isChanging { try admitWrite() } else { try admitReadNow() }
-            try expect(place) { work.touches($0) }
+            try expect(place, of: work.project) { work.touches($0) }
         } catch {
             return work.finish(.failure(error))
         }

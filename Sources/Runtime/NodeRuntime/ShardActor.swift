@@ -31,6 +31,8 @@ actor ShardActor {
     var lease: OwnerLease?
     nonisolated let isShared: Bool
     var divisionAttempts: UInt64 = 0
+    /// Attempts at the current division whose changes couldn't be relayed.
+    var relayFailures = 0
     var lentWaiters: [CheckedContinuation<Void, Never>] = []
     /// The owner, if it is another node and known.
     var ownerNumber: UInt64? { didSet { noteOwner() } }

@@ -14,6 +14,9 @@ final class ShardTable: Sendable {
     private let configuredCount: Int
     private let layoutNumber: Atomic<UInt64>
     private let state = Mutex<(actors: [ShardActor], make: Maker?)>(([], nil))
+    /// The layout, if its number alone doesn't describe it.
+    private let dedicated = Mutex<ShardLayout?>(nil)
+    private let heardNumber = Atomic<UInt64>(0)
 
     init(configuredCount: Int) {
         self.configuredCount = configuredCount
@@ -23,7 +26,9 @@ final class ShardTable: Sendable {
     var all: [ShardActor] { state.withLock { $0.actors } }
     func actor(at index: Int) -> ShardActor? { state.withLock { index < $0.actors.count ? $0.actors[index] : nil } }
     var version: UInt64 { layoutNumber.load(ordering: .acquiring) }
-    var layout: ShardLayout { ShardLayout(number: version)! }
+    var layout: ShardLayout { ShardLayout(number: version) ?? dedicated.withLock { $0! } }
+    /// Whether another node has newer dedications.
+    var isBehind: Bool { heardNumber.load(ordering: .relaxed) > version }
     var places: ShardPlaces { ShardPlaces(layout, configuredCount: configuredCount) }
 
     /// - Parameter make: nil if their number can't grow
@@ -34,9 +39,16 @@ final class ShardTable: Sendable {
         guard layout.number > version else { return }
         state.withLock { state in
             guard let make = state.make, layout.number > version else { return }
-            state.actors += (state.actors.count..<layout.to).map { make(ShardID(UInt16($0))) }
+            state.actors += (0..<layout.shardCount).dropFirst(state.actors.count).map { make(ShardID(UInt16($0))) }
+            dedicated.withLock { $0 = layout }
             layoutNumber.store(layout.number, ordering: .releasing)
         }
+    }
+
+    /// Takes the number of another node's layout.
+    func hear(_ number: UInt64) {
+        if let layout = ShardLayout(number: number, layout.dedications) { learn(layout) }
+        heardNumber.store(number, ordering: .relaxed)
     }
 
     func stopGrowing() { state.withLock { $0.make = nil } }

@@ -32,7 +32,14 @@ extension RegionalService {
     func enqueueAtMirror(_ work: any ShardWork, at place: ShardPlace) -> Bool {
         guard work.ageMax != nil, !work.isChanging, let region = region(at: place), let mirror = mirrors[region]
         else { return false }
-        mirror.enqueue(MirroredWork(work), at: place)
+        // The other region has its own layout.
+        var mirrored: ShardPlace?
+        let isScattered = work.touches { key in
+            let next = mirror.place(of: key)
+            return exchange(&mirrored, with: next).map { $0 != next } ?? false
+        }
+        guard let mirrored, !isScattered else { return false }
+        mirror.enqueue(MirroredWork(work), at: mirrored)
         return true
     }
 }

@@ -77,7 +77,8 @@ extension RoutedService {
     ) async throws(ServiceError) -> [LeaderboardKey] {
         try await repeating(while: .divided) { () async throws(ServiceError) in
             try await keys(
-                of: project, KeyGathering(from: place, countMax: countMax, shards: node.places.all.map(\.number)))
+                of: project,
+                KeyGathering(from: place, countMax: countMax, shards: node.places.all(of: project).map(\.number)))
         }
     }
 
@@ -124,7 +125,7 @@ extension RoutedService {
 
     package func keyCounts(of project: String) async throws(ServiceError) -> KeyCounts {
         let node = node
-        let shares = try await gatherAll { (shards) async in
+        let shares = try await gatherAll(withKeysOf: project) { (shards) async in
             await node.askEach(shards) { node, shard throws(ServiceError) in
                 try await node.keyCounts(of: project, in: shard)
             }
@@ -153,7 +154,8 @@ extension RoutedService {
         here: @escaping @Sendable (Int) async throws(ServiceError) -> Share
     ) async throws(ServiceError) -> [Share] {
         let node = node
-        return try await gatherAll { (shards) async in
+        // Usage stays in the shard that counted it.
+        return try await gatherAll(withKeysOf: operation == .keys ? project : nil) { (shards) async in
             await node.askEach(shards) { _, shard throws(ServiceError) in try await here(shard) }
         } there: { (owner, shards) async in
             await self.ask(owner, operation, shards, project)
@@ -161,11 +163,13 @@ extension RoutedService {
     }
 
     private func gatherAll<Share: PeerMessage>(
+        withKeysOf project: String?,
         here: ([Int]) async -> [Result<Share, ServiceError>],
         there: (UInt64, [Int]) async -> [Result<Share, ServiceError>]
     ) async throws(ServiceError) -> [Share] {
         try await repeating(while: .divided) { () async throws(ServiceError) in
-            try await gather(node.places.all.map(\.number), here: here, there: there)
+            let places = project.map(node.places.all(of:)) ?? node.places.all
+            return try await gather(places.map(\.number), here: here, there: there)
         }
     }
 

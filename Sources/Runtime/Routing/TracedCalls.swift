@@ -64,7 +64,7 @@ package struct EventTraces: Sendable {
     }
 
     package func context(of event: String) async -> TraceContext? {
-        guard Tracer.shared != nil, let origin = EventOrigin(event), origin.shard < node.places.layout.to else {
+        guard Tracer.shared != nil, let origin = EventOrigin(event), origin.shard < node.places.layout.shardCount else {
             return nil
         }
         if let own = origin.trace { return own }

@@ -35,7 +35,7 @@ RANKS = [*ROLES, "operator"]
 # "Access control" and "Members" in docs/reference/admin-api.md, where `least_role` doesn't derive it.
 LEAST_ROLES = {
     "listProjects": "viewer", "listAudit": "viewer", "listAnomalies": "viewer", "verifyStatement": "viewer", "changeSettings": "developer",
-    "listSessions": "admin", "recoverAccount": "operator", "setScripts": "operator",
+    "listSessions": "admin", "recoverAccount": "operator", "setScripts": "operator", "showPool": "operator", "moveTenant": "operator",
     "listTokens": "admin", "showToken": "admin", "renameTenant": "owner", "deleteTenant": "owner",
     "restorePart": "operator", "setPlan": "operator", "suspendTenant": "operator", "resumeTenant": "operator", "undeleteTenant": "operator",
     "listDeletedProjects": "viewer", "listOffers": "viewer", "changeSubscription": "owner", "openPortal": "owner"}

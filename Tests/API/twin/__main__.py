@@ -30,6 +30,7 @@ def main() -> int:
     parser.add_argument("--seeds", type=seeds, required=True, help="such as 7,100-199")
     parser.add_argument("--steps", type=positive, default=100, help="for each seed (default %(default)s)")
     parser.add_argument("--cluster", action="store_true", help="use three nodes with NATS and Postgres")
+    parser.add_argument("--move", type=positive, default=0, help="with --cluster, move this many tenants to a dedicated node as they play")
     parser.add_argument("--without", nargs="+", default=[], choices=OPTIONAL, metavar="NAME",
                         help="omit these features, interruptions or checks: %(choices)s")
     parser.add_argument("--thorough", action="store_true", help="read every ranking and wait for the events after every step")
@@ -38,7 +39,7 @@ def main() -> int:
     parser.add_argument("--workers", type=positive, default=5, help="servers that run at once (default %(default)s)")
     options = parser.parse_args()
     batches = [Batch(options.seeds[first:first + options.batch], options.steps, set(options.without), options.cluster, options.thorough,
-                     options.full) for first in range(0, len(options.seeds), options.batch)]
+                     options.full, options.move) for first in range(0, len(options.seeds), options.batch)]
     start, played, failed, seen = time.monotonic(), 0, [], Counter[str]()
     with ProcessPoolExecutor(min(options.workers, len(batches))) as workers:
         for batch in workers.map(Batch.play, batches):

@@ -27,6 +27,7 @@ class Batch:
     is_cluster: bool = False
     is_thorough: bool = False
     is_full: bool = False
+    moved_count: int = 0
     seen: Counter[str] = field(default_factory=Counter)
     failures: dict[int, str] = field(default_factory=dict)
 
@@ -44,7 +45,9 @@ class Batch:
         return self
 
     def play_rounds(self, server: Standalone, stack: contextlib.ExitStack) -> None:
-        threads = stack.enter_context(ThreadPoolExecutor(len(self.seeds)))
+        threads = stack.enter_context(ThreadPoolExecutor(len(self.seeds) + 1))
+        if self.moved_count:
+            server.extra_settings[-1]["cluster-pool"] = "twin"
         server.open()
         histories = [History(server, seed, self.without) for seed in self.seeds]
         for history in histories:
@@ -55,8 +58,10 @@ class Batch:
             for history in histories:
                 port = server.ports[(history.seed + number) % server.size]
                 history.client = stack.enter_context(contextlib.closing(Client(port, history.key)))
+            moving = threads.submit(server.move, [each.project for each in histories[number:self.moved_count:len(rounds)]], "twin")
             list(threads.map(partial(self.play_round, math.ceil(self.steps / len(rounds)), previous, following), histories))
             assert not server.crashes(), server.crashes()
+            moving.result()
             if not (histories := [history for history in histories if history.seed not in self.failures]) or not following:
                 break
             if following == "kill":

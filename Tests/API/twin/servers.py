@@ -87,6 +87,11 @@ class Standalone:
         assert "code" not in response, (request, response)
         return response
 
+    def move(self, tenants: list[str], pool: str) -> None:
+        for tenant in tenants:
+            run(PROGRAMS / "laurel", "tenants", "move", tenant, "--pool", pool, "--admin", f"127.0.0.1:{self.admin}",
+                "--token", f"@{self.data(0)}/operator.key")
+
     # Interruptions
 
     def kill(self) -> None:

@@ -155,6 +155,8 @@ import Testing
         Case(.post, "log/consumers/remove", .operate, #"{"consumer":"rows"}"#),
         Case(.get, "regions", .operate), Case(.get, "regions/{region}", .operate),
         Case(.post, "regions/{region}/promote", .operate),
+        Case(.get, "tenants/{tenant}/pool", .right(.operate)),
+        Case(.put, "tenants/{tenant}/pool", .right(.operate), #"{"pool":"none"}"#),
         Case(.post, "shards/divide", .operate, #"{"to":4}"#),
         Case(.post, "regions/{region}/leaderboards", .operate, #"{"project":"p","leaderboard":"a"}"#),
         Case(.get, "backup", .operate), Case(.get, "backup/shards/{shard}", .operate),

@@ -154,6 +154,28 @@ import Testing
         }
     }
 
+    @Test("A tenant's move needs upgraded nodes and a pool, and excludes other changes of the layout")
+    func pools() async throws {
+        let site = try await AdminSite()
+        try await site.run { client async throws in
+            _ = try await client.post("tenants", #"{"id":"big","name":"Big"}"#)
+            let (path, order) = ("tenants/big/pool", #"{"pool":"gold"}"#)
+            site.cluster.change { $0.sights[2].member.pool = "gold" }
+            #expect(
+                try await client.send(.put, path, order).json["detail"]
+                    == "Node 1 runs version 0.1.0. Upgrade all nodes before you move a tenant.")
+            site.cluster.change { state in for index in 0..<3 { state.sights[index].member.version = "" } }
+            #expect(try await client.send(.put, path, #"{"pool":"tin"}"#).code == "not_possible")
+            #expect(try await client.send(.put, path, #"{"pool":""}"#).code == "invalid_fields")
+            #expect(try await client.send(.put, path, #"{"pool":"gold","dry_run":true}"#).json["pool"] == "gold")
+            #expect(site.cluster.layout == ShardLayout(4))
+            for _ in 0..<2 { #expect(try await client.send(.put, path, order).json["shards"] == .array([4, 5, 6, 7])) }
+            #expect(try await client.send(.put, path, #"{"pool":"none"}"#).code == "not_possible")
+            #expect(try await client.post("shards/divide", #"{"to":8}"#).code == "not_possible")
+            #expect(try await client.post("tenants/big/projects", #"{"name":"Late"}"#).code == "unavailable")
+        }
+    }
+
     @Test("Shards can only be moved to nodes that are present, take shards and answer")
     func refusals() async throws {
         let site = try await AdminSite()

@@ -34,8 +34,10 @@ struct DivisionTests {
 
     @Test(
         "Through lost answers and changing owners, every score counts once, is read at once, and is told in order",
-        arguments: 1...seeds)
-    func faults(seed: UInt64) async throws {
+        arguments: 1...seeds, [false, true])
+    func faults(seed: UInt64, isSeparation: Bool) async throws {
+        let dedications = Dedications.none.revised(to: [.init(tenant: "t", pool: "", modulus: 2, projects: ["p"])])!
+        let layout = isSeparation ? ShardLayout(from: 2, to: 2, dedications)! : ShardLayout(from: 2, to: 8)!
         var random = SplitMix64(seed: seed)
         let (place, history) = (ClusterPlace(shardCount: 2), InMemoryHistory())
         var feed = NodeFeed(reader: history)
@@ -45,7 +47,7 @@ struct DivisionTests {
         let services = members.map(place.service(of:))
         try await place.run(members) {
             try await create(place, members)
-            try await place.passing { try await members[0].node.divide(ShardLayout(from: 2, to: 8)!) }
+            try await place.passing { try await members[0].node.divide(layout) }
             let losses = Mutex((random: SplitMix64(seed: seed), left: 6))
             place.wires.set { operation, _, answer throws(ServiceError) in
                 let isLost = operation == .division && losses.withLock { $0.left > 0 && $0.random.chance(8) }
@@ -54,7 +56,7 @@ struct DivisionTests {
                 throw .outcomeUnknown("lost")
             }
             var count = 0
-            while count < 3 || members.contains(where: { $0.node.places.layout != ShardLayout(8) }) {
+            while count < 3 || members.contains(where: { $0.node.places.layout != layout.completed }) {
                 count += 1
                 try #require(count < 300)
                 let (victim, writer, reader) = (random.pick(members), random.pick(services), random.pick(services))

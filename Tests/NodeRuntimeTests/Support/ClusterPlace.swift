@@ -217,7 +217,7 @@ final class Rumours: Sendable {
             let alive = standings.filter { $0.value == .alive }.keys.sorted()
             var view = ClusterView(
                 profiles: alive.map { NodeProfile(id: $0) }, standings: standings, notes: state.notes)
-            view.layout = state.layout
+            view.layoutNumber = state.layout?.number ?? 0
             return view
         }
     }
@@ -241,7 +241,7 @@ final class ToldMembership: ClusterMembership {
             view.profiles = alive.map { NodeProfile(id: $0) }
             view.standings = Dictionary(uniqueKeysWithValues: alive.map { ($0, .alive) })
             view.notes = [:]
-            view.layout = nil
+            view.layoutNumber = 0
         }
         return view
     }

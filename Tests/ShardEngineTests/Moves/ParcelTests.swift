@@ -119,6 +119,11 @@ struct ParcelTests {
                 .receive(ParcelLabel(attempt: 5, number: 6), offset: 7, bytes: [8]),
                 [3, 5, 6, 0, 0, 0, 0, 0, 0, 0, 7, 1, 8]
             ),
+            (.relay(ParcelLabel(number: 6), offset: 7, bytes: [8]), [5, 0, 6, 0, 0, 0, 0, 0, 0, 0, 7, 1, 8]),
+            (
+                .divide(Division(ShardLayout(2).separating("p"), .filling, mark: 9, isRelayed: true)),
+                [1, 2, 2, 194, 9, 1, 1, 1, 116, 1, 110, 2, 1, 1, 112]
+            ),
             (.unpack(ParcelLabel(number: 6)), [4, 0, 6, 0, 0, 0, 0, 0, 0, 0]),
         ]
         for (operation, bytes) in examples {
@@ -157,7 +162,7 @@ struct ParcelTests {
 extension ShardHarness {
     /// False if the operation is out of turn.
     func move(_ operation: MoveOperation) throws -> Bool {
-        var preparation = MovePreparation()
+        var preparation = MovePreparation(loader: store.loader)
         while let step = shard.preparation(for: operation, beyond: preparation) {
             preparation = try step(store.loader.pieces(of:))
         }

@@ -10,6 +10,7 @@ final class ShardHarness {
     static let limits = RankForest.Limits(leaf: 4, twig: 3, inner: 4)
     static let id = ShardID(3)
 
+    let id: ShardID
     let settings: ShardSettings
     private(set) var shard: Shard
     var now: Timestamp
@@ -26,11 +27,15 @@ final class ShardHarness {
     /// Whether the shard may write operations that version 1 can't read.
     var mayUseNewOperations: Bool { didSet { shard.mayUseNewOperations = mayUseNewOperations } }
 
-    init(settings: ShardSettings = ShardSettings(), at now: Timestamp, asVersion1: Bool = false) {
+    init(
+        settings: ShardSettings = ShardSettings(), at now: Timestamp, asVersion1: Bool = false,
+        id: ShardID = ShardHarness.id
+    ) {
+        self.id = id
         self.settings = settings
         self.now = now
         mayUseNewOperations = !asVersion1
-        shard = Shard(id: Self.id, settings: settings, limits: Self.limits)
+        shard = Shard(id: id, settings: settings, limits: Self.limits)
         shard.mayUseNewOperations = mayUseNewOperations
     }
 
@@ -40,6 +45,7 @@ final class ShardHarness {
     func command<Value>(_ body: (Shard, inout RecordBuilder) throws(Refusal) -> Value) -> Result<Value, Refusal> {
         shard.recordInTheMaking = UInt64(payloads.count) + 1
         var builder = record.take() ?? shard.makeRecord(at: now)
+        if shard.journal != nil { builder.trackOperations() }
         let result: Result<Value, Refusal>
         do { result = .success(try body(shard, &builder)) } catch { result = .failure(error) }
         timeInTheMaking = builder.isEmpty ? nil : builder.time
@@ -52,6 +58,7 @@ final class ShardHarness {
         guard let builder = record.take() else { return }
         timeInTheMaking = nil
         payloads.append(builder.payload)
+        shard.journal?.add(builder, number: UInt64(payloads.count))
     }
 
     /// The time of the current record.
@@ -88,7 +95,7 @@ final class ShardHarness {
 
     /// A new shard that has applied every record.
     func replayed(_ payloads: [[UInt8]]? = nil) throws -> Shard {
-        let fresh = Shard(id: Self.id, settings: settings, limits: Self.limits)
+        let fresh = Shard(id: id, settings: settings, limits: Self.limits)
         for payload in payloads ?? self.payloads { try Self.apply(payload, to: fresh) }
         return fresh
     }
@@ -153,7 +160,7 @@ final class ShardHarness {
     /// The shard after a restart: a checkpoint and the rest of the log.
     func recovered(from generation: UInt64) throws -> Shard {
         guard let manifest = try store.manifest(generation) else { throw Lost() }
-        let shard = try Shard(id: Self.id, manifest, settings: settings, limits: Self.limits)
+        let shard = try Shard(id: id, manifest, settings: settings, limits: Self.limits)
         for payload in payloads[Int(manifest.number)...] { try Self.apply(payload, to: shard, from: store) }
         return shard
     }

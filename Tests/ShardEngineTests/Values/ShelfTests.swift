@@ -37,7 +37,8 @@ struct ShelfTests {
         #expect(own.allSatisfy { shard.value($0, at: Examples.start)?[[1]] == Array($0.id.utf8) })
         #expect(keys.filter { shard.footprint(of: 9, at: $0) == [4: [7]] } == own)
         #expect(
-            shard.usageProblems() == [] && shard.isAtRest(among: count) == (shard.moves.division?.stage != .divided))
+            shard.usageProblems() == []
+                && shard.isAtRest(in: ShardLayout(count)) == (shard.moves.division?.stage != .divided))
     }
 
     @Test("After a division, parent and child each have their own values")

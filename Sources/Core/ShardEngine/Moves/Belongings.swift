@@ -11,12 +11,18 @@ package struct Belongings: Sendable {
     fileprivate var patterns: [AdoptionOperation] = []
     fileprivate let uploads: [UInt8]
     let counters: [(project: String, counters: UsageCounters)]
+    /// The last record of the checkpoint, and its time.
+    let recordNumber: UInt64
+    let time: Timestamp
+    let archiveByteCountMax: Int
 
     /// - Parameters:
     ///   - heirs: all shards that may get strings, hashes and sets
+    ///   - projects: those whose values, bans, patterns and uploads go along; nil for all
     ///   - destination: of a leaderboard with all its parts; nil if it stays
     package init(
-        _ manifest: ShardManifest, settings: ShardSettings, heirs: [Int] = [], destination: (LeaderboardKey) -> Int?
+        _ manifest: ShardManifest, settings: ShardSettings, heirs: [Int] = [], projects: Set<String>? = nil,
+        destination: (LeaderboardKey) -> Int?
     )
         throws(LoadError)
     {
@@ -24,12 +30,16 @@ package struct Belongings: Sendable {
         do { shard = try Shard(id: ShardID(0), manifest, settings: settings) } catch {
             throw .contentDiffers("\(error)")
         }
+        (recordNumber, time, archiveByteCountMax) = (manifest.number, manifest.time, shard.archive.byteCountMax)
+        let goes: (String) -> Bool = { projects?.contains($0) ?? true }
         var shares: [Int: Parcel] = [:]
         var going: [UInt32: (key: LeaderboardKey, destination: Int)] = [:]
         // Parts are adjacent, so that `ArrivedBoards` has their definition once.
         for stored in manifest.leaderboards.sorted(by: { $0.key < $1.key }) {
             if stored.key.isSpreadShelf {
-                for heir in heirs { shares[heir, default: Parcel()].leaderboards.append(stored) }
+                for heir in heirs where goes(stored.key.project) {
+                    shares[heir, default: Parcel()].leaderboards.append(stored)
+                }
                 continue
             }
             guard let destination = destination(shard.whole(of: stored.key)) else { continue }
@@ -43,7 +53,7 @@ package struct Belongings: Sendable {
         for move in shard.moves.sortedHomes {
             if let destination = destination(move.key) { shares[destination, default: Parcel()].homes.append(move) }
         }
-        for operation in shard.usage.adoptionOperations {
+        for operation in shard.usage.adoptionOperations where goes(operation.project) {
             guard case .moderate(let key, _) = operation else {
                 patterns.append(operation)
                 continue
@@ -52,11 +62,33 @@ package struct Belongings: Sendable {
         }
         self.shares = shares
         shipments = shard.shipments(by: destination)
-        bans = shard.usage.banning.map { ($0.project, $0.banned?.names ?? []) }
+        bans = shard.usage.banning.filter { goes($0.project) }.map { ($0.project, $0.banned?.names ?? []) }
         counters = shard.usage.sorted.map { ($0.project, $0.counters) }
         var writer = ByteWriter()
+        shard.uploads.keep(projects: goes)
         shard.uploads.write(to: &writer)
         uploads = writer.bytes
+    }
+
+    /// What a parent hands to its children.
+    package init(_ manifest: ShardManifest, settings: ShardSettings, of parent: Int, _ layout: ShardLayout)
+        throws(LoadError)
+    {
+        let (children, after) = (layout.children(of: parent), layout.completed)
+        let projects = layout.isSeparating ? layout.dedications.all.last?.projects : nil
+        try self.init(manifest, settings: settings, heirs: children, projects: projects) { key in
+            let child = after.shard(of: key)
+            return child == parent ? nil : child
+        }
+    }
+
+    /// By leaderboard number, each in ascending order.
+    var destinations: [UInt32: [Int]] {
+        var found: [UInt32: [Int]] = [:]
+        for (destination, share) in shares.sorted(by: { $0.key < $1.key }) {
+            for stored in share.leaderboards { found[stored.number, default: []].append(destination) }
+        }
+        return found
     }
 
     /// Everything of a leaderboard that goes to another region, in order. Its archived request keys go first, and

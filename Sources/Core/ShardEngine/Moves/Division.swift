@@ -4,6 +4,8 @@ package import ShardModel
 /// How far a shard is in the last division that it took part in:
 ///
 ///   varint  the number of shards before, varint the number after, u8 stage, varint mark
+///
+/// The stage has 64 more if the division is relayed, and 128 more if `Dedications` follow.
 package struct Division: Hashable, Sendable {
     /// In their order. Stored, so never reuse a number.
     package enum Stage: UInt8, Sendable {
@@ -17,44 +19,57 @@ package struct Division: Hashable, Sendable {
         case opened = 4
         /// The parent knows that its children serve.
         case done = 5
+        /// No division: a dedication has another pool, or a project that has no data yet.
+        case revised = 6
     }
 
-    package let from: Int
-    package let to: Int
+    /// The layout with which it begins.
+    package let start: ShardLayout
     package let stage: Stage
     package let mark: UInt64
+    /// Whether a filling child keeps its parent's leaderboard numbers and whole shelves, so that it can apply `Relay`s.
+    let isRelayed: Bool
 
-    package init(_ layout: ShardLayout, _ stage: Stage, mark: UInt64 = 0) {
-        (from, to) = (layout.from, layout.to)
+    package init(_ layout: ShardLayout, _ stage: Stage, mark: UInt64 = 0, isRelayed: Bool = false) {
+        start = layout.isDividing ? ShardLayout(from: layout.from, to: layout.to, layout.dedications)! : layout
         self.stage = stage
         self.mark = mark
+        self.isRelayed = isRelayed
     }
 
     /// As `ShardLayout.modulus(of:)`.
-    package var modulus: Int? {
-        switch stage {
-        case .planned: from
-        case .filling: nil
-        case .divided, .opened, .done: to
-        }
-    }
+    package var modulus: Int? { stage == .filling ? nil : inForce.from }
 
-    package func parent(of shard: ShardID) -> ShardID { ShardID(shard.number % UInt16(from)) }
+    /// A layout that is right about the keys of a shard in this state.
+    package var inForce: ShardLayout { stage == .planned || stage == .filling ? start : start.completed }
+
+    var isOver: Bool { stage.rawValue >= Stage.opened.rawValue }
+
+    package func parent(of shard: ShardID) -> ShardID { ShardID(UInt16(start.parent(of: Int(shard.number)))) }
 
     /// The layout that the cluster has at least, if this is the state of a shard.
     package func layout(at shard: ShardID) -> ShardLayout {
-        ShardLayout(from: from, to: to, dividedCount: Int(parent(of: shard).number) + (stage == .done ? 1 : 0))!
+        if stage == .revised { return start }
+        let count = start.turn(of: Int(shard.number)) + (stage == .done ? 1 : 0)
+        return ShardLayout(from: start.from, to: start.to, dividedCount: count, start.dedications)!
     }
 
     /// Whether a shard in this state has been in the other one.
-    func hasReached(_ other: Division) -> Bool { (to, stage.rawValue) >= (other.to, other.stage.rawValue) }
+    package func hasReached(_ other: Division) -> Bool {
+        (start, stage.rawValue) >= (other.start, other.stage.rawValue)
+    }
+
+    /// Whether it is an operator's order. The first shard takes only one that was made for the newest layout.
+    func isOrder(at shard: ShardID) -> Bool { stage == .planned || stage == .revised && shard.number == 0 }
 
     /// Whether a shard can get here in one step.
-    func follows(_ last: Division?) -> Bool {
-        let isSame = last?.from == from && last?.to == to
-        let isAtRest = last.map { $0.to == from && ($0.stage == .opened || $0.stage == .done) } ?? true
+    func follows(_ last: Division?, at shard: ShardID) -> Bool {
+        let nextRevision = (last?.start.dedications.revision ?? 0) + (start.from == start.to ? 1 : 0)
+        if isOrder(at: shard), start.dedications.revision != nextRevision { return false }
+        let isSame = last?.start == start
+        let isAtRest = last.map { $0.isOver && $0.start.to == start.from && $0.start < start } ?? true
         switch stage {
-        case .planned: return isAtRest
+        case .planned, .revised: return isAtRest
         case .filling: return last.map { isSame && $0.stage == .filling && $0.mark < mark } ?? true
         case .divided: return isAtRest || isSame && last?.stage == .planned
         case .opened: return isSame && last?.stage == .filling
@@ -63,19 +78,23 @@ package struct Division: Hashable, Sendable {
     }
 
     func write(to writer: inout ByteWriter) {
-        writer.writeVarint(UInt64(from))
-        writer.writeVarint(UInt64(to))
-        writer.write(stage.rawValue)
+        let hasDedications = start.dedications.revision > 0
+        writer.writeVarint(UInt64(start.from))
+        writer.writeVarint(UInt64(start.to))
+        writer.write(stage.rawValue | (isRelayed ? 64 : 0) | (hasDedications ? 128 : 0))
         writer.writeVarint(mark)
+        if hasDedications { start.dedications.write(to: &writer) }
     }
 
     init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         let (from, to) = (try reader.readCount(atMost: 1 << 16), try reader.readCount(atMost: 1 << 16))
-        guard let layout = ShardLayout(from: from, to: to), layout.isDividing,
-            let stage = Stage(rawValue: try reader.read())
+        let (flags, mark) = (try reader.read(UInt8.self), try reader.readVarint())
+        let dedications = flags & 128 == 0 ? Dedications.none : try Dedications(from: &reader)
+        guard let layout = ShardLayout(from: from, to: to, dedications), layout.isDividing,
+            let stage = Stage(rawValue: flags & 63)
         else {
             throw .invalid("division")
         }
-        self.init(layout, stage, mark: try reader.readVarint())
+        self.init(stage == .revised ? layout.completed : layout, stage, mark: mark, isRelayed: flags & 64 != 0)
     }
 }

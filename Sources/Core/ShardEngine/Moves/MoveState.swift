@@ -23,6 +23,7 @@ package struct MoveState: Sendable {
     }
 
     var isEmpty: Bool { division == nil && homes.isEmpty && parcel == nil }
+    var isRelayed: Bool { division?.isRelayed == true }
     package var isReceiving: Bool { parcel != nil }
 
     /// Whether a leaderboard is in another region, or on its way there.

@@ -11,7 +11,12 @@ package struct MovePreparation: Sendable {
     /// The pieces of leaderboards on disk that are to be dropped, by their manifests.
     fileprivate var pieces: [UInt64: StoredPieces] = [:]
 
-    package init() {}
+    /// Reads what a relay needs beyond the leaderboards that it names, which is rare.
+    fileprivate let loader: LeaderboardLoader
+
+    package init(loader: LeaderboardLoader? = nil) {
+        self.loader = loader ?? LeaderboardLoader(reading: { piece, _ throws(LoadError) in throw .missing(piece) })
+    }
 
     package typealias Listing = (StoredLeaderboard) throws(LoadError) -> StoredPieces
     /// Blocks, and returns more of the preparation.
@@ -51,18 +56,30 @@ extension Shard {
     ) throws(MoveOutOfTurn) {
         guard try isNews(operation, at: record.time) else { return }
         if preparation.unpacked?.parcel.arrivedRequests.isEmpty == false, !usesCurrentLog { throw MoveOutOfTurn() }
+        // A relay can fail, so it is applied before it is logged.
+        let relayed: [UInt8]?
+        let loader = preparation.loader
+        do {
+            relayed = try relay(in: operation).map {
+                advanceTime(to: record.time)
+                return try apply($0, loader.load, loader.pieces(of:), loader.read(_:))
+            }
+        } catch { throw MoveOutOfTurn() }
         begin(.move, in: &record)
         operation.write(to: &record.writer)
-        record.writer.writeRun(apply(operation, preparation))
+        record.writer.writeRun(relayed ?? apply(operation, preparation))
     }
 
-    func replayMove(_ operation: MoveOperation, from reader: inout ByteReader, _ list: MovePreparation.Listing) throws {
+    func replayMove(_ operation: MoveOperation, from reader: inout ByteReader, _ load: Load, _ list: List, _ read: Read)
+        throws
+    {
         guard (try? isNews(operation, at: time)) == true else { throw ReplayError.outOfOrder("step of a move") }
+        let relayed = try relay(in: operation).map { try apply($0, load, list, read) }
         var done = MovePreparation()
         while let step = preparation(for: operation, beyond: done) {
             do throws(LoadError) { done = try step(list) } catch { throw ReplayError.unreadableCheckpoint(error) }
         }
-        guard apply(operation, done).elementsEqual(try reader.readRun()) else {
+        guard (relayed ?? apply(operation, done)).elementsEqual(try reader.readRun()) else {
             throw ReplayError.outcomeDiffers("leaderboards of a parcel")
         }
     }
@@ -82,7 +99,7 @@ extension Shard {
     /// Takes a parcel without a record, for a shard whose log begins after its first checkpoint.
     package func found(on parcel: [UInt8], among shardCount: Int, at now: Timestamp) throws(LoadError) {
         advanceTime(to: now)
-        _ = admit(try UnpackedParcel(parcel, settings: settings, limits: limits), as: [:], among: shardCount)
+        _ = admit(try UnpackedParcel(parcel, settings: settings, limits: limits), as: [:], in: ShardLayout(shardCount))
         restAll()
     }
 
@@ -91,12 +108,14 @@ extension Shard {
         for (project, counters) in belongings.counters { usage.account(of: project).counters += counters }
     }
 
-    /// Whether it has exactly the leaderboards that belong to it among `count` shards, and none is on its way.
-    package func isAtRest(among count: Int) -> Bool {
-        if let division = moves.division, division.to != count || ![.opened, .done].contains(division.stage) {
+    /// Whether it has exactly the leaderboards that belong to it in a layout, and none is on its way.
+    package func isAtRest(in layout: ShardLayout) -> Bool {
+        if let division = moves.division, division.start.to != layout.to || !division.isOver { return false }
+        let own = Int(id.number)
+        guard moves.division?.inForce.separationCount(of: own) ?? 0 == layout.separationCount(of: own) else {
             return false
         }
-        return numbersOfWholes { ShardMap.place(of: $0, among: count) != id.number }.isEmpty
+        return numbersOfWholes { layout.shard(of: $0) != own }.isEmpty
     }
 
     /// The leaderboard that a part or a draft belongs to, and goes with. Otherwise the key itself.
@@ -115,14 +134,15 @@ extension Shard {
         let attempt = moves.division?.stage == .filling ? moves.division?.mark : 0
         switch operation {
         case .divide(let division):
-            if division.follows(moves.division) { return true }
+            if division.follows(moves.division, at: id) { return true }
             // Of two orders at the same time, one must fail.
-            if division.stage == .planned, moves.division?.to != division.to { break }
+            if division.isOrder(at: id), moves.division?.start != division.start { break }
             if division.stage != .filling, moves.division?.hasReached(division) == true { return false }
         case .moveHome(let move): return move.isNewer(than: moves.homes[move.key])
-        case .receive(let label, 0, _):
+        case .relay where !moves.isRelayed: break
+        case .receive(let label, 0, _), .relay(let label, 0, _):
             if label.attempt == attempt, parcel.map({ $0.yieldsAt <= now }) ?? true { return true }
-        case .receive(let label, let offset, _):
+        case .receive(let label, let offset, _), .relay(let label, let offset, _):
             if label == parcel?.label, offset == parcel?.bytes.count { return true }
         case .unpack(let label): if label == parcel?.label { return true }
         }
@@ -138,13 +158,14 @@ extension Shard {
         switch operation {
         case .divide(let division) where division.stage == .filling: return sortedNumbers
         case .divide(let division) where division.stage == .divided:
-            return numbersOfWholes { !keeps($0, after: division) }
+            guard division.start.isSeparating else { return numbersOfWholes { !keeps($0, after: division) } }
+            return leaderboards.filter { !keeps($0.value.key.project, after: division) }.keys.sorted()
         case .moveHome(let move) where move.stage == .left: return numbersOfWholes { $0 == move.key }
         case .unpack(let label):
             guard let parcel = preparation.unpacked?.parcel, !isRepeated(parcel) else { return [] }
             if label.attempt == 0 { return numbersOfWholes { key in parcel.homes.contains { $0.key == key } } }
             return Set(parcel.removals + parcel.leaderboards.map(\.key)).compactMap { numbers[$0] }.sorted()
-        case .divide, .moveHome, .receive: return []
+        case .divide, .moveHome, .receive, .relay: return []
         }
     }
 
@@ -153,7 +174,11 @@ extension Shard {
     }
 
     private func keeps(_ key: LeaderboardKey, after division: Division) -> Bool {
-        ShardMap.place(of: key, among: division.to) == id.number
+        division.inForce.shard(of: key) == id.number
+    }
+
+    private func keeps(_ project: String, after division: Division) -> Bool {
+        division.inForce.shard(Int(id.number), serves: project)
     }
 
     // MARK: Doing
@@ -165,11 +190,12 @@ extension Shard {
         untoldMove = recordInTheMaking
         switch operation {
         case .divide(let division):
-            enter(division)
             for shelf in shelvesSorted(by: operation).map(residentLeaderboard) {
-                sortOut(shelf, among: division.to)
+                sortOut(shelf, in: division.inForce)
                 changed(shelf)
             }
+            enter(division)
+        case .relay: preconditionFailure("a relay is applied separately")
         case .moveHome(let move):
             moves.homes[move.key] = move
             if move.stage == .left { forgetCases { $0 == move.key } }
@@ -183,7 +209,9 @@ extension Shard {
             if isRepeated(unpacked.parcel) { break }
             // A newer copy keeps the number, to which remembered requests refer.
             for key in unpacked.parcel.removals { replaced[key] = nil }
-            return admit(unpacked, as: label.attempt == 0 ? [:] : replaced, among: moves.division?.to)
+            if moves.isRelayed { for stored in unpacked.parcel.leaderboards { replaced[stored.key] = stored.number } }
+            let layout = moves.isRelayed ? nil : moves.division?.start.completed
+            return admit(unpacked, as: label.attempt == 0 ? [:] : replaced, in: layout)
         }
         return []
     }
@@ -202,6 +230,12 @@ extension Shard {
         if division.stage == .divided {
             moves.homes = moves.homes.filter { keeps($0.key, after: division) }
             forgetCases { !keeps($0, after: division) }
+            uploads.keep { keeps($0, after: division) }
+            for account in usage.sorted where !keeps(account.project, after: division) {
+                account.banned = nil
+                account.replaceAdoptions(Adoptions())
+                apply(RequestArchiveOperation.purge(project: account.project))
+            }
         }
         // Locks arrive with their keys. A follower restores them when it becomes the owner.
         if division.stage == .opened, recordInTheMaking != 0 { holdInterruptedProjects() }
@@ -220,14 +254,14 @@ extension Shard {
         return former
     }
 
-    private func admit(_ unpacked: UnpackedParcel, as former: [LeaderboardKey: UInt32], among shardCount: Int?)
+    private func admit(_ unpacked: UnpackedParcel, as former: [LeaderboardKey: UInt32], in layout: ShardLayout?)
         -> [UInt8]
     {
         for (project, users) in unpacked.parcel.bans { ban(users, in: project) }
         for operation in unpacked.parcel.adoptions { apply(operation) }
         for leaderboard in unpacked.leaderboards {
-            if leaderboard.key.isSpreadShelf, let shardCount {
-                sortOut(leaderboard, among: shardCount)
+            if leaderboard.key.isSpreadShelf, let layout {
+                sortOut(leaderboard, in: layout)
                 if let number = numbers[leaderboard.key] {
                     take(valuesOf: leaderboard, onto: residentLeaderboard(number))
                     continue
@@ -242,8 +276,12 @@ extension Shard {
         }
         for arrived in unpacked.parcel.arrivedRequests { admit(arrived) }
         for move in unpacked.parcel.homes { moves.homes[move.key] = move }
-        if let table = unpacked.uploads { uploads = table }
-        return ArrivedBoards.encode(unpacked.leaderboards)
+        if let table = unpacked.uploads {
+            // A restore can join the shards of several sections.
+            if moves.division == nil { uploads.add(table) } else { uploads = table }
+        }
+        let sets = moves.isRelayed ? unpacked.leaderboards.filter(\.isPlainSet).map(\.number) : []
+        return ArrivedBoards.encode(unpacked.leaderboards, clearing: sets)
     }
 
     func admit(_ leaderboard: Leaderboard, as number: UInt32) {

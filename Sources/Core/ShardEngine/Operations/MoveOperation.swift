@@ -6,6 +6,7 @@ package import ShardModel
 ///   2   a move between regions
 ///   3   a parcel's label, varint offset, run bytes
 ///   4   a parcel's label
+///   5   as 3
 ///
 /// The outcome of each is a run of `ArrivedBoards`.
 package enum MoveOperation: Hashable, Sendable {
@@ -15,12 +16,25 @@ package enum MoveOperation: Hashable, Sendable {
     case receive(ParcelLabel, offset: Int, bytes: [UInt8])
     /// The parcel is complete.
     case unpack(ParcelLabel)
+    /// The last bytes of a `Relay`. Any others have arrived like those of a parcel.
+    case relay(ParcelLabel, offset: Int, bytes: [UInt8])
 
     /// The operations that bring a parcel to a shard, each small enough for a record.
     package static func delivering(_ parcel: [UInt8], _ label: ParcelLabel, room: RecordRoom) -> some Collection<
         MoveOperation
     > & Sendable {
         Delivery(parcel: parcel, label: label, partSize: min(room.commandByteCountMax, 240 << 10))
+    }
+
+    /// The same for a relay, which usually takes one operation.
+    package static func relaying(_ relay: Relay, _ label: ParcelLabel, room: RecordRoom) -> [MoveOperation] {
+        var writer = ByteWriter()
+        relay.write(to: &writer)
+        var operations = Array(delivering(writer.bytes, label, room: room).dropLast())
+        if case .receive(_, let offset, let bytes)? = operations.popLast() {
+            operations.append(.relay(label, offset: offset, bytes: bytes))
+        }
+        return operations
     }
 
     private struct Delivery: RandomAccessCollection {
@@ -46,8 +60,8 @@ package enum MoveOperation: Hashable, Sendable {
         case .moveHome(let move):
             writer.write(UInt8(2))
             move.write(to: &writer)
-        case .receive(let label, let offset, let bytes):
-            writer.write(UInt8(3))
+        case .receive(let label, let offset, let bytes), .relay(let label, let offset, let bytes):
+            if case .relay = self { writer.write(UInt8(5)) } else { writer.write(UInt8(3)) }
             label.write(to: &writer)
             writer.writeVarint(UInt64(offset))
             writer.writeRun(bytes)
@@ -66,6 +80,10 @@ package enum MoveOperation: Hashable, Sendable {
                 try ParcelLabel(from: &reader), offset: try reader.readCount(atMost: 1 << 40),
                 bytes: Array(try reader.readRun()))
         case 4: self = .unpack(try ParcelLabel(from: &reader))
+        case 5:
+            self = .relay(
+                try ParcelLabel(from: &reader), offset: try reader.readCount(atMost: 1 << 40),
+                bytes: Array(try reader.readRun()))
         default: throw .invalid("kind of move")
         }
     }
@@ -97,9 +115,16 @@ package struct ParcelLabel: Hashable, Sendable {
 /// left out. For each:
 ///
 ///   varint  number, run project, run id, run definition: empty if it is the same as the one before
+///
+/// A relayed division can reuse the numbers of a failed attempt. So it also has 0 and the number of each plain set or
+/// deleted leaderboard.
 enum ArrivedBoards {
-    static func encode(_ leaderboards: [Leaderboard]) -> [UInt8] {
+    static func encode(_ leaderboards: [Leaderboard], clearing cleared: [UInt32] = []) -> [UInt8] {
         var writer = ByteWriter()
+        for number in cleared {
+            writer.writeVarint(0)
+            writer.writeVarint(UInt64(number))
+        }
         var last: [UInt8] = []
         for leaderboard in leaderboards where !leaderboard.isPlainSet {
             let definition = FeedBoard(key: leaderboard.key, definition: leaderboard.definition).encodedDefinition
@@ -116,6 +141,10 @@ enum ArrivedBoards {
         var last: [UInt8] = []
         while !reader.isAtEnd {
             let number = UInt32(truncatingIfNeeded: try reader.readVarint())
+            if number == 0 {
+                boards.change(UInt32(truncatingIfNeeded: try reader.readVarint()), to: nil)
+                continue
+            }
             let (key, definition) = (try reader.readKey(), try reader.readRun())
             if !definition.isEmpty { last = Array(definition) }
             boards.change(number, to: try FeedBoard(key: key, encodedDefinition: last))

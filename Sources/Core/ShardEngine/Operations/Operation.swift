@@ -112,6 +112,8 @@ package struct RecordBuilder: ~Copyable {
     var cause = EventCause.absent
     /// The number of the set in its last `AdoptedEntryOperation`, or 0.
     var namedSet: UInt32 = 0
+    /// Where each operation begins, if the record goes to a `RelayJournal`.
+    var starts: [Int]?
 
     package init(time: Timestamp, room: RecordRoom = RecordRoom()) {
         self.init(time: time, room: room, reusing: ByteWriter(capacity: 512))
@@ -142,6 +144,7 @@ package struct RecordBuilder: ~Copyable {
     }
 
     mutating func begin(_ tag: OperationTag) {
+        if starts != nil { noteStart() }
         operationCount += 1
         writer.write(tag.rawValue)
     }

@@ -13,7 +13,7 @@ import NodeRuntime
 package import NodeStorage
 package import SQLDatabases
 import ShardEngine
-import ShardModel
+package import ShardModel
 import Synchronization
 import Tenancy
 
@@ -31,7 +31,7 @@ package final class HistoryRestoration: Sendable {
     private let manifest: BackupManifest
     private let snapshot: FileSeal
     private let time: Timestamp?
-    private let shardCount: Int
+    private let layout: ShardLayout
     private let history: SQLHistory
     /// The database, if SQLite doesn't sync it.
     private let unsyncedFile: FileHandle?
@@ -43,7 +43,8 @@ package final class HistoryRestoration: Sendable {
     ///
     /// - Parameter isResuming: whether an interrupted restore may have filled the database completely
     package init?(
-        _ backup: BackupDirectory, _ manifest: BackupManifest, at time: Timestamp?, into directory: DataDirectory,
+        _ backup: BackupDirectory, _ manifest: BackupManifest, _ layout: ShardLayout, at time: Timestamp?,
+        into directory: DataDirectory,
         _ settings: Settings, isResuming: Bool = false, say: @escaping @Sendable (String) -> Void
     ) async throws {
         let lost = "earlier events, analytics, replays and waiting webhooks aren't restored"
@@ -81,7 +82,7 @@ package final class HistoryRestoration: Sendable {
         self.time = time
         self.history = history
         self.say = say
-        shardCount = settings.shardCount
+        self.layout = layout
     }
 
     package func close() async { await history.close() }
@@ -114,7 +115,7 @@ package final class HistoryRestoration: Sendable {
     }
 
     /// Lets the feed continue after the checkpoints of the new node.
-    package func finish(from store: any CheckpointStore) async throws {
+    package func finish(from store: any CheckpointStore, shardCount: Int) async throws {
         do {
             try await history.forgetLog()
             var (parts, boardCount) = ([FeedPart](), 0)
@@ -162,7 +163,7 @@ package final class HistoryRestoration: Sendable {
     }
 
     private func rewind(_ stored: FeedCoverage, to ends: [ShardID: RestoredEnd]) -> HistoryRewind {
-        var rewind = HistoryRewind(shardCount: manifest.shardCount)
+        var rewind = HistoryRewind(layout: layout)
         // By the clock of the machine that took the backup, which may be ahead.
         let begun = Timestamp(rfc3339: manifest.begun)?.advanced(by: .seconds(-3600)).milliseconds
         for (id, place) in stored.places where place.number > ends[id]?.record ?? 0 {

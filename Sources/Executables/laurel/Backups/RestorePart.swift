@@ -141,11 +141,12 @@ struct RestorePart: AsyncParsableCommand {
         let cut = try RestoreCut(manifest, in: directory, at: time, findsCrossings: onlyKey == nil)
         // The node may itself come from an earlier backup, and not know these erasures.
         let list = upload.erasureKey
-        for shard in shards(with: list, in: manifest) where time != nil {
+        let layout = try layout(of: manifest, in: directory)
+        for shard in shards(with: list, in: manifest, layout) where time != nil {
             try upload.addErasures(listedIn: try fold(shard, to: .end, in: directory))
         }
-        let wanted = shards(with: list.liesTogether ? list : onlyKey, in: manifest)
-        let crossings = try onlyKey == nil ? openCrossings(at: cut, in: directory, manifest) : []
+        let wanted = shards(with: list.liesTogether ? list : onlyKey, in: manifest, layout)
+        let crossings = try onlyKey == nil ? openCrossings(at: cut, in: directory, manifest, layout) : []
         upload.finishedCrossings = Set(crossings.map(\.number))
         var hasStarted = false
         let origin = into == nil ? "" : " of \(project)"
@@ -153,11 +154,11 @@ struct RestorePart: AsyncParsableCommand {
             "\(leaderboard == nil ? "all keys" : "one key")\(origin) as of \(moment)\(replace ? ", replacing" : "")"
         for (index, shard) in wanted.enumerated() {
             node.show("Shard \(index + 1) of \(wanted.count): \(upload.report.summary) so far.")
-            let folding = try foldAtRest(shard, to: cut.point(of: shard), in: directory, manifest)
+            let folding = try foldAtRest(shard, to: cut.point(of: shard), in: directory, layout)
             for crossing in crossings { try crossing.finish(in: folding, at: moment) }
             try await upload.restore(onlyKey, from: folding) { key in
-                guard let other = shards(with: key, in: manifest).first else { return nil }
-                return try foldAtRest(other, to: cut.point(of: other), in: directory, manifest)
+                guard let other = shards(with: key, in: manifest, layout).first else { return nil }
+                return try foldAtRest(other, to: cut.point(of: other), in: directory, layout)
             } begin: {
                 if !hasStarted, !dryRun { try await node.audit("started: \(scope)") }
                 hasStarted = true
@@ -182,7 +183,9 @@ struct RestorePart: AsyncParsableCommand {
         return moment
     }
 
-    private func openCrossings(at cut: RestoreCut, in directory: BackupDirectory, _ manifest: BackupManifest) throws
+    private func openCrossings(
+        at cut: RestoreCut, in directory: BackupDirectory, _ manifest: BackupManifest, _ layout: ShardLayout
+    ) throws
         -> [BackedUpCrossing]
     {
         var intents: [UInt64: [UInt8]] = [:]
@@ -192,14 +195,22 @@ struct RestorePart: AsyncParsableCommand {
         }
         let present = Set(manifest.shards.map { Int($0.shard) })
         return try cut.openCrossings.compactMap { intents[$0.number] }
-            .compactMap { try BackedUpCrossing(intent: $0, among: manifest.shardCount) }
+            .compactMap { try BackedUpCrossing(intent: $0, in: layout) }
             .filter { $0.changedShards.isSubset(of: present) }
     }
 
+    private func layout(of manifest: BackupManifest, in directory: BackupDirectory) throws -> ShardLayout {
+        guard manifest.source.cluster != nil, let first = manifest.shards.first else {
+            return ShardLayout(manifest.shardCount)
+        }
+        return try fold(first, to: .end, in: directory).layout(among: manifest.shardCount)
+    }
+
     /// All shards for nil.
-    private func shards(with key: LeaderboardKey?, in manifest: BackupManifest) -> [ShardBackup] {
+    private func shards(with key: LeaderboardKey?, in manifest: BackupManifest, _ layout: ShardLayout) -> [ShardBackup]
+    {
         guard let key else { return manifest.shards }
-        let place = ShardMap.place(of: key, among: manifest.shardCount)
+        let place = layout.shard(of: key)
         return manifest.shards.filter { Int($0.shard) == place }
     }
 
@@ -215,10 +226,10 @@ struct RestorePart: AsyncParsableCommand {
     }
 
     private func foldAtRest(
-        _ shard: ShardBackup, to point: RestorePoint, in directory: BackupDirectory, _ manifest: BackupManifest
+        _ shard: ShardBackup, to point: RestorePoint, in directory: BackupDirectory, _ layout: ShardLayout
     ) throws -> ShardFolding {
         let folding = try fold(shard, to: point, in: directory)
-        guard folding.isAtRest(among: manifest.shardCount) else {
+        guard folding.isAtRest(in: layout) else {
             throw Failure(
                 .refused,
                 "Shard \(shard.shard) hadn't been divided yet at that time. Choose a later one, or a backup from before the division."

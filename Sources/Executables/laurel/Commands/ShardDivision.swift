@@ -42,6 +42,7 @@ struct ShardDivision: Decodable, Sendable {
     var done: Bool
 
     var text: String {
-        done ? "The cluster has \(to) shards." : "On the way to \(to) shards: \(divided) of \(from) are divided."
+        if from == to, !done { return "A tenant is moving to its own shards: \(divided) of \(from) are done." }
+        return done ? "The cluster has \(to) shards." : "On the way to \(to) shards: \(divided) of \(from) are divided."
     }
 }

@@ -4,10 +4,10 @@ import JSON
 struct Tenants: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Tenants, the customers: list, create, show, rename, suspend, resume, delete, undelete, set-plan, "
-            + "allow-scripts, deny-scripts.",
+            + "allow-scripts, deny-scripts, move, pool.",
         subcommands: [
             List.self, Create.self, Show.self, Rename.self, Suspend.self, Resume.self, Delete.self, Undelete.self,
-            SetPlan.self, AllowScripts.self, DenyScripts.self,
+            SetPlan.self, AllowScripts.self, DenyScripts.self, Move.self, Pool.self,
         ])
 
     static let columns: [JSONColumn] = ["id", "name", "plan", "status", "created_at"]

@@ -71,6 +71,7 @@ struct OpenCluster {
         let services = names.services(at: own).merging([.name: settings.nodeName, .lease: lease.description]) { $1 }
         let description = try NodeDescription(
             endpoint: own, services: services, weight: cluster.weight, zone: Zone(cluster.zone),
+            pools: [Pool(cluster.pool)],
             version: LogRevision.version(ofRelease: Laureld.configuration.version))
         var seeds: [Endpoint] = []
         for seed in cluster.seeds { seeds += await names.resolve(seed) }

@@ -24,7 +24,7 @@ package protocol ClusterInspection: Sendable {
     func survey(shard: Int, removed: Set<UInt64>) async throws(ServiceError) -> LossSurvey
     /// Lets a quarantined shard's log go on from a checkpoint of a node. Returns the record that it begins with then.
     func bridge(_ order: BridgeOrder, on node: UInt64) async throws(ServiceError) -> ShardPoint
-    /// Gives the order to divide the shards. Precondition: the layout begins with the present one.
+    /// Gives the order to divide the shards, or to revise the dedications. Precondition: the layout follows the present one.
     func divide(_ layout: ShardLayout) async throws(ServiceError)
     func logGroups() async -> [LogCondition]
     /// Removes a consumer from the log of a group. False if there is none of that name.
@@ -34,7 +34,7 @@ package protocol ClusterInspection: Sendable {
 }
 
 extension ClusterInspection {
-    package var shardCount: Int { layout.to }
+    package var shardCount: Int { layout.shardCount }
 }
 
 /// A node, and its report.

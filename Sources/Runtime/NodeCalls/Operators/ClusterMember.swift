@@ -13,6 +13,8 @@ package struct ClusterMember: Hashable, Sendable {
     /// The address for calls from other nodes.
     package var address: String
     package var zone: String
+    /// Empty for a shared node.
+    package var pool = ""
     package var weight: Int
     package var version: String
     /// Its load in thousandths; nil if it doesn't tell.

@@ -44,6 +44,7 @@ package struct PeerOperation: RawRepresentable, ExpressibleByStringLiteral, Hash
 
     // Leaderboards that go to other shards and regions.
     package static let division: PeerOperation = "division"
+    package static let layout: PeerOperation = "layout"
     package static let arrival: PeerOperation = "arrival"
     package static let movedHomes: PeerOperation = "moved-homes"
     /// Succeeds if all nodes of a region read parcels of request keys.

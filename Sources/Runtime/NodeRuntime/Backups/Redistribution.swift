@@ -3,7 +3,7 @@ internal import CommitLogs
 internal import Leaderboards
 internal import LogRecords
 internal import ShardEngine
-internal import ShardModel
+package import ShardModel
 
 /// Makes any number of shards out of those of a backup, with the memory of one at a time.
 ///
@@ -12,16 +12,19 @@ internal import ShardModel
 package struct Redistribution {
     private let sources: [(id: ShardID, belongings: Belongings)]
     private let environment: ShardEnvironment
+    private let dedications: Dedications
     private let counts: (before: Int, after: Int)
     private let foundation: LogFoundation
     private let time: Timestamp
 
     /// - Parameter store: where the old shards were settled
-    package init(_ old: [ShardSettling], in store: any CheckpointStore, from before: Int, to after: Int) throws {
+    package init(_ old: [ShardSettling], in store: any CheckpointStore, from layout: ShardLayout, to after: Int) throws
+    {
         environment = .offline(store)
-        counts = (before, after)
+        (counts, dedications) = ((layout.to, after), layout.dedications)
         sources = try old.map { settling in
-            let heirs = Self.heirs(of: Int(settling.records[0].shard.number), from: before, to: after)
+            let residue = layout.dedications.position(of: Int(settling.records[0].shard.number)).residue
+            let heirs = Self.heirs(of: residue, from: layout.to, to: after)
             let belongings = try Belongings(settling.manifest, settings: ShardSettings(), heirs: heirs) {
                 ShardMap.place(of: $0, among: after)
             }
@@ -64,8 +67,9 @@ package struct Redistribution {
         return Array(stride(from: old % divisor, to: after, by: divisor))
     }
 
-    private func extras(from old: Int, to new: Int) -> Consignment.Extras {
-        // The first shard's list of banned users is valid for all shards.
+    private func extras(from shard: Int, to new: Int) -> Consignment.Extras {
+        let old = dedications.position(of: shard).residue
+        // The first shard's list of banned users is valid for its whole section.
         let extras: Consignment.Extras = old == 0 ? [.homes, .bans] : .homes
         // An upload has got to another line in each shard, so only a single source can say how far it is.
         return counts.after.isMultiple(of: counts.before) && new % counts.before == old

@@ -21,7 +21,8 @@ extension ShardActor {
     func expectKeys(of request: RestoreStepRequest) throws(ServiceError) {
         for key in request.keys {
             try expect(key)
-            guard let modulus, ShardMap.place(of: key, among: modulus) == id.number else { throw .divided }
+            let layout = shard.moves.division?.inForce ?? ShardLayout(environment.configuration.shardCount)
+            guard layout.shard(of: key) == id.number else { throw .divided }
         }
     }
 }

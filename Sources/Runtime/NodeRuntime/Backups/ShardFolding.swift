@@ -6,6 +6,7 @@ internal import Logging
 internal import NIOPosix
 import NodeCalls
 package import ShardEngine
+package import ShardModel
 
 /// Brings a shard of a backup from one of its checkpoints through the records behind it, with every check that a
 /// starting node makes, but without a log or clock.
@@ -31,8 +32,14 @@ package final class ShardFolding: OfflineShard {
     /// The shard's time.
     package var time: Timestamp { recovered.shard.time }
 
-    /// False during a division, and before one that has led to `count` shards.
-    package func isAtRest(among count: Int) -> Bool { recovered.shard.isAtRest(among: count) }
+    /// False during a division, and before one that has led to the layout.
+    package func isAtRest(in layout: ShardLayout) -> Bool { recovered.shard.isAtRest(in: layout) }
+
+    /// The layout of a backup with `shardCount` shards. Precondition: this is its first shard, which has every order.
+    package func layout(among shardCount: Int) -> ShardLayout {
+        let dedications = recovered.shard.moves.division?.start.dedications.within(shardCount) ?? .none
+        return ShardLayout(shardCount / dedications.sectionCount, dedications)
+    }
 
     /// Applies the next record, computes its outcomes again, and compares them.
     package func apply(_ entry: LogEntry) throws(RecoveryError) {

@@ -131,7 +131,7 @@ extension ShardActor {
     }
 
     private func run(_ work: any ShardWork, at place: ShardPlace) -> Bool {
-        do throws(ServiceError) { try expect(place) { work.touches($0) } } catch { return false }
+        do throws(ServiceError) { try expect(place, of: work.project) { work.touches($0) } } catch { return false }
         let missing = work.missing(in: shard)
         guard missing.isEmpty else {
             // For the next reads. The owner reports what can't be loaded.

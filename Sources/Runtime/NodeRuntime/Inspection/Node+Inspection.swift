@@ -51,7 +51,7 @@ extension Node {
         let readiness = await readiness()
         var report = NodeReport(
             node: configuration.node, incarnation: configuration.incarnation, state: readiness.text,
-            shardCount: places.layout.to, shards: [])
+            shardCount: places.layout.shardCount, shards: [])
         guard let shards = try? shards() else { return report }
         let asked = numbers.isEmpty ? shards : numbers.filter(shards.indices.contains).map { shards[$0] }
         var logs: [ShardID: LogSight] = [:]

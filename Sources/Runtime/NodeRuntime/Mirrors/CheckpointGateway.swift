@@ -43,7 +43,7 @@ package final class CheckpointGateway: Sendable {
     }
 
     package func offers(_ question: OriginQuestion) async throws(ServiceError) -> PeerList<CheckpointOffer> {
-        guard let exchange = node.environment.ownership?.exchange, question.shard < node.places.layout.to else {
+        guard let exchange = node.environment.ownership?.exchange, question.shard < node.places.layout.shardCount else {
             throw .unavailable("there is no shard \(question.shard)", retryAfter: 5)
         }
         let isAdmitted = state.withLock { state in

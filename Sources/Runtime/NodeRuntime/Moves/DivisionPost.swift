@@ -11,15 +11,19 @@ struct DivisionPost: Sendable {
     /// How long a step is offered to a shard that has no owner, or no room.
     var patience = Duration.seconds(60)
 
-    /// Less than clients wait.
-    static let patienceWhileFrozen = Duration.seconds(2)
+    /// For a frozen shard: it gives up before clients do.
+    var hurried: DivisionPost { DivisionPost(environment: environment, patience: .seconds(2)) }
     /// Each has a parcel in memory.
     private static let childrenAtOnce = 4
+    private static let stepsAtOnce = 32
 
     /// Divides the next shards of the layout, as long as this node owns them.
     func divideNext() async {
+        if environment.table.isBehind, case let peers = peers, !peers.isEmpty {
+            await exchangeLayouts(with: peers[Int(environment.clock.randomNumber() % UInt64(peers.count))])
+        }
         while case let layout = environment.table.layout, layout.isDividing, !Task.isCancelled {
-            let shard = environment.table.all[layout.dividedCount]
+            let shard = environment.table.all[layout.nextParent]
             do throws(ServiceError) {
                 try await shard.divide(layout, self)
             } catch {
@@ -31,13 +35,43 @@ struct DivisionPost: Sendable {
         }
     }
 
+    /// Tells all nodes the layout, because writes would wait too long for gossip.
+    func announceLayout() async {
+        await withDiscardingTaskGroup { group in
+            for peer in peers { group.addTask { await exchangeLayouts(with: peer) } }
+        }
+    }
+
+    private var peers: [NodeID] {
+        let members = environment.ownership?.exchange.members ?? []
+        return members.filter { $0.isPresent && $0.id.number != environment.configuration.node }.map(\.id)
+    }
+
+    /// After a failure, gossip tells the node that is behind to ask again.
+    private func exchangeLayouts(with peer: NodeID) async {
+        guard let exchange = environment.ownership?.exchange,
+            let layout: ShardLayout = try? await exchange.ask(
+                peer, .layout, environment.table.layout, within: .seconds(1))
+        else { return }
+        environment.table.learn(layout)
+    }
+
+    func send(_ relays: [Int: Relay], _ attempt: UInt64) async throws(ServiceError) {
+        _ = try await each(relays.sorted { $0.key < $1.key }, atOnce: Self.stepsAtOnce) { item throws(ServiceError) in
+            let label = ParcelLabel(attempt: attempt, number: environment.clock.randomNumber())
+            for operation in MoveOperation.relaying(item.value, label, room: environment.configuration.shard.records) {
+                try await send(operation, to: item.key)
+            }
+        }
+    }
+
     /// Brings children up to date with a checkpoint of their parent.
     func fill(
         _ consignments: [Consignment], from belongings: Belongings, with extras: Consignment.Extras = [],
         of parent: ShardActor, _ attempt: UInt64
     ) async throws(ServiceError) -> [Consignment] {
         let loader = environment.loader(of: parent.id)
-        return try await each(consignments) { consignment throws(ServiceError) in
+        return try await each(consignments, atOnce: Self.childrenAtOnce) { consignment throws(ServiceError) in
             var consignment = consignment
             for parcel in consignment.parcels(from: belongings, with: extras) {
                 let bytes = try await parent.blocking { () throws(LoadError) in try parcel.pack(with: loader) }
@@ -51,7 +85,9 @@ struct DivisionPost: Sendable {
     }
 
     func send(_ operation: MoveOperation, toAll shards: [Int]) async throws(ServiceError) {
-        _ = try await each(shards) { shard throws(ServiceError) in try await send(operation, to: shard) }
+        _ = try await each(shards, atOnce: Self.stepsAtOnce) { shard throws(ServiceError) in
+            try await send(operation, to: shard)
+        }
     }
 
     /// A step with an unknown outcome ends the attempt: it might be carried out after a later one.
@@ -81,13 +117,13 @@ struct DivisionPost: Sendable {
 
     /// The results in any order.
     private func each<Item: Sendable, Value: Sendable>(
-        _ items: [Item], _ body: @escaping @Sendable (Item) async throws(ServiceError) -> Value
+        _ items: [Item], atOnce: Int, _ body: @escaping @Sendable (Item) async throws(ServiceError) -> Value
     ) async throws(ServiceError) -> [Value] {
         do {
             return try await withThrowingTaskGroup(of: Value.self) { group in
                 var values: [Value] = []
                 for (index, item) in items.enumerated() {
-                    if index >= Self.childrenAtOnce, let value = try await group.next() { values.append(value) }
+                    if index >= atOnce, let value = try await group.next() { values.append(value) }
                     group.addTask { try await body(item) }
                 }
                 for try await value in group { values.append(value) }

@@ -14,14 +14,19 @@ extension Node {
     package var takesArrivals: Bool { environment.ownership?.forms.areNodesCurrent ?? false }
 
     /// Gives the order to divide. The owners of the shards carry it out, whatever becomes of this node.
+    ///
+    /// A layout at rest only revises the dedications. On return, no shared shard takes keys of their projects.
     package func divide(_ layout: ShardLayout) async throws(ServiceError) {
         _ = try shards()
-        guard mayMove else {
+        guard mayMove, takesArrivals || layout.dedications.all.isEmpty else {
             throw .unavailable("Shards can be divided after all nodes have been upgraded", retryAfter: 60)
         }
-        try await DivisionPost(environment: environment, patience: .seconds(5)).send(
-            .divide(Division(layout, .planned)), to: 0)
+        let post = DivisionPost(environment: environment, patience: .seconds(5))
+        let order = MoveOperation.divide(Division(layout, layout.isDividing ? .planned : .revised))
+        try await post.send(order, to: 0)
         environment.table.learn(layout)
+        await post.announceLayout()
+        if !layout.isDividing { try await post.send(order, toAll: Array(1..<layout.shardCount)) }
     }
 
     /// The moves of leaderboards that haven't left this node's shards yet.

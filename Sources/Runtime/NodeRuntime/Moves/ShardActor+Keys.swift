@@ -21,17 +21,26 @@ extension ShardActor {
         modulus == (place.modulus == 0 ? environment.configuration.shardCount : place.modulus)
     }
 
+    /// False if the project's keys are in another section.
+    func serves(_ project: String) -> Bool {
+        shard.moves.division?.inForce.shard(Int(id.number), serves: project) ?? true
+    }
+
+    var separationCount: Int { shard.moves.division?.inForce.separationCount(of: Int(id.number)) ?? 0 }
+
     /// Throws unless the shard has the place, and all that a request touches.
     @inline(__always)
-    func expect(_ place: ShardPlace, touching touches: ((LeaderboardKey) -> Bool) -> Bool) throws(ServiceError) {
+    func expect(_ place: ShardPlace, of project: String, touching touches: ((LeaderboardKey) -> Bool) -> Bool)
+        throws(ServiceError)
+    {
         guard isShared else { return }
-        guard has(place) else { throw .moved(to: nil) }
+        guard has(place), serves(project) else { throw .moved(to: nil) }
         if !shard.moves.homes.isEmpty, touches({ shard.moves.isAway($0) }) { throw .homeMoved }
     }
 
     func expect(_ key: LeaderboardKey) throws(ServiceError) {
         guard isShared else { return }
-        guard let modulus, shard.moves.division == nil || ShardMap.place(of: key, among: modulus) == id.number else {
+        guard modulus != nil, shard.moves.division.map({ $0.inForce.shard(of: key) == id.number }) ?? true else {
             throw .moved(to: nil)
         }
         if shard.moves.isAway(key) { throw .homeMoved }

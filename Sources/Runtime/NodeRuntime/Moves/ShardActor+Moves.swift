@@ -16,7 +16,7 @@ extension ShardActor {
     func move(
         _ operation: MoveOperation, if check: @Sendable (isolated ShardActor) throws(ServiceError) -> Void = { _ in }
     ) async throws(ServiceError) -> UInt64 {
-        var preparation = MovePreparation()
+        var preparation = MovePreparation(loader: environment.loader(of: id))
         while true {
             try admitWrite(evenIfFrozen: true)
             try check(self)

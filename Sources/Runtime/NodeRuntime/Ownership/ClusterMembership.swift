@@ -63,8 +63,8 @@ package struct ClusterView: Sendable {
     package var standings: [NodeID: Standing]
     /// The newest note about each shard.
     package var notes: [ShardID: ShardNote]
-    /// Nil if no shard is known to be divided.
-    package var layout: ShardLayout?
+    /// The greatest `ShardLayout.number`; 0 if no shard is known to be divided.
+    package var layoutNumber: UInt64 = 0
     package var leases: [NodeID: DeclaredLease] = [:]
 
     package init(profiles: [NodeProfile], standings: [NodeID: Standing], notes: [ShardID: ShardNote] = [:]) {

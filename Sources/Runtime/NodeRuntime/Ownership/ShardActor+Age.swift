@@ -133,7 +133,7 @@ extension ShardActor {
         guard !state.isLent, missing.isEmpty else {
             return environment.inBackground { [self] in await prepare(missing, then: work, at: place) }
         }
-        do throws(ServiceError) { try expect(place, touching: work.touches) } catch { return false }
+        do throws(ServiceError) { try expect(place, of: work.project, touching: work.touches) } catch { return false }
         read(work)
         work.finish(.success(tail.position ?? .start))
         return true

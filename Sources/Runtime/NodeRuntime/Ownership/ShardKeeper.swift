@@ -59,7 +59,7 @@ actor ShardKeeper {
         var owners: [ShardID: NodeID]
         var orders: PlacementOrders
         var zones: [NodeID: Zone]
-        var shardCount: Int
+        var shards: ShardSet
     }
 
     init(_ cluster: NodeCluster, shards: [ShardActor], environment: ShardEnvironment, feed: FeedInbox? = nil) {
@@ -261,9 +261,11 @@ actor ShardKeeper {
             for index in profiles.indices where profiles[index].id == me { profiles[index].weight = 0 }
         }
         let basis = TableBasis(
-            profiles: profiles, owners: owners, orders: orders, zones: zonesOfAbsent, shardCount: shards.count)
+            profiles: profiles, owners: owners, orders: orders, zones: zonesOfAbsent, shards: shardSet)
         guard basis != tableBasis else { return }
-        if profiles != tableBasis?.profiles || orders != tableBasis?.orders { following = [:] }
+        if profiles != tableBasis?.profiles || orders != tableBasis?.orders || shardSet != tableBasis?.shards {
+            following = [:]
+        }
         tableBasis = basis
         table = PlacementTable(shardSet, on: profiles, current: owners, orders: orders, zones: basis.zones)
     }

@@ -49,7 +49,8 @@ extension Administration {
         }
         let isInOneRegion = node.service.furtherRegions(of: id.text).isEmpty
         return RestoreDestination(
-            shardCount: isInOneRegion ? node.service.shardCount : nil, erasures: erasures ?? [:],
+            shardCount: isInOneRegion ? hooks.cluster?.layout.to ?? node.service.shardCount : nil,
+            erasures: erasures ?? [:],
             irreplaceable: full.keys.sorted())
     }
 

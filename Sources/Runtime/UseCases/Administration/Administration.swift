@@ -121,6 +121,7 @@ extension Administration {
             let now = clock()
             let change = try await reading { try await decide(now) }
             guard !change.writes.isEmpty else { return change.record }
+            try await placeProjects(insertedBy: change.writes)
             do {
                 var record = change.record
                 record.version = try await store.commit(change.writes, note(call, change), at: now)

@@ -24,7 +24,7 @@ struct AdminRoute: Sendable {
 
     static let all = [
         tenants, projects, members, invitations, accounts, tokens, keys, plans, records, anomalies, nodes, shards, logs,
-        consumers, jobs, regions,
+        consumers, jobs, regions, pools,
         backup, partialRestore, feed, webhooks, analytics, meters, prices, statements, budgets, undeletions,
         subscriptions,
     ].flatMap(\.self)

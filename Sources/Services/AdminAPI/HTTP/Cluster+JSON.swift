@@ -42,6 +42,7 @@ extension NodeSight {
         return [
             "id": .node(member.id.number), "name": .optional(member.name.isEmpty ? nil : member.name),
             "address": .string(member.address), "zone": .string(member.zone),
+            "pool": .string(member.pool.isEmpty ? "none" : member.pool),
             "weight": .integer(member.weight), "state": .string(member.state.rawValue),
             "version": .string(member.version), "load": .optional(member.load.map(Int64.init)),
             "drained": .boolean(state.isDrained(self)), "removed": .boolean(state.isRemoved(self)),
@@ -244,7 +245,8 @@ extension ClusterStatus {
 extension ShardLayout {
     var json: JSONValue {
         [
-            "from": .integer(from), "to": .integer(to), "divided": .integer(isDividing ? dividedCount : from),
+            "from": .integer(from), "to": .integer(to),
+            "divided": .integer(isDividing ? dividedCount * from / parentCount : from),
             "done": .boolean(!isDividing),
         ]
     }

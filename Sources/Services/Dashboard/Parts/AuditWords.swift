@@ -98,6 +98,7 @@ enum AuditWords {
         "tenant.delete": "deleted the tenant",
         "tenant.deny_scripts": "turned off scripts for the tenant",
         "tenant.invite": "invited the customer",
+        "tenant.move": "began to move the tenant",
         "tenant.purge": "purged the tenant",
         "tenant.rename": "renamed the tenant",
         "tenant.resume": "resumed the tenant",

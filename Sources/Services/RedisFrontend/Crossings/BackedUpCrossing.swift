@@ -2,21 +2,21 @@ package import Leaderboards
 package import NodeCalls
 internal import RESP
 internal import ShardEngine
-internal import ShardModel
+package import ShardModel
 
 /// A crossing that was in progress at the restored moment. A partial restore finishes it in each shard of the backup,
 /// as a restored node would.
 package struct BackedUpCrossing {
     package let number: UInt64
     private let pieces: [PreparedCommand]
-    private let shardCount: Int
+    private let layout: ShardLayout
 
     /// Nil if a command would have to carry data between shards, as RENAME does.
-    package init?(intent bytes: [UInt8], among shardCount: Int) throws(ServiceError) {
+    package init?(intent bytes: [UInt8], in layout: ShardLayout) throws(ServiceError) {
         let intent: CrossingIntent = try decodeRequest(bytes)
         number = intent.crossing
         pieces = try intent.commands.prepared(RedisConfiguration()).flatMap(\.pieces)
-        self.shardCount = shardCount
+        self.layout = layout
         if pieces.contains(where: { $0.isWrite && Set($0.keys.map(place)).count > 1 }) { return nil }
     }
 
@@ -48,5 +48,5 @@ package struct BackedUpCrossing {
         }
     }
 
-    private func place(of key: LeaderboardKey) -> Int { ShardMap.place(of: key, among: shardCount) }
+    private func place(of key: LeaderboardKey) -> Int { layout.shard(of: key) }
 }

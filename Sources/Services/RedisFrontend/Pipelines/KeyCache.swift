@@ -80,6 +80,6 @@ final class KeyCache: @unchecked Sendable {
             let key = LeaderboardKey(project: project, id: "")
             (lastProject, commonPlace) = (project, key.liesTogether ? places.place(of: key) : nil)
         }
-        return commonPlace ?? places.place(ofHash: ShardMap.hash(of: id, project: project))
+        return commonPlace ?? places.place(ofHash: ShardMap.hash(of: id, project: project), project: project)
     }
 }

@@ -1,7 +1,7 @@
 internal import EventDocuments
 package import Feeds
 package import Leaderboards
-internal import ShardModel
+package import ShardModel
 
 /// Selects the events of records that a restore leaves out.
 package struct HistoryRewind: Sendable {
@@ -9,9 +9,9 @@ package struct HistoryRewind: Sendable {
     package var ends: [ShardID: RestoredEnd] = [:]
     /// None of the events is older.
     package var since = Timestamp(milliseconds: .max)
-    private let shardCount: Int
+    private let layout: ShardLayout
 
-    package init(shardCount: Int) { self.shardCount = shardCount }
+    package init(layout: ShardLayout) { self.layout = layout }
 
     /// The time spares events from before an earlier restore, whose record numbers may be higher.
     fileprivate func drops(_ shard: ShardID, record: UInt64, at time: Timestamp) -> Bool {
@@ -23,7 +23,7 @@ package struct HistoryRewind: Sendable {
             return drops(mark.shard, record: mark.record, at: event.at)
         }
         // The id of a season's event names no record.
-        let shard = ShardMap.place(of: LeaderboardKey(project: project, id: event.leaderboard), among: shardCount)
+        let shard = layout.shard(of: LeaderboardKey(project: project, id: event.leaderboard))
         return ends[ShardID(UInt16(shard))].map { event.at > $0.time } ?? false
     }
 }

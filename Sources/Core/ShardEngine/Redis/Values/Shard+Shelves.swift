@@ -10,7 +10,9 @@ extension LeaderboardKey {
 extension Shard {
     /// The pieces to load for a step of a move.
     package func missing(for operation: MoveOperation) -> [MissingPiece] {
-        shelvesSorted(by: operation).compactMap { number in
+        guard hasStored else { return [] }
+        let relayed = (try? relay(in: operation)).map { Set($0.named.keys).union($0.fingerprints.keys).sorted() }
+        return (relayed ?? shelvesSorted(by: operation)).compactMap { number in
             guard case .stored(let stored)? = leaderboards[number] else { return nil }
             return .leaderboard(stored)
         }
@@ -18,14 +20,16 @@ extension Shard {
 
     /// The numbers of the shelves that an operation takes values from.
     func shelvesSorted(by operation: MoveOperation) -> [UInt32] {
-        guard case .divide(let division) = operation, division.stage == .divided else { return [] }
+        guard case .divide(let division) = operation, !division.start.isSeparating,
+            division.stage == .divided || division.stage == .opened && moves.isRelayed
+        else { return [] }
         return leaderboards.filter { $0.value.key.isSpreadShelf }.keys.sorted()
     }
 
     /// Drops the values that belong to other shards.
-    func sortOut(_ shelf: Leaderboard, among shardCount: Int) {
+    func sortOut(_ shelf: Leaderboard, in layout: ShardLayout) {
         let strangers = shelf.members.notes.valueIDs.filter {
-            ShardMap.place(of: LeaderboardKey(project: shelf.key.project, id: $0), among: shardCount) != id.number
+            layout.shard(of: LeaderboardKey(project: shelf.key.project, id: $0)) != id.number
         }
         shelf.changeNotes { notes in for id in strangers { notes.apply(.remove, to: id, listsDeadlines: true) } }
         shelf.findNextExpiry()

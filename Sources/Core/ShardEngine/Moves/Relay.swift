@@ -1,0 +1,90 @@
+internal import Leaderboards
+internal import LogRecords
+package import ShardModel
+
+/// Operations that a parent has logged since the checkpoint from which it filled a child. The child applies them as a
+/// follower would, so writes pause only for the last few, however large their leaderboards are.
+///
+///   varint  payloads, each a run
+///   varint  leaderboards that they name, then for each: u32 number, u8 1 if its key or definition may have changed
+///   varint  fingerprints, then for each: u32 number, u64 hash
+///   u32     the parent's next leaderboard number
+package struct Relay: ByteCoded {
+    var payloads: [[UInt8]] = []
+    var named: [UInt32: Bool] = [:]
+    /// Only the last relay has them.
+    var fingerprints: [UInt32: UInt64] = [:]
+    var nextNumber: UInt32 = 1
+
+    init() {}
+
+    package func write(to writer: inout ByteWriter) {
+        writer.writeCount(payloads.count)
+        for payload in payloads { writer.writeRun(payload) }
+        writer.writeCount(named.count)
+        for (number, isRedefined) in named.sorted(by: { $0.key < $1.key }) {
+            writer.write(number)
+            writer.write(UInt8(isRedefined ? 1 : 0))
+        }
+        writer.writeCount(fingerprints.count)
+        for (number, hash) in fingerprints.sorted(by: <) {
+            writer.write(number)
+            writer.write(hash)
+        }
+        writer.write(nextNumber)
+    }
+
+    package init(from reader: inout ByteReader) throws(ByteReader.Problem) {
+        for _ in try reader.readIndices() { payloads.append(Array(try reader.readRun())) }
+        for _ in try reader.readIndices() {
+            let number: UInt32 = try reader.read()
+            named[number] = try reader.read(UInt8.self) == 1
+        }
+        for _ in try reader.readIndices() {
+            let number: UInt32 = try reader.read()
+            fingerprints[number] = try reader.read(UInt64.self)
+        }
+        nextNumber = try reader.read()
+    }
+}
+
+extension Shard {
+    /// The relay that an operation completes, if any.
+    func relay(in operation: MoveOperation) throws -> Relay? {
+        guard case .relay(_, let offset, let last) = operation else { return nil }
+        return try (offset == 0 ? last : (moves.parcel?.bytes ?? []) + last).withUnsafeBytes { bytes in
+            var reader = ByteReader(bytes)
+            return try Relay(from: &reader)
+        }
+    }
+
+    /// Returns the outcome. After an error the contents are undefined until the next attempt empties the shard.
+    func apply(_ relay: Relay, _ load: Load, _ list: List, _ read: Read) throws -> [UInt8] {
+        var (ownTime, ownNumber) = (time, nextNumber)
+        let record = exchange(&recordInTheMaking, with: 0)
+        defer {
+            (time, nextNumber, recordInTheMaking) = (ownTime, ownNumber, record)
+            // The parent has counted these operations.
+            for account in usage.all { account.counters = UsageCounters() }
+        }
+        time = Timestamp(milliseconds: .min)
+        for payload in relay.payloads {
+            try payload.withUnsafeBytes { try apply(payload: $0, loading: load, listing: list, reading: read) }
+        }
+        for (number, hash) in relay.fingerprints {
+            try require(number, load)
+            guard residentLeaderboard(number).fingerprint.low == hash else {
+                throw ReplayError.outcomeDiffers("relayed leaderboard \(number)")
+            }
+        }
+        let redefined = relay.named.filter(\.value).keys.sorted()
+        var present: [Leaderboard] = []
+        for number in redefined where leaderboards[number] != nil {
+            try require(number, load)
+            present.append(residentLeaderboard(number))
+        }
+        (ownTime, ownNumber) = (max(ownTime, time), max(ownNumber, relay.nextNumber))
+        (moves.parcel, isDirty) = (nil, true)
+        return ArrivedBoards.encode(present.sorted { $0.key < $1.key }, clearing: redefined)
+    }
+}

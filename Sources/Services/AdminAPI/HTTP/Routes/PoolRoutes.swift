@@ -1,0 +1,28 @@
+import ControlPlane
+import HTTPTypes
+import JSON
+import UseCases
+
+extension AdminRoute {
+    static let pools: [AdminRoute] = [
+        AdminRoute(.get, "tenants/{tenant}/pool") { exchange in
+            AdminAnswer(try await exchange.administration.placement(of: exchange.id("tenant"), exchange.call).json)
+        },
+        AdminRoute(.put, "tenants/{tenant}/pool") { exchange in
+            let (pool, dryRun) = try exchange.read { ($0.name("pool", required: true) ?? "", $0.flag("dry_run")) }
+            let placement = try await exchange.administration.move(
+                exchange.id("tenant"), toPool: pool == "none" ? "" : pool, dryRun: dryRun, exchange.call)
+            return AdminAnswer(placement.json)
+        },
+    ]
+}
+
+extension TenantPlacement {
+    fileprivate var json: JSONValue {
+        [
+            "tenant": .string(tenant.text), "pool": .string(pool.isEmpty ? "none" : pool),
+            "shards": .array(shards.map { .integer($0) }), "arrived": .integer(arrivedCount),
+            "shared_projects": .array(sharedProjects.map { .string($0) }), "done": .boolean(isDone),
+        ]
+    }
+}

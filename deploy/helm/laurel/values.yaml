@@ -28,7 +28,7 @@ secret: ""
 # Set it if the first address of a pod is one of IPv6.
 ipv6: false
 
-# Whether pods wait for a place in the emptiest zone (`required`), or take any (`preferred`).
+# Whether pods wait for a place in the emptiest of at least three zones (`required`), or take any (`preferred`).
 zones: preferred
 
 redis:
@@ -120,7 +120,7 @@ monitoring:
 
 # Changes to any object: first `merge` (maps are merged, all else is replaced), then `patch` (JSON Patch: add, replace, remove).
 # The names are nodes, gateways, autoscaler, service, peers, config, secret, serviceAccount, ingress, nodesBudget, gatewaysBudget,
-# networkPolicy, podMonitor, rules, nats, natsService, natsConfig, natsBudget, natsNetworkPolicy and test.
+# logCreation, networkPolicy, podMonitor, rules, nats, natsService, natsConfig, natsBudget, natsNetworkPolicy and test.
 #
 #   objects:
 #     service:

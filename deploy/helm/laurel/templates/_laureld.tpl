@@ -22,7 +22,8 @@ spec:
         {{- if $isGateway }}
         - {name: LAUREL_CLUSTER_WEIGHT, value: "0"}
         {{- else if $values.cluster.enabled }}
-        - {name: LAUREL_CLUSTER_LOG_CREATE_ONCE, valueFrom: {configMapKeyRef: {name: {{ include "laurel.name" $root }}, key: create-log}}}
+        - name: LAUREL_CLUSTER_LOG_CREATE_ONCE
+          valueFrom: {configMapKeyRef: {name: {{ include "laurel.name" $root }}-log, key: create-log, optional: true}}
         {{- end }}
       {{- with compact (list $values.backup.secret $values.dashboard.secret) }}
       envFrom: [{{ range . }}{secretRef: {name: {{ quote . }}}}, {{ end }}]

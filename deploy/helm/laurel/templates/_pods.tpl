@@ -17,7 +17,13 @@ securityContext:
 topologySpreadConstraints:
   - topologyKey: topology.kubernetes.io/zone
     maxSkew: 1
-    whenUnsatisfiable: {{ ternary "DoNotSchedule" "ScheduleAnyway" (and (eq $root.Values.zones "required") (ne (last .) "gateway")) }}
+    {{- if and (eq $root.Values.zones "required") (ne (last .) "gateway") }}
+    whenUnsatisfiable: DoNotSchedule
+    # Zones without machines count as empty. Otherwise two pods would share a zone, and their volumes would keep them there.
+    minDomains: 3
+    {{- else }}
+    whenUnsatisfiable: ScheduleAnyway
+    {{- end }}
     labelSelector: {matchLabels: {{ include "laurel.selector" . }}}
   - topologyKey: kubernetes.io/hostname
     maxSkew: 1

@@ -1,11 +1,22 @@
 {{- include "laurel.object" (list . "config" "") }}
 {{- include "laurel.object" (list . "serviceAccount" "") }}
+{{- if .Values.cluster.enabled }}{{ include "laurel.object" (list . "logCreation" "-log") }}{{ end }}
 
 {{- define "laurel.config" }}
 apiVersion: v1
 kind: ConfigMap
 data:
   laurel.yaml: {{ print (include "laurel.settings" .) "\n" | toJson }}
+  # Pods of earlier charts need this key to restart during an upgrade.
+  create-log: "false"
+{{- end }}
+
+{{- define "laurel.logCreation" }}
+apiVersion: v1
+kind: ConfigMap
+# A hook, so that a rollback to the first revision doesn't let nodes replace a lost log with an empty one.
+metadata: {annotations: {helm.sh/hook: "pre-install,pre-upgrade", helm.sh/hook-delete-policy: before-hook-creation}}
+data:
   create-log: {{ and .Release.IsInstall .Values.cluster.createLog | quote }}
 {{- end }}
 

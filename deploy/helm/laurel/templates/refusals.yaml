@@ -14,6 +14,12 @@
   {{- if and (hasKey $config $key) (ne $key "admin") }}{{ fail (printf "config.%s is set by the chart: see its values." $key) }}{{ end }}
 {{- end }}
 
+{{- range keys $config }}
+  {{- if not (contains (printf "\n### `%s`\n" .) ($.Files.Get "files/configuration.md")) }}
+    {{- fail (printf "config.%s isn't a setting of Laurel %s: `laureld settings` lists them." . $.Chart.AppVersion) }}
+  {{- end }}
+{{- end }}
+
 {{- if and .Values.dashboard.host .Values.ingress.enabled }}
   {{- if eq .Values.dashboard.host .Values.ingress.host }}{{ fail "dashboard.host must differ from ingress.host." }}{{ end }}
   {{- if not (hasKey $config "trusted-proxies") }}
@@ -47,6 +53,26 @@
     {{- end }}
     {{- if eq (dig "annotations" "laurel/cluster" "" .metadata) (not $.Values.cluster.enabled | toString) }}
       {{- fail "cluster.enabled can't change: the data is in another log. Move it to a new release with `laurel migrate`." }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
+{{- with lookup "apps/v1" "StatefulSet" .Release.Namespace $name }}
+  {{- $old := dig "data" "laurel.yaml" "" (lookup "v1" "ConfigMap" $.Release.Namespace $name) | fromYaml }}
+  {{- $new := get (include "laurel.object" (list $ "config" "") | fromYaml).data "laurel.yaml" | fromYaml }}
+  {{- $oldPod := toJson .spec.template }}
+  {{- $newPod := include "laurel.object" (list $ "nodes" "") }}
+  {{- $hadPostgres := or (contains "LAUREL_CONTROL" $oldPod) (hasPrefix "postgres" (get $old "control")) }}
+  {{- if ne $hadPostgres (or (contains "LAUREL_CONTROL" $newPod) (hasPrefix "postgres" (get $new "control"))) }}
+    {{- fail "postgres.secret can't be added or removed: tenants and API keys would stay behind. Restore a backup into a new release." }}
+  {{- end }}
+  {{- $fixed := dict "shards" 256 "cluster-log-groups" 3 "cluster" "off" }}
+  {{- /* A restored release has the shard count of its backup. */}}
+  {{- if and (contains "LAUREL_RESTORE_FROM" $oldPod) (not $old.shards) }}{{ $_ := unset $fixed "shards" }}{{ end }}
+  {{- range $key, $default := $fixed }}
+    {{- $value := dig $key $default $old | toString }}
+    {{- if and $old (ne $value (dig $key $default $new | toString)) }}
+      {{- fail (printf "config.%s must stay %s: it is fixed at the first start." $key $value) }}
     {{- end }}
   {{- end }}
 {{- end }}

@@ -17,6 +17,20 @@ class Lint(Case):
         run("lintian", "--allow-root", "--fail-on", "error", PACKAGE)
 
 
+class Date(Case):
+    def test_it_is_that_of_the_commit_and_never_that_of_the_clock(self) -> None:
+        shutil.copytree(REPOSITORY / "deploy/package", self.folder / "deploy/package")
+        script, environment = self.folder / "deploy/package/date", {"PATH": os.environ["PATH"], "GIT_CONFIG_NOSYSTEM": "1"}
+        run("touch", "--date=@1600000000", self.folder / "Package.swift")
+        self.assertEqual(run(script, env=environment), "1600000000\n")
+        run("git", "init", self.folder, env=environment)
+        self.assertRaisesRegex(AssertionError, "any commits", run, script, env=environment)
+        run("git", "-c", "user.name=test", "-c", "user.email=test@example.com", "commit", "--allow-empty", "--message=test",
+            cwd=self.folder, env=environment | {"GIT_COMMITTER_DATE": "1700000000 +0000"})
+        run("chown", "--recursive", "nobody", self.folder)
+        self.assertEqual(run(script, env=environment), "1700000000\n")
+
+
 class Machine(Case):
     def setUp(self) -> None:
         super().setUp()

@@ -4,7 +4,8 @@ scratch=$PWD/.build-package
 # What is installed below a prefix: bin, lib and share.
 tree=$scratch/tree
 version=$("$scratch/release/laureld" --version)
-export SOURCE_DATE_EPOCH=${SOURCE_DATE_EPOCH:-$(git log -1 --format=%ct 2>/dev/null || date +%s)}
+SOURCE_DATE_EPOCH=${SOURCE_DATE_EPOCH:-$(deploy/package/date)}
+export SOURCE_DATE_EPOCH
 umask 022
 mkdir -p dist
 

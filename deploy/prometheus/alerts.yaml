@@ -79,6 +79,15 @@ groups:
           summary: "A NATS server is down or lagging."
           runbook_url: "{{ $externalLabels.docs }}/operate/runbooks#laurellogserverdown"
 
+      - alert: LaurelPostgresDown
+        expr: |
+          sum by (cluster) (rate(db_client_operation_duration_seconds_count{job="laurel", db_system_name="postgresql", error_type!=""}[2m])) > 0
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: "Transactions in Postgres keep failing."
+          runbook_url: "{{ $externalLabels.docs }}/operate/runbooks#laurelpostgresdown"
+
       - alert: LaurelLogFull
         expr: |
           laurel_log_bytes / laurel_log_limit_bytes > 0.8 and predict_linear(laurel_log_bytes[1h], 4 * 3600) > laurel_log_limit_bytes

@@ -315,6 +315,18 @@ tests:
         eval_time: 150m
         exp_samples:
           - {labels: '{alertname="LaurelLogServerDown"}', value: 1}
+  - name: Postgres restarts, and later stays down
+    interval: 1m
+    input_series:
+      - *up
+      - series: 'db_client_operation_duration_seconds_count{job="laurel", db_system_name="postgresql", error_type="_OTHER"}'
+        values: 0x99 40x39 40+240x20
+    promql_expr_test:
+      - {expr: *firing, eval_time: 105m, exp_samples: []}
+      - expr: *firing
+        eval_time: 150m
+        exp_samples:
+          - {labels: '{alertname="LaurelPostgresDown"}', value: 1}
   - name: The history is near its limit now and then
     interval: 1m
     input_series:

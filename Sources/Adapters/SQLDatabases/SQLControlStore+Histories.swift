@@ -47,7 +47,7 @@ extension SQLConnection {
         return rows.count > limit ? try rows[limit - 1].integer() : nil
     }
 
-    fileprivate func records(after revision: Int64, to last: Int64) throws(SQLError) -> [ControlRecord] {
+    func records(after revision: Int64, to last: Int64) throws(SQLError) -> [ControlRecord] {
         func changed<Record: StoredRecord>(_ type: Record.Type) throws(SQLError) -> [Record] {
             try Record.rows(try run(Record.table.changes, .integer(revision), .integer(last)))
         }

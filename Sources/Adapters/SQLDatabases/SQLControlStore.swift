@@ -20,18 +20,22 @@ package final class SQLControlStore: ControlStore {
         _ database: any SQLDatabase, _ migrator: Migrator = Migrator()
     ) async throws(ControlError) {
         do throws(SQLError) {
-            try await migrator.migrate(database)
-            try await AccountSchema.migrator.migrate(database)
-            try await BillingSchema.migrator.migrate(database)
-            try await MailSchema.migrator.migrate(database)
-            try await Self.pepperMigrator.migrate(database)
-            try await SubscriptionSchema.migrator.migrate(database)
-            try await TenantSchema.migrator.migrate(database)
+            try await Self.migrate(database, migrator)
         } catch {
             await database.close()
             throw error.forCallers
         }
         self.init(migrated: database)
+    }
+
+    static func migrate(_ database: any SQLDatabase, _ migrator: Migrator = Migrator()) async throws(SQLError) {
+        try await migrator.migrate(database)
+        try await AccountSchema.migrator.migrate(database)
+        try await BillingSchema.migrator.migrate(database)
+        try await MailSchema.migrator.migrate(database)
+        try await Self.pepperMigrator.migrate(database)
+        try await SubscriptionSchema.migrator.migrate(database)
+        try await TenantSchema.migrator.migrate(database)
     }
 
     package func close() async { await database.close() }
@@ -47,6 +51,11 @@ extension SQLControlStore {
 
     package static func postgres(_ configuration: PostgresConfiguration) async throws(ControlError) -> SQLControlStore {
         try await SQLControlStore(PostgresDatabase(configuration))
+    }
+
+    /// Calls throw `.unavailable` until the server is back.
+    package static func unreachablePostgres(_ configuration: PostgresConfiguration) -> SQLControlStore {
+        SQLControlStore(migrated: LateMigration(PostgresDatabase(configuration)))
     }
 }
 
@@ -137,7 +146,7 @@ extension SQLConnection {
 }
 
 extension ControlRecord {
-    fileprivate var stored: any StoredRecord {
+    var stored: any StoredRecord {
         switch self {
         case .tenant(let tenant): tenant
         case .project(let project): project

@@ -28,16 +28,27 @@ package final class StoredOrders: ClusterOrders, Service {
     private let reports: QuarantineReports
     private let state = Mutex(State())
 
-    /// Reads the orders for the first time.
+    /// Reads the orders for the first time, unless the node starts from `copied` records.
     package init(
-        _ store: any ControlStore, cluster: String, node: UInt64, _ logger: Logger
+        _ store: any ControlStore, cluster: String, node: UInt64, copied: [ControlRecord]?, _ logger: Logger
     ) async throws(ControlError) {
         self.store = store
         self.cluster = cluster
         self.node = node
         self.logger = logger
         reports = QuarantineReports(store, cluster: cluster, node: node)
-        try await read()
+        guard let copied else {
+            try await read()
+            return
+        }
+        let orders = copied.compactMap { record -> ClusterOrder? in
+            guard case .order(let order) = record, order.cluster == cluster, order.state != .lifted else { return nil }
+            return order
+        }
+        let known = ShardOrders(orders.sorted { $0.id.text < $1.id.text })
+        // Notes the quarantines, so that their release is read later. This first call needs no database.
+        _ = try await reports.releases(whileQuarantined: Set(known.quarantines.keys))
+        state.withLock { $0.orders = known }
     }
 
     package func current() -> ShardOrders { state.withLock { $0.orders } }

@@ -20,7 +20,9 @@ extension OpenNode {
     /// Plays along, on one node of a cluster.
     func demonstrationService(isResponsible: @escaping @Sendable () async -> Bool) async throws -> (any Service)? {
         guard let demonstration else { return nil }
-        try await control.addDemoProject(secret: control.gatekeeper.secret(for: "demo players"))
+        if control.copied == nil {
+            try await control.addDemoProject(secret: control.gatekeeper.secret(for: "demo players"))
+        }
         return PeriodicJob(
             "the demo", every: .seconds(2), state: Demonstration.Course(), logger: context.logger, when: isResponsible,
             step: { [liveBoards] in try await demonstration.goOn(&$0, isWatched: liveBoards.watcherCount > 0) })

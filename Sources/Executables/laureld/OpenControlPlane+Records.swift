@@ -67,7 +67,7 @@ extension OpenControlPlane {
     func orders(_ context: StartContext, node: UInt64) async throws -> StoredOrders? {
         guard let cluster = context.settings.cluster.name else { return nil }
         do {
-            return try await StoredOrders(store, cluster: cluster, node: node, context.logger)
+            return try await StoredOrders(store, cluster: cluster, node: node, copied: copied, context.logger)
         } catch {
             throw StartError("the control database: \(error)")
         }

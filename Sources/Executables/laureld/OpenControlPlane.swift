@@ -4,6 +4,7 @@ import Foundation
 import HTTPGateway
 import LaureldSettings
 import Leaderboards
+import Logging
 import NodeStorage
 import SQLDatabases
 import Tenancy
@@ -17,6 +18,8 @@ struct OpenControlPlane {
     let directory: AccessDirectory
     let gatekeeper: Gatekeeper
     let audit: AuditWriter
+    /// The records that the node has started from, if the database was down.
+    let copied: [ControlRecord]?
 
     /// - Parameter key: the admin key of project `default`, which is added if it is missing
     init(
@@ -24,20 +27,33 @@ struct OpenControlPlane {
     ) async throws {
         let check = PepperCheck(context)
         let pepper = try context.directory.pepper(context.settings)
-        let store = try await context.directory.openControlStore(context.settings)
-        closer.add { await store.close() }
+        let control = try await context.directory.openControl(context.settings, pepper: pepper, adminKey: key)
+        closer.add { await control.close() }
+        let store = control.store
+        copied = control.outage?.records
         self.store = store
         audit = AuditWriter(
             store: store, spool: context.directory.auditSpool, clockSkew: context.auditClockSkew, logger: context.logger
         )
         directory = AccessDirectory(
             store: store, logger: context.logger, monthlyRequests: Self.monthlyRequests(in: store),
-            requestMarks: { [store] in try await store.meteredRequests(since: $0 - 1) })
+            requestMarks: { [store] in try await store.meteredRequests(since: $0 - 1) },
+            didRead: { [copy = control.copy, logger = context.logger] in
+                do { try await copy?.add($0) } catch {
+                    logger.error("can't copy the control database, so the next start needs Postgres: \(error)")
+                }
+            })
         var access = Gatekeeper.Configuration()
         access.players.publicURL = context.settings.publicURL
         access.players.privateRanges = context.settings.loginRanges
         gatekeeper = Gatekeeper(
             directory: directory, pepper: pepper, configuration: access, keySets: keySets, logger: context.logger)
+        try await audit.recover()
+        if let outage = control.outage {
+            context.console.say("Postgres is unavailable, so the node starts with the keys it knew: \(outage.reason)")
+            directory.preload(outage.records)
+            return
+        }
         do {
             try await DefaultRecords.create(in: store)
             let digest = pepper.digest(of: key.text)
@@ -49,7 +65,6 @@ struct OpenControlPlane {
                 try await DefaultRecords.add(key, digest, to: store)
             }
             try await directory.refresh()
-            try await audit.recover()
         } catch let error as ControlError {
             throw StartError("the control database: \(error.words)")
         }

@@ -153,6 +153,10 @@ class Cluster(Standalone):
         user = "postgres" if os.getuid() == 0 else None
         self.folder.chmod(0o1777)
         run(self.tools / "initdb", "--auth=trust", "--encoding=UTF8", "--no-sync", "-U", "postgres", "postgres", cwd=self.folder, user=user)
+        self.resume_postgres()
+
+    def resume_postgres(self) -> None:
+        user = "postgres" if os.getuid() == 0 else None
         address = ["-h", "127.0.0.1", "-p", str(self.database)]
         self.spawn("postgres", self.tools / "postgres", "-D", "postgres", "-F", "-k", "", *address, user=user)
         eventually(lambda: self.crashes() or subprocess.call([self.tools / "pg_isready", "-q", *address]) == 0)

@@ -20,7 +20,7 @@ from collections.abc import Callable
 from stage import BOARDS, Stage
 from watching import FILES, Prometheus, until
 
-WINDOWS = {"5m": 8, "30m": 10, "1h": 15, "2h": 12, "6h": 20, "1d": 25, "3d": 30}
+WINDOWS = {"2m": 8, "5m": 8, "30m": 10, "1h": 15, "2h": 12, "6h": 20, "1d": 25, "3d": 30}
 
 
 def shortened(rules: str) -> str:
@@ -86,7 +86,7 @@ class Drill:
         for score in range(int(float(room["value"][1])) // (1055 * 240)):
             updates = [{"leaderboard": board, "user": "bob", "score": score, "metadata": {"a": "a b " * 246}} for board in BOARDS]
             self.stage.post("scores/update", {"updates": updates * 10})
-        self.expect("ReaderBehind", "HistoryNearLimit", "LogFull")
+        self.expect("PostgresDown", "ReaderBehind", "HistoryNearLimit", "LogFull")
         self.stage.laurel("feed status")
         self.stage.start_database()
 

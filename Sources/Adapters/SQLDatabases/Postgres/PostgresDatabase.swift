@@ -50,11 +50,13 @@ final class PostgresDatabase: SQLDatabase {
         _ body: @escaping @Sendable (any SQLConnection) throws(SQLError) -> Value
     ) async throws(SQLError) -> Value {
         let patience = configuration.migrationTimeout
-        return try await transact("BEGIN", patience: patience) { (connection) throws(SQLError) -> Value in
-            try connection.define("SET LOCAL statement_timeout = \(patience.milliseconds)")
-            try connection.define("SELECT pg_advisory_xact_lock(\(Self.migrationLock))")
-            try connection.define(#"CREATE COLLATION IF NOT EXISTS "binary" FROM "C""#)
-            return try body(connection)
+        return try await measuring(isWrite: true) { () async throws(SQLError) -> Value in
+            try await transact("BEGIN", patience: patience) { (connection) throws(SQLError) -> Value in
+                try connection.define("SET LOCAL statement_timeout = \(patience.milliseconds)")
+                try connection.define("SELECT pg_advisory_xact_lock(\(Self.migrationLock))")
+                try connection.define(#"CREATE COLLATION IF NOT EXISTS "binary" FROM "C""#)
+                return try body(connection)
+            }
         }
     }
 

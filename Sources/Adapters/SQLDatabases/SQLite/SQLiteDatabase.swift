@@ -61,6 +61,16 @@ final class SQLiteDatabase: SQLDatabase {
         return SQLiteDatabase(writer: session, readers: [session])
     }
 
+    /// For rows that another database has checked. They may arrive before the rows that they refer to.
+    static func openForCopy(path: String) async throws(SQLError) -> SQLiteDatabase {
+        try makeFile(path)
+        let session = try await SQLiteSession(
+            "sqlite copy", path: path, patienceSeconds: 5,
+            settings: "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA foreign_keys = OFF;"
+                + " PRAGMA secure_delete = ON")
+        return SQLiteDatabase(writer: session, readers: [session])
+    }
+
     /// SQLite would create a file that all users can read. The files it adds beside this one get the same permissions.
     private static func makeFile(_ path: String) throws(SQLError) {
         let problem = making.withLock { (_) -> Int32 in

@@ -42,6 +42,8 @@ package final class AccessDirectory: Service {
     let monthReads = Mutex<[ProjectID: MonthRead]>([:])
     let usedUpMonthCount = Atomic<UInt64>(0)
     let logger: Logger
+    /// Receives all changes in order, one call at a time.
+    private let didRead: @Sendable (ControlChanges) async -> Void
     private let tables = Mutex(AccessTables())
     private let changeCount = Atomic<UInt64>(0)
     /// The time of the last complete read; 0 if there was none.
@@ -56,7 +58,8 @@ package final class AccessDirectory: Service {
     package init(
         store: any ControlStore, clock: AccessClock = .system, configuration: Configuration = Configuration(),
         logger: Logger, monthlyRequests: @escaping MonthlyRequests = { _, _ in 0 },
-        requestMarks: @escaping RequestMarks = { _ in [:] }
+        requestMarks: @escaping RequestMarks = { _ in [:] },
+        didRead: @escaping @Sendable (ControlChanges) async -> Void = { _ in }
     ) {
         self.store = store
         self.clock = clock
@@ -64,6 +67,7 @@ package final class AccessDirectory: Service {
         self.logger = logger
         self.monthlyRequests = monthlyRequests
         self.requestMarks = requestMarks
+        self.didRead = didRead
     }
 
     // MARK: Reading
@@ -100,10 +104,16 @@ package final class AccessDirectory: Service {
             let began = clock.uptime()
             let changes = try await store.changes(
                 after: tables.withLock { $0.revision }, limit: configuration.changeCountMax)
+            await didRead(changes)
             enter(changes)
             hasMore = changes.hasMore
             if !hasMore { freshAt.store(max(1, began.nanoseconds), ordering: .relaxed) }
         }
+    }
+
+    /// Starts from a copy. The directory stays stale, and its first refresh reads all records.
+    package func preload(_ records: [ControlRecord]) {
+        enter(ControlChanges(records: records, revision: 0, hasMore: false))
     }
 
     private func enter(_ changes: ControlChanges) {

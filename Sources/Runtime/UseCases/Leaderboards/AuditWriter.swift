@@ -22,6 +22,8 @@ package final class AuditWriter: Service {
         var entries: [Entry] = []
         var redactions: [Redaction] = []
         var repeats: [(redaction: Redaction, due: ContinuousClock.Instant)] = []
+        /// How many entries at the front are from the spool, and may have been stored before the restart.
+        var uncheckedCount = 0
         var isFailing = false
         /// Whether a flush has timed out since the last write.
         var isSlow = false
@@ -92,7 +94,7 @@ package final class AuditWriter: Service {
                 logger.error("audit entry not stored: a record in the spool is unreadable: \(error)")
             }
         }
-        recovered.entries = try await store.missing(among: recovered.entries)
+        recovered.uncheckedCount = recovered.entries.count
         recovered.spooled = recovered.end
         state.withLock { [recovered] in $0 = recovered }
         timerStarts.continuation.yield()
@@ -156,9 +158,13 @@ package final class AuditWriter: Service {
     /// Writes what is queued, and returns whether that succeeded. Calls must not overlap.
     func write(now: ContinuousClock.Instant = .now) async -> Bool {
         // A snapshot, so that each redaction comes after the entries that were queued before it.
-        let queued = state.withLock { $0 }
+        var queued = state.withLock { $0 }
         var isFailing = false
         do throws(ControlError) {
+            if queued.uncheckedCount > 0 {
+                try await dropStored(among: Array(queued.entries.prefix(queued.uncheckedCount)))
+                queued = state.withLock { $0 }
+            }
             for start in stride(from: 0, to: queued.entries.count, by: Self.batchCount) {
                 let batch = queued.entries[start...].prefix(Self.batchCount).map { entry in
                     var note = entry.note
@@ -190,6 +196,15 @@ package final class AuditWriter: Service {
         state.withLock { ($0.isFailing, $0.isSlow, $0.completedFlushes) = (isFailing, false, queued.requestedFlushes) }
         if isFailing { await spoolRecords() } else if queued.spooled != nil { await emptySpool() }
         return !isFailing
+    }
+
+    private func dropStored(among unchecked: [Entry]) async throws(ControlError) {
+        let missing = try await store.missing(among: unchecked)
+        state.withLock {
+            $0.entries.replaceSubrange(..<unchecked.count, with: missing)
+            $0.written.entries += unchecked.count - missing.count
+            $0.uncheckedCount = 0
+        }
     }
 
     private func spoolRecords() async {

@@ -16,7 +16,7 @@ extension Gatekeeper {
         switch judge(request) {
         case .admitted: return nil
         case .denied(let denial): return denial
-        case .unverified: return .invalidSignature("unverified")
+        case .unverified, .deferred: return .invalidSignature("unverified")
         }
     }
 }

@@ -58,7 +58,7 @@ struct Studio {
         switch await place.gatekeeper.admit(request) {
         case .admitted: return nil
         case .denied(let denial): return denial
-        case .unverified: return .invalidSignature("unverified")
+        case .unverified, .deferred: return .invalidSignature("unverified")
         }
     }
 }

@@ -14,6 +14,7 @@ import RedisFrontend
 import SQLDatabases
 import ServiceLifecycle
 import ShardEngine
+import Tenancy
 import UringLog
 
 /// Where a node keeps its records: in files of its own, or in the log that a cluster shares.
@@ -111,11 +112,11 @@ enum Engine {
     }
 
     /// Connections to other nodes. Nil on a standalone node.
-    func peers(_ context: StartContext, _ node: Node, redis: RedisConfiguration, refusals: RefusalExchange) throws
+    func peers(_ context: StartContext, _ node: Node, redis: RedisConfiguration, gatekeeper: Gatekeeper) throws
         -> PeerTransport?
     {
         guard case .shared(let cluster, let mirrors, _) = self else { return nil }
-        return try PeerTransport(context, node, cluster.membership, mirrors, redis: redis, refusals: refusals)
+        return try PeerTransport(context, node, cluster.membership, mirrors, redis: redis, gatekeeper: gatekeeper)
     }
 }
 

@@ -44,6 +44,7 @@ struct OpenControlPlane {
                 }
             })
         var access = Gatekeeper.Configuration()
+        access.sharesLimits = context.settings.cluster.name != nil
         access.players.publicURL = context.settings.publicURL
         access.players.privateRanges = context.settings.loginRanges
         gatekeeper = Gatekeeper(

@@ -90,7 +90,7 @@ struct OpenNode {
         node = engine.node(
             configuration, context, checkpoints, limits: DirectoryLimits(directory: control.directory), orders: orders,
             feed: history?.feed)
-        peers = try engine.peers(context, node, redis: redis, refusals: RefusalExchange(gatekeeper: control.gatekeeper))
+        peers = try engine.peers(context, node, redis: redis, gatekeeper: control.gatekeeper)
         if let peers { names = NameDirectory(peers.service) } else { names = NameDirectory(node) }
         shipper = try engine.shipper(context, checkpoints, control.store, history?.store, node)
         var live = LiveBoards.Configuration()

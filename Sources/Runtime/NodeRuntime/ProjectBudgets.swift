@@ -1,3 +1,5 @@
+import Leaderboards
+import Placement
 import ShardEngine
 package import ShardModel
 internal import Synchronization
@@ -25,11 +27,14 @@ final class ProjectBudgets: Sendable {
         var shards: [(stamp: HoldingsStamp?, shares: Shares)] = []
         var sums: [String: Holdings] = [:]
         var revision: UInt64?
+        /// Shards whose owners have reported a change.
+        var reported: Set<Int> = []
     }
 
     private let plans: (any ProjectLimits)?
     private let counts = Mutex(Counts())
     fileprivate let leaderboards = LeaderboardCounts()
+    let shared = SharedHoldings()
 
     init(_ plans: (any ProjectLimits)?) { self.plans = plans }
 
@@ -46,9 +51,12 @@ final class ProjectBudgets: Sendable {
     fileprivate func outdated(among stamps: [HoldingsStamp]) -> [Int] {
         counts.withLock { counts in
             counts.shards += stamps.dropFirst(counts.shards.count).map { _ in (nil, []) }
-            return stamps.indices.filter { counts.shards[$0].stamp != stamps[$0] }
+            let reported = exchange(&counts.reported, with: [])
+            return stamps.indices.filter { counts.shards[$0].stamp != stamps[$0] || reported.contains($0) }
         }
     }
+
+    func recount(_ shards: [Int]) { counts.withLock { $0.reported.formUnion(shards) } }
 
     /// Replaces the count of a shard. Returns the projects that it has or had.
     fileprivate func update(_ shares: Shares, ofShard number: Int, at stamp: HoldingsStamp) -> [String] {
@@ -112,17 +120,24 @@ struct HoldingsStamp: Equatable {
     fileprivate let record: UInt64
     fileprivate let stepCount: UInt64
     fileprivate let isLent: Bool
+    fileprivate let role: ShardRole
 }
 
 extension ShardActor {
     var holdingsStamp: HoldingsStamp {
-        HoldingsStamp(memory: ObjectIdentifier(shard), record: tail.number, stepCount: stepCount, isLent: state.isLent)
+        HoldingsStamp(
+            memory: ObjectIdentifier(shard), record: tail.number, stepCount: stepCount, isLent: state.isLent, role: role
+        )
     }
 
     var holdings: ProjectBudgets.Shares { state.isLent || modulus == nil ? [] : shard.holdings }
 
     fileprivate func countHoldings() -> ProjectBudgets.Shares {
-        let shares = holdings
+        let shared = environment.budgets.shared
+        let shares = role == .vacant ? shared.shares(ofShard: Int(id.number)) : holdings
+        if environment.ownership != nil, !state.isLent {
+            shared.publish(role == .owner ? shares : nil, ofShard: Int(id.number))
+        }
         environment.budgets.leaderboards.replace(shares, of: id)
         return shares
     }

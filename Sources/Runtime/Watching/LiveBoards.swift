@@ -62,6 +62,7 @@ package final class LiveBoards: Service {
     }
 
     package var farewell: Duration { configuration.farewell }
+    package var addressCountMax: Int { configuration.addressCountMax }
     package var watcherCount: Int { state.withLock { $0.watchers.count } }
 
     // MARK: Joining

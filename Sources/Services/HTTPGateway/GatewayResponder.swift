@@ -128,7 +128,7 @@ final class GatewayResponder: Sendable {
         }
         switch verdict {
         case .denied(let denial): throw Problem(denial, of: access)
-        case .admitted, .unverified:
+        case .admitted, .unverified, .deferred:
             receiver(
                 .unfinished {
                     let inquiry: Inquiry

@@ -73,7 +73,7 @@ extension RateTable {
 }
 
 extension RateDecision {
-    fileprivate func isWorse(than other: RateDecision) -> Bool {
+    func isWorse(than other: RateDecision) -> Bool {
         switch (verdict, other.verdict) {
         case (.denied(let wait), .denied(let otherWait)): wait > otherWait
         case (.allowed, .allowed): isTighter(than: other)

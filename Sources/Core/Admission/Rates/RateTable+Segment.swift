@@ -37,6 +37,20 @@ extension RateTable {
             }
         }
 
+        func withArrival<Result: Sendable>(
+            of identity: RateIdentity, now: MonotonicTime, _ body: (inout UInt64) -> Result
+        ) -> Result {
+            places.withLock { places in
+                let index = places.index(of: identity)
+                var arrival = places.arrival(at: index.own)
+                let result = body(&arrival)
+                if index.own != nil || arrival > now.nanoseconds {
+                    places.set(identity, arrival: arrival, at: index, now: now)
+                }
+                return result
+            }
+        }
+
         func forget(_ identity: RateIdentity) {
             places.withLock { places in
                 if let own = places.index(of: identity).own { places.all[own].arrival = 0 }

@@ -72,6 +72,13 @@ package final class RateTable: Sendable {
     /// under the new one.
     package func forget(_ identity: RateIdentity) { segment(of: identity).forget(identity) }
 
+    /// Lets `body` read and change the identity's arrival time.
+    func withArrival<Result: Sendable>(of identity: RateIdentity, now: MonotonicTime, _ body: (inout UInt64) -> Result)
+        -> Result
+    {
+        segment(of: identity).withArrival(of: identity, now: now, body)
+    }
+
     /// How often an identity in debt has lost its place since the start.
     package var displacedCount: UInt64 { segments.reduce(0) { $0 + $1.displacedCount } }
 

@@ -12,6 +12,7 @@ import RegionalServices
 import Routing
 import ServiceLifecycle
 import TLSCertificates
+import Tenancy
 
 /// Carries requests out, whichever node owns their shard.
 typealias AnyNodeService = any LeaderboardService & SortedSetService & UsageService
@@ -32,7 +33,7 @@ struct PeerTransport {
 
     init(
         _ context: StartContext, _ node: Node, _ directory: GossipMembership, _ mirrors: OpenMirrors,
-        redis: RedisConfiguration, refusals: RefusalExchange
+        redis: RedisConfiguration, gatekeeper: Gatekeeper
     ) throws {
         let cluster = context.settings.cluster
         let (security, watcher) = try Self.security(cluster, context.logger)
@@ -46,13 +47,19 @@ struct PeerTransport {
         let me = node.configuration.node
         otherNodes = { directory.members().filter(\.isPresent).map(\.id.number).filter { $0 != me } }
         node.use(links)
+        let limits = gatekeeper.cluster.map {
+            LimitExchange(
+                limits: $0, node: me, membership: directory, links: links,
+                timeout: .milliseconds(cluster.leaseMilliseconds))
+        }
+        let holdings = HoldingsExchange(node: node, membership: directory, links: links)
         // The handlers call the node itself, so that a forwarded request isn't forwarded again.
+        let handlers: [(any PeerHandler)?] = [
+            PeerService(node), RedisPeerService(node, configuration: redis), TraceHandler(PeerService(node)),
+            RefusalExchange(gatekeeper: gatekeeper), limits, holdings,
+        ]
         let server = PeerServer(
-            configuration: configuration,
-            handlers: [
-                PeerService(node), RedisPeerService(node, configuration: redis), TraceHandler(PeerService(node)),
-                refusals,
-            ], eventLoops: loops,
+            configuration: configuration, handlers: handlers.compactMap { $0 }, eventLoops: loops,
             onRunning: { channel in
                 guard let address = channel.listeningAddress else { return }
                 context.console.say("Laurel takes calls of other nodes on \(address)")
@@ -64,7 +71,8 @@ struct PeerTransport {
         self.routed = routed
         self.regions = regions?.inspector
         service = regions?.service ?? routed
-        services = (watcher.map { [$0] } ?? []) + [server] + (regions?.services ?? [])
+        let own: [(any Service)?] = [watcher, server, limits, holdings]
+        services = own.compactMap { $0 } + (regions?.services ?? [])
     }
 
     /// How nodes authenticate each other, and the service that renews their certificates.

@@ -80,31 +80,11 @@ struct AccessTables: Sendable {
         }
         digests[key.id] = key.digest
         keysOfProject[key.project, default: []].insert(key.id)
-        keys[key.digest] = KeyAccess(key, of: project, identity: RateIdentity(.key, key.id.text), use: use)
+        keys[key.digest] = KeyAccess(key, of: project, identity: LimitHasher().identity(.key, key.id.text), use: use)
     }
 
     private mutating func forget(_ key: KeyRecord) {
         if let digest = digests.removeValue(forKey: key.id) { keys[digest] = nil }
         keysOfProject[key.project]?.remove(key.id)
-    }
-}
-
-extension RateIdentity {
-    /// The hash is secret, since Swift seeds its hashes differently in each process.
-    init(_ subject: RateFigures.Subject, _ name: String, high: UInt64 = 0, low: UInt64 = 0) {
-        var hasher = Hasher()
-        hasher.combine(subject)
-        hasher.combine(name)
-        hasher.combine(high)
-        hasher.combine(low)
-        self.init(UInt64(bitPattern: Int64(hasher.finalize())))
-    }
-
-    init(user: [UInt8], of project: ProjectID) {
-        var hasher = Hasher()
-        hasher.combine(RateFigures.Subject.user)
-        hasher.combine(project)
-        user.withUnsafeBytes { hasher.combine(bytes: $0) }
-        self.init(UInt64(bitPattern: Int64(hasher.finalize())))
     }
 }

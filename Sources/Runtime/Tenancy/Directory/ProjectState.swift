@@ -21,7 +21,7 @@ final class ProjectState: Sendable {
     let scoreRation = ScoreRation()
 
     init(_ id: ProjectID, listedIn list: ServedProjects) {
-        identity = RateIdentity(.project, id.text)
+        identity = LimitHasher().identity(.project, id.text)
         served = ServedCounter(of: id, in: list)
     }
 

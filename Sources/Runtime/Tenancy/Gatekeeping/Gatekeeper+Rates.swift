@@ -9,6 +9,8 @@ struct Subjects {
     var user: RateIdentity?
     var address: IPAddress?
 
+    var isLimited: Bool { project.isLimited || key?.limit != nil }
+
     /// Counts admitted requests.
     func serve(_ count: Int) {
         project.state.served.count(requests: count)
@@ -22,6 +24,8 @@ struct SubjectClaims {
     private(set) var subjects = InlineArray<4, RateFigures.Subject>(repeating: .project)
     private(set) var count = 0
 
+    var all: [RateClaim] { (0..<count).compactMap { claims?[$0] } }
+
     mutating func add(_ subject: RateFigures.Subject, _ claim: RateClaim) {
         if count == 0 { claims = InlineArray(repeating: claim) } else { claims?[count] = claim }
         subjects[count] = subject
@@ -29,28 +33,67 @@ struct SubjectClaims {
     }
 }
 
+/// The state of the limit that a request came closest to (nil if it has no limit), or its denial.
+typealias RateCharge = Result<RateFigures?, Denial>
+
+/// How many commands are allowed, and the reason if some aren't.
+package typealias CommandCharge = (count: Int, denial: Denial?)
+
 extension Gatekeeper {
-    /// Charges the cost of a request to all of its limits, or to none. Returns the state of the limit that it came
-    /// closest to; nil if there is no limit.
-    func charge(_ subjects: Subjects, cost: Int) -> Result<RateFigures?, Denial> {
-        guard subjects.project.isLimited || subjects.key?.limit != nil else { return .success(nil) }
-        return charge(claims(of: subjects, cost: cost))
+    /// Charges the cost of a request to all of its limits, or to none. Nil if that needs `acquire`.
+    func charge(_ subjects: Subjects, cost: Int) -> RateCharge? {
+        guard subjects.isLimited else { return .success(nil) }
+        let list = claims(of: subjects, cost: cost)
+        guard let cluster, let claims = list.claims else { return chargeAlone(list) }
+        return cluster.take(claims.span.extracting(first: list.count)).map { result($0, list) }
     }
 
-    func charge(_ list: SubjectClaims) -> Result<RateFigures?, Denial> {
+    /// Charges a request, and waits for other nodes if necessary.
+    func acquire(_ list: SubjectClaims) async -> RateCharge {
+        guard let cluster, list.count > 0 else { return chargeAlone(list) }
+        return result(await cluster.acquire(list.all), list)
+    }
+
+    /// Charges as many commands as the limits allow, at most `count`. Nil if that needs `acquire`.
+    func charge(_ subjects: Subjects, upTo count: Int, needsCredit: Bool) -> CommandCharge? {
+        guard subjects.isLimited else { return (count, nil) }
+        guard let cluster else { return chargeAlone(subjects, upTo: count) }
+        let list = claims(of: subjects, cost: count)
+        guard let claims = list.claims else { return (count, nil) }
+        return cluster.take(claims.span.extracting(first: list.count), needsCredit: needsCredit).map {
+            commands($0, list)
+        }
+    }
+
+    func acquire(_ subjects: Subjects, upTo count: Int) async -> CommandCharge {
+        let list = claims(of: subjects, cost: count)
+        guard let cluster, list.count > 0 else { return chargeAlone(subjects, upTo: count) }
+        return commands(await cluster.acquire(list.all), list)
+    }
+
+    private func commands(_ allowance: RateAllowance, _ list: SubjectClaims) -> CommandCharge {
+        guard case .failure(let denial) = result(allowance, list) else { return (allowance.count, nil) }
+        return (allowance.count, denial)
+    }
+
+    private func result(_ allowance: RateAllowance, _ list: SubjectClaims) -> RateCharge {
+        guard let decision = allowance.decision, let claims = list.claims else { return .success(nil) }
+        let figures = figures(decision, list.subjects[allowance.claim], claims[allowance.claim].limit)
+        return decision.isAllowed ? .success(figures) : .failure(.rateLimited(figures))
+    }
+
+    private func chargeAlone(_ list: SubjectClaims) -> RateCharge {
         guard let claims = list.claims else { return .success(nil) }
         let decision = rates.decide(claims.span.extracting(first: list.count), now: clock.uptime())
         let figures = figures(decision.decision, list.subjects[decision.claim], claims[decision.claim].limit)
         return decision.isAllowed ? .success(figures) : .failure(.rateLimited(figures))
     }
 
-    /// Charges as many requests as the limits allow, at most `count`. Returns their number, and the reason if some were
-    /// refused.
-    func charge(_ subjects: Subjects, upTo count: Int) -> (count: Int, denial: Denial?) {
+    private func chargeAlone(_ subjects: Subjects, upTo count: Int) -> CommandCharge {
         var taken = 0
         var cost = count
         while taken < count {
-            switch charge(subjects, cost: cost) {
+            switch chargeAlone(claims(of: subjects, cost: cost)) {
             case .success:
                 taken += cost
                 // The first refused request is charged alone, to learn how long to wait.
@@ -64,7 +107,7 @@ extension Gatekeeper {
         return (taken, nil)
     }
 
-    private func claims(of subjects: Subjects, cost: Int) -> SubjectClaims {
+    func claims(of subjects: Subjects, cost: Int) -> SubjectClaims {
         let project = subjects.project
         var claims = SubjectClaims()
         if let limit = project.projectLimit {
@@ -83,8 +126,7 @@ extension Gatekeeper {
     }
 
     private func identity(of address: IPAddress, _ project: ProjectAccess) -> RateIdentity {
-        let limited = address.limited
-        return RateIdentity(.address, project.project.id.text, high: limited.high, low: limited.low)
+        hasher.identity(of: address, in: project.project.id.text)
     }
 
     private func figures(
@@ -100,16 +142,21 @@ extension Gatekeeper {
     }
 
     /// Returns whether an address has to wait after too many invalid tokens. With `fails`, counts another one.
-    func checkAddress(_ address: IPAddress?, of project: ProjectAccess, fails: Bool) -> Denial? {
+    func checkAddress(_ address: IPAddress?, of project: ProjectAccess, fails: Bool) async -> Denial? {
         guard let address, let limit = project.addressLimit else { return nil }
-        return checkFailures(of: identity(of: address, project), limit, fails: fails)
+        return await checkFailures(of: identity(of: address, project), limit, fails: fails)
     }
 
-    func checkFailures(of identity: RateIdentity, _ limit: RateLimit, fails: Bool) -> Denial? {
-        let now = clock.uptime()
-        let decision =
-            fails ? rates.decide(identity, limit, now: now) : rates.preview(identity, limit, now: now)
-        guard !decision.isAllowed else { return nil }
+    func checkFailures(of identity: RateIdentity, _ limit: RateLimit, fails: Bool) async -> Denial? {
+        let decision: RateDecision?
+        if let cluster {
+            decision =
+                await fails ? cluster.acquire(RateClaim(identity, limit)).decision : cluster.preview(identity, limit)
+        } else {
+            let now = clock.uptime()
+            decision = fails ? rates.decide(identity, limit, now: now) : rates.preview(identity, limit, now: now)
+        }
+        guard let decision, !decision.isAllowed else { return nil }
         return .rateLimited(figures(decision, .address, limit))
     }
 }

@@ -8,12 +8,16 @@ internal import Synchronization
 /// Authenticates and authorizes every request, and applies the rate limits.
 ///
 /// It works synchronously and from memory. Only a token that is invalid, unusual, or new and signed with a private key
-/// needs a task, because its check may have to fetch keys (docs/decisions/0074).
+/// needs a task, because its check may have to fetch keys (docs/decisions/0074). In a cluster, so does a request for
+/// which this node has no credit (docs/decisions/0096).
 package final class Gatekeeper: Service {
     let directory: AccessDirectory
     let pepper: KeyPepper
     let players: PlayerTokens
     let rates: RateTable
+    let hasher: LimitHasher
+    /// Nil on a standalone node.
+    package let cluster: ClusterLimits?
     let sessionSigner: SessionSigner
     let accounts = Mutex(AccountCache())
     /// Of requests whose project is unknown.
@@ -26,6 +30,8 @@ package final class Gatekeeper: Service {
     package struct Configuration: Sendable {
         /// The maximum of users, addresses, keys and projects with a rate, with 24 bytes for each.
         package var rateCapacity = 1 << 18
+        /// Whether limits are counted together with other nodes.
+        package var sharesLimits = false
         package var players = PlayerTokens.Configuration()
 
         package init() {}
@@ -41,6 +47,8 @@ package final class Gatekeeper: Service {
         clock = directory.clock
         start = clock.now()
         rates = RateTable(capacity: configuration.rateCapacity)
+        hasher = LimitHasher(secret: pepper.digest(of: "limits").bytes)
+        cluster = configuration.sharesLimits ? ClusterLimits(rates: rates, clock: clock) : nil
         players = PlayerTokens(configuration.players, fetcher: keySets, clock: directory.clock, logger: logger)
     }
 
@@ -53,6 +61,8 @@ package final class Gatekeeper: Service {
         case denied(Denial)
         /// Nothing was counted yet: call `verify`, and unless that denies it, judge the request again.
         case unverified(PlayerToken)
+        /// Nothing was counted yet, because the coordinator of a limit must be asked. `admit` does that.
+        case deferred(@Sendable () async -> Verdict)
     }
 
     package func judge(_ request: AccessRequest) -> Verdict {
@@ -111,8 +121,31 @@ package final class Gatekeeper: Service {
     func judge(_ caller: Caller, _ subjects: Subjects, _ bytes: AccessBytes, _ request: AccessRequest, _ now: Timestamp)
         -> Verdict
     {
+        let mayUse = bytes.leaderboard.map { caller.mayUse(leaderboard: $0) } ?? true
+        // The limits come first, so that they also count requests without permission.
+        let charged: RateCharge? =
+            subjects.project.addresses.admit(request.address)
+            ? charge(subjects, cost: request.cost) : .failure(.addressDenied)
+        guard let charged else { return deferring(caller, subjects, request, mayUse: mayUse) }
+        return conclude(charged, caller, subjects, request, mayUse: mayUse, now)
+    }
+
+    @inline(never)
+    private func deferring(_ caller: Caller, _ subjects: Subjects, _ request: AccessRequest, mayUse: Bool) -> Verdict {
+        .deferred { [self] in
+            let charged = await acquire(claims(of: subjects, cost: request.cost))
+            return conclude(charged, caller, subjects, request, mayUse: mayUse, clock.now())
+        }
+    }
+
+    /// - Parameter mayUse: whether the caller may use the request's leaderboard
+    @inline(__always)
+    private func conclude(
+        _ charged: RateCharge, _ caller: Caller, _ subjects: Subjects, _ request: AccessRequest, mayUse: Bool,
+        _ now: Timestamp
+    ) -> Verdict {
         if let country = request.country { subjects.note(country) }
-        let verdict = decide(caller, subjects, bytes, request, now)
+        let verdict = decide(charged, caller, subjects.project, request, mayUse: mayUse, now)
         if case .denied = verdict {
             subjects.count(request.cost, refused: request.cost)
         } else {
@@ -124,18 +157,16 @@ package final class Gatekeeper: Service {
     }
 
     private func decide(
-        _ caller: Caller, _ subjects: Subjects, _ bytes: AccessBytes, _ request: AccessRequest, _ now: Timestamp
+        _ charged: RateCharge, _ caller: Caller, _ project: ProjectAccess, _ request: AccessRequest, mayUse: Bool,
+        _ now: Timestamp
     ) -> Verdict {
-        let project = subjects.project
-        guard project.addresses.admit(request.address) else { return .denied(.addressDenied) }
-        // The limits come first, so that they also count requests without permission.
         let figures: RateFigures?
-        switch charge(subjects, cost: request.cost) {
+        switch charged {
         case .success(let known): figures = known
         case .failure(let denial): return .denied(denial)
         }
         guard caller.hasScope(for: request) else { return .denied(.missingScope(request.scope)) }
-        if let id = bytes.leaderboard, !caller.mayUse(leaderboard: id) { return .denied(.foreignLeaderboard) }
+        guard mayUse else { return .denied(.foreignLeaderboard) }
         if let denial = countInMonth(project, request.cost, now) { return .denied(denial) }
         return .admitted(caller, figures)
     }

@@ -20,6 +20,8 @@ package struct Pass: Sendable {
         caller = key.caller
     }
 
+    fileprivate var subjects: Subjects { Subjects(project: key.project, key: key, user: nil, address: address) }
+
     fileprivate mutating func renew(_ key: KeyAccess, _ generation: UInt64) {
         self.key = key
         self.generation = generation
@@ -60,27 +62,38 @@ extension Gatekeeper {
         return nil
     }
 
-    /// Charges up to `count` commands to the limits. Returns how many are allowed, and the reason if some aren't.
-    package func charge(_ pass: Pass, upTo count: Int) -> (count: Int, denial: Denial?) {
-        let subjects = Subjects(project: pass.key.project, key: pass.key, user: nil, address: pass.address)
-        let outcome = take(subjects, upTo: count)
-        // Only one of the refused commands is counted: the client gets the error and sends the others again.
-        let refused = outcome.denial == nil ? 0 : 1
-        subjects.count(outcome.count + refused, refused: refused)
-        if outcome.count > 0 { subjects.serve(outcome.count) }
-        return outcome
+    /// Charges up to `count` commands to the limits. Nil, without a charge, if that needs `acquire`.
+    package func chargeAtOnce(_ pass: Pass, upTo count: Int) -> CommandCharge? {
+        let subjects = pass.subjects
+        return charge(subjects, upTo: count, needsCredit: true).map { record($0, subjects) }
+    }
+
+    /// Charges up to `count` commands, and waits for other nodes if necessary.
+    package func acquire(_ pass: Pass, upTo count: Int) async -> CommandCharge {
+        record(await acquire(pass.subjects, upTo: count), pass.subjects)
+    }
+
+    /// Charges up to `count` commands that have already run, by what this node knows.
+    package func charge(_ pass: Pass, upTo count: Int) -> CommandCharge {
+        let subjects = pass.subjects
+        return record(charge(subjects, upTo: count, needsCredit: false) ?? (count, nil), subjects)
     }
 
     /// Counts those of the allowed commands that only read.
     package func note(reads count: Int, of pass: Pass) { pass.key.project.state.served.count(reads: count) }
 
-    private func take(_ subjects: Subjects, upTo count: Int) -> (count: Int, denial: Denial?) {
-        let project = subjects.project
-        var allowed = count
-        var denial: Denial?
-        if project.isLimited || subjects.key?.limit != nil { (allowed, denial) = charge(subjects, upTo: count) }
-        guard project.requestsPerMonth != nil, allowed > 0 else { return (allowed, denial) }
-        if let refusal = countInMonth(project, allowed, clock.now()) { return (0, refusal) }
-        return (allowed, denial)
+    /// Applies the monthly limit, and counts the usage.
+    private func record(_ charged: CommandCharge, _ subjects: Subjects) -> CommandCharge {
+        var outcome = charged
+        if subjects.project.requestsPerMonth != nil, charged.count > 0,
+            let refusal = countInMonth(subjects.project, charged.count, clock.now())
+        {
+            outcome = (0, refusal)
+        }
+        // Only one of the refused commands is counted: the client gets the error and sends the others again.
+        let refused = outcome.denial == nil ? 0 : 1
+        subjects.count(outcome.count + refused, refused: refused)
+        if outcome.count > 0 { subjects.serve(outcome.count) }
+        return outcome
     }
 }

@@ -21,16 +21,16 @@ extension Gatekeeper {
         _ proof: LoginProof, for id: ProjectID, from address: IPAddress?
     ) async -> Result<String, LoginFailure> {
         guard let project = directory.project(id) else { return .failure(.denied(.invalidCredential)) }
-        if let denial = loginDenial(project, address) { return .failure(.denied(denial)) }
-        if let denial = checkTickets(proof, id, address, fails: false) { return .failure(.denied(denial)) }
+        if let denial = await loginDenial(project, address) { return .failure(.denied(denial)) }
+        if let denial = await checkTickets(proof, id, address, fails: false) { return .failure(.denied(denial)) }
         do throws(LoginFailure) {
             let user = try await self.user(provenBy: proof, in: project)
             return .success(user)
         } catch {
             if case .refused = error, project.project.settings.steam != nil {
-                _ = checkTickets(proof, id, address, fails: true)
+                _ = await checkTickets(proof, id, address, fails: true)
             }
-            return .failure(record(error, in: project, from: address))
+            return .failure(await record(error, in: project, from: address))
         }
     }
 
@@ -59,26 +59,27 @@ extension Gatekeeper {
     private static let refusedTicketRate = Rate(requests: 60, seconds: 3600, burst: 20)
 
     /// Each ticket uses the publisher's quota at Steam, so invalid ones are limited even without an `address_rate`.
-    private func checkTickets(_ proof: LoginProof, _ id: ProjectID, _ address: IPAddress?, fails: Bool) -> Denial? {
-        guard case .steamTicket = proof, let network = address?.limited, let limit = Self.refusedTicketRate.limit else {
+    private func checkTickets(_ proof: LoginProof, _ id: ProjectID, _ address: IPAddress?, fails: Bool) async -> Denial?
+    {
+        guard case .steamTicket = proof, let address, let limit = Self.refusedTicketRate.limit else {
             return nil
         }
-        let identity = RateIdentity(.address, "\(id.text) steam", high: network.high, low: network.low)
-        return checkFailures(of: identity, limit, fails: fails)
+        let identity = hasher.identity(of: address, in: "\(id.text) steam")
+        return await checkFailures(of: identity, limit, fails: fails)
     }
 
     /// Why a project doesn't accept an attempt from this address.
-    func loginDenial(_ project: ProjectAccess, _ address: IPAddress?) -> Denial? {
+    func loginDenial(_ project: ProjectAccess, _ address: IPAddress?) async -> Denial? {
         if let denial = project.denial { return denial }
         guard project.addresses.admit(address) else { return .addressDenied }
         // A signature costs a thousand times as much as a key, so an address with too many invalid ones has to wait.
-        return checkAddress(address, of: project, fails: false)
+        return await checkAddress(address, of: project, fails: false)
     }
 
     /// Logs a failure for the dashboard, and counts it against the address.
-    func record(_ failure: LoginFailure, in project: ProjectAccess, from address: IPAddress?) -> LoginFailure {
+    func record(_ failure: LoginFailure, in project: ProjectAccess, from address: IPAddress?) async -> LoginFailure {
         if case .refused(let reason) = failure { project.state.refusals.note(.token, reason, at: clock.now()) }
-        return checkAddress(address, of: project, fails: true).map(LoginFailure.denied) ?? failure
+        return await checkAddress(address, of: project, fails: true).map(LoginFailure.denied) ?? failure
     }
 }
 

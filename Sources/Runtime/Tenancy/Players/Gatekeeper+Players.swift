@@ -13,7 +13,8 @@ extension Gatekeeper {
     func judge(
         player: Caller, of project: ProjectAccess, _ bytes: AccessBytes, _ request: AccessRequest, _ now: Timestamp
     ) -> Verdict {
-        let user = project.userLimit == nil ? nil : RateIdentity(user: player.userName ?? [], of: player.project)
+        let user =
+            project.userLimit == nil ? nil : hasher.identity(.user, player.project.text, user: player.userName ?? [])
         return judge(
             player, Subjects(project: project, key: nil, user: user, address: request.address), bytes, request, now)
     }
@@ -61,26 +62,30 @@ extension Gatekeeper {
         guard let project = directory.project(id) else {
             return directory.isStale ? .unavailable : .invalidCredential
         }
-        if let denial = loginDenial(project, token.address) { return denial }
+        if let denial = await loginDenial(project, token.address) { return denial }
         do throws(LoginFailure) {
             let parsed = try PlayerTokens.ParsedToken(signed, for: id)
             let identity = try await players.identify(parsed, in: project, at: clock.now())
             players.remember(identity, token.key, in: project)
             return nil
         } catch {
-            if case .denied(let denial) = record(error, in: project, from: token.address) { return denial }
+            if case .denied(let denial) = await record(error, in: project, from: token.address) { return denial }
             return .invalidCredential
         }
     }
 
-    /// Calls `judge`, and `verify` if necessary.
+    /// Calls `judge`, and waits for whatever it needs. The result is `admitted` or `denied`.
     package func admit(_ request: AccessRequest) async -> Verdict {
-        let verdict = judge(request)
-        guard case .unverified(let token) = verdict else { return verdict }
-        if let denial = await verify(token) { return .denied(denial) }
-        let second = judge(request)
+        var verdict = judge(request)
+        if case .unverified(let token) = verdict {
+            if let denial = await verify(token) { return .denied(denial) }
+            verdict = judge(request)
+        }
+        switch verdict {
+        case .admitted, .denied: return verdict
         // The project was changed at this moment.
-        if case .unverified = second { return .denied(.unavailable) }
-        return second
+        case .unverified: return .denied(.unavailable)
+        case .deferred(let finish): return await finish()
+        }
     }
 }

@@ -77,7 +77,7 @@ extension Gatekeeper {
     private static let scanRateOfProject = Rate(requests: 60, seconds: 60, burst: 30)
 
     /// Charges all limits of an action or none. Each action is counted separately.
-    package func charge(_ action: SessionAction, by caller: Caller, from address: IPAddress?) throws(Denial) {
+    package func charge(_ action: SessionAction, by caller: Caller, from address: IPAddress?) async throws(Denial) {
         let settings = sessionSettings(of: caller.project)
         let name = "\(caller.project.text) \(action.rawValue)"
         var claims = SubjectClaims()
@@ -85,14 +85,13 @@ extension Gatekeeper {
             if let limit = rate.limit { claims.add(subject, RateClaim(identity, limit)) }
         }
         let rate = action == .newGuest ? settings.guestRate ?? Self.guestRate : settings.accountRate ?? Self.accountRate
-        let network = address?.limited
         // With the rate in the identity, raising it helps at once.
         let counter = "\(name) \(rate.requests) \(rate.seconds)"
-        add(.address, RateIdentity(.address, counter, high: network?.high ?? 0, low: network?.low ?? 0), rate)
+        add(.address, hasher.identity(of: address, in: counter), rate)
         if action == .export || action == .erase {
-            add(.user, RateIdentity(.user, "\(name) \(caller.user ?? "")"), Self.scanRateOfPlayer)
-            add(.project, RateIdentity(.project, name), Self.scanRateOfProject)
+            add(.user, hasher.identity(.user, "\(name) \(caller.user ?? "")"), Self.scanRateOfPlayer)
+            add(.project, hasher.identity(.project, name), Self.scanRateOfProject)
         }
-        _ = try charge(claims).get()
+        _ = try await acquire(claims).get()
     }
 }

@@ -20,7 +20,9 @@ extension LeaderboardActions {
         _ id: String, _ definition: LeaderboardDefinition, by principal: Principal
     ) async throws -> Positioned<LeaderboardDescription> {
         let key = try checkNewID(id, by: principal)
-        return try await audited("leaderboard.create", id, by: principal) { try await service.create(key, definition) }
+        return try await audited("leaderboard.create", id, by: principal) {
+            try await createWithinQuota(key, definition, in: principal.project)
+        }
     }
 
     /// - Parameter version: the version to replace; by default that of `current`

@@ -12,7 +12,7 @@ package import Tenancy
 /// Actions throw `ActionError`, `ServiceError`, `FeedError`, `Denial` (for a key) and `AdminProblem` (for a member).
 package struct LeaderboardActions: Sendable {
     let service: any LeaderboardService
-    let gatekeeper: Gatekeeper
+    package let gatekeeper: Gatekeeper
     package let names: NameDirectory
     let audit: AuditWriter?
     let publications: Publications?

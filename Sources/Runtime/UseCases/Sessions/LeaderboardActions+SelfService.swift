@@ -11,7 +11,7 @@ extension LeaderboardActions {
     package func exportSelf(
         _ user: [UInt8], withEventsFrom history: (any EventHistory)?, by principal: Principal, from address: IPAddress?
     ) async throws -> PlayerExport {
-        try gatekeeper.charge(.export, by: principal.session(of: user), from: address)
+        try await gatekeeper.charge(.export, by: principal.session(of: user), from: address)
         return try await collectExport(of: user, isForPlayer: true, history, principal)
     }
 
@@ -19,7 +19,7 @@ extension LeaderboardActions {
     ///
     /// It takes no cursor: with a forged one, a cheater could erase their history and keep their entries.
     package func eraseSelf(_ user: [UInt8], by principal: Principal, from address: IPAddress?) async throws -> Int {
-        try gatekeeper.charge(.erase, by: principal.session(of: user), from: address)
+        try await gatekeeper.charge(.erase, by: principal.session(of: user), from: address)
         let account = try await accounts(of: principal).state(of: String(decoding: user, as: UTF8.self))
         let kind: ErasureKind = account.hasLogin ? .keepingBansAndSeats : .keepingBans
         var count = 0

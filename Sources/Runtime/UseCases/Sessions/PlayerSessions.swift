@@ -64,7 +64,7 @@ package struct PlayerSessions: Sendable {
 
     /// Links a login to the calling guest, and returns its id. Repeating it changes nothing.
     package func link(_ proof: LoginProof) async throws -> String {
-        try gatekeeper.charge(.link, by: caller, from: address)
+        try await gatekeeper.charge(.link, by: caller, from: address)
         let login = try await verify(proof)
         let state = try await changeOwnAccount(.link, Array(login.utf8))
         guard state.user == caller.userName else { throw SessionError.accountInUse }
@@ -73,7 +73,7 @@ package struct PlayerSessions: Sendable {
     }
 
     package func offerTransfer() async throws -> (code: String, seconds: Int) {
-        try gatekeeper.charge(.offerTransfer, by: caller, from: address)
+        try await gatekeeper.charge(.offerTransfer, by: caller, from: address)
         let code = TransferCode()
         _ = try await changeOwnAccount(.offerTransfer, code.digest(by: gatekeeper))
         return (code.text, AccountRequest.transferSeconds)
@@ -105,7 +105,7 @@ package struct PlayerSessions: Sendable {
         switch proof {
         case .newGuest:
             guard gatekeeper.sessionSettings(of: caller.project).allowsGuests else { throw SessionError.guestsDisabled }
-            try gatekeeper.charge(.newGuest, by: caller, from: address)
+            try await gatekeeper.charge(.newGuest, by: caller, from: address)
             return AccountState(user: Array(LoginNamespace.guest.user(UUID().uuidString.lowercased()).utf8))
         case .deviceSecret(let secret):
             guard let holder = gatekeeper.holder(ofDeviceSecret: secret, signingKey: signingKey),
@@ -123,7 +123,7 @@ package struct PlayerSessions: Sendable {
             }
             return state
         case .transferCode(let text):
-            try gatekeeper.charge(.redeemTransfer, by: caller, from: address)
+            try await gatekeeper.charge(.redeemTransfer, by: caller, from: address)
             guard let code = TransferCode(typed: text) else { throw SessionError.invalidTransferCode }
             let request = AccountRequest(.redeemTransfer, code.digest(by: gatekeeper), in: caller.project.text)
             return try await apply(request, ifUnknown: SessionError.invalidTransferCode)

@@ -4,10 +4,14 @@ import HummingbirdCore
 import JSON
 import NIOCore
 import PageParts
+import Tenancy
 import UseCases
 
 /// The single-use link that `laureld` and `laurel dashboard` print for the holder of a token.
 enum SignInLink {
+    /// That of the link which a node prints when it starts.
+    private static let lifetimeMax = Duration.seconds(600)
+
     static func create(_ visit: Visit) async throws -> Response {
         let header = visit.request.headers[.authorization] ?? ""
         let token = header.hasPrefix("Bearer ") ? String(header.dropFirst(7)) : ""
@@ -42,9 +46,11 @@ enum SignInLink {
         return try await visit.welcome(token: token)
     }
 
-    /// The operator must be able to sign in while the control database is down, so only this node remembers their links.
+    /// The operator must be able to sign in while the control database is down, so the nodes remember their links.
     private static func isFirstUse(of code: String, for token: String, _ visit: Visit) async throws -> Bool {
-        if try await visit.owner(ofToken: token) == .operator { return true }
+        if try await visit.owner(ofToken: token) == .operator {
+            return await visit.dashboard.actions.gatekeeper.isFirstUse(ofTicket: code, lifetime: lifetimeMax)
+        }
         return try await visit.accounts.redeem(signInLink: code)
     }
 }

@@ -19,10 +19,7 @@ extension GatewayResponder {
         if credential == nil, match.route.parameters.contains(.ticket),
             let ticket = try Query(query, for: match.route)[.ticket]
         {
-            guard let opened = tickets.open(ticket, at: clock.now()) else {
-                throw Problem(Denial.invalidCredential).with(
-                    detail: "The ticket was used before or is too old. Get another from /v1/live/tickets.")
-            }
+            guard let opened = tickets.open(ticket, at: clock.now()) else { throw .usedTicket }
             (credential, project) = opened
         }
         return AccessRequest(
@@ -39,12 +36,12 @@ extension GatewayResponder {
         case .admitted(let caller, let figures):
             let player = try await resolve(caller, access)
             return (player, figures)
-        case .denied(let denial): throw Problem(denial)
-        case .unverified: preconditionFailure("admit verifies")
+        case .denied(let denial): throw Problem(denial, of: access)
+        case .unverified, .deferred: preconditionFailure("admit decides")
         }
     }
 
-    private func credential(_ headers: HTTPFields) throws(Problem) -> String? {
+    func credential(_ headers: HTTPFields) throws(Problem) -> String? {
         if let key = headers.value(of: .apiKey) { return key }
         guard let authorization = headers.value(of: .authorization) else { return nil }
         guard let token = bearerToken(in: authorization) else {

@@ -52,6 +52,11 @@ extension GatewayResponder {
     private func live(_ inquiry: Inquiry, _ query: Query, _ keys: [LeaderboardKey]) async throws -> Response {
         let caller = inquiry.access.caller
         let headers = inquiry.request.headers
+        if let ticket = query[.ticket], try credential(headers) == nil {
+            guard await gatekeeper.isFirstUse(ofTicket: ticket, lifetime: LiveTickets.lifetime) else {
+                throw Problem.usedTicket
+            }
+        }
         // Positions of several boards can't be compared.
         let lastEvent = keys.count == 1 ? headers.value(of: .lastEventID) ?? query[.lastEvent] : nil
         let ids = keys.map(\.id)
@@ -84,13 +89,30 @@ extension GatewayResponder {
         guard let boards = configuration.liveBoards else {
             throw Problem(.unavailable, "This server sends no live boards.", retryAfter: 60)
         }
+        let slots = try await slots(for: visitor, addressCountMax: boards.addressCountMax)
         let watcher: Watcher
         do { watcher = try await boards.watch(sources, visitor) } catch let problem as LiveBoards.Problem {
             throw Problem(problem)
         }
         return Response(
             status: .ok, headers: [.contentType: "text/event-stream", .accelBuffering: "no"],
-            body: .live(LiveStream(watcher, of: boards)))
+            body: .live(LiveStream(watcher, of: boards, slots: slots)))
+    }
+
+    /// `LiveBoards` counts only this node's streams. The slots count those of the cluster.
+    private func slots(for visitor: LiveBoards.Visitor, addressCountMax: Int) async throws(Problem) -> [LimitSlot] {
+        var slots: [LimitSlot] = []
+        if let address = visitor.address {
+            guard let slot = await gatekeeper.streamSlot(ofAddress: address, max: addressCountMax) else {
+                throw Problem(LiveBoards.Problem.tooManyOfAddress(limit: addressCountMax))
+            }
+            slots.append(slot)
+        }
+        let countMax = Int(visitor.countMax ?? .max)
+        guard let slot = await gatekeeper.streamSlot(ofProject: visitor.project, max: countMax) else {
+            throw Problem(LiveBoards.Problem.tooManyOfProject(limit: countMax))
+        }
+        return slots + [slot]
     }
 
     /// What a query for `top` shows, to be watched.
@@ -177,6 +199,11 @@ extension GatewayResponder {
 }
 
 extension Problem {
+    static var usedTicket: Problem {
+        Problem(Denial.invalidCredential).with(
+            detail: "The ticket was used before or is too old. Get another from /v1/live/tickets.")
+    }
+
     fileprivate init(_ problem: LiveBoards.Problem) {
         switch problem {
         case .tooManyOfProject(let limit):

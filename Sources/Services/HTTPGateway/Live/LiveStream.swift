@@ -4,16 +4,19 @@ import HummingbirdCore
 import NIOCore
 import NodeCalls
 import ServiceLifecycle
+import Tenancy
 import Watching
 
 /// The events of one connection that watches boards. The connection counts until this is given up.
 final class LiveStream: Sendable {
     let watcher: Watcher
     private let boards: LiveBoards
+    private let slots: [LimitSlot]
 
-    init(_ watcher: Watcher, of boards: LiveBoards) {
+    init(_ watcher: Watcher, of boards: LiveBoards, slots: [LimitSlot]) {
         self.watcher = watcher
         self.boards = boards
+        self.slots = slots
     }
 
     deinit { boards.remove(watcher) }

@@ -1,6 +1,20 @@
+internal import NIOCore
+import NodeCalls
 internal import Tenancy
 
 extension RedisConnection {
+    /// Checks the rate limits once for all remaining commands of the batch.
+    func charge(_ count: Int) {
+        if let charge = earlyCharge.take() { return allow(charge) }
+        guard let pass = session.pass else { return allow((count, nil)) }
+        if let charge = shared.gatekeeper.chargeAtOnce(pass, upTo: count) { return allow(charge) }
+        isBusy = shared.background.run { [self] in
+            let charge = await shared.gatekeeper.acquire(pass, upTo: count)
+            eventLoop.execute { self.chargeArrived(charge) }
+        }
+        if !isBusy { allow((0, .unavailable)) }
+    }
+
     /// Counts direct reads and errors, and those that the session has counted.
     func note(reads: Int = 0, errors: Int = 0) {
         let (reads, errors) = (reads + session.readCount, errors + session.errorCount)

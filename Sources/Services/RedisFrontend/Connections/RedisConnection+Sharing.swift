@@ -32,7 +32,7 @@ extension RedisConnection: DirectReader {
         guard let pass = session.pass, pass.caller.directRights.allow(first),
             let reference = keyCache.reference(request.key, project: pass.caller.project.text)
         else { return nil }
-        let charge = shared.gatekeeper.charge(pass, upTo: count)
+        guard let charge = shared.gatekeeper.chargeAtOnce(pass, upTo: count) else { return nil }
         guard charge.count == count, case .none = charge.denial else {
             earlyCharge = charge
             return nil

@@ -28,7 +28,7 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
     var socket: (any DirectSocket)?
     var readAhead: ReadAhead?
     /// The result of a charge for commands that then couldn't join a shared run.
-    var earlyCharge: (count: Int, denial: Denial?)?
+    var earlyCharge: CommandCharge?
     private var isInOutbox = false
     private(set) var parser: CommandParser
     var session: ClientSession
@@ -38,6 +38,7 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
     private var isBatchLeft = false
     /// The rate limits allow the batch's commands up to this index. The others get `refusal`.
     private var allowedCount = 0
+    private var isCharged = false
     private var refusal = ByteBuffer()
     private let run: CommandRun
     private var isRunning = false
@@ -246,16 +247,15 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
         defer { isWorking = false }
         while !isBusy, !isEnding, isWritable, context != nil {
             if isBatchLeft {
-                takeCommands()
+                if isCharged { takeCommands() } else { charge(batch.count - next) }
                 continue
             }
             // A violation stays among the pending bytes.
             if parser.pendingByteCount == 0 { return }
             var problem: ProtocolError?
             do throws(ProtocolError) { _ = try parser.next(into: batch) } catch { problem = error }
-            (next, declinedEnd) = (0, 0)
+            (next, declinedEnd, isCharged) = (0, 0, false)
             isBatchLeft = !batch.isEmpty
-            if isBatchLeft { charge() }
             if !isBatchLeft {
                 if let problem { fail(problem) }
                 return
@@ -263,13 +263,20 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
         }
     }
 
-    /// Checks the rate limits once for all remaining commands of the batch.
-    private func charge() {
-        let wanted = batch.count - next
-        let (count, denial) =
-            earlyCharge.take() ?? session.pass.map { shared.gatekeeper.charge($0, upTo: wanted) } ?? (wanted, nil)
-        allowedCount = next + count
-        guard let denial else { return }
+    /// Takes the commands that waited for their charge, as `work` would have, even if the client has since closed.
+    func chargeArrived(_ charge: CommandCharge) {
+        allow(charge)
+        (isBusy, isWorking) = (false, true)
+        takeCommands()
+        isWorking = false
+        if isEnding || context == nil { blockedPop?.cancel() }
+        work()
+        send()
+    }
+
+    func allow(_ charge: CommandCharge) {
+        (allowedCount, isCharged) = (next + charge.count, true)
+        guard let denial = charge.denial else { return }
         var writer = ReplyWriter(version: session.version)
         writer.error(CommandError(denial))
         refusal = writer.buffer
@@ -476,7 +483,7 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
         parser.limits.isAuthenticated = session.isAuthenticated
         if session.isAuthenticated { progressTimeout.noteProgress() }
         // Commands after AUTH in the same batch count towards the limits of the new API key.
-        if isOther, isBatchLeft { charge() }
+        if isOther { isCharged = false }
         if session.isClosing { isEnding = true }
         resume()
     }

@@ -2,6 +2,7 @@ internal import CommitLogs
 internal import Leaderboards
 internal import LogRecords
 internal import Logging
+internal import NIOCore
 import NodeCalls
 internal import Placement
 internal import ShardEngine
@@ -105,7 +106,15 @@ extension ShardActor {
     private func appendRecordInTurn() async throws(AppendError) {
         guard let pace = environment.ownership?.pace(of: id) else { return try await appendRecord() }
         let ticket = await pace.enter(at: environment.clock.uptime())
-        defer { pace.leave(ticket, at: environment.clock.uptime()) }
+        let (clock, start) = (environment.clock, environment.clock.uptime())
+        defer {
+            let rest = pace.rest(after: clock.uptime() - start)
+            if rest == .zero {
+                pace.leave(ticket, at: clock.uptime())
+            } else {
+                eventLoop.scheduleTask(in: TimeAmount(rest)) { pace.leave(ticket, at: clock.uptime()) }
+            }
+        }
         try await appendRecord()
     }
 

@@ -1,4 +1,5 @@
 internal import NATSClient
+internal import NIOCore
 
 /// The result of one attempt to append.
 enum AppendReply: Hashable {
@@ -65,7 +66,19 @@ extension AppendReply {
         }
     }
 
+    /// The sequence in the usual reply, `{"stream":"…","seq":1}`. Nil for any other, which takes the slow decoder.
+    private static func sequence(in bytes: UnsafeRawBufferPointer) -> UInt64? {
+        let (start, middle) = (#"{"stream":""#.utf8, #"","seq":"#.utf8)
+        let rest = bytes.dropFirst(start.count).drop { $0 != UInt8(ascii: "\"") }
+        guard bytes.starts(with: start), rest.starts(with: middle), rest.last == UInt8(ascii: "}") else { return nil }
+        return UInt64(String(decoding: rest.dropFirst(middle.count).dropLast(), as: UTF8.self))
+    }
+
     init(_ message: Message) {
+        if let sequence = message.payload.withUnsafeReadableBytes(Self.sequence), sequence > 0 {
+            self = .stored(sequence, isDuplicate: false)
+            return
+        }
         guard let reply = JetStreamAPI.decode(JetStreamAPI.PublishReply.self, message.payload) else {
             self = .unreadable("the reply isn't valid JSON")
             return

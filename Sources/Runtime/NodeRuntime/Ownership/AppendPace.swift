@@ -1,3 +1,4 @@
+internal import Glibc
 internal import Synchronization
 
 /// Limits how many records are on their way to a log group. Commands for other shards meanwhile join the records that
@@ -16,6 +17,17 @@ final class AppendPace: Sendable {
     private let state = Mutex(State())
     private let atOnce: Int
 
+    /// Candidates under measurement: batches, rest in per cent, longest rest in ms, one pace for all groups.
+    static let trial = (getenv("APPEND_TRIAL").map { String(cString: $0) } ?? "1 0 0 0").split(separator: " ").map {
+        Int($0) ?? 0
+    }
+
+    /// For how long a record keeps its place after an append that took `time`.
+    func rest(after time: Duration) -> Duration {
+        guard state.withLock({ $0.places.count + $0.waiting.count > atOnce }) else { return .zero }
+        return min(time * Self.trial[1] / 100, .milliseconds(Self.trial[2]))
+    }
+
     static let keptFor: Duration = .milliseconds(100)
 
     init(atOnce: Int = 2) { self.atOnce = atOnce }
@@ -26,7 +38,7 @@ final class AppendPace: Sendable {
     func enter(at now: Duration) async -> UInt64 {
         await withCheckedContinuation { continuation in
             let ticket: UInt64? = state.withLock { state in
-                guard state.places.count < atOnce else {
+                guard state.places.count < atOnce, state.waiting.isEmpty else {
                     state.waiting.append(continuation)
                     return nil
                 }
@@ -45,7 +57,10 @@ final class AppendPace: Sendable {
         let next = state.withLock { state in
             change(&state)
             var next: [(CheckedContinuation<UInt64, Never>, UInt64)] = []
-            let count = min(atOnce - state.places.count, state.waiting.count)
+            let count =
+                Self.trial[0] == 1
+                ? (state.places.isEmpty ? state.waiting.count : 0)
+                : min(atOnce - state.places.count, state.waiting.count)
             guard count > 0 else { return next }
             for continuation in state.waiting.prefix(count) { next.append((continuation, state.take(at: now))) }
             state.waiting.removeFirst(count)

@@ -136,16 +136,23 @@ extension ShardKeeper {
     private func take(_ progress: LogProgress, of place: Int) async {
         defer { completeness[place].read(upTo: progress.next) }
         let parts = Dictionary(grouping: progress.entries, by: \.record.shard).sorted { $0.key < $1.key }
-        for (id, entries) in parts where Int(id.number) < shards.count {
-            let shard = shards[Int(id.number)]
-            await saw(LastWord(entries[entries.count - 1]), of: shard)
-            feed?.put(entries, of: id)
-            do throws(RecoveryError) {
-                try await shard.apply(entries)
-                noteIfReceived(id)
-            } catch {
-                await note(error, at: shard)
+        // Together, the shards share the cost of waking their event loops and the threads that apply records.
+        await withDiscardingTaskGroup { group in
+            for (id, entries) in parts where Int(id.number) < shards.count {
+                let shard = shards[Int(id.number)]
+                group.addTask { await self.take(entries, of: shard) }
             }
+        }
+    }
+
+    private func take(_ entries: [LogEntry], of shard: ShardActor) async {
+        await saw(LastWord(entries[entries.count - 1]), of: shard)
+        feed?.put(entries, of: shard.id)
+        do throws(RecoveryError) {
+            try await shard.apply(entries)
+            noteIfReceived(shard.id)
+        } catch {
+            await note(error, at: shard)
         }
     }
 

@@ -92,10 +92,10 @@ class ClusterLimits(unittest.TestCase):
         self.assertEqual(self.request(0, key, "/v1/leaderboards", {"id": "race"}, "127.0.0.9").status, 201)
         return key
 
-    def assert_admits(self, limit, send, status=200):
+    def assert_admits(self, limit, send):
         statuses = self.statuses(4 * limit, send)
-        self.assertEqual(set(statuses), {status, 429})
-        self.assertTrue(limit <= statuses[status] <= 1.2 * limit, statuses)
+        self.assertEqual(set(statuses), {200, 429})
+        self.assertTrue(limit <= statuses[200] <= 1.2 * limit, statuses)
 
     def test_a_key_through_all_nodes_or_one(self):
         self.project("keys")
@@ -116,7 +116,7 @@ class ClusterLimits(unittest.TestCase):
         self.project("guests", sessions={"guests": True, "guest_rate": daily(5)})
         key = self.nodes.administer("POST /projects/guests/keys", {"name": "game", "scopes": ["publishable"]})["key"]
         self.key("guests")
-        self.assert_admits(5, lambda node: self.request(node, key, "/v1/sessions", {}), 201)
+        self.assert_admits(5, lambda node: self.request(node, key, "/v1/sessions", {}))
 
     def test_redis_pipelines(self):
         unlimited = self.project("pipes")

@@ -1,6 +1,7 @@
 import Clustering
 import NodeCalls
 import NodeRuntime
+import Placement
 import ServiceLifecycle
 import ShardModel
 import TaskGroups
@@ -34,7 +35,7 @@ struct HoldingsExchange: PeerHandler, Service {
 
     /// The shards of a node that doesn't respond keep their last counts.
     private func fetch(after cursors: [UInt64: HoldingsCursor]) async -> [UInt64: HoldingsCursor] {
-        let peers = membership.shardNodes.filter { $0 != node.configuration.node }
+        let peers = membership.shardNodes.map(\.id.number).filter { $0 != node.configuration.node }
         let next = await peers.concurrentMap { peer -> HoldingsCursor in
             let cursor = cursors[peer] ?? .start
             guard let bytes = try? await links.call(Self.operation, cursor.encoded, to: peer, within: .seconds(1)),

@@ -17,8 +17,12 @@ struct LimitExchange: LimitPeers, PeerHandler, Service {
 
     func run() async { await cancelWhenGracefulShutdown { await limits.run(with: self) } }
 
-    /// Leaves out gateways, which come and go with the load.
-    func candidates() -> [UInt64] { membership.shardNodes }
+    /// Leaves out gateways, which come and go with the load, and if possible the nodes that are dedicated to tenants.
+    func candidates() -> [UInt64] {
+        let all = membership.shardNodes
+        let shared = all.filter(\.pool.isEmpty)
+        return (shared.isEmpty ? all : shared).map(\.id.number)
+    }
 
     func send(_ request: [UInt8], to node: UInt64) async -> [UInt8]? {
         try? await links.call(Self.operation, request, to: node, within: timeout)
@@ -40,5 +44,5 @@ struct LimitExchange: LimitPeers, PeerHandler, Service {
 
 extension GossipMembership {
     /// The present nodes that aren't gateways.
-    var shardNodes: [UInt64] { members().filter { $0.isPresent && $0.weight > 0 }.map(\.id.number) }
+    var shardNodes: [ClusterMember] { members().filter { $0.isPresent && $0.weight > 0 } }
 }

@@ -1,7 +1,7 @@
 """Writes the data of Foundation's Unicode library without other languages than English: unicode_data.py LIBRARY OBJECT.
 
-Laurel takes only the names and fallback rules of time zones from it. The names of months, units and countries in all languages would be a
-third of each program. Prints the symbol that OBJECT replaces, for the linker's --wrap.
+Laurel takes only time zones, normalization and lookalike characters from it. The names of months, units and countries in all languages
+would be a third of each program. Prints the symbol that OBJECT replaces, for the linker's --wrap.
 
 The format is that of ICU's common data: a header, the number of items, for each the offsets of its name and its content, the
 names, the contents. ICU's own tool, icupkg, refuses a table with this many names.
@@ -16,8 +16,9 @@ from pathlib import Path
 
 MEMBER = "icu_packaged_data.cpp.o"
 ALIGNMENT = 16
-# A locale, a dictionary for breaking lines, a legacy encoding, or transliteration.
-UNUSED = re.compile(rb"/(?!(en|en_001|en_US|en_US_POSIX|res_index)\.res)[a-z]{2,3}(_\w*)?\.res$|\.(dict|cnv)$|/translit/")
+# A locale, a legacy encoding, the names of characters, or rules for breaking, sorting and transliterating text.
+UNUSED = re.compile(
+    rb"/(?!(en|en_001|en_US|en_US_POSIX|res_index)\.res)[a-z]{2,3}(_\w*)?\.res$|\.cnv$|/unames\.icu$|/(brkitr|coll|translit)/")
 
 
 def items_of(table: bytes) -> dict[bytes, bytes]:

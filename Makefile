@@ -51,6 +51,7 @@ dashboard = $(if $(LAUREL_ADMIN)$(LAUREL_CONFIG)$(findstring --admin,$(ARGS))$(f
 .PHONY: bench-all bench-tenfold bench-cluster gossip-curves load torture tree package install image chart test-deploy test-godot sdks reference
 .PHONY: torture-analytics torture-webhooks torture-cluster drill fuzz walkthrough sheets clean quick test-tools test-build
 .PHONY: test-long test-large-writes costs twin twin-cluster bench-launch backup-tools bench-backup bench-names bench-tls bench-device bench-filter bench-follow dead-disks
+.PHONY: bench-neighbours
 
 help: ## List these targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-18s  %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -259,6 +260,11 @@ bench-follow: cli ## Move a million members from Redis and Valkey under 2,000 wr
 	$(build) $(release) --product laureld
 	.ci/strip .build-release/release/laureld $(bin)
 	SDK_PATIENCE=600 PYTHONPATH=Tests/API:Tests/SDKs:cluster /usr/bin/python3 -B loadtest/migration/follow.py $(ARGS)
+
+bench-neighbours: cli ## Measure how long another project waits during slow scripts and large Redis writes
+	$(build) $(release) --product laureld
+	.ci/strip .build-release/release/laureld $(bin)
+	PYTHONPATH=Tests/API:Tests/SDKs:cluster /usr/bin/python3 -B loadtest/migration/neighbours.py $(ARGS)
 
 dead-disks: backup-tools ## Destroy a loaded node 20 times, restore it from S3, and check it against a ledger
 	PYTHONPATH=Tests/API:Tests/SDKs:cluster /usr/bin/python3 -B loadtest/backups/dead_disks.py $(ARGS)

@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import Any
 
 from ports import free_ports
-from stage import eventually
+from stage import PROGRAMS, eventually, run
 from sweep.clients import ErrorReply, RedisClient
 from twin.client import Client
 from twin.servers import Cluster, Standalone
@@ -155,7 +155,7 @@ class Scripts(Nodes):
 class ClusterScripts(Scripts):
     kind = Cluster
 
-    def test_scripts_stay_atomic_during_moves_and_a_crash(self) -> None:
+    def test_scripts_stay_atomic_during_moves_a_division_and_a_crash(self) -> None:
         key, done = self.make_project("moving"), threading.Event()
         groups = [[f"counter{group}:{number}" for number in range(4)] for group in range(8)]
         source = "local n = {} for i, key in ipairs(KEYS) do n[i] = redis.call('INCR', key) end return n"
@@ -186,6 +186,8 @@ class ClusterScripts(Scripts):
                     pool.submit(repeat, self.connect(key, node), keys)
                 for shard in range(2):
                     move(shard)
+                run(PROGRAMS / "laurel", "shards", "divide", "--to", "8", "--yes", "--admin", f"127.0.0.1:{self.servers.admin}",
+                    "--token", f"@{self.servers.data(0)}/operator.key")
                 self.servers.kill()
             finally:
                 done.set()
@@ -205,11 +207,39 @@ class StandaloneScripts(Nodes):
 
     def test_other_projects_are_served_while_a_script_runs(self) -> None:
         busy, other = (self.connect(self.make_project(name)) for name in ("busy", "neighbour"))
-        busy.socket.sendall(b'EVAL "while true do redis.call([[GET]], KEYS[1]) end" 1 a\r\n')
-        for _ in range(5):
-            self.assertEqual(other.pipeline([["ZCARD", f"key{number}"] for number in range(32)]), [0] * 32)
-        self.assertEqual(select.select([busy.socket], [], [], 0)[0], [], "the script ended first")
-        self.expect_error(busy.read(), "time limit")
+
+        def rounds_during_a_script() -> int:
+            busy.socket.sendall(b'EVAL "while true do redis.call([[GET]], KEYS[1]) end" 1 a\r\n')
+            count = 0
+            while count < 6 and not select.select([busy.socket], [], [], 0)[0]:
+                self.assertEqual(other.pipeline([["ZCARD", f"key{number}"] for number in range(32)]), [0] * 32)
+                count += 1
+            self.expect_error(busy.read(), "time limit")
+            return count
+
+        # A slow client may miss a whole script, but no client gets this far during one that blocks its event loop.
+        eventually(lambda: rounds_during_a_script() == 6)
+
+    def test_slow_scripts_read_their_own_writes(self) -> None:
+        chance = random.Random(93)
+        model, client = (self.connect(self.make_project(name)) for name in ("plain~redis", "paused~redis"))
+        forms = [*FORMS, *["ZADD k GT CH n n", "ZINCRBY k n n", "ZSCORE k n"] * 4, "ZRANK k n", "RENAME k k", "KEYS k"]
+        for _ in range(25):
+            commands = [[{"k": chance.choice("ab"), "n": chance.choice("123")}.get(word, word) for word in form.split()]
+                        for form in ["DEL k", *chance.choices(forms, k=8)]]
+            source = "".join(f"r[#r + 1] = redis.pcall{tuple(words)}" + SLOW.replace("1e6", "1e5") for words in commands)
+            self.assertEqual(client.ask(*evaluate(f"local r = {{}} {source} return r", [])), model.pipeline(commands), commands)
+
+    def test_the_writes_of_a_slow_script_count_towards_the_plan_together(self) -> None:
+        self.servers.administer("POST /plans", {"id": "small", "name": "Small", "quota": {"entries": 3}})
+        self.servers.administer("POST /tenants", {"id": "small", "name": "Small", "plan": "small"})
+        self.servers.administer("PUT /tenants/small/scripts", {"allowed": True})
+        self.servers.administer("POST /tenants/small/projects", {"id": "small~redis", "name": "Game"})
+        client = self.connect(self.make_key("small~redis", "read", "write", "admin"))
+        first, second = (f"redis.call('ZADD', '{key}', 1, 'ann', 2, 'bob')" for key in "ab")
+        self.expect_error(client.ask(*evaluate(first + SLOW + second, [])), "LIMIT")
+        self.assertEqual(client.pipeline([["DBSIZE"], evaluate(first, [])]), [0, None])
+        self.assertEqual(client.pipeline([evaluate("redis.call('DEL', 'a')" + SLOW + second, []), ["KEYS", "*"]]), [None, ["b"]])
 
     def test_a_script_at_a_limit_changes_nothing(self) -> None:
         key = self.make_project("limits")

@@ -28,6 +28,13 @@ package struct LeaderboardKey: Hashable, Comparable, Sendable, CustomStringConve
         left.id.hasSameBytes(as: right.id) && left.project == right.project
     }
 
+    /// Hashing the id as a string would normalize it first, which is slow for shelves and hidden keys: they aren't ASCII.
+    package func hash(into hasher: inout Hasher) {
+        hasher.combine(project)
+        var id = id
+        id.withUTF8 { hasher.combine(bytes: UnsafeRawBufferPointer($0)) }
+    }
+
     package static func < (left: LeaderboardKey, right: LeaderboardKey) -> Bool {
         left.project == right.project
             ? left.id.utf8.lexicographicallyPrecedes(right.id.utf8) : left.project < right.project

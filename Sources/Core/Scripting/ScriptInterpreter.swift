@@ -17,9 +17,6 @@ package import RESP
 
     deinit { unsafe sandbox_destroy(sandbox) }
 
-    /// The CPU time of the current thread, for the caller's `isOverdue`.
-    package static var cpuTime: Duration { .nanoseconds(sandbox_cpu_nanoseconds()) }
-
     /// Checks a script without running it.
     package func compile(_ script: Script, isOverdue: () -> Bool) throws(ScriptError) {
         var request = unsafe sandbox_request()

@@ -72,9 +72,3 @@ void interrupt_disable(void) {
     timer_delete(timer);
     pthread_sigmask(SIG_SETMASK, &previous_mask, NULL);
 }
-
-int64_t sandbox_cpu_nanoseconds(void) {
-    struct timespec now;
-    clock_gettime(CLOCK_THREAD_CPUTIME_ID, &now);
-    return now.tv_sec * INT64_C(1000000000) + now.tv_nsec;
-}

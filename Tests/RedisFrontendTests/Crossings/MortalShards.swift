@@ -127,6 +127,17 @@ final class MortalShards: SortedSetService, @unchecked Sendable {
         lock.withLock { _ in shards.contains { $0.holds.bars(LeaderboardKey(project: "p", id: id)) } }
     }
 
+    func change<Value>(beside id: String, _ body: (Shard, LeaderboardKey, inout RecordBuilder) throws -> Value) rethrows
+        -> Value
+    where Value: Sendable {
+        let key = LeaderboardKey(project: "p", id: id)
+        return try lock.withLock { _ in
+            let shard = shards[place(of: key).index]
+            var record = shard.makeRecord(at: now)
+            return try body(shard, key, &record)
+        }
+    }
+
     func changeOwners() { lock.withLock { _ in for shard in shards { shard.holdInterruptedProjects() } } }
 
     func refuseNewOperations() { lock.withLock { _ in for shard in shards { shard.mayUseNewOperations = false } } }

@@ -41,10 +41,13 @@ struct ShelfTests {
                 && shard.isAtRest(in: ShardLayout(count)) == (shard.moves.division?.stage != .divided))
     }
 
-    @Test("After a division, parent and child each have their own values")
+    @Test("After a division, parent and child each have their own values, and the locks of scripts on them")
     func division() throws {
         let (parent, layout) = (filled(keys), ShardLayout(from: 4, to: 8)!)
+        _ = parent.command { shard, record in for key in keys { shard.lock(key, for: 9, seed: 1, into: &record) } }
+        parent.checkpoint()
         let child = Shard(id: ShardID(7))
+        child.recordInTheMaking = 1
         var record = child.makeRecord(at: parent.now)
         let delivery = MoveOperation.delivering(
             try parcel(of: parent, for: 7), ParcelLabel(attempt: 1, number: 1), room: RecordRoom())
@@ -56,6 +59,10 @@ struct ShelfTests {
             try child.move(operation, preparation ?? MovePreparation(), into: &record)
         }
         expect(child, hasItsKeysAmong: 8)
+        let moved = keys.filter { ShardMap.place(of: $0, among: 8) == 7 }
+        #expect(keys.filter { child.holds.bars($0) && !child.holds.bars($0, for: 9) } == moved)
+        for key in moved { child.unlock(key, of: 9, into: &record) }
+        #expect(child.holds.isEmpty)
 
         try parent.restart()
         let end = MoveOperation.divide(Division(layout, .divided))
@@ -65,6 +72,7 @@ struct ShelfTests {
         expect(parent.shard, hasItsKeysAmong: 8)
         try parent.restart()
         expect(parent.shard, hasItsKeysAmong: 8)
+        #expect(keys.filter { !parent.shard.isLocked($0, for: 9) } == moved)
     }
 
     @Test("A shard that is made of several has one shelf with its values of all", arguments: [4, 6])

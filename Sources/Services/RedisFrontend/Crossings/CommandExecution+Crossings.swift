@@ -156,7 +156,7 @@ private struct CrossingVisit {
                 shard.remove(key.hidden(.footprint, step.crossing), into: &record)
             }
         case .skip(let number): once(number, &record) { _, _ in [] }
-        case .renew: shard.holds.renew(step.keys, of: step.holder)
+        case .renew: shard.holds.renew(step.holder)
         case .trial: answer.replies = CommandReplies(runner.tryOut(commands, &record))
         case .release: break
         }

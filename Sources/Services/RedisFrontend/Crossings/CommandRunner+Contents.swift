@@ -90,7 +90,7 @@ extension CommandRunner {
             for field in part.contents.fields { try requireLength(of: field.name, in: nil) }
         }
         try requireRoom(for: part, in: key)
-        let bans = try admitBans(of: part.contents.bannedMembers, under: key, &record)
+        let bans = try admitBans(of: part.bans, under: key, &record)
         let target = part.isFirst && part.isLast ? key : staged
         if part.isFirst {
             shard.remove(target, into: &record)

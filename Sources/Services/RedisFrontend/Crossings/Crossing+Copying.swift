@@ -19,19 +19,20 @@ extension Crossing {
     func transfer(_ origin: Origin, to key: LeaderboardKey, _ number: CrossingStep.Number, isMoved: Bool = false)
         async throws(ServiceError) -> (count: Int, failure: ByteBuffer?)
     {
-        var (cursor, isFirst, count) = (Optional(0), true, 0)
+        var (cursor, isFirst, count, bans) = (Optional(0), true, 0, [[UInt8]]())
         while let from = cursor {
             let page = try await page(of: origin, from: from)
             if case .key(_, .range) = origin, case .value = page.kind { return (0, ByteBuffer(.wrongType)) }
             guard page.isExact else { return (0, ByteBuffer(.noDouble)) }
             // It may expire on the way.
-            if page.kind == .nothing { isFirst = true }
+            if page.kind == .nothing { (isFirst, bans) = (true, []) }
+            bans += page.bannedMembers
             (cursor, count) = (page.next, page.count)
             let parts = page.parts(byteCountMax: partByteCountMax)
             for (index, contents) in parts.enumerated() {
+                let isLast = cursor == nil && index == parts.count - 1
                 let part = CrossingStep.Part(
-                    contents: contents, isFirst: isFirst, isLast: cursor == nil && index == parts.count - 1,
-                    isMoved: isMoved)
+                    contents: contents, isFirst: isFirst, isLast: isLast, isMoved: isMoved, bans: isLast ? bans : [])
                 let answer = try await ask(.store(part, footprint(number, at: key)), of: key)
                 if answer.isRepeated || answer.failure != nil { return (count, answer.failure) }
                 isFirst = false

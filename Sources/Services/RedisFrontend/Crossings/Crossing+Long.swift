@@ -9,6 +9,8 @@ internal import ShardModel
 extension Crossing {
     /// How many shards run a part at the same time.
     private static let concurrentPartCount = 4
+    /// Takes a few milliseconds if each command has its own key and footprint.
+    private static let partCommandCountMax = 256
     private static let intentByteCountMax = 64 << 20
 
     /// Like `run`.
@@ -93,7 +95,8 @@ extension Crossing {
 
     private func nextPart(of rest: ArraySlice<Numbered>) -> CrossingStep {
         func isAdmitted(_ piece: Numbered) -> Bool { piece.number.map(terms.admitted.contains) ?? false }
-        let fitting = rest.prefix(weighing: courier.configuration.partByteCount) { $0.command.stepByteCount }
+        let fitting = rest.prefix(Self.partCommandCountMax)
+            .prefix(weighing: courier.configuration.partByteCount) { $0.command.stepByteCount }
         let others = fitting.prefix { !isAdmitted($0) }
         let part = others.isEmpty ? fitting.prefix(1) : others
         let (request, numbers) = (

@@ -69,14 +69,20 @@ struct CrossingHolds: Sendable {
     func renew(withIntentBeside anchor: LeaderboardKey? = nil) async {
         let intent = anchor.map { [step(.renewIntent, on: [$0])] } ?? []
         while (try? await Task.sleep(for: Self.renewal)) != nil {
-            _ = await courier.send(portions.map { step(.renew, on: $0) } + intent)
+            // Older nodes renew only the keys that a step names.
+            let named = courier.areNodesCurrent ? groups.map { [$0[0]] } : portions
+            _ = await courier.send(named.map { step(.renew, on: $0) } + intent)
         }
     }
 
     /// Holds that can't be released lapse.
     mutating func release() async {
-        let held = portions.prefix(exchange(&heldCount, with: 0))
-        if !held.isEmpty { _ = await courier.send(held.map { step(.release, on: $0) }) }
+        var held = portions.prefix(exchange(&heldCount, with: 0))
+        while !held.isEmpty {
+            let round = held.prefix(weighing: 2 * Self.portionSize, \.count)
+            _ = await courier.send(round.map { step(.release, on: $0) })
+            held = held.dropFirst(round.count)
+        }
     }
 
     /// Sends the last steps, each for another shard. Keys are free as soon as their shard has taken its step, and so don't

@@ -1,4 +1,5 @@
 internal import Leaderboards
+internal import NIOCore
 import NodeCalls
 internal import ShardEngine
 internal import ShardModel
@@ -69,14 +70,18 @@ struct CrossingStep: Hashable, Sendable {
         let isLast: Bool
         /// It comes from another key, and so doesn't count towards the project's plan again.
         let isMoved: Bool
+        /// The members who inherit a ban. The last part has them all, so that a failed copy leaves none behind.
+        var bans: [[UInt8]] = []
     }
 
     /// Whether doing it twice is the same as doing it once.
     var isRepeatable: Bool {
         switch action {
-        case .hold, .read, .dropAside, .dropFootprints, .release, .renew, .skip, .admit, .renewIntent, .trial, .unlock,
+        case .hold, .read, .dropAside, .dropFootprints, .release, .renew, .skip, .renewIntent, .trial, .unlock,
             .survey:
             true
+        // Reservations add up.
+        case .admit(let request, _): request.commands.readableBytes == 0
         case .intend, .run, .store, .setAside, .putBack, .dropIntent, .intendPart, .runPart, .commit, .lock: false
         }
     }
@@ -135,7 +140,8 @@ extension CrossingStep.Action: PeerMessage {
             writer.writeCount(cursor)
             writer.writeCount(byteCount)
         case .store(let part, let number):
-            writer.write(UInt8(5))
+            writer.write(UInt8(part.bans.isEmpty ? 5 : 23))
+            if !part.bans.isEmpty { writer.write(members: part.bans) }
             part.contents.write(to: &writer)
             for flag in [part.isFirst, part.isLast, part.isMoved] { writer.write(flag: flag) }
             writer.writeOptional(count: number.map(Int.init))
@@ -169,15 +175,17 @@ extension CrossingStep.Action: PeerMessage {
     }
 
     init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        switch try reader.read(UInt8.self) {
+        let tag = try reader.read(UInt8.self)
+        switch tag {
         case 1: self = .intend(try reader.readArray())
         case 2: self = .hold(watched: try reader.readWatched(), isCareful: try reader.readFlag())
         case 3: self = .run(try reader.readValue(), try reader.readNumbers())
         case 4: self = .read(try reader.readValue(), cursor: try reader.readCount(), byteCount: try reader.readCount())
-        case 5:
+        case 5, 23:
+            let bans = tag == 5 ? [] : try reader.readMembers()
             let part = CrossingStep.Part(
                 contents: try reader.readValue(), isFirst: try reader.readFlag(), isLast: try reader.readFlag(),
-                isMoved: try reader.readFlag())
+                isMoved: try reader.readFlag(), bans: bans)
             self = .store(part, try reader.readOptionalNumber())
         case 6: self = .setAside(try reader.read())
         case 7: self = .putBack(try reader.read())
@@ -187,7 +195,10 @@ extension CrossingStep.Action: PeerMessage {
         case 11: self = .release
         case 12: self = .renew
         case 13: self = .skip(try reader.read())
-        case 14: self = .admit(try reader.readValue(), SetFate(rawValue: try reader.read()) ?? .changed)
+        case 14:
+            let commands: CommandsRequest = try reader.readValue()
+            guard let fate = SetFate(rawValue: try reader.read()) else { throw .invalid("fate of a set") }
+            self = .admit(commands, fate)
         case 15:
             self = .intendPart(try reader.readArray(), index: try reader.readCount(), isLast: try reader.readFlag())
         case 16: self = .runPart(try reader.readValue(), try reader.readNumbers())
@@ -209,8 +220,7 @@ extension CrossingStep.Scope: PeerMessage {
         case .all: writer.write(UInt8(2))
         case .members(let members):
             writer.write(UInt8(3))
-            writer.writeCount(members.count)
-            for member in members { writer.writeRun(member) }
+            writer.write(members: members)
         case .range(let command):
             writer.write(UInt8(4))
             command.write(to: &writer)
@@ -222,10 +232,7 @@ extension CrossingStep.Scope: PeerMessage {
         switch try reader.read(UInt8.self) {
         case 1: self = .outline
         case 2: self = .all
-        case 3:
-            var members: [[UInt8]] = []
-            for _ in 0..<(try reader.readCount()) { members.append(try reader.readArray()) }
-            self = .members(members)
+        case 3: self = .members(try reader.readMembers())
         case 4: self = .range(try reader.readValue())
         case 5: self = .aside(try reader.read())
         default: throw .invalid("what to read")
@@ -252,6 +259,11 @@ extension CrossingAnswer: PeerMessage {
 }
 
 extension ByteWriter {
+    fileprivate mutating func write(members: [[UInt8]]) {
+        writeCount(members.count)
+        for member in members { writeRun(member) }
+    }
+
     fileprivate mutating func write(_ tag: UInt8, _ number: CrossingStep.Number) {
         write(tag)
         write(number)
@@ -266,6 +278,12 @@ extension ByteWriter {
 }
 
 extension ByteReader {
+    fileprivate mutating func readMembers() throws(Problem) -> [[UInt8]] {
+        var members: [[UInt8]] = []
+        for _ in 0..<(try readCount()) { members.append(try readArray()) }
+        return members
+    }
+
     fileprivate mutating func readNumbers() throws(Problem) -> [CrossingStep.Number?] {
         var numbers: [CrossingStep.Number?] = []
         for _ in 0..<(try readCount()) { numbers.append(try readOptionalNumber()) }

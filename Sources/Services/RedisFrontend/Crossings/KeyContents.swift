@@ -34,9 +34,7 @@ struct KeyContents: Hashable, Sendable {
     var fields: [ValueField] = []
 
     /// As a record counts a field.
-    func byteCount(of field: ValueField) -> Int {
-        field.name.count * (marks(of: field).contains(.carriesBan) ? 2 : 1) + field.value.count + 24
-    }
+    func byteCount(of field: ValueField) -> Int { field.name.count + field.value.count + 24 }
 
     mutating func add(_ entry: ScoredMember, isHidden: Bool = false, carriesBan: Bool = false) {
         if !entry.isDouble { isExact = false }

@@ -29,8 +29,7 @@ final class StepWork<Value: Sendable>: ShardWork, @unchecked Sendable {
 
     /// Throws if the keys lie in several shards.
     func result(from service: any SortedSetService) async throws(ServiceError) -> Value {
-        let place = service.place(of: keys[0])
-        guard keys.dropFirst().allSatisfy({ service.place(of: $0) == place }) else { throw .keysAreScattered }
+        let place = try service.place(ofAll: keys)
         return try await withCheckedContinuation { continuation in
             self.continuation = continuation
             service.enqueue(self, at: place)
@@ -51,5 +50,14 @@ final class StepWork<Value: Sendable>: ShardWork, @unchecked Sendable {
     func run(_ step: ShardStep, into record: inout RecordBuilder) { value = body(step.shard, &record, step.seed) }
     func finish(_ result: Result<LogPosition, ServiceError>) {
         continuation?.resume(returning: result.map { _ in value! })
+    }
+}
+
+extension SortedSetService {
+    /// Throws if the keys lie in several shards, as they may after a division.
+    func place(ofAll keys: [LeaderboardKey]) throws(ServiceError) -> ShardPlace {
+        let first = place(of: keys[0])
+        guard keys.dropFirst().allSatisfy({ place(of: $0) == first }) else { throw .keysAreScattered }
+        return first
     }
 }

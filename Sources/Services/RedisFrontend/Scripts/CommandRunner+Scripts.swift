@@ -57,6 +57,7 @@ extension CommandRunner {
     /// A script looks after its own commands.
     func canRollBack(_ command: PreparedCommand) -> Bool {
         guard command.isWrite, !command.isScript else { return true }
+        if command.keys.allSatisfy({ shard.canRollBack($0, at: now) }) { return true }
         let places = command.name.definition.keyPlaces(in: command.arguments) ?? []
         return zip(command.keys, places).allSatisfy { $1.key.flags[0] == "RO" || shard.canRollBack($0, at: now) }
     }

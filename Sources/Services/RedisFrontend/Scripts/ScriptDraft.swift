@@ -7,8 +7,8 @@ internal import ShardModel
 
 /// The uncommitted writes of slow scripts. It blocks, so it belongs on a thread of a `ScriptPool`.
 ///
-/// Commands run during a `ShardLoan`, and each new loan begins by repeating the writes. In between, the project's keys in
-/// the shard are held. Invariant: outside a loan, the shard has either none of the writes or all.
+/// Commands run during a `ShardLoan`, which begins by repeating the earlier writes if its commands depend on them. Between
+/// loans, the project's keys in the shard are held. Invariant: outside a loan, the shard has either none of the writes or all.
 final class ScriptDraft {
     enum Problem {
         /// What the scripts have read may no longer be true.
@@ -21,6 +21,8 @@ final class ScriptDraft {
 
     private let scripts: SlowScripts
     private let isChanging: Bool
+    /// Whether every loan repeats the writes.
+    private let isEager: Bool
     private let holder = UInt64.random(in: 0 ... .max)
     private let seed = UInt64.random(in: 0 ... .max)
     /// What a loan waits for.
@@ -29,6 +31,11 @@ final class ScriptDraft {
     /// When the first of `seenKeys` expires.
     private var expiry: Timestamp?
     private var writes: [(command: PreparedCommand, reply: [UInt8], version: ProtocolVersion)] = []
+    /// Covers the first `undoneCount` writes, which are those of earlier loans.
+    private var undone = WriteSet()
+    private var undoneCount = 0
+    /// Whether the current loan lacks them.
+    private var isPartial = false
     /// What the current script has added to the record.
     private var writtenByteCount = 0
     private var loan: ShardLoan?
@@ -37,8 +44,8 @@ final class ScriptDraft {
     private var isHolding = false
     private var problem: Problem?
 
-    init(for scripts: SlowScripts) {
-        self.scripts = scripts
+    init(for scripts: SlowScripts, isEager: Bool) {
+        (self.scripts, self.isEager) = (scripts, isEager)
         isChanging = scripts.commands.contains(where: \.isWrite)
         neededKeys = Array(Set(scripts.commands.flatMap(\.keys) + scripts.watched.keys))
     }
@@ -55,7 +62,7 @@ final class ScriptDraft {
     }
 
     func run(_ command: PreparedCommand, in database: Int, _ reply: inout ReplyWriter) -> ScriptStop? {
-        perform { runner, record in
+        perform(command) { runner, record in
             for key in command.keys where !seenKeys.contains(key) {
                 if runner.isMissing(key) { return .needs(key) }
                 seenKeys.insert(key)
@@ -67,6 +74,8 @@ final class ScriptDraft {
             runner.reply.version = reply.version
             runner.drawSeed = command.isWrite ? seed &+ UInt64(writes.count) : nil
             let stop = runner.runUndoably(command, in: database, since: start - writtenByteCount, &record)
+            // The missing writes may have made room in the plan.
+            if isPartial, case .refused(let error)? = stop, error.isLimit { problem = .outdated }
             if record.byteCount > start { writes.append((command, Array(buffer: runner.reply.buffer), reply.version)) }
             writtenByteCount += record.byteCount - start
             reply.buffer.writeImmutableBuffer(runner.reply.buffer)
@@ -76,7 +85,7 @@ final class ScriptDraft {
 
     /// Keeps the writes, frees the keys and waits for the log. Nil if that succeeded.
     func commit() -> Problem? {
-        _ = perform { runner, _ in
+        _ = perform(nil) { runner, _ in
             release(runner.shard)
             loan?.isKept = true
             return nil
@@ -97,9 +106,16 @@ final class ScriptDraft {
 
     // MARK: Loans
 
-    private func perform(_ step: Step) -> ScriptStop? {
+    /// - Parameter command: nil if the step needs all writes
+    private func perform(_ command: PreparedCommand?, _ step: Step) -> ScriptStop? {
+        var needsWrites: Bool { isEager || command.map(undone.affects) ?? true }
+        if isPartial, needsWrites { endLoan() }
         while problem == nil {
             let isNew = loan == nil
+            if isNew {
+                for write in writes.dropFirst(undoneCount) { undone.insert(write.command) }
+                (undoneCount, isPartial) = (writes.count, !writes.isEmpty && !needsWrites)
+            }
             guard let loan = loan ?? borrow() else { break }
             var stop: ScriptStop?
             let isLent = loan.use { shard, record in
@@ -142,13 +158,26 @@ final class ScriptDraft {
         }
         shard.holds.take([shelf], for: holder)
         isHolding = true
-        var runner = runner(on: shard, at: now)
+        return isPartial ? nil : repeatWrites(on: shard, &record)
+    }
+
+    private func repeatWrites(on shard: Shard, _ record: inout RecordBuilder) -> ScriptStop? {
+        var (runner, checkedKeys) = (runner(on: shard, at: record.time), [LeaderboardKey]())
         for (index, write) in writes.enumerated() where problem == nil {
             runner.reply.buffer.clear()
             (runner.reply.version, runner.drawSeed) = (write.version, seed &+ UInt64(index))
-            let stop = runner.runUndoably(write.command, since: record.byteCount, &record)
-            if case .needs? = stop { return stop }
-            if stop != nil || !runner.reply.buffer.readableBytesView.elementsEqual(write.reply) { problem = .outdated }
+            if checkedKeys.count != 1 || write.command.keys != checkedKeys {
+                checkedKeys = write.command.keys
+                if let key = checkedKeys.first(where: runner.isMissing) { return .needs(key) }
+                guard runner.canRollBack(write.command) else {
+                    problem = .outdated
+                    break
+                }
+            }
+            runner.run(write.command.command, &record)
+            if record.isFull || !runner.reply.buffer.readableBytesView.elementsEqual(write.reply) {
+                problem = .outdated
+            }
         }
         return nil
     }

@@ -1,5 +1,3 @@
-internal import Scripting
-
 /// Measures the CPU time of the current thread, so that a busy machine doesn't stop scripts.
 struct ScriptTimer {
     /// For one script, or all scripts of a transaction.
@@ -13,12 +11,12 @@ struct ScriptTimer {
     }
 
     private let start = ContinuousClock.now
-    private let cpuStart = ScriptInterpreter.cpuTime
+    private let cpuStart = ThreadClock().now
     private let allowed: Duration
 
     init(allowing allowed: Duration = limit) { self.allowed = allowed }
 
     /// Asks the wall clock first, which needs no system call.
     var isOverdue: Bool { .now - start > allowed && elapsed > allowed }
-    var elapsed: Duration { ScriptInterpreter.cpuTime - cpuStart }
+    var elapsed: Duration { ThreadClock().now - cpuStart }
 }

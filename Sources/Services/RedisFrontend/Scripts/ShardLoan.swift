@@ -37,7 +37,7 @@ final class ShardLoan: ShardWork, @unchecked Sendable {
         throws(ServiceError)
     {
         (self.keys, self.holder, isChanging) = (keys, holder, changing)
-        service.enqueue(self, at: service.place(of: keys[0]))
+        service.enqueue(self, at: try service.place(ofAll: keys))
         toThread.wait()
         if let failure { throw failure }
     }
@@ -101,15 +101,16 @@ final class ShardLoan: ShardWork, @unchecked Sendable {
 }
 
 /// The CPU time of the thread that created it. Any thread can read it.
-private struct ThreadClock {
+struct ThreadClock {
     private var id = clockid_t()
 
     init() { pthread_getcpuclockid(pthread_self(), &id) }
 
     var now: Duration {
-        var time = timespec(Duration.zero)
-        clock_gettime(id, &time)
-        return Duration(time)
+        withUnsafeTemporaryAllocation(of: timespec.self, capacity: 1) { time in
+            clock_gettime(id, time.baseAddress!)
+            return Duration(time[0])
+        }
     }
 }
 

@@ -35,8 +35,9 @@ struct SlowScripts: Sendable {
     }
 
     private func run() -> Result<[ByteBuffer]?, ServiceError> {
-        for _ in 0..<Self.attemptCountMax where .now < deadline {
-            let (draft, timer) = (ScriptDraft(for: self), ScriptTimer())
+        for attempt in 0..<Self.attemptCountMax where .now < deadline {
+            // Writes that were tried separately may exceed a limit together, which only an eager draft can report.
+            let (draft, timer) = (ScriptDraft(for: self, isEager: attempt > 0), ScriptTimer())
             let replies = commands.map { reply(to: $0, draft, timer) }
             switch draft.commit() {
             case nil: return .success(replies)

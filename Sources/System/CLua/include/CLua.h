@@ -50,6 +50,3 @@ void sandbox_reset(sandbox *box);
 
 /// Writes a SHA-1 as 40 hexadecimal digits, without a terminator.
 void sandbox_digest(const void *bytes, size_t count, uint8_t *digits);
-
-/// The CPU time of the current thread.
-int64_t sandbox_cpu_nanoseconds(void);

@@ -9,7 +9,9 @@ package struct KeyHolds {
     /// How long a hold lasts unless it is renewed.
     private static let term = Duration.seconds(5)
 
-    private var holds: [LeaderboardKey: (holder: UInt64, end: Duration)] = [:]
+    private var holds: [LeaderboardKey: UInt64] = [:]
+    /// A holder's keys lapse together, so that renewing many takes no longer than renewing one.
+    private var holders: [UInt64: (keyCount: Int, end: Duration)] = [:]
     /// The time that `pass` was told of. A shard that was paused or busy couldn't take renewals, so that doesn't count.
     private var age = Duration.zero
     /// Whether keys became free since the last `takeNews`.
@@ -41,13 +43,13 @@ package struct KeyHolds {
         if projects.contains(key.project) { return true }
         guard hasKeys else { return false }
         if let lock = locks[key] { return lock.crossing >> 32 != holder.map { $0 >> 32 } }
-        if let hold = holds[key] ?? holds[key.shelf], hold.holder != holder { return true }
+        if let other = holds[key] ?? holds[key.shelf], other != holder { return true }
         return isInterrupted(key.project, for: holder)
     }
 
     /// The upper half of whatever has the key, which stays the same from one attempt to the next.
     package func occupant(of key: LeaderboardKey) -> UInt64? {
-        let holder = locks[key]?.crossing ?? (holds[key] ?? holds[key.shelf])?.holder
+        let holder = locks[key]?.crossing ?? holds[key] ?? holds[key.shelf]
         return (holder ?? interruptions.filter { $0.value.project == key.project }.keys.min()).map { $0 >> 32 }
     }
 
@@ -82,17 +84,19 @@ package struct KeyHolds {
         hasNews = true
     }
 
-    package func has(_ key: LeaderboardKey, for holder: UInt64) -> Bool { holds[key]?.holder == holder }
+    package func has(_ key: LeaderboardKey, for holder: UInt64) -> Bool { holds[key] == holder }
 
     /// Precondition: none of them is barred.
     package mutating func take(_ keys: [LeaderboardKey], for holder: UInt64) {
-        for key in keys { holds[key] = (holder, age + Self.term) }
+        for key in keys {
+            holders[holder, default: (0, age)].keyCount += 1
+            if let former = holds.updateValue(holder, forKey: key) { countOff(former) }
+        }
+        renew(holder)
     }
 
-    /// Those that have lapsed stay so.
-    package mutating func renew(_ keys: [LeaderboardKey], of holder: UInt64) {
-        take(keys.filter { has($0, for: holder) }, for: holder)
-    }
+    /// Keys that have lapsed stay free.
+    package mutating func renew(_ holder: UInt64) { holders[holder]?.end = age + Self.term }
 
     package mutating func release(_ keys: [LeaderboardKey], of holder: UInt64) {
         for key in keys where has(key, for: holder) { free(key) }
@@ -100,18 +104,25 @@ package struct KeyHolds {
 
     /// Ends the holds of all attempts at a crossing. Its locks stay.
     package mutating func revoke(_ keys: [LeaderboardKey], from crossing: UInt64) {
-        for key in keys where holds[key].map({ $0.holder >> 32 }) == crossing >> 32 { free(key) }
+        for key in keys where holds[key].map({ $0 >> 32 }) == crossing >> 32 { free(key) }
     }
 
     private mutating func free(_ key: LeaderboardKey) {
-        (holds[key], hasNews) = (nil, true)
+        if let holder = holds.removeValue(forKey: key) { countOff(holder) }
+        hasNews = true
         if !reservations.isEmpty { reservations[key] = nil }
+    }
+
+    private mutating func countOff(_ holder: UInt64) {
+        holders[holder]?.keyCount -= 1
+        if holders[holder]?.keyCount == 0 { holders[holder] = nil }
     }
 
     package mutating func pass(_ time: Duration) {
         age += time
         for (crossing, interruption) in interruptions where interruption.end <= age { endInterruption(of: crossing) }
-        for key in holds.filter({ $0.value.end <= age }).keys { free(key) }
+        let lapsed = holders.filter { $0.value.end <= age }
+        if !lapsed.isEmpty { for (key, holder) in holds where lapsed[holder] != nil { free(key) } }
         for (key, lock) in locks where lock.end <= age { unlock(key, of: lock.crossing) }
     }
 

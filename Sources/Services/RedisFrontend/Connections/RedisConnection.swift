@@ -356,7 +356,7 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
                 // Only authenticated clients get here.
                 let pass = session.pass!
                 start(BlockedPop(command, timeout, at: place, shared, pass: pass, version: session.version))
-            default: break
+            default: if session.transaction.isOpen { pause(afterQueuing: next - first) }
             }
         } else {
             isBusy = true

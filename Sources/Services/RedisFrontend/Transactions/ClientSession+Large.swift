@@ -45,6 +45,16 @@ extension ClientSession {
     }
 }
 
+extension RedisConnection {
+    /// Queuing waits for nothing, so a large transaction would otherwise keep the event loop from its other sockets.
+    func pause(afterQueuing count: Int) {
+        let total = session.transaction.commands.count
+        guard total / 1024 > (total - count) / 1024, total > count else { return }
+        isBusy = true
+        eventLoop.scheduleTask(in: .microseconds(200)) { self.resume() }
+    }
+}
+
 /// Bounds the total size of a large transaction's replies.
 struct ReplyAllowance {
     let byteCountMax: Int

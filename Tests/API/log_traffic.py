@@ -3,6 +3,7 @@
 import contextlib
 import json
 import socket
+import time
 from collections import Counter
 from pathlib import Path
 
@@ -39,7 +40,8 @@ class MeteredCluster(Cluster):
 
     def wait_until_balanced(self, owners: int, followers: int) -> None:
         def is_balanced() -> bool:
-            shards = self.administer("GET /shards?limit=1000")["items"]
+            time.sleep(0.2)
+            shards = self.administer("GET /shards")["items"]
             return len({shard["owner"] for shard in shards}) == owners and all(
                 shard["owner"] and shard["owner"] == shard["target"] and len(shard["followers"]) == followers for shard in shards)
 

@@ -25,8 +25,8 @@ class SelectiveReads(unittest.TestCase):
     def add(self, users: int) -> None:
         for board in BOARDS:
             updates = [{"leaderboard": board, "user": str(user), "score": 1, "metadata": {"text": "x" * 900}} for user in range(users)]
-            results = self.cluster.ask(GATEWAY, "POST /v1/scores/update", {"updates": updates})["results"]
-            self.assertEqual([result for result in results if "rank" not in result], [])
+            response = self.cluster.ask(GATEWAY, "POST /v1/scores/update", {"updates": updates})
+            self.assertEqual(sum("rank" in result for result in response.get("results", [])), users, response)
 
     def followers_show(self, score: int) -> bool:
         """Whether all nodes return the score, and one node for each leaderboard from its own copy."""
@@ -37,8 +37,9 @@ class SelectiveReads(unittest.TestCase):
 
     def test_only_owner_and_follower_read_scores_and_the_gateway_finds_new_owners(self) -> None:
         before = self.cluster.traffic()
-        self.add(users=500)
-        eventually(lambda: self.followers_show(1))
+        for _ in range(10):
+            self.add(users=50)
+        eventually(lambda: self.followers_show(10))
         traffic = self.cluster.traffic() - before
         self.assertLess(traffic["read"] / traffic["written"], 2.9)
 
@@ -54,4 +55,4 @@ class SelectiveReads(unittest.TestCase):
         self.cluster.start()
         self.cluster.wait_until_balanced(owners=3, followers=1)
         self.add(users=1)
-        eventually(lambda: self.followers_show(3))
+        eventually(lambda: self.followers_show(12))

@@ -45,10 +45,10 @@ def measure(nodes: int, options: argparse.Namespace) -> dict[str, float]:
             with ThreadPoolExecutor(16) as pool:
                 list(pool.map(lambda number: submit(cluster, number, start + number * BATCH / options.rate), range(count)))
             # Reads that are still to come count too.
-            ends = [shard["number"] for shard in cluster.administer("GET /shards?limit=1000")["items"]]
+            ends = [shard["number"] for shard in cluster.administer("GET /shards")["items"]]
             eventually(lambda: all(
                 follower["number"] >= end
-                for shard, end in zip(cluster.administer("GET /shards?limit=1000")["items"], ends) for follower in shard["followers"]))
+                for shard, end in zip(cluster.administer("GET /shards")["items"], ends) for follower in shard["followers"]))
             return {"nodes": nodes, "seconds": round(time.monotonic() - start, 1), "scores": count * BATCH, **(cluster.traffic() - before)}
         except (AssertionError, OSError):
             print("\n".join(cluster.complaints()), file=sys.stderr)
@@ -58,7 +58,7 @@ def measure(nodes: int, options: argparse.Namespace) -> dict[str, float]:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--nodes", type=int, nargs="+", default=[3, 6, 12], choices=range(3, 25), metavar="N")
-    parser.add_argument("--shards", type=int, default=24)
+    parser.add_argument("--shards", type=int, default=48)
     parser.add_argument("--rate", type=int, default=5000, help="scores per second")
     parser.add_argument("--seconds", type=int, default=15)
     parser.add_argument("--record", action="store_true", help="write log_reads.csv, which scale.py reads")

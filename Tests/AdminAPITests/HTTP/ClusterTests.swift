@@ -2,6 +2,7 @@ import CommitLogs
 import ControlPlane
 import HTTPConventions
 import JSON
+import HTTPTypes
 import Leaderboards
 import LogRecords
 import NodeCalls

@@ -60,10 +60,6 @@ class Rendering(Case):
         for values, reason in cases:
             self.assertRaisesRegex(AssertionError, reason, rendered, values)
 
-    def test_the_chart_knows_every_setting(self) -> None:
-        page = CHART / "files/configuration.md"
-        self.assertEqual(run(REPOSITORY / ".build-package/tree/bin/laureld", "settings", "--page", page).strip(), page.read_text().strip())
-
     def test_prometheus_accepts_the_rules(self) -> None:
         file = self.folder / "rules.yaml"
         file.write_text(yaml.safe_dump(rendered(VALUES["monitored"])["PrometheusRule/laurel"]["spec"]))

@@ -122,6 +122,14 @@ class OneNode(LargeTest):
         self.restore()
         self.assert_same(contents(self.client(), "{k}week"), scores)
 
+    def test_a_large_transaction_waits_for_one_that_was_interrupted(self) -> None:
+        scores, before = dict.fromkeys(players(250, 100), 1.0), self.ends()
+        keys = [f"day{number}" for number in range(8)]
+        increments(self.client(), scores, *keys).execute()
+        self.cut_at([first + (last - first) * 3 // 4 for first, last in zip(before, self.ends(), strict=True)])
+        self.restore()
+        self.assertEqual(set(increments(self.client(), scores, *keys).execute()), {2})
+
     def test_a_pipeline_is_sent_whole_before_any_reply_is_read(self) -> None:
         count, profile, name = (100_000, "p" * 200, "n" * 36) if IS_FULL else (2000, "p" * 10_000, "n" * 10_000)
         for method, is_transaction in [("plain", False), ("ring", False), ("plain", True)]:

@@ -33,7 +33,7 @@ extension CommandExecution {
         case .intend, .dropIntent, .dropFootprints, .skip, .intendPart, .renewIntent, .unlock, .survey:
             work.usesKeys = false
         case .trial: work.waitsForLog = commands.isEmpty
-        case .admit: (work.waitsForLog, work.usesKeys) = (false, !commands.isEmpty)
+        case .admit: work.waitsForLog = false
         case .run, .runPart, .read, .store, .setAside, .putBack, .dropAside, .commit, .lock: break
         }
         work.hiddenKeys = step.hiddenKey.map { [$0] } ?? []

@@ -28,6 +28,7 @@ extension Crossing {
         // An older owner can't decode the steps, and routing would retry them for seconds.
         guard courier.areNodesCurrent else { throw .longDuringUpgrade }
         (isLong, hasIntent) = (true, plan.pieces.contains { $0.isWrite })
+        // This also waits for interrupted crossings. Holds taken earlier would be renewed, and block their finishers.
         for keys in holds.groups { try await require(.admit(request([]), .kept), of: keys[0]) }
         terms.admitted = Set(parts.map { Self.number(ofPiece: plan.ranges[$0].lowerBound) })
         let intent = hasIntent ? encodedIntent : []

@@ -20,6 +20,8 @@ extension Cluster {
         var directory = "cluster-config"
         @Option(name: .customLong("set"), help: "A setting of all nodes, as key=value or key=@FILE. Can be repeated.")
         var assignments: [String] = []
+        @Option(help: "A setting of only the hosts in this command, such as cluster-pool=gold. Can be repeated.")
+        var hostSet: [String] = []
         @Flag(help: "Run from the directory and keep the data there, instead of installing systemd services.")
         var inPlace = false
 
@@ -30,7 +32,8 @@ extension Cluster {
             guard plan.inPlace || !inPlace else {
                 throw Failure(.conflict, "\(directory) was created without --in-place. Choose another --directory.")
             }
-            try plan.add(hosts.map { try ClusterPlan.Host(argument: $0) })
+            guard hostSet.isEmpty || !hosts.isEmpty else { throw Failure(.usage, "--host-set needs a host.") }
+            try plan.add(hosts.map { try ClusterPlan.Host(argument: $0) }, settings: Self.settings(hostSet))
             plan.settings.merge(try changes()) { $1 }
             try plan.check(replacing: previous)
             try output.write(plan)
@@ -42,9 +45,14 @@ extension Cluster {
             changes["cluster"] = name
             changes["control"] = try postgres.map(Self.value)
             changes["history"] = changes["control"]
+            return try changes.merging(Self.settings(assignments)) { $1 }
+        }
+
+        private static func settings(_ assignments: [String]) throws -> [String: String] {
+            var changes: [String: String] = [:]
             for assignment in assignments {
                 let parts = assignment.split(separator: "=", maxSplits: 1).map(String.init)
-                guard parts.count == 2 else { throw Failure(.usage, "--set takes key=value, not '\(assignment)'.") }
+                guard parts.count == 2 else { throw Failure(.usage, "A setting is key=value, not '\(assignment)'.") }
                 changes[parts[0]] = try Self.value(parts[1])
             }
             return changes

@@ -12,6 +12,8 @@ struct ClusterPlan: Codable {
         var node = ""
         /// The name of its NATS server, if it has one.
         var nats: String?
+        /// These override the shared settings.
+        var settings: [String: String] = [:]
     }
 
     static let logServerCount = 3
@@ -31,18 +33,20 @@ struct ClusterPlan: Codable {
 
     var logHosts: [Host] { hosts.filter { $0.nats != nil } }
 
-    /// Names the new hosts. A known host can only change its zone.
-    mutating func add(_ added: [Host]) throws {
+    /// Names the new hosts. A known host can only change its zone and settings.
+    mutating func add(_ added: [Host], settings: [String: String]) throws {
         try Self.requireDistinct(added.map(\.address))
         for var host in added {
             if let index = hosts.firstIndex(where: { $0.address == host.address }) {
                 if !host.zone.isEmpty { hosts[index].zone = host.zone }
+                hosts[index].settings.merge(settings) { $1 }
                 continue
             }
             let last = hosts.compactMap { UInt16($0.node.trimmingPrefix("node-")) }.max() ?? 0
             host.node = "node-\(Int(last) + 1)"
             host.nats = (1...Self.logServerCount).map { "log-\($0)" }.first { !hosts.map(\.nats).contains($0) }
             if host.zone.isEmpty { host.zone = host.node }
+            host.settings = settings
             hosts.append(host)
         }
     }
@@ -76,7 +80,15 @@ struct ClusterPlan: Codable {
         for key in Self.secrets where settings[key] == nil {
             throw Failure(.usage, "cluster.json has no \(key). Copy it from a host's laurel.yaml.")
         }
-        for key in settings.keys where key.hasPrefix("cluster-log-create") {
+        for key in ["cluster-pool", "cluster-weight"] where settings[key] != nil {
+            throw Failure(.usage, "--set would give \(key) to all nodes. Use --host-set.")
+        }
+        let overridden: [String] = hosts.flatMap(\.settings.keys)
+        let shared = Setting.all.filter { $0.scope == .cluster }.map(\.key) + Self.secrets + ["history"]
+        for key in overridden where shared.contains(key) {
+            throw Failure(.usage, "All nodes must agree on \(key). Use --set.")
+        }
+        for key in overridden + settings.keys where key.hasPrefix("cluster-log-create") {
             throw Failure(.usage, "\(key) would hide a lost log. Use deploy --create-log for the first start.")
         }
     }

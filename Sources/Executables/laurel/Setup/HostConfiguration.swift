@@ -12,11 +12,12 @@ struct HostConfiguration {
 
     static let heading = "# Written by `laurel cluster init`, which overwrites changes."
 
+    private var chosen: [String: String] { plan.settings.merging(host.settings) { $1 } }
     private var installed: String { plan.inPlace ? folder : "/etc/laurel" }
 
     /// The files by name. Throws if a node would reject the settings.
     func files() throws -> [String: String] {
-        let values = try defaults.merging(plan.settings) { $1 }.merging(derived()) { $1 }.sorted { $0.key < $1.key }
+        let values = try defaults.merging(chosen) { $1 }.merging(derived()) { $1 }.sorted { $0.key < $1.key }
         let settings: LaureldSettings.Settings
         do {
             settings = try SettingsReader.read(file: nil, environment: [:], flags: values)
@@ -55,7 +56,7 @@ struct HostConfiguration {
             values["\(prefix)-certificate"] = "\(installed)/node.pem"
             values["\(prefix)-certificate-key"] = "\(installed)/node.key"
         }
-        for key in plan.settings.keys where values[key] != nil {
+        for key in chosen.keys where values[key] != nil {
             throw Failure(.usage, "\(key) can't be set, because this command chooses it for each host.")
         }
         return values

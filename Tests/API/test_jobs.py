@@ -78,6 +78,10 @@ class JobsTest(unittest.TestCase):
         self.assertNotIn("code", response)
         return response
 
+    def laurel(self, *command: str) -> str:
+        access = ["--admin", f"127.0.0.1:{self.cluster.admin}", "--token", f"@{self.cluster.data(0)}/operator.key"]
+        return run(PROGRAMS / "laurel", *command, *access)
+
     def settle(self, count: int) -> None:
         def is_settled() -> bool:
             shards = self.cluster.administer("GET /shards")["items"]
@@ -112,8 +116,7 @@ class JobsTest(unittest.TestCase):
         """Returns the node of each project."""
         for project in PROJECTS:
             self.check_events(project)
-        access = ["--admin", f"127.0.0.1:{self.cluster.admin}", "--token", f"@{self.cluster.data(0)}/operator.key"]
-        rows = [line.split() for line in run(PROGRAMS / "laurel", "cluster", "jobs", *access).splitlines()]
+        rows = [line.split() for line in self.laurel("cluster", "jobs").splitlines()]
         self.assertIn("coordinator", [row[0] for row in rows])
         listed = {row[1]: row[-1] for row in rows if row[1] in PROJECTS}
         self.assertEqual(self.senders, listed)
@@ -133,7 +136,7 @@ class JobsTest(unittest.TestCase):
 
 
 class Failover(JobsTest):
-    def test_jobs_are_spread_and_survive_their_node(self) -> None:
+    def test_jobs_are_spread_survive_their_node_and_follow_a_tenant_to_its_pool(self) -> None:
         self.open(Sending)
         self.play(5)
         nodes = set(self.check_senders().values())
@@ -148,5 +151,11 @@ class Failover(JobsTest):
         self.assertNotIn(max(nodes), self.check_senders().values())
         for project in PROJECTS:
             self.check_replay(project)
+        self.cluster.extra_settings[int(max(nodes)[-1])] = {"cluster-pool": "gold"}
+        self.cluster.start()
+        slowly(lambda: "gold" in [node["pool"] for node in self.cluster.administer("GET /nodes")["items"]])
+        self.laurel("tenants", "move", "default", "--pool", "gold")
+        self.play(3)
+        self.assertEqual(set(self.check_senders().values()), {max(nodes)})
         for project in PROJECTS:
             self.check_meters(project)

@@ -5,7 +5,7 @@ package import ShardModel
 ///
 ///   varint  the number of shards before, varint the number after, u8 stage, varint mark
 ///
-/// The stage has 64 more if the division is relayed, and 128 more if `Dedications` follow.
+/// Added to the stage: 32 if it reuses numbers, 64 if it is relayed, 128 if `Dedications` follow.
 package struct Division: Hashable, Sendable {
     /// In their order. Stored, so never reuse a number.
     package enum Stage: UInt8, Sendable {
@@ -29,6 +29,8 @@ package struct Division: Hashable, Sendable {
     package let mark: UInt64
     /// Whether a filling child keeps its parent's leaderboard numbers and whole shelves, so that it can apply `Relay`s.
     let isRelayed: Bool
+    /// Whether an earlier attempt may have given those numbers to other leaderboards. The child sets it.
+    var reusesNumbers = false
 
     package init(_ layout: ShardLayout, _ stage: Stage, mark: UInt64 = 0, isRelayed: Bool = false) {
         start = layout.isDividing ? ShardLayout(from: layout.from, to: layout.to, layout.dedications)! : layout
@@ -81,7 +83,7 @@ package struct Division: Hashable, Sendable {
         let hasDedications = start.dedications.revision > 0
         writer.writeVarint(UInt64(start.from))
         writer.writeVarint(UInt64(start.to))
-        writer.write(stage.rawValue | (isRelayed ? 64 : 0) | (hasDedications ? 128 : 0))
+        writer.write(stage.rawValue | (reusesNumbers ? 32 : 0) | (isRelayed ? 64 : 0) | (hasDedications ? 128 : 0))
         writer.writeVarint(mark)
         if hasDedications { start.dedications.write(to: &writer) }
     }
@@ -91,10 +93,11 @@ package struct Division: Hashable, Sendable {
         let (flags, mark) = (try reader.read(UInt8.self), try reader.readVarint())
         let dedications = flags & 128 == 0 ? Dedications.none : try Dedications(from: &reader)
         guard let layout = ShardLayout(from: from, to: to, dedications), layout.isDividing,
-            let stage = Stage(rawValue: flags & 63)
+            let stage = Stage(rawValue: flags & 31)
         else {
             throw .invalid("division")
         }
         self.init(stage == .revised ? layout.completed : layout, stage, mark: mark, isRelayed: flags & 64 != 0)
+        reusesNumbers = flags & 32 != 0
     }
 }

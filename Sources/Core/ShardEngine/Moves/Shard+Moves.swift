@@ -240,6 +240,7 @@ extension Shard {
         // Locks arrive with their keys. A follower restores them when it becomes the owner.
         if division.stage == .opened, recordInTheMaking != 0 { holdInterruptedProjects() }
         moves.division = division
+        moves.division?.reusesNumbers = division.isRelayed && nextNumber > 1
     }
 
     /// Returns the number that each key had.
@@ -280,7 +281,7 @@ extension Shard {
             // A restore can join the shards of several sections.
             if moves.division == nil { uploads.add(table) } else { uploads = table }
         }
-        let sets = moves.isRelayed ? unpacked.leaderboards.filter(\.isPlainSet).map(\.number) : []
+        let sets = moves.division?.reusesNumbers == true ? unpacked.leaderboards.filter(\.isPlainSet).map(\.number) : []
         return ArrivedBoards.encode(unpacked.leaderboards, clearing: sets)
     }
 

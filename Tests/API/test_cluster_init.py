@@ -45,6 +45,7 @@ class Init(unittest.TestCase):
                     HOSTS[0]: "twice", "root@one": "isn't a host", "one:22": "isn't a host", "../one": "isn't a host",
                     "127.0.0.256": "isn't a host", "::1": "IPv6", "--set=shard=4": "no such setting", "--set=shards": "key=value",
                     "--set=durability=relaxed": "must be durable", "--set=node-name=one": "each host", "--name=a b": "cluster:",
+                    "--set=cluster-pool=gold": "--host-set", "--host-set=shards=4": "must agree",
                     "--set=cluster-log-create-once=true": "lost log"}.items())]:
             with self.subTest(arguments):
                 self.assertIn(message, self.init(*arguments, code=2))
@@ -54,8 +55,9 @@ class Init(unittest.TestCase):
         self.init(*HOSTS, DATABASE, "--set=shards=8")
         self.assertEqual([path for path in [self.output, *self.output.rglob("*")] if path.stat().st_mode & 0o077], [])
         before = self.files("cluster-config/hosts")
-        self.init("127.0.0.5=west", *reversed(HOSTS), DATABASE)
-        self.assertIn('cluster-zone: "west"', (self.output / "hosts/127.0.0.5/laurel.yaml").read_text())
+        self.init("127.0.0.5=west", "--host-set=cluster-pool=gold")
+        self.init("127.0.0.5", *reversed(HOSTS), DATABASE)
+        self.assertRegex((self.output / "hosts/127.0.0.5/laurel.yaml").read_text(), '(?s)cluster-pool: "gold".*cluster-zone: "west"')
         self.assertFalse((self.output / "hosts/127.0.0.5/nats.conf").exists())
         for change in ("--set=shards=16", "--name=other", "--set=pepper=" + "0" * 64, "--in-place"):
             self.init(change, code=4)

@@ -40,7 +40,7 @@ class Cluster(Machine):
         self.others("nats", "nats-server -c /etc/laurel/nats.conf")
         self.assertIn("standalone node was stopped", self.shell(f"{DEPLOY} --create-log 127.0.0.1"))
         self.others("node", "laureld --config /etc/laurel/laurel.yaml --admin off")
-        eventually(lambda: self.shell("report=$(laurel doctor); echo $report | grep 'Live nodes: 3'"))
+        eventually(lambda: self.shell("laurel doctor; laurel doctor | grep 'Live nodes: 3'"))
         self.quickstart("/usr/local")
 
         processes = "systemctl show --value --property MainPID laurel laurel-nats"

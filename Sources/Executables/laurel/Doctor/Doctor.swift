@@ -45,8 +45,11 @@ struct Doctor: AsyncParsableCommand {
                 "Run this on the node's machine, with --config FILE.")
             return [skipped] + service.findings
         }
-        var findings = [.ok(.settings, "The settings of \(settings.nodeName) are valid.")] + service.findings
+        var findings: [Finding] = [.ok(.settings, "The settings of \(settings.nodeName) are valid.")]
         findings += await MachineChecks(settings: settings).run(peers: service.nodes)
+        // If the node is down, an error from its admin API would only distract.
+        let isDown = findings.contains { $0.check == .node && $0.level == .problem }
+        findings += service.findings.filter { !isDown || $0.check != .node }
         findings += await StorageChecks(settings: settings).run(nodeCount: max(1, service.nodes.count))
         return findings
     }

@@ -48,6 +48,16 @@ struct ShardWorkTests {
         }
     }
 
+    @Test("a holder that has stopped waiting for a key doesn't get it later")
+    func abandonedWait() async throws {
+        try await NodePlace().run { node async throws in
+            let kinds: [TestWork.Kind] = [.hold(1), .hold(2), .hold(3), .release(2), .release(1), .release(3)]
+            let works = kinds.map { node.start($0) }
+            for work in works { _ = await work.end() }
+            #expect(works.map(\.runCount) == [1, 0, 1, 1, 1, 1] && works.allSatisfy { $0.endCount == 1 })
+        }
+    }
+
     @Test("nothing looks ahead into memory that another thread has")
     func lentMemory() async throws {
         try await NodePlace().run { node async throws in

@@ -27,6 +27,9 @@ package protocol ShardWork: AnyObject, Sendable {
     /// Whose holds on keys it doesn't wait for.
     var holder: UInt64? { get }
 
+    /// Whether its holder has stopped waiting for keys.
+    var endsHoldersWait: Bool { get }
+
     /// Whether it needs what only the owner's memory has, although it changes nothing.
     var isForOwner: Bool { get }
 
@@ -57,6 +60,7 @@ extension ShardWork {
     package var scatteredValue: UInt64? { nil }
     package func prefetch() {}
     package var holder: UInt64? { nil }
+    package var endsHoldersWait: Bool { false }
     package var isForOwner: Bool { false }
     package var waitsForLog: Bool { true }
     package func touches(_ isMeant: (LeaderboardKey) -> Bool) -> Bool { looksAt.map(isMeant) ?? false }

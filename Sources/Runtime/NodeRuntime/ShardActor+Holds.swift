@@ -25,6 +25,18 @@ extension ShardActor {
         scheduleLook()
     }
 
+    /// A forwarded request for keys stays parked after its timeout. It would hold them for a whole term, during which
+    /// the next request would time out, and so on.
+    func dropParked(of holder: UInt64) {
+        var dropped: [any ShardWork] = []
+        parking.arrivals.removeAll { arrival in
+            guard case .work(let work, _) = arrival, work.holder == holder else { return false }
+            dropped.append(work)
+            return true
+        }
+        for work in dropped { work.finish(.failure(.unavailable("the keys are no longer wanted", retryAfter: 1))) }
+    }
+
     var hasHeldKeys: Bool { role == .owner && !state.isLent && shard.holds.hasKeys }
 
     /// Parks a task until the key's current hold ends. It doesn't wait for the next one, because a busy key is never free.

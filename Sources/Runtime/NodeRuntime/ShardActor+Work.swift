@@ -41,6 +41,7 @@ extension ShardActor: @preconcurrency WorkReceiver {
         } catch {
             return work.finish(.failure(error))
         }
+        if !parking.isEmpty, work.endsHoldersWait, let holder = work.holder { dropParked(of: holder) }
         if !shard.holds.isEmpty, isBarred(work) { return park(.work(work, place)) }
         let missing = work.missing(in: shard)
         guard missing.isEmpty else { return attempt(work, at: place, after: missing) }

@@ -13,6 +13,8 @@ final class TestWork: ShardWork {
         case enter(String, score: Double = 1)
         case enterMany(Int)
         case count
+        case hold(UInt64)
+        case release(UInt64)
     }
 
     private struct State {
@@ -77,6 +79,16 @@ final class TestWork: ShardWork {
     var project: String { key.project }
     var isChanging: Bool { if case .count = kind { false } else { true } }
 
+    var endsHoldersWait: Bool { if case .release = kind { true } else { false } }
+
+    var holder: UInt64? {
+        switch kind {
+        case .hold(let holder), .release(let holder): holder
+        default: nil
+        }
+    }
+
+    func touches(_ isMeant: (LeaderboardKey) -> Bool) -> Bool { if case .hold = kind { isMeant(key) } else { false } }
     func missing(in shard: Shard) -> [MissingPiece] { shard.missing(for: key) }
 
     func run(_ step: ShardStep, into record: inout RecordBuilder) {
@@ -87,6 +99,8 @@ final class TestWork: ShardWork {
         case .enter(let member, let score): enter(member, score, &set, step, &record)
         case .enterMany(let count):
             for number in 0..<count { enter("member-\(number)", Double(number), &set, step, &record) }
+        case .hold(let holder): step.shard.holds.take([key], for: holder)
+        case .release(let holder): step.shard.holds.release([key], of: holder)
         case .count:
             let count = set?.count
             state.withLock { $0.count = count }

@@ -115,7 +115,7 @@ extension Shard {
     /// Precondition: `body` changes only keys of the project that `canRollBack`, and not by direct commands.
     package func withSavepoint(of project: String, _ record: inout RecordBuilder, _ body: (inout RecordBuilder) -> Bool)
     {
-        let (outer, own) = (savepoint, Savepoint(of: usage.account(of: project), in: self))
+        let (outer, own) = (savepoint, Savepoint(of: account(of: project), in: self))
         let (byteCount, operationCount, cause, start) = (record.byteCount, record.operationCount, record.cause, time)
         savepoint = own
         let isKept = body(&record)

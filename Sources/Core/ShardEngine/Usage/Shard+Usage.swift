@@ -26,7 +26,7 @@ extension Shard {
     }
 
     func apply(_ operation: ReportOperation) {
-        let account = usage.account(of: operation.report.project)
+        let account = account(of: operation.report.project)
         account.counters.readsReported &+= operation.report.reads
         account.counters.requestsReported &+= operation.report.requests
         isDirty = true

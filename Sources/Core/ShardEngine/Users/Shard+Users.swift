@@ -90,7 +90,7 @@ extension Shard {
     }
 
     func apply(_ operation: UserOperation) {
-        let account = usage.account(of: operation.project)
+        let account = account(of: operation.project)
         let isBanned = operation.kind == .ban
         if isBanned, account.banned == nil { account.banned = BannedUsers() }
         isDirty = true

@@ -26,7 +26,7 @@ extension CommandExecution {
             var visit = CrossingVisit(step: step, commands: commands, runner: runner)
             return visit.carryOut(&record)
         }
-        work.holder = step.holder
+        (work.holder, work.endsHoldersWait) = (step.holder, step.action == .release)
         switch step.action {
         case .hold(_, let isCareful): work.waitsForLog = isCareful
         case .release, .renew: (work.waitsForLog, work.usesKeys) = (false, false)

@@ -11,6 +11,7 @@ final class StepWork<Value: Sendable>: ShardWork, @unchecked Sendable {
     private let keys: [LeaderboardKey]
     let isChanging: Bool
     var holder: UInt64?
+    var endsHoldersWait = false
     var waitsForLog = true
     /// False if it only uses what lies beside the keys.
     var usesKeys = true

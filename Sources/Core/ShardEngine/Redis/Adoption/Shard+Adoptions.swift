@@ -29,7 +29,7 @@ extension Shard {
     }
 
     func apply(_ operation: AdoptionOperation) {
-        let account = usage.account(of: operation.project)
+        let account = account(of: operation.project)
         savepoint?.willChangeAdoptions(of: account)
         account.adoptions.apply(operation)
         isDirty = true

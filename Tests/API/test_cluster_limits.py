@@ -162,7 +162,7 @@ class ClusterLimits(unittest.TestCase):
             try:
                 client.zadd(name, {"ann": 1})
             except redis.ResponseError as error:
-                return "PLANLIMIT" in str(error)
+                return "at most 50 entries" in str(error)
             client.delete(name)
             return False
 

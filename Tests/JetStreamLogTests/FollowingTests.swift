@@ -101,11 +101,13 @@ extension RealServers {
         @Test("Claims are broadcast, and scores aren't")
         func broadcast() async throws {
             try await withLog(rounds: 1) { log, writers in
+                // NATS doesn't send a client its own messages.
+                let other = try await sharedCluster.value.open(log.options)
                 let heard = Mutex<[LogEntry]>([])
                 let hear: @Sendable (LogEntry) async -> Void = { entry in heard.withLock { $0.append(entry) } }
                 var writer = writers[0]
                 try await withThrowingTaskGroup(of: Void.self) { group in
-                    group.addTask { await log.listenForOwners(hear) }
+                    group.addTask { await other.listenForOwners(hear) }
                     defer { group.cancelAll() }
                     var claims: [LogPosition] = []
                     let entries = try await eventually("two claims are heard") {
@@ -116,6 +118,7 @@ extension RealServers {
                     }
                     #expect(Set(entries.map(\.position)).isSubset(of: claims))
                 }
+                await other.close()
             }
         }
     }

@@ -12,8 +12,9 @@ extension LogReader {
     /// after it.
     func tail(of shard: ShardID) async throws(ReadError) -> LogTail? {
         let end = ContinuousClock.now + options.readPatience
+        var time = Self.replicaTimeout
         while true {
-            let answers = await answers(shard)
+            let answers = await answers(shard, within: time)
             var newest: LogEntry?
             for case .tail(let entry) in answers where entry.position > newest?.position ?? .start { newest = entry }
             for case .damaged(let position, let problem) in answers
@@ -23,6 +24,8 @@ extension LogReader {
             let known = witness[shard]?.position
             let answerCount = answers.dropFirst().count { if case .trouble = $0 { false } else { true } }
             let isEnough = answerCount * 2 >= askCount
+            // Overloaded servers would otherwise spend all their time on replies that come too late.
+            if !isEnough { time = min(time * 2, Self.timeout * 2) }
             if isEnough, let newest, newest.position >= known ?? .start {
                 witness.note(newest)
                 return LogTail(newest)
@@ -42,7 +45,7 @@ extension LogReader {
     func visibleTail(of shard: ShardID) async throws(ReadError) -> LogTail? {
         let end = ContinuousClock.now + options.readPatience
         while true {
-            let answers = await answers(shard)
+            let answers = await answers(shard, within: Self.replicaTimeout)
             var newest: LogEntry?
             var trouble: Trouble?
             for answer in answers {
@@ -61,6 +64,8 @@ extension LogReader {
         }
     }
 
+    private static let replicaTimeout = Duration.milliseconds(500)
+
     private enum Answer {
         case tail(LogEntry)
         case empty
@@ -69,15 +74,15 @@ extension LogReader {
     }
 
     /// The leader's answer, then those of replicas.
-    private func answers(_ shard: ShardID) async -> [Answer] {
-        await (0...askCount).concurrentMap { await answer(of: $0, shard) }
+    private func answers(_ shard: ShardID, within time: Duration) async -> [Answer] {
+        await (0...askCount).concurrentMap { await answer(of: $0, shard, within: time) }
     }
 
-    private func answer(of source: Int, _ shard: ShardID) async -> Answer {
+    private func answer(of source: Int, _ shard: ShardID, within time: Duration) async -> Answer {
         let request = JetStreamAPI.GetRequest(last_by_subj: group.subject(of: shard))
         do throws(Trouble) {
             let found =
-                source == 0 ? try await askLeader(request) : try await askReplica(request, choice: source)
+                source == 0 ? try await askLeader(request) : try await askReplica(request, choice: source, within: time)
             guard let found else { return .empty }
             switch found.entry(in: group) {
             case .success(let entry): return .tail(entry)
@@ -89,12 +94,12 @@ extension LogReader {
     }
 
     private func askReplica(
-        _ request: JetStreamAPI.GetRequest, choice: Int
+        _ request: JetStreamAPI.GetRequest, choice: Int, within time: Duration
     ) async throws(Trouble) -> StoredMessage? {
         let outcome = await replicas.connection(choice).request(
             Request(
                 subject: JetStreamAPI.directGet + group.stream, payload: JetStreamAPI.encode(request),
-                timeout: .milliseconds(500)))
+                timeout: time))
         guard case .reply(let message) = outcome else { throw Trouble(outcome) }
         if message.status == 404 { return nil }
         guard let stored = StoredMessage(message) else { throw Trouble(outcome) }

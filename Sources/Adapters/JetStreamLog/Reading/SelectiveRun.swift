@@ -24,7 +24,7 @@ struct SelectiveRun {
     /// A replica can lose records in a restart without knowing it. If this much time has passed since the last poll, one
     /// may have restarted, so all are asked.
     private static let trustTime = Duration.seconds(1)
-    /// For the first attempts of a poll, since another replica can answer instead.
+    /// Short, since another replica can answer instead. It doubles while none does.
     private static let shortTimeout = Duration.milliseconds(400)
     private static let backfillsAtOnce = 12
 
@@ -91,19 +91,20 @@ struct SelectiveRun {
         let deadline = ContinuousClock.now + log.options.readPatience
         var heads = Heads()
         var answerCount = 0
-        var roundCount = 0
+        var time = Self.shortTimeout
         while case let count = neededAnswerCount - answerCount, count > 0 {
-            let time = roundCount < 4 ? Self.shortTimeout : LogReader.timeout
-            let answers = await (0..<count).concurrentResults { [reader, next, choice] _ throws(LogReader.Trouble) in
+            let answers = await (0..<count).concurrentResults {
+                [reader, next, choice, time] _ throws(LogReader.Trouble) in
                 try await reader.heads(
                     of: shards, from: next, choice: choice, within: time,
                     answerByteCount: LogReader.batchByteCount / min(count, 4))
             }
-            roundCount += 1
+            let previousCount = answerCount
             for case .success(let found) in answers {
                 heads.merge(found)
                 answerCount += 1
             }
+            if answerCount == previousCount { time = min(time * 2, LogReader.timeout * 2) }
             for case .failure(let trouble) in answers {
                 if trouble.isClosed || Task.isCancelled || ContinuousClock.now > deadline {
                     throw .failed("reading from \(next): \(trouble.reason)")

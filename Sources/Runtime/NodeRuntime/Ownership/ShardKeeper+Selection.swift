@@ -21,10 +21,12 @@ extension ShardKeeper {
         selections[place].shards = cluster.isMirror || selected.count == all.count ? nil : Set(selected)
     }
 
-    /// Takes the owner of a shard that isn't read from gossip.
-    func note(_ rumour: ShardNote?, of shard: ShardActor) async {
+    /// Takes the owner of a shard that isn't read from gossip. If that node is gone, a survey finds the owner.
+    func takeHint(for shard: ShardActor, _ view: ClusterView) async {
         let id = shard.id
-        guard !kept[id].isSelected, rumour == nil || rumour?.owner != nil else { return }
+        guard !kept[id].isSelected else { return }
+        let rumour = rumour(of: id, in: view)
+        if let rumour, rumour.owner.map(view.standing(of:)) ?? .gone == .gone { return }
         let owner = kept[id].owner
         kept[id].hint = rumour
         if kept[id].owner != owner { await shard.hear(owner: kept[id].owner) }

@@ -197,7 +197,7 @@ actor ShardKeeper {
         kept[id].watch.hear(view.leases)
         if state.role == .follower { followed.insert(id) } else { followed.remove(id) }
         if let damage = state.damage, !kept[id].remembersLoss { await quarantine(shard, damage) }
-        await note(rumour(of: id, in: view), of: shard)
+        await takeHint(for: shard, view)
     }
 
     private static let interval: Duration = .milliseconds(100)

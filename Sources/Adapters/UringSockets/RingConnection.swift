@@ -172,6 +172,9 @@ final class RingConnection: ChannelDuplexHandler, DirectSocket, @unchecked Senda
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
         readCount += 1
+        // The ring continues with reads of this size. Each piece of a split pipeline would wait for its own sync.
+        let count = min(2 * Self.unwrapInboundIn(data).readableBytes, Self.receivedByteCountMaxMax)
+        if place == nil { receivedByteCountMax = max(receivedByteCountMax, count) }
         context.fireChannelRead(data)
     }
 

@@ -40,6 +40,12 @@ package final class CommandBatch: @unchecked Sendable {
         return CommandArguments(buffer: buffer, arguments: arguments[start..<argumentEnds[index]])
     }
 
+    /// Makes room for commands of the usual length, in a batch that isn't reused.
+    package func reserve(commandCount: Int) {
+        arguments.reserveCapacity(4 * commandCount)
+        argumentEnds.reserveCapacity(commandCount)
+    }
+
     /// Releases the commands and their buffer.
     package func removeAll(keepingCapacity: Bool = false) {
         if isEmpty, keepingCapacity, arguments.capacity <= Self.keptCapacityMax { return }

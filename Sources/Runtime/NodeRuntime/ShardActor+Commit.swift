@@ -106,16 +106,18 @@ extension ShardActor {
     private func appendRecordInTurn() async throws(AppendError) {
         guard let pace = environment.ownership?.pace(of: id) else { return try await appendRecord() }
         let ticket = await pace.enter(at: environment.clock.uptime())
-        let (clock, start) = (environment.clock, environment.clock.uptime())
+        let (clock, start, byteCount) = (environment.clock, environment.clock.uptime(), commits.openByteCount)
+        var rest = Duration.zero
         defer {
-            let rest = pace.rest(after: clock.uptime() - start)
             if rest == .zero {
                 pace.leave(ticket, at: clock.uptime())
             } else {
                 eventLoop.scheduleTask(in: TimeAmount(rest)) { pace.leave(ticket, at: clock.uptime()) }
             }
         }
+        guard commits.hasRecord else { return }
         try await appendRecord()
+        rest = pace.rest(after: clock.uptime() - start, byteCount: byteCount)
     }
 
     private func appendRecord() async throws(AppendError) {

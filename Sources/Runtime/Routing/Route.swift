@@ -56,7 +56,9 @@ struct Route: Sendable {
         case .moved(let owner):
             guard let owner, owner != home, owner != node, hopCount < Self.hopCountMax, now < deadline else {
                 let error = ServiceError.unavailable("no node owns the shard at the moment", retryAfter: 1)
-                return wait(or: error, at: now, spread, atMost: Self.longestWaitForOwner)
+                // Nodes that name each other both work for nothing.
+                let isBounced = node != nil && owner != nil && owner != node
+                return wait(or: error, at: now, spread, atMost: isBounced ? Self.longestWait : Self.longestWaitForOwner)
             }
             hopCount += 1
             sendCount += 1

@@ -23,23 +23,45 @@ struct AppendPaceTests {
         func leave(_ name: Int, at now: Duration = .zero) { pace.leave(ticket(of: name), at: now) }
     }
 
-    @Test("Only some records are on their way at once, and the others follow in order")
-    func order() async {
+    @Test("Records that had to wait go together, in batches of limited size")
+    func batches() async {
         let entrants = Entrants(AppendPace(atOnce: 2))
+        let last = AppendPace.batchCountMax + 3
         await entrants.enter(1)
         await entrants.enter(2)
         await withTaskGroup(of: Void.self) { group in
-            for name in 3...5 {
+            for name in 3...last {
                 group.addTask { await entrants.enter(name) }
                 await until { entrants.pace.waitingCount == name - 2 }
             }
             #expect(entrants.names == [1, 2])
-            for name in 1...3 {
+            entrants.leave(1)
+            await until { entrants.names.count == last - 1 }
+            // Record 2 is slow, and the next batch doesn't wait for it.
+            for name in 3..<last {
+                #expect(entrants.pace.waitingCount == 1)
                 entrants.leave(name)
-                await until { entrants.names.count == name + 2 }
             }
         }
-        #expect(entrants.names == [1, 2, 3, 4, 5])
+        #expect(entrants.names.last == last)
+    }
+
+    @Test("Only bulk writes to several shards of a congested log delay the next batch")
+    func rest() async {
+        let (entrants, bulk) = (Entrants(AppendPace(atOnce: 1)), AppendPace.bulkByteCount)
+        let pace = entrants.pace
+        await entrants.enter(1)
+        #expect(pace.rest(after: .milliseconds(2), byteCount: bulk) == .zero)
+        #expect(pace.rest(after: .seconds(1), byteCount: bulk) == .zero)
+        await withTaskGroup(of: Void.self) { group in
+            group.addTask { await entrants.enter(2) }
+            await until { pace.waitingCount == 1 }
+            #expect(pace.rest(after: .milliseconds(6), byteCount: bulk) == .zero)
+            #expect(pace.rest(after: .seconds(1), byteCount: bulk - 1) == .zero)
+            #expect(pace.rest(after: .milliseconds(8), byteCount: bulk) == .milliseconds(8))
+            #expect(pace.rest(after: .seconds(1), byteCount: bulk) == AppendPace.restMax)
+            entrants.leave(1)
+        }
     }
 
     @Test("A record that takes long holds up no others, and in the end gives back only its own place")

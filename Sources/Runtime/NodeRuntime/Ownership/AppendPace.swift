@@ -1,8 +1,8 @@
-internal import Glibc
 internal import Synchronization
 
-/// Limits how many records are on their way to a log group. Commands for other shards meanwhile join the records that
-/// those have open: under load records are fewer and larger, and an idle log takes each at once.
+/// Group commit for a log group. While some records are on their way, other shards wait and fill their open records.
+/// Then they append together, so that JetStream replicates and syncs them as one batch. An idle log takes each record at
+/// once (docs/decisions/0100).
 ///
 /// A record that takes long, such as one of a shard whose log is in doubt, holds up no others: its place is given to
 /// the next.
@@ -12,22 +12,18 @@ final class AppendPace: Sendable {
         var places: [UInt64: Duration] = [:]
         var waiting: [CheckedContinuation<UInt64, Never>] = []
         var lastTicket: UInt64 = 0
+        /// The time of the fastest append: what disks and network take without a queue.
+        var fastest = AppendPace.keptFor
     }
 
     private let state = Mutex(State())
     private let atOnce: Int
 
-    /// Candidates under measurement: batches, rest in per cent, longest rest in ms, one pace for all groups.
-    static let trial = (getenv("APPEND_TRIAL").map { String(cString: $0) } ?? "1 0 0 0").split(separator: " ").map {
-        Int($0) ?? 0
-    }
-
-    /// For how long a record keeps its place after an append that took `time`.
-    func rest(after time: Duration) -> Duration {
-        guard state.withLock({ $0.places.count + $0.waiting.count > atOnce }) else { return .zero }
-        return min(time * Self.trial[1] / 100, .milliseconds(Self.trial[2]))
-    }
-
+    /// Bounds the bytes that the connection has to buffer.
+    static let batchCountMax = 16
+    static let restMax: Duration = .milliseconds(50)
+    /// A record of this size has the commands of pipelines, or of many clients.
+    static let bulkByteCount = 1024
     static let keptFor: Duration = .milliseconds(100)
 
     init(atOnce: Int = 2) { self.atOnce = atOnce }
@@ -38,13 +34,25 @@ final class AppendPace: Sendable {
     func enter(at now: Duration) async -> UInt64 {
         await withCheckedContinuation { continuation in
             let ticket: UInt64? = state.withLock { state in
-                guard state.places.count < atOnce, state.waiting.isEmpty else {
+                guard state.places.count < atOnce else {
                     state.waiting.append(continuation)
                     return nil
                 }
                 return state.take(at: now)
             }
             if let ticket { continuation.resume(returning: ticket) }
+        }
+    }
+
+    /// For how long a record keeps its place after an append that took `time`. Zero unless bulk writes to several shards
+    /// congest the log, which then does more with fewer and larger batches.
+    func rest(after time: Duration, byteCount: Int) -> Duration {
+        state.withLock { state in
+            state.fastest = min(state.fastest, time)
+            guard byteCount >= Self.bulkByteCount, state.places.count + state.waiting.count > atOnce else {
+                return .zero
+            }
+            return min(max(time - state.fastest * 3, .zero) * 4, Self.restMax)
         }
     }
 
@@ -57,10 +65,7 @@ final class AppendPace: Sendable {
         let next = state.withLock { state in
             change(&state)
             var next: [(CheckedContinuation<UInt64, Never>, UInt64)] = []
-            let count =
-                Self.trial[0] == 1
-                ? (state.places.isEmpty ? state.waiting.count : 0)
-                : min(atOnce - state.places.count, state.waiting.count)
+            let count = state.places.count < atOnce ? min(state.waiting.count, Self.batchCountMax) : 0
             guard count > 0 else { return next }
             for continuation in state.waiting.prefix(count) { next.append((continuation, state.take(at: now))) }
             state.waiting.removeFirst(count)

@@ -27,7 +27,7 @@ struct SharedOwnership: Sendable {
     func group(of shard: ShardID) -> Int { Int(shard.number) % logs.count }
     func log(of shard: ShardID) -> any SharedLog { logs[group(of: shard)] }
     func losses(of shard: ShardID) -> AcceptedLosses { orders?.current().losses[shard] ?? AcceptedLosses() }
-    func pace(of shard: ShardID) -> AppendPace { paces[AppendPace.trial[3] == 1 ? 0 : Int(shard.number) % logs.count] }
+    func pace(of shard: ShardID) -> AppendPace { paces[Int(shard.number) % logs.count] }
 }
 
 extension ShardEnvironment {

@@ -73,6 +73,7 @@ struct CommandsRequest: PeerMessage, Hashable {
         var parser = CommandParser(limits: limits)
         parser.append(commands)
         let batch = CommandBatch()
+        batch.reserve(commandCount: min(commands.readableBytes / 40, ForwardedCommands.commandCountMax))
         do throws(ProtocolError) {
             _ = try parser.next(into: batch)
         } catch {
@@ -119,6 +120,8 @@ struct CommandReplies: PeerMessage, Hashable {
     init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         self.init(ByteBuffer(), endingAt: [])
         let count = try reader.readCount(atMost: 1 << 20)
+        ends.reserveCapacity(min(count, ForwardedCommands.commandCountMax))
+        bytes.reserveCapacity(8 * ends.capacity)
         for _ in 0..<count {
             bytes.writeBytes(try reader.readRun())
             ends.append(bytes.writerIndex)

@@ -41,8 +41,10 @@ extension CommandsRequest {
         _ service: any SortedSetService, _ configuration: RedisConfiguration, _ keys: KeyCache
     ) throws(ServiceError) -> ShardPart? {
         let batch = try batch(configuration)
+        var replies = ReplyWriter(version: version)
+        replies.buffer.reserveCapacity(8 * batch.count)
         let part = ShardPart(
-            at: ShardPlace(index: 0), project: project, batch, replies: ReplyWriter(version: version),
+            at: ShardPlace(index: 0), project: project, batch, replies: replies,
             replyByteCountMax: configuration.replyByteCountMax)
         part.keepsEnds = true
         part.reserve(batch.count)

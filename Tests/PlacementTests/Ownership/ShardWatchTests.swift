@@ -28,8 +28,8 @@ struct ShardWatchTests {
         #expect(watch.step(as: .owner, among: surroundings, at: .seconds(9)) == .handOver(to: heir))
         watch.saw(word(5, of: me, releasedTo: heir), at: .seconds(9), spread: 0)
         watch.saw(word(6, of: me), at: .seconds(11), spread: 0)
-        #expect(watch.step(as: .owner, among: surroundings, at: .seconds(40)) == .wait)
-        #expect(watch.step(as: .owner, among: surroundings, at: .seconds(41)) == .handOver(to: heir))
+        #expect(watch.step(as: .owner, among: surroundings, at: .seconds(14)) == .wait)
+        #expect(watch.step(as: .owner, among: surroundings, at: .seconds(15)) == .handOver(to: heir))
         // Other nodes may have it.
         var others = surroundings
         others.target = NodeID(3)

@@ -53,8 +53,8 @@ package struct ShardWatch: Sendable {
     private var spread: Double
     /// Whether the log was unreadable after its last record was seen.
     private var hasLostSight = false
-    /// The last heir that didn't take the shard, so that another node had to, and when it may get another chance.
-    private var declined: (by: NodeID, until: Duration)?
+    /// The last heir that didn't take the shard, so that another node had to, when that was seen, and its backoff.
+    private var declined: (by: NodeID, at: Duration, delay: Duration)?
     /// The lease of the process that wrote the last record. Gossip forgets it when the node restarts.
     private var writerLease: DeclaredLease?
     private let terms: LeaseTerms
@@ -70,8 +70,8 @@ package struct ShardWatch: Sendable {
         guard last.map({ $0.position < word.position }) ?? true else { return }
         if let heir = last?.heir, !word.isRelease {
             // The first time, the heir may only have been busy.
-            let delay = terms.grace * (declined?.by == heir ? Self.declinedLeases : 1)
-            declined = heir == word.node ? nil : (by: heir, until: now + delay)
+            let delay = declined.map { min($0.delay * 2, terms.grace * Self.declinedLeases) } ?? terms.grace
+            declined = heir == word.node ? nil : (by: heir, at: now, delay: delay)
         }
         if word.incarnation != last?.incarnation { writerLease = nil }
         last = word
@@ -159,7 +159,7 @@ package struct ShardWatch: Sendable {
             }
             // The target may not be able to take it. Handing it over again at once would leave the shard without an
             // owner most of the time.
-            if let declined, declined.by == target, now < declined.until { return .wait }
+            if let declined, declined.by == target, now - declined.at < declined.delay { return .wait }
             return .handOver(to: target)
         case .vacant:
             return shouldOwn || surroundings.follows ? .follow : .wait
@@ -184,7 +184,7 @@ package struct ShardWatch: Sendable {
         }
     }
 
-    /// For how many leases a node that has twice failed to take a shard isn't handed it again.
+    /// For how many leases a node that hasn't taken a shard isn't handed it again, at most.
     private static let declinedLeases = 15
 
     private enum Reason { case now, whenQuiet }

@@ -27,6 +27,17 @@ struct CrossingStepTests {
         #expect(reserved == 2)
     }
 
+    @Test("Another node's request takes no keys after waiting too long")
+    func lateHold() async throws {
+        let shards = MortalShards(count: 1)
+        let execution = CommandExecution(service: shards, configuration: MortalShards.configuration)
+        let step = CrossingStep(crossing: 1, holder: 2, keys: keys, action: .hold(watched: [:], isCareful: false))
+        let late = try? await execution.carryOut(step, holdingBefore: .now)
+        #expect(late == nil && !shards.hasHolds)
+        _ = try await execution.carryOut(step, holdingBefore: .now + .seconds(3600))
+        #expect(shards.hasHolds)
+    }
+
     @Test("A step with an unknown fate of a set is rejected")
     func unknownFate() throws {
         let bytes = Array(try admission().encoded.dropLast()) + [3]

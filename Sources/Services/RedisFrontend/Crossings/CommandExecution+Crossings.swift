@@ -7,7 +7,11 @@ internal import ShardModel
 
 // A shard's side of crossings.
 extension CommandExecution {
-    func carryOut(_ step: CrossingStep) async throws(ServiceError) -> CrossingAnswer {
+    /// - Parameter deadline: for a step of another node. After it, that node must ask again for a hold. Otherwise each waiting
+    ///   client of a dead node would in turn block the keys for a whole term
+    func carryOut(_ step: CrossingStep, holdingBefore deadline: ContinuousClock.Instant? = nil)
+        async throws(ServiceError) -> CrossingAnswer
+    {
         var (commands, version) = ([PreparedCommand](), ProtocolVersion.v2)
         switch step.action {
         case .run(let request, _), .runPart(let request, _), .commit(let request, _), .admit(let request, _),
@@ -17,7 +21,8 @@ extension CommandExecution {
         default: break
         }
         let work = StepWork(on: step.keys, changing: step.isChanging(commands)) {
-            [commands, version, configuration] shard, record, seed in
+            [commands, version, configuration] shard, record, seed -> CrossingAnswer? in
+            if case .hold = step.action, let deadline, deadline <= .now { return nil }
             var runner = CommandRunner(
                 shard, at: record.time, project: step.keys[0].project, seed: seed,
                 replies: ReplyWriter(version: version),
@@ -37,7 +42,10 @@ extension CommandExecution {
         case .run, .runPart, .read, .store, .setAside, .putBack, .dropAside, .commit, .lock: break
         }
         work.hiddenKeys = step.hiddenKey.map { [$0] } ?? []
-        return try await work.result(from: service)
+        guard let answer = try await work.result(from: service) else {
+            throw .unavailable("the keys are in use", retryAfter: 1)
+        }
+        return answer
     }
 }
 

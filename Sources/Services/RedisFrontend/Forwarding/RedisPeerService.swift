@@ -69,7 +69,7 @@ package struct RedisPeerService: PeerHandler {
             }
         case .crossingStep:
             return await carryOut(request) { (step: CrossingStep) async throws(ServiceError) in
-                try await execution.carryOut(step)
+                try await execution.carryOut(step, holdingBefore: .now + .seconds(5))
             }
         case .publish:
             return await carryOut(request) { (publication: Publication) async throws(ServiceError) in

@@ -6,6 +6,7 @@ import tempfile
 import unittest
 import urllib.request
 from pathlib import Path
+from unittest import mock
 
 from ports import free_port
 from stage import PATIENCE, Document, eventually
@@ -56,9 +57,12 @@ class Outage(unittest.TestCase):
         for node in range(3):
             score = {"leaderboard": "race", "user": f"user-{node}", "score": node}
             self.assertNotIn("code", self.ask(key, "POST /v1/scores/update", score, node))
-            self.assertEqual(self.ask(revoked, TOP, node=node)["status"], 503)
+            with contextlib.closing(Client(cluster.ports[node], revoked["key"])) as client:
+                client.send(TOP)
+                self.assertEqual(client.receive()["status"], 503)
         cluster.stop(signal.SIGTERM, 1)
-        self.assert_refused(cluster, "control database can't be opened", control=cluster.settings(0)["history"])
+        with mock.patch.object(cluster, "database", free_port()):
+            self.assert_refused(cluster, "control database can't be opened")
         cluster.start()
         self.assertEqual(len(self.ask(key, TOP)["entries"]), 3)
         with urllib.request.urlopen(f"http://{cluster.settings(0)['telemetry']}/metrics", timeout=PATIENCE) as metrics:

@@ -310,12 +310,17 @@ def relocation(cluster, members, orders):
     small, large = (Writers(cluster, [cluster.http + number for number in range(3)], board) for board in leaving_boards())
     try:
         with socket.create_connection(("127.0.0.1", cluster.redis)) as connection, connection.makefile() as replies:
-            for command in [f"AUTH {small.headers['X-Api-Key']}", *(
+            commands = [f"AUTH {small.headers['X-Api-Key']}", *(
                     f"ZADD {key} " + " ".join(f"{number * 7919 % 10**6} player-{number}" for number in range(start, start + 200))
-                    for start in range(0, members, 200) for key in (large.board, f"set-{start}"))]:
-                connection.sendall(command.encode() + b"\r\n")
-                assert (reply := replies.readline())[0] != "-", reply
+                    for start in range(0, members, 200) for key in (large.board, f"set-{start}"))]
+            for batch in (commands[first:first + 500] for first in range(0, len(commands), 500)):
+                connection.sendall("".join(f"{command}\r\n" for command in batch).encode())
+                for _ in batch:
+                    assert (reply := replies.readline())[0] != "-", reply
         large.members = members
+        began = time.monotonic()
+        time.sleep(5)
+        print(f"\nBefore: at most {max(small.longest_gap(began), large.longest_gap(began)):.0f} ms without a write")
         for title, order in orders.items():
             began = time.monotonic()
             while not cluster.ask(*order)["done"]:

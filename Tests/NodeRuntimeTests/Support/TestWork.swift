@@ -88,7 +88,9 @@ final class TestWork: ShardWork {
         }
     }
 
-    func touches(_ isMeant: (LeaderboardKey) -> Bool) -> Bool { if case .hold = kind { isMeant(key) } else { false } }
+    func touches(_ isMeant: (LeaderboardKey) -> Bool) -> Bool {
+        if case .release = kind { false } else { isMeant(key) }
+    }
     func missing(in shard: Shard) -> [MissingPiece] { shard.missing(for: key) }
 
     func run(_ step: ShardStep, into record: inout RecordBuilder) {

@@ -14,18 +14,20 @@ extension Tenants {
 
         func run() async throws {
             try await options.run { client in
-                let path = "tenants/\(escaped(tenant))/pool"
                 let body = JSONValue.members(("pool", .string(pool)), ("dry_run", dryRun ? .boolean(true) : nil))
                 let patience = Patience(seconds: waiting.timeout)
                 var progress = Progress()
                 defer { progress.end() }
-                var answer: Answer<TenantPool> = try await client.send(.put, path, body: body)
+                func order() async throws -> Answer<TenantPool> {
+                    try await client.send(.put, "tenants/\(escaped(tenant))/pool", body: body)
+                }
+                var answer = try await order()
                 while !answer.content.done, !dryRun, !waiting.noWait {
                     progress.show(answer.content.text)
                     try await patience.wait(for: "Moving the tenant")
                     // A project that was created at the moment of the order needs another one.
                     let isComplete = answer.content.sharedProjects.isEmpty
-                    answer = try await client.send(isComplete ? .get : .put, path, body: isComplete ? nil : body)
+                    answer = try await isComplete ? client.send(.get, "tenants/\(escaped(tenant))/pool") : order()
                     guard answer.content.pool == pool else {
                         throw Failure(.conflict, "Another order has moved the tenant to \(answer.content.nodes).")
                     }

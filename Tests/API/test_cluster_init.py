@@ -52,6 +52,7 @@ class Init(unittest.TestCase):
                 self.assertFalse(self.output.exists())
 
     def test_secrets_are_private_and_never_replaced(self):
+        self.assertIn("needs openssl", self.command("env", f"PATH={PROGRAMS}", "laurel", "cluster", "init", *HOSTS, DATABASE, code=5))
         self.init(*HOSTS, DATABASE, "--set=shards=8")
         self.assertEqual([path for path in [self.output, *self.output.rglob("*")] if path.stat().st_mode & 0o077], [])
         before = self.files("cluster-config/hosts")

@@ -35,7 +35,7 @@ class Cluster(Machine):
         (self.root / "ssh").write_text('exec sh -c "$2"')
         self.install()
         self.postgres()
-        self.shell("laurel cluster init 127.0.0.{1,2,3} --postgres postgres://laurel@127.0.0.1/postgres?sslmode=disable"
+        self.shell("unshare --net laurel cluster init 127.0.0.{1,2,3} --postgres postgres://laurel@127.0.0.1/postgres?sslmode=disable"
                    f" --directory /cluster-config --set shards=6 --set cluster-log-bytes={64 << 20}")
         self.others("nats", "nats-server -c /etc/laurel/nats.conf")
         self.assertIn("standalone node was stopped", self.shell(f"{DEPLOY} --create-log 127.0.0.1"))

@@ -50,7 +50,7 @@ class Outage(unittest.TestCase):
         postgres.send_signal(signal.SIGINT)
         postgres.wait(PATIENCE)
         # Its audit entry waits in the spool.
-        self.assertNotIn("code", self.ask(key, "POST /v1/leaderboards", {"id": "spooled"}))
+        self.assertNotIn("code", self.ask(key, "PUT /v1/hidden/spooled"))
 
         cluster.stop(signal.SIGKILL)
         cluster.start()

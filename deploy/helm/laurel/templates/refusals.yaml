@@ -15,7 +15,7 @@
 {{- end }}
 
 {{- range keys $config }}
-  {{- if not (contains (printf "\n### `%s`\n" .) ($.Files.Get "files/configuration.md")) }}
+  {{- if not (contains (printf "\n### `%s`\n" .) ($.Files.Get "files/configuration.txt")) }}
     {{- fail (printf "config.%s isn't a setting of Laurel %s: `laureld settings` lists them." . $.Chart.AppVersion) }}
   {{- end }}
 {{- end }}

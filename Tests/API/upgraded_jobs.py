@@ -5,13 +5,16 @@ from pathlib import Path
 
 from test_jobs import PROJECTS, JobsTest, Sending
 
+# Nodes would reject it as an unknown setting.
+EARLIER = os.environ.pop("LAUREL_EARLIER_LAURELD")
+
 
 class Mixed(Sending):
     """Each node runs the earlier program until it is restarted."""
 
     def spawn(self, name: str, *command: str | Path, user: str | None = None, **variables: str) -> None:
         is_old = name.startswith("node") and not (self.folder / f"{name}.log").exists()
-        super().spawn(name, os.environ["LAUREL_EARLIER_LAURELD"] if is_old else command[0], *command[1:], user=user, **variables)
+        super().spawn(name, EARLIER if is_old else command[0], *command[1:], user=user, **variables)
 
 
 class Upgrade(JobsTest):

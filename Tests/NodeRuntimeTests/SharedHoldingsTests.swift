@@ -1,3 +1,4 @@
+import Leaderboards
 import ShardModel
 import Testing
 
@@ -29,5 +30,18 @@ struct SharedHoldingsTests {
         owner.publish(nil, ofShard: 3)
         #expect(try fetch(from: owner).isEmpty)
         #expect(entries() == 100)
+    }
+
+    @Test("Reports from before a division don't count moved keys twice")
+    func division() {
+        let (owner, reader) = (SharedHoldings(), SharedHoldings())
+        owner.publish([("a", Holdings(entries: 1))], ofShard: 0)
+        reader.apply(owner.changes(after: .start))
+        #expect(!reader.beginCount(in: ShardLayout(2)))
+        #expect(reader.isOutdated(by: ShardLayout(4)))
+        #expect(reader.beginCount(in: ShardLayout(4)))
+        #expect(reader.shares(ofShard: 0).isEmpty && !reader.isOutdated(by: ShardLayout(4)))
+        let recounts = (0..<4).map { _ in reader.beginCount(in: ShardLayout(4)) }
+        #expect(recounts == [false, false, false, true] && reader.shares(ofShard: 0).count == 1)
     }
 }

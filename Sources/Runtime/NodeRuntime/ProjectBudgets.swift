@@ -83,9 +83,12 @@ final class ProjectBudgets: Sendable {
 
 extension ProjectBudgets {
     /// Applies the budgets to a shard that was just loaded.
-    func limit(_ shard: Shard) {
+    func limit(_ shard: Shard, in table: ShardTable) {
         if isUnlimited { return }
-        shard.countLeaderboards(with: leaderboards.counter(for: shard.id))
+        let counter = leaderboards.counter(for: shard.id)
+        shard.countLeaderboards { [shared, weak table] project, count, limit in
+            counter(project, count, limit) || table.map { shared.isOutdated(by: $0.layout) } ?? false
+        }
         shard.budgets = { self.budget(of: $0) }
         shard.setBudgets { self.budget(of: $0) }
     }
@@ -102,6 +105,7 @@ extension Housekeeping {
     func countHoldings(of shards: [ShardActor], at stamps: [HoldingsStamp]) async {
         let budgets = environment.budgets
         guard !budgets.isUnlimited else { return }
+        if budgets.shared.beginCount(in: environment.table.layout) { budgets.recount(Array(shards.indices)) }
         let numbers = budgets.outdated(among: stamps)
         let counted = await numbers.map { shards[$0] }.inspect { $0.countHoldings() }
         var changed: [String: Budget] = [:]

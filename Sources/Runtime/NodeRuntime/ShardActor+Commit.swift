@@ -267,7 +267,7 @@ extension ShardActor {
                 return await stepDownForNewOwner()
             }
             shard = recovered.shard
-            environment.budgets.limit(shard)
+            environment.budgets.limit(shard, in: environment.table)
             shard.holdInterruptedProjects()
             var end = recovered.tail
             end.isClaimed = tail.isClaimed

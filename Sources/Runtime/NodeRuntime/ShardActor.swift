@@ -121,7 +121,7 @@ actor ShardActor {
         lease = environment.ownership.map { OwnerLease(terms: $0.terms) }
         checkpoint = CheckpointProgress(recovered)
         shard.recordInTheMaking = commits.open
-        environment.budgets.limit(shard)
+        environment.budgets.limit(shard, in: environment.table)
         shard.holdInterruptedProjects()
     }
 

@@ -1,3 +1,4 @@
+import Leaderboards
 import Placement
 import ShardModel
 internal import Synchronization
@@ -16,9 +17,29 @@ final class SharedHoldings: Sendable {
         var cursor = HoldingsCursor(process: .random(in: 1 ... .max))
         var owned: [Int: Owned] = [:]
         var received: [Int: [String: Holdings]] = [:]
+        /// The layout at the last count, and for how many counts `received` is still ignored.
+        var layout: ShardLayout?
+        var ignoredCount = 0
     }
 
     private let state = Mutex(State())
+
+    /// Call this before each count. Returns whether all shards must be counted again.
+    ///
+    /// A division moves keys, which an older report would count twice. So reports are ignored until new ones have arrived.
+    func beginCount(in layout: ShardLayout) -> Bool {
+        state.withLock { state in
+            let wasIgnoring = state.ignoredCount > 0
+            let isMoving = layout.isDividing || layout != state.layout ?? layout
+            (state.layout, state.ignoredCount) = (layout, isMoving ? 4 : max(0, state.ignoredCount - 1))
+            return wasIgnoring != (state.ignoredCount > 0)
+        }
+    }
+
+    /// Whether keys may have moved between shards since the last count.
+    func isOutdated(by layout: ShardLayout) -> Bool {
+        layout.isDividing || layout != state.withLock { $0.layout ?? layout }
+    }
 
     /// - Parameter shares: nil if this node doesn't own the shard
     func publish(_ shares: ProjectBudgets.Shares?, ofShard number: Int) {
@@ -59,7 +80,7 @@ final class SharedHoldings: Sendable {
     }
 
     func shares(ofShard number: Int) -> ProjectBudgets.Shares {
-        state.withLock { $0.received[number] ?? [:] }.map { ($0.key, $0.value) }
+        state.withLock { $0.ignoredCount > 0 ? [:] : $0.received[number] ?? [:] }.map { ($0.key, $0.value) }
     }
 }
 

@@ -15,6 +15,7 @@ final class LimitSimulation {
     /// The canary: every node coordinates the limit for itself.
     var countsApart = false
 
+    private var dead: Set<Int> = []
     private let identity: RateIdentity
     private var shares: [LimitShares]
     private var ledgers: [LimitLedger]
@@ -29,7 +30,7 @@ final class LimitSimulation {
     }
 
     var admittedCount: Int { admissions.reduce(0) { $0 + $1.count } }
-    var coordinator: Int { Int(identity.coordinator(among: living.lazy.map { UInt64($0) })!) }
+    private(set) lazy var coordinator = elect()
 
     func request(_ cost: Int = 1, under limit: RateLimit, at node: Int) {
         let claims = [RateClaim(identity, limit, cost: cost)]
@@ -55,6 +56,8 @@ final class LimitSimulation {
 
     func kill(_ dead: Int) {
         living.removeAll { $0 == dead }
+        self.dead.insert(dead)
+        coordinator = elect()
         for node in living {
             shares[node].coordinatorsChanged(now: now(node))
             report(from: node)
@@ -85,6 +88,8 @@ final class LimitSimulation {
         }
     }
 
+    private func elect() -> Int { Int(identity.coordinator(among: living.map { UInt64($0) })!) }
+
     private func now(_ node: Int) -> MonotonicTime {
         MonotonicTime(nanoseconds: UInt64(step + 1 + node * 7_654_321) * 1_000_000)
     }
@@ -102,7 +107,7 @@ final class LimitSimulation {
     }
 
     private func report(from node: Int) {
-        guard living.contains(node) else { return }
+        guard !dead.contains(node) else { return }
         for report in shares[node].takeReports(now: now(node)) {
             reportCount += 1
             let target = countsApart ? node : coordinator
@@ -111,7 +116,7 @@ final class LimitSimulation {
     }
 
     private func receive(_ message: LimitReport, from node: Int, at target: Int) {
-        guard living.contains(target) else {
+        guard !dead.contains(target) else {
             shares[node].reportFailed(of: identity)
             return report(from: node)
         }

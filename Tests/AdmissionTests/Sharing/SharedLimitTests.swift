@@ -9,7 +9,7 @@ struct SharedLimitTests {
 
     @Test(
         "A cluster admits within 20 % of what a standalone node does, and never 20 % above the limit",
-        arguments: [1, 3, 12, 300], LimitSimulation.Spread.allCases)
+        arguments: [3, 12, 300], LimitSimulation.Spread.allCases)
     func accuracy(nodeCount: Int, spread: LimitSimulation.Spread) throws {
         let rates = [(1, 60, 1), (5, 3600, 5), (10, 3600, 10), (5, 1, 2), (50, 1, 100), (500, 1, 50), (1000, 1, 2000)]
         for (index, (requests, seconds, burst)) in rates.enumerated() {

@@ -96,7 +96,7 @@ extension ShardActor {
         }
         commits.tail.isClaimed = true
         shard.recordInTheMaking = commits.open
-        environment.budgets.limit(shard)
+        environment.budgets.limit(shard, in: environment.table)
         shard.holdInterruptedProjects()
         environment.logger.info("this node owns shard \(id)", metadata: ["shard": "\(id)", "epoch": "\(epoch)"])
         return true
@@ -190,7 +190,7 @@ extension ShardActor {
         commits.restart(behind: recovered.tail)
         checkpoint = CheckpointProgress(recovered)
         shard.recordInTheMaking = 0
-        environment.budgets.limit(shard)
+        environment.budgets.limit(shard, in: environment.table)
     }
 
     // MARK: Lending

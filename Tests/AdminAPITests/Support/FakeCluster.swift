@@ -122,6 +122,7 @@ final class FakeCluster: ClusterInspection {
         state.withLock { $0.duringSurvey = body }
     }
 
+    func newestLayout() -> ShardLayout { layout }
     func divide(_ layout: ShardLayout) { state.withLock { $0.layout = layout } }
 
     func bridge(_ order: BridgeOrder, on node: UInt64) -> ShardPoint {

@@ -9,6 +9,8 @@ package protocol ClusterInspection: Sendable {
     /// Nil on a standalone node.
     var clusterName: String? { get }
     var layout: ShardLayout { get }
+    /// Asks other nodes first, because one that has just started may be behind.
+    func newestLayout() async -> ShardLayout
     /// Whether the cluster has nodes of version 0.1.
     var hasOlderNodes: Bool { get }
     /// All nodes, and what each says of itself and of certain shards; no numbers mean all shards.

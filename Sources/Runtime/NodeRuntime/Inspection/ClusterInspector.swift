@@ -73,6 +73,11 @@ package struct ClusterInspector: ClusterInspection {
         return ShardPoint(position: sight.position, number: sight.number, hash: sight.hash, epoch: sight.epoch)
     }
 
+    package func newestLayout() async -> ShardLayout {
+        await DivisionPost(environment: node.environment).refreshLayout()
+        return layout
+    }
+
     package func divide(_ layout: ShardLayout) async throws(ServiceError) { try await node.divide(layout) }
 
     package func logGroups() async -> [LogCondition] {

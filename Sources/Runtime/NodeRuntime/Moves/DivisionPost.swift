@@ -42,6 +42,13 @@ struct DivisionPost: Sendable {
         }
     }
 
+    /// The first shard's owner knows every order, but not always its progress.
+    func refreshLayout() async {
+        let owner = environment.table.actor(at: 0)?.ownerElsewhere
+        if let owner { await exchangeLayouts(with: NodeID(owner)) }
+        if owner == nil || environment.table.layout.isDividing { await announceLayout() }
+    }
+
     private var peers: [NodeID] {
         let members = environment.ownership?.exchange.members ?? []
         return members.filter { $0.isPresent && $0.id.number != environment.configuration.node }.map(\.id)

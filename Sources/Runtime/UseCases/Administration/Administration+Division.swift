@@ -8,7 +8,7 @@ extension Administration {
     package func divide(into count: Int, dryRun: Bool, _ call: AdminCall) async throws -> ShardLayout {
         let state = try await state(call)
         let inspection = try inspection(call)
-        let current = inspection.layout
+        let current = await inspection.newestLayout()
         if current.to == count, !current.isSeparating { return current }
         try current.checkAtRest()
         try current.checkRoom(for: count * current.dedications.sectionCount)

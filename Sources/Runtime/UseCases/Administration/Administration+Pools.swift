@@ -38,7 +38,7 @@ extension Administration {
     package func placement(of tenant: TenantID, _ call: AdminCall) async throws -> TenantPlacement {
         let projects = try await projectIDs(of: tenant, call)
         let state = try await state(call)
-        return TenantPlacement(of: tenant, projects: projects, try inspection(call).layout, state)
+        return TenantPlacement(of: tenant, projects: projects, try await inspection(call).newestLayout(), state)
     }
 
     /// Orders a tenant's move, unless that has happened. Returns how far it is.
@@ -49,7 +49,7 @@ extension Administration {
     {
         let projects = try await projectIDs(of: tenant, call)
         let (state, inspection) = (try await state(call), try inspection(call))
-        let current = inspection.layout
+        let current = await inspection.newestLayout()
         let before = TenantPlacement(of: tenant, projects: projects, current, state)
         let needsShards = !pool.isEmpty && (before.shards.isEmpty || !before.sharedProjects.isEmpty)
         if before.pool == pool, !needsShards || current.isDividing { return before }
@@ -77,11 +77,12 @@ extension Administration {
 
     /// Assigns new projects to their tenant's own shards, if it has any, before anyone can write to them.
     func placeProjects(insertedBy writes: [ControlWrite]) async throws {
-        guard let cluster = hooks.cluster, case let layout = cluster.layout, !layout.dedications.all.isEmpty else {
-            return
-        }
+        var projects: [Project] = []
+        for case .insert(.project(let project)) in writes { projects.append(project) }
+        guard !projects.isEmpty, let cluster = hooks.cluster else { return }
+        let layout = await cluster.newestLayout()
         var (all, isNeeded) = (layout.dedications.all, false)
-        for case .insert(.project(let project)) in writes {
+        for project in projects {
             let section = layout.dedications.section(of: project.id.text)
             if section > 0, all[section - 1].tenant != project.tenant.text {
                 throw AdminProblem(.exists, "The project id \(project.id) is taken.")

@@ -20,6 +20,9 @@ class MeteredCluster(Cluster):
         self.extra_settings = [settings | {"node-name": f"node-{index}"} for index in range(size)]
         self.key = ""
 
+    def settings(self, index: int) -> Document:
+        return super().settings(index) | self.extra_settings[index]
+
     def start_services(self) -> None:
         super().start_services()
         self.gossip, self.links = free_ports(self.size), free_ports(self.size)

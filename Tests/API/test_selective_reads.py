@@ -15,7 +15,7 @@ GATEWAY = 0
 class SelectiveReads(unittest.TestCase):
     def setUp(self) -> None:
         folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
-        self.cluster = MeteredCluster(folder, 4, {"shards": 6, "cluster-followers": 1, "history": "off"})
+        self.cluster = MeteredCluster(folder, 4, {"shards": 6, "cluster-followers": 1})
         self.cluster.extra_settings[GATEWAY]["cluster-weight"] = 0
         self.addCleanup(self.cluster.close)
         self.cluster.open()

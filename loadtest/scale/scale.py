@@ -2,7 +2,9 @@
 
 import argparse
 import csv
+import itertools
 import math
+import sys
 from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
@@ -15,10 +17,11 @@ MEMBERS_LOADED_A_SECOND = 10e6
 # From the code, with the default settings.
 SHARDS = 4096
 COPIES = 3
-GROUPS = 3
-POLLS_A_SECOND = 40
 RENEWALS_A_SECOND = 2.5
-TAIL_QUERIES_AT_START = 12
+# A node asks twice for the last record of a shard that it loads, and once more before a claim. Each time it sends 13 requests.
+TAIL_QUERIES_AT_START = 13 * (2 * COPIES + 1)
+# Of every other shard, it gets a record from its survey, and the broadcast of the claim.
+OWNER_RECORDS_AT_START = 2
 PEER_CONNECTIONS = 1024
 
 # Assumed: bytes of a score in a batch, bytes of a record without scores, and what three large NATS servers do in a second.
@@ -27,6 +30,20 @@ RECORD_BYTES = 250
 LOG_BYTES_SENT = 3 * 10e9 / 8
 LOG_QUERIES = 100_000
 LOG_APPENDS = 50_000
+
+TARGET_NODES = 300
+
+
+def fit(total: str, load: str) -> tuple[float, float]:
+    """Splits a column of log_reads.csv into a part per unit of load and a part per node and second.
+
+    Takes the steepest growth between two sizes, since nodes that are short of processor time poll less often.
+    """
+    lines = Path(__file__).with_name("log_reads.csv").read_text().splitlines()
+    runs = [{name: float(value) for name, value in run.items()} for run in csv.DictReader(lines)]
+    per_node = max((large[total] - small[total]) / (large["nodes"] * large["seconds"] - small["nodes"] * small["seconds"])
+                   for small, large in itertools.pairwise(runs))
+    return max((run[total] - per_node * run["nodes"] * run["seconds"]) / run[load] for run in runs), per_node
 
 
 @dataclass
@@ -44,15 +61,17 @@ class Cluster:
         """What is needed by the number of nodes, and how much of it there is."""
         data = self.members * MEMBER_BYTES + self.leaderboards * LEADERBOARD_BYTES
         log = self.scores * SCORE_BYTES + self.appends * RECORD_BYTES
-        queries = SHARDS * TAIL_QUERIES_AT_START
+        copies, node_bytes = fit("read", "written")
+        record_requests, node_requests = fit("requests", "records")
         return [
             ("memory per node, MB", lambda nodes: data * share(nodes) / 1e6, 128_000),
             ("log: appends/s", lambda _: self.appends, LOG_APPENDS),
-            ("log: egress, MB/s", lambda nodes: nodes * log / 1e6, LOG_BYTES_SENT / 1e6),
-            ("log: polls/s", lambda nodes: nodes * GROUPS * POLLS_A_SECOND, LOG_QUERIES),
+            ("log: egress, MB/s", lambda nodes: (copies * log + nodes * node_bytes) / 1e6, LOG_BYTES_SENT / 1e6),
+            ("log: other requests/s", lambda nodes: max(0, record_requests - 1) * self.appends + nodes * node_requests, LOG_QUERIES),
             ("connections per node", lambda nodes: nodes - 1, PEER_CONNECTIONS),
             ("cold start: loading, s", lambda nodes: self.members * share(nodes) / MEMBERS_LOADED_A_SECOND, 120),
-            ("cold start: log queries, s", lambda nodes: nodes * queries / LOG_QUERIES, 120),
+            ("cold start: log queries, s",
+             lambda nodes: SHARDS * (TAIL_QUERIES_AT_START + nodes * OWNER_RECORDS_AT_START) / LOG_QUERIES, 120),
         ]
 
 
@@ -71,8 +90,8 @@ def main() -> None:
     parser.add_argument("--scores", type=float, default=1e6, help="a second")
     cluster = Cluster(**vars(parser.parse_args()))
     results = Path(__file__).parents[2] / "docs/internals/gossip/large.csv"
-    simulated = list(csv.DictReader(results.read_text().splitlines()))
-    sizes = [int(each["nodes"]) for each in simulated]
+    simulated = {int(each["nodes"]): each for each in csv.DictReader(results.read_text().splitlines())}
+    sizes = sorted({*simulated, TARGET_NODES})
 
     row("nodes", *(f"{size:,}" for size in sizes), "limit", "exceeded from")
     print("|---" * (len(sizes) + 3) + "|")
@@ -86,7 +105,9 @@ def main() -> None:
         ("recomputing owners, ms", "next_table_ms"),
         ("computing followers, ms", "followers_ms"),
     ):
-        row(name, *(f"{int(each[column]):,}" for each in simulated), "", "")
+        row(name, *(f"{int(simulated[size][column]):,}" if size in simulated else "" for size in sizes), "", "")
+    if exceeded := [name for name, demand, limit in cluster.demands() if demand(TARGET_NODES) > limit]:
+        sys.exit(f"{TARGET_NODES} nodes exceed these limits: {'; '.join(exceeded)}")
 
 
 if __name__ == "__main__":

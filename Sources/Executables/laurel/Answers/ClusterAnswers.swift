@@ -22,6 +22,7 @@ struct Node: Decodable, Sendable {
     var name: String?
     var address: String
     var zone: String
+    var pool: String?
     var weight: Int64
     var state: String
     var version: String

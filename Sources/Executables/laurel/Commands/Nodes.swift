@@ -11,7 +11,7 @@ struct Nodes: AsyncParsableCommand {
         Column("zone") { $0.zone.isEmpty ? "-" : $0.zone }, Column("weight", \.weight), Column("state", state),
         Column("version") { $0.version.isEmpty ? "-" : $0.version }, Column("owned", \.owned),
         Column("followed", \.followed), Column("quarantined", \.quarantined),
-        Column("load") { $0.load.map { "\(Double($0) / 1000)" } }, Column("problem", \.problem),
+        Column("load") { $0.load.map { "\(Double($0) / 1000)" } }, Column("pool", \.pool), Column("problem", \.problem),
     ]
 
     /// Including orders.

@@ -48,7 +48,8 @@ extension Administration {
         -> TenantPlacement
     {
         let projects = try await projectIDs(of: tenant, call)
-        let (state, inspection) = (try await state(call), try inspection(call))
+        let state = try await state(call)
+        let inspection = try inspection(call)
         let current = await inspection.newestLayout()
         let before = TenantPlacement(of: tenant, projects: projects, current, state)
         let needsShards = !pool.isEmpty && (before.shards.isEmpty || !before.sharedProjects.isEmpty)

@@ -362,13 +362,15 @@ torture-webhooks: test-build ## Deliver 100,000 events while receiver and node a
 torture-analytics: test-build ## Compare analytics with a plain count of ten million generated scores
 	LAUREL_PLAYS=10000000 .ci/test --timeout 86400 --filter AnalyticsTests
 
-torture-cluster: ## Inject faults into a cluster under load: ROUNDS=100 kills of owners, LOG_ROUNDS=20 of log leaders, POWER_CUTS=5 (root)
-	.ci/install $(packages) e2fsprogs iproute2 mount nftables python3 python3-pip python3-yaml util-linux
+torture-cluster: cli ## Inject faults into a cluster under load (root): ROUNDS=100 kills of owners, LOG_ROUNDS=20 of log leaders, POWER_CUTS=5
+	.ci/install $(packages) e2fsprogs iproute2 mount nftables openssl postgresql python3 python3-pip python3-yaml util-linux
 	.ci/install-nats
 	$(build) $(release) --product laureld
 	python3 cluster/faults/play.py .build-release/release/laureld .build-nats/nats-server \
-		--rounds $(ROUNDS) --log-rounds $(LOG_ROUNDS) --power-cuts $(POWER_CUTS) \
+		--pause-limit 1.5 --rounds $(ROUNDS) --log-rounds $(LOG_ROUNDS) --power-cuts $(POWER_CUTS) \
 		$(or $(ARGS),--fault pause-owner:rounds=20 --fault stop-owner:seconds=2,rounds=10 --fault cut-log:rounds=2)
+	$(if $(ARGS),,python3 cluster/faults/play.py .build-release/release/laureld .build-nats/nats-server \
+		--shards 64 --boards 16 --pause-limit 1.5 --rounds 10 --fault crash-owner:rounds=5 --fault restart-owner:rounds=5)
 	$(if $(ARGS),,python3 cluster/faults/play.py .build-release/release/laureld .build-nats/nats-server \
 		--shards 64 --boards 256 --set cluster-hot-reads=2 --schedule cluster/faults/growing.yaml)
 

@@ -10,7 +10,8 @@ import json
 import random
 import threading
 import time
-from typing import Any
+from collections.abc import Callable
+from typing import Any, TypeVar
 
 BOARDS = [f"faults-{number}" for number in range(4)]
 # Timeout of a client in seconds. After it, the outcome is unknown.
@@ -21,35 +22,56 @@ REFUSALS = {"unavailable", "overloaded", "no_space", "shard_corrupted"}
 # A leaderboard and a user.
 Entry = tuple[str, str]
 Document = dict[str, Any]
+Found = TypeVar("Found")
+
+
+def eventually(what: str, condition: Callable[[], Found | None], seconds: float = 120) -> Found:
+    end = time.monotonic() + seconds
+    while not (found := condition()):
+        if time.monotonic() > end:
+            raise TimeoutError(f"timed out after {seconds} s, waiting until {what}")
+        time.sleep(0.05)
+    return found
 
 
 class Node:
     """One connection to a node."""
 
-    def __init__(self, port: int, key: str) -> None:
-        self.port, self.key = port, key
+    def __init__(self, host: str, key: str, port: int = 8080, seconds: float = PATIENCE) -> None:
+        self.host, self.key, self.port, self.seconds = host, key, port, seconds
         self.connection: http.client.HTTPConnection | None = None
 
-    def ask(self, method: str, path: str, body: object = None) -> tuple[int | None, Document]:
+    def ask(self, method: str, path: str, body: object = None, once: str = "") -> tuple[int | None, Document]:
         """The status and the document of a response. The status is None without a connection, when nothing was sent."""
         if self.connection is None:
-            connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=PATIENCE)
+            connection = http.client.HTTPConnection(self.host, self.port, timeout=self.seconds)
             try:
                 connection.connect()
             except OSError:
                 return None, {}
             self.connection = connection
         try:
-            headers = {"X-Api-Key": self.key, "Content-Type": "application/json"}
+            headers = {"Authorization": f"Bearer {self.key}", "Content-Type": "application/json"}
+            headers |= {"Idempotency-Key": once} if once else {}
             self.connection.request(method, path, json.dumps(body) if body is not None else None, headers)
             answer = self.connection.getresponse()
             text = answer.read()
             if answer.getheader("connection") == "close":
                 self.close()
-            return answer.status, json.loads(text) if text else {}
+            return answer.status, json.loads(text) if text.startswith(b"{") else {}
         except (OSError, http.client.HTTPException, ValueError):
             self.close()
             return 0, {}
+
+    def insist(self, method: str, path: str, body: object = None) -> Document:
+        """Retries a request while the cluster is unavailable."""
+        def attempt() -> Document | None:
+            status, document = self.ask(method, path, body)
+            if status not in (None, 0, 200, 503):
+                raise ValueError(f"{method} {path}: {status} {document}")
+            return document if status == 200 else None
+
+        return eventually(f"{method} {path} succeeds", attempt)
 
     def close(self) -> None:
         if self.connection is not None:
@@ -58,8 +80,8 @@ class Node:
 
 
 class Load:
-    def __init__(self, ports: list[int], key: str, clients: int, seed: int) -> None:
-        self.ports, self.key, self.clients, self.seed = ports, key, clients, seed
+    def __init__(self, hosts: list[str], key: str, clients: int, seed: int) -> None:
+        self.hosts, self.key, self.clients, self.seed = hosts, key, clients, seed
         self.lock = threading.Lock()
         self.fates: dict[Entry, str] = {}
         self.times: list[tuple[float, float]] = []
@@ -70,9 +92,14 @@ class Load:
 
     def start(self) -> None:
         for client in range(self.clients):
-            thread = threading.Thread(target=self.run, args=(client,), daemon=True)
-            thread.start()
-            self.threads.append(thread)
+            self.spawn(self.run, client)
+
+    def spawn(self, client: Callable[..., object], *arguments: object) -> None:
+        self.threads.append(threading.Thread(target=client, args=arguments, daemon=True))
+        self.threads[-1].start()
+
+    def connect(self) -> list[Node]:
+        return [Node(host, self.key) for host in self.hosts]
 
     def stop(self) -> None:
         self.is_over = True
@@ -81,7 +108,7 @@ class Load:
 
     def run(self, client: int) -> None:
         choices = random.Random(f"{self.seed} {client}")
-        nodes = [Node(port, self.key) for port in self.ports]
+        nodes = self.connect()
         mine: collections.deque[Entry] = collections.deque(maxlen=500)
         number = 0
         while not self.is_over:
@@ -107,9 +134,7 @@ class Load:
     def newcomer(self) -> None:
         """One write of one more client, since all others may be waiting for a node that stands still."""
         number = len(self.threads)
-        node = Node(self.ports[number % len(self.ports)], self.key)
-        self.threads.append(threading.Thread(target=self.write, args=(node, BOARDS[0], f"new-{number}"), daemon=True))
-        self.threads[-1].start()
+        self.spawn(self.write, self.connect()[number % len(self.hosts)], BOARDS[0], f"new-{number}")
 
     def fate(self, status: int | None, document: Document) -> str:
         if status is None:
@@ -163,16 +188,9 @@ class Load:
         raise TimeoutError(f"no write was acknowledged in {seconds} s")
 
 
-def make_boards(node: Node) -> None:
-    for board in BOARDS:
-        for _ in range(600):
-            status, _ = node.ask("POST", "/v1/leaderboards", {
-                "id": board, "columns": [{"name": "points", "type": "integer", "operator": "sum"}]})
-            if status in (201, 409):
-                break
-            time.sleep(0.1)
-        else:
-            raise TimeoutError(f"{board} can't be created")
+def make_board(node: Node, board: str, **rules: object) -> None:
+    definition = {"id": board, "columns": [{"name": "points", "type": "integer", "operator": "sum"}], **rules}
+    eventually(f"{board} is created", lambda: node.ask("POST", "/v1/leaderboards", definition)[0] in (200, 201, 409))
 
 
 def read_board(node: Node, board: str) -> dict[str, int]:
@@ -180,10 +198,7 @@ def read_board(node: Node, board: str) -> dict[str, int]:
     found: dict[str, int] = {}
     cursor = ""
     while True:
-        status, document = node.ask("GET", f"/v1/leaderboards/{board}/top?limit=1000" + (f"&cursor={cursor}" if cursor else ""))
-        if status != 200:
-            time.sleep(0.1)
-            continue
+        document = node.insist("GET", f"/v1/leaderboards/{board}/top?limit=1000" + (f"&cursor={cursor}" if cursor else ""))
         for entry in document["entries"]:
             found[entry["user"]] = entry["score"]
         cursor = document["next"]

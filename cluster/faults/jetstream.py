@@ -2,15 +2,22 @@
 
 import json
 import socket
+import ssl
 from typing import Any
 
 
-def request(port: int, user: str, password: str, subject: str, body: bytes = b"", seconds: float = 3) -> dict[str, Any]:
+def connect(host: str, tls: ssl.SSLContext, seconds: float) -> ssl.SSLSocket:
+    with socket.create_connection((host, 4222), timeout=seconds) as connection:
+        # The server sends its INFO before the handshake.
+        with connection.makefile("rb") as file:
+            file.readline()
+        return tls.wrap_socket(connection, server_hostname=host)
+
+
+def request(host: str, tls: ssl.SSLContext, password: str, subject: str, body: bytes = b"", seconds: float = 3) -> dict[str, Any]:
     """The reply as JSON. Raises OSError or ValueError if there is none."""
-    with socket.create_connection(("127.0.0.1", port), timeout=seconds) as connection:
-        file = connection.makefile("rb")
-        file.readline()
-        options = json.dumps({"user": user, "pass": password, "verbose": False, "headers": True, "no_responders": True})
+    with connect(host, tls, seconds) as connection, connection.makefile("rb") as file:
+        options = json.dumps({"user": "laurel", "pass": password, "verbose": False, "headers": True, "no_responders": True})
         connection.sendall(
             f"CONNECT {options}\r\nSUB laurel.faults 1\r\nPUB {subject} laurel.faults {len(body)}\r\n".encode() + body + b"\r\n")
         while True:

@@ -6,9 +6,9 @@
 
 A schedule is a list in YAML: `- {fault: stop-owner, seconds: 8, rounds: 3}`. `--rounds` is the number of kills of owners, `--log-rounds` of
 kills of the log's leader, `--power-cuts` of power cuts of all disks. Prints a line for each fault and a summary. The exit code is 1 if
-any write was lost, done twice or done although it was refused, or if any read was stale.
+any write, event or claim was lost or duplicated, a refused write was applied, a read was stale, or a pause exceeded `--pause-limit`.
 
-Faults that need root (power cuts, lost packets) are skipped for other users, with a message. The directory is removed if all is well.
+It needs root, for network namespaces and mounts. The directory is removed if all is well.
 """
 
 import argparse
@@ -16,17 +16,18 @@ import math
 import os
 import shutil
 import signal
-import subprocess
 import sys
 import tempfile
+import time
 from typing import Any
 
-HERE = os.path.dirname(os.path.abspath(__file__))
-sys.path[:0] = [HERE, os.path.dirname(HERE)]
-
-import accounts  # noqa: E402
-import faulty  # noqa: E402
-from ports import free_ports  # noqa: E402
+import accounts
+import claims
+import events
+import faulty
+import network
+from deployment import Deployment
+from pauses import Probes
 
 # The name and the parameters of the fault of each round.
 Plan = list[tuple[str, dict[str, int]]]
@@ -36,6 +37,8 @@ def parse() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("laureld")
     parser.add_argument("nats_server")
+    parser.add_argument("--laurel", help="the command that writes the cluster's files; by default the one beside laureld")
+    parser.add_argument("--pause-limit", type=float, default=math.inf, help="seconds that writes may pause when a node ends or returns")
     parser.add_argument("--fault", action="append", default=[], help="one of " + ", ".join(faulty.NAMES))
     parser.add_argument("--schedule")
     parser.add_argument("--rounds", type=int, default=0)
@@ -52,6 +55,7 @@ def parse() -> argparse.Namespace:
     parser.add_argument("--directory")
     options = parser.parse_args()
     options.laureld, options.nats_server = map(os.path.abspath, (options.laureld, options.nats_server))
+    options.laurel = options.laurel or os.path.join(os.path.dirname(options.laureld), "laurel")
     return options
 
 
@@ -71,32 +75,32 @@ def schedule(options: argparse.Namespace) -> Plan:
         name, rounds = step.pop("fault"), int(step.pop("rounds", 1))
         if name not in faulty.NAMES:
             sys.exit(f"there is no fault '{name}', only " + ", ".join(faulty.NAMES))
-        if rounds and name in faulty.OF_ROOT and os.geteuid() != 0:
-            print(f"SKIPPED: {name} needs root, since {faulty.OF_ROOT[name]}", flush=True)
-            continue
         plan += [(name, {key: int(value) for key, value in step.items()})] * rounds
     return plan
 
 
-def enter_own_world(plan: Plan) -> None:
-    """Enters new namespaces, so that mounts and packet filters affect nothing else and end with this process."""
-    if os.environ.get("FAULTS_APART") or not any(name in faulty.OF_ROOT for name, _ in plan):
-        return
-    command = ["unshare", "--mount", "--net", sys.executable, *sys.argv]
-    os.execvpe("unshare", command, {**os.environ, "FAULTS_APART": "1"})
-
-
-def play(cluster: faulty.FaultyCluster, load: accounts.Load, plan: Plan) -> dict[str, list[float]]:
+def play(cluster: Deployment, load: accounts.Load, plan: Plan) -> dict[str, list[float]]:
     times: dict[str, list[float]] = {}
-    faults = faulty.Faults(cluster, load)
+    faults, probes = faulty.Faults(cluster, load), Probes(load)
     for number, (name, terms) in enumerate(plan, 1):
         load.wait_for(50)
         steps = getattr(faults, name.replace("-", "_"))(**terms)
         began = next(steps)
-        taken = load.first_after(began)
+        if name in faulty.RESTARTS:
+            taken = {"pause at the end": probes.longest_since(began)}
+        else:
+            taken = {"first acknowledged write": load.first_after(began)}
+        began = time.monotonic()
         next(steps, None)
-        times.setdefault(name, []).append(taken)
-        print(f"{number}/{len(plan)} {name}: first acknowledged write after {taken:.2f} s, "
+        cluster.wait_until_balanced()
+        pause = probes.longest_since(began)
+        if name in faulty.RESTARTS:
+            taken["pause at the return"] = pause
+            if (longest := max(taken.values())) > cluster.options.pause_limit:
+                load.surprises.append(f"writes paused for {longest:.2f} s in round {number}")
+        for what, seconds in taken.items():
+            times.setdefault(f"{name}, {what}", []).append(seconds)
+        print(f"{number}/{len(plan)} {name}:", *(f"{what} {seconds:.2f} s," for what, seconds in taken.items()),
               f"{load.acknowledged_count()} acknowledged so far", flush=True)
     load.wait_for(50)
     return times
@@ -108,21 +112,26 @@ def quantile(values: list[float], part: float) -> float:
     return ordered[math.ceil(part * len(ordered)) - 1]
 
 
-def report(load: accounts.Load, found: dict[accounts.Entry, int], times: dict[str, list[float]]) -> bool:
-    result = accounts.compare(load.fates, found)
+def report(load: accounts.Load, prizes: claims.Claims, times: dict[str, list[float]]) -> bool:
+    node = load.connect()[0]
+    found = {(board, user): score for board in accounts.BOARDS for user, score in accounts.read_board(node, board).items()}
+    effects = prizes.check(node) | events.check(node, "reward.claimed", claims.BOARDS, prizes.paid)
+    effects |= events.check(node, "score.changed", set(accounts.BOARDS), found)
+    result = accounts.compare(load.fates, found) | effects
     count = {fate: sum(each == fate for each in load.fates.values()) for fate in ("acknowledged", "unknown", "refused")}
     line = (f"acknowledged {count['acknowledged']}, unknown {count['unknown']}, refused {count['refused']}, "
             f"lost {len(result['lost'])}, twice {len(result['twice'])}, refused and there {len(result['denied'])}, "
-            f"stale reads {len(load.stale)}")
+            f"stale reads {len(load.stale)}\nclaims {len(prizes.paid)}")
+    line += "".join(f", {name} {len(entries)}" for name, entries in effects.items())
     for name, values in times.items():
-        line += (f"; {name} to the first acknowledged write: p50 {quantile(values, 0.5):.2f} s, "
+        line += (f"\n{name}: p50 {quantile(values, 0.5):.2f} s, "
                  f"p99 {quantile(values, 0.99):.2f} s, max {max(values):.2f} s of {len(values)}")
     print(line, flush=True)
     for name, keys in {**result, "stale": load.stale}.items():
         for key in keys[:5]:
             print(f"  {name}: {'/'.join(key)}")
     for text in load.surprises[:5]:
-        print(f"  unexpected answer: {text}")
+        print(f"  unexpected: {text}")
     return not any(result.values()) and not load.stale and not load.surprises
 
 
@@ -130,48 +139,33 @@ def main() -> None:
     options = parse()
     accounts.BOARDS[:] = [f"faults-{number}" for number in range(options.boards)]
     plan = schedule(options)
-    enter_own_world(plan)
-    if os.environ.get("FAULTS_APART"):
-        subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
     if not plan:
         sys.exit("there is nothing to do")
+    if os.geteuid() != 0:
+        sys.exit("network namespaces need root")
+    network.isolate()
     options.power_cuts = sum(name == "power-cut" for name, _ in plan)
-    directory = options.directory or tempfile.mkdtemp(prefix="laurel-faults-")
+    options.directory = directory = options.directory or tempfile.mkdtemp(prefix="laurel-faults-")
     os.makedirs(directory, exist_ok=True)
-    if os.path.exists(os.path.join(directory, "cluster.json")):
-        sys.exit(f"{directory} has a cluster already")
-    options.directory = directory
-    ports = free_ports(2 * options.nodes + 1)
-    options.ports = ports
-    options.http, options.redis, options.admin = None, None, ports[-1]
-    options.keep_going, options.weights = True, None
+    if os.listdir(directory):
+        sys.exit(f"{directory} isn't empty")
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(2))
-    cluster = faulty.FaultyCluster(options)
+    cluster = Deployment(options)
     is_well = False
     try:
-        cluster.start_all()
-        with open(os.path.join(cluster.data(0), "admin.key")) as file:
-            key = file.read().strip()
-        http_ports = [cluster.http_port(index) for index in range(options.nodes)]
-        accounts.make_boards(accounts.Node(http_ports[0], key))
-        load = accounts.Load(http_ports, key, options.clients, options.seed)
+        cluster.start()
+        load = accounts.Load([host.address for host in cluster.hosts], cluster.key("admin"), options.clients, options.seed)
+        for board in accounts.BOARDS:
+            accounts.make_board(load.connect()[0], board)
+        # A batch of winners lasts for half a minute.
+        prizes = claims.Claims(load, batches=len(plan))
         load.start()
-        try:
-            times = play(cluster, load, plan)
-        finally:
-            load.stop()
-        node = accounts.Node(http_ports[0], key)
-        found = {(board, user): score for board in accounts.BOARDS
-                 for user, score in accounts.read_board(node, board).items()}
-        is_well = report(load, found, times)
+        times = play(cluster, load, plan)
+        load.stop()
+        is_well = report(load, prizes, times)
     finally:
-        # A stopped process can't end.
-        for process in cluster.processes.values():
-            if process.poll() is None:
-                process.send_signal(signal.SIGCONT)
         cluster.stop()
-        cluster.unmount_all()
-        if is_well and not options.directory.startswith("./"):
+        if is_well and not directory.startswith("./"):
             shutil.rmtree(directory, ignore_errors=True)
         else:
             print(f"logs: {directory}/logs")

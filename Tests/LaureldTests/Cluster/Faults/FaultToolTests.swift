@@ -22,13 +22,14 @@ extension RealClusters {
             "Scenarios 17, 28 and 29: gossip that is cut off or loses a third, and a power cut of everything, lose nothing"
         )
         func play() throws {
+            try skip(unless: geteuid() == 0, needs: "root")
             let (status, text) = try python(
                 "cluster/faults/play.py", try Laureld.binary(), NATSServer.program, "--fault", "kill-owner",
-                "--fault", "partition:seconds=10", "--fault", "loss:seconds=5", "--power-cuts", "1")
+                "--fault", "partition:seconds=10", "--fault", "loss:seconds=5", "--power-cuts", "1", "--clients", "1")
             print(text)
             #expect(status == .exited(0), "\(text)")
             #expect(text.contains("lost 0, twice 0, refused and there 0, stale reads 0"))
-            try skip(unless: !text.contains("SKIPPED"), needs: "root")
+            #expect(text.contains("unpaid 0, paid twice 0"))
         }
     }
 }

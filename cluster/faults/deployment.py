@@ -1,0 +1,181 @@
+"""A cluster that runs from the files of `laurel cluster init`, with each host in a network namespace of its own."""
+
+import argparse
+import contextlib
+import json
+import os
+import re
+import shutil
+import ssl
+import subprocess
+import time
+from pathlib import Path
+from signal import SIGQUIT
+
+import accounts
+import disks
+import jetstream
+from accounts import Document, eventually
+from network import HUB, Host
+
+SERVERS = 3
+ADMIN_PORT = 8081
+IMAGE_BYTES = 4 << 30
+
+
+class Deployment:
+    def __init__(self, options: argparse.Namespace) -> None:
+        self.options, self.directory, self.shards = options, Path(options.directory).resolve(), int(options.shards)
+        self.hosts = [Host(index + 1) for index in range(options.nodes)]
+        self.folders = [self.directory / "cluster/hosts" / host.address for host in self.hosts]
+        self.processes: dict[str, subprocess.Popen[bytes]] = {}
+        self.disks: list[disks.Disk] = []
+        # The nodes that still run the previous release.
+        self.old = set(range(options.nodes)) if options.previous else set()
+        (self.directory / "logs").mkdir()
+
+    # Processes
+
+    def start(self) -> None:
+        self.start_postgres()
+        settings = [f"shards={self.shards}", f"cluster-log-bytes={256 << 20}", f"admin=0.0.0.0:{ADMIN_PORT}", "admin-insecure=true"]
+        subprocess.run(
+            [self.options.laurel, "cluster", "init", *(host.address for host in self.hosts), "--name", "faults", "--in-place",
+             "--directory", self.directory / "cluster", "--postgres", f"postgres://postgres@{HUB}/postgres?sslmode=disable",
+             *(f"--set={setting}" for setting in settings + self.options.set)], check=True, stdout=subprocess.DEVNULL)
+        if self.options.power_cuts:
+            for place in (folder / name for folder in self.folders for name in ("data", "nats")):
+                self.mount(place)
+        for index in range(SERVERS):
+            self.start_server(index)
+        self.start_node(0, "--set", "cluster-log-create-once=true")
+        for index in range(1, len(self.hosts)):
+            self.start_node(index)
+        self.wait_until_balanced()
+
+    def mount(self, place: Path) -> None:
+        """Moves a folder to a disk of its own."""
+        place.mkdir(exist_ok=True)
+        files = place.rename(place.with_suffix(".initial"))
+        self.disks.append(disks.Disk(str(place), IMAGE_BYTES))
+        shutil.copytree(files, place, dirs_exist_ok=True)
+        subprocess.run(["sync", "--file-system", place], check=True)
+
+    def spawn(self, name: str, *command: str | Path, user: str | None = None) -> None:
+        environment = {key: value for key, value in os.environ.items() if not key.startswith("LAUREL_")}
+        with open(self.directory / f"logs/{name}.log", "a") as log:
+            self.processes[name] = subprocess.Popen(
+                command, env=environment, cwd="/", stdin=subprocess.DEVNULL, stdout=log, stderr=log, user=user, start_new_session=True)
+
+    def start_postgres(self) -> None:
+        tools, data = max(Path("/usr/lib/postgresql").glob("*/bin")), self.directory / "postgres"
+        self.directory.chmod(0o711)
+        data.mkdir()
+        shutil.chown(data, "postgres")
+        subprocess.run([tools / "initdb", "--auth=trust", "--encoding=UTF8", "--no-sync", data],
+                       check=True, cwd="/", user="postgres", stdout=subprocess.DEVNULL)
+        (data / "pg_hba.conf").write_text("host all all samenet trust\n")
+        self.spawn("postgres", tools / "postgres", "-D", data, "-F", "-k", "", "-h", HUB, user="postgres")
+        eventually("Postgres is ready", lambda: subprocess.call([tools / "pg_isready", "-q", "-h", HUB, "-U", "postgres"]) == 0)
+
+    def start_server(self, index: int) -> None:
+        self.spawn(f"nats-{index + 1}", *self.hosts[index].enter, self.options.nats_server, "-c", self.folders[index] / "nats.conf")
+
+    def start_node(self, index: int, *arguments: str) -> None:
+        name, program, settings = f"node-{index + 1}", self.options.laureld, self.folders[index] / "laurel.yaml"
+        if index in self.old:
+            program = self.options.previous
+            known = re.findall(r"^\S+", subprocess.check_output([program, "settings"], text=True), re.MULTILINE)
+            lines = [line for line in settings.read_text().splitlines(keepends=True) if line.partition(":")[0] in known]
+            settings = settings.with_name("previous.yaml")
+            settings.touch(0o600)
+            settings.write_text("".join(lines))
+        self.spawn(name, *self.hosts[index].enter, program, "--config", settings, *arguments)
+        node, process = accounts.Node(self.hosts[index].address, ""), self.processes[name]
+        eventually(f"{name} is ready", lambda: process.poll() is not None or node.ask("GET", "/readyz")[0] == 200)
+        if process.poll() is not None:
+            raise ChildProcessError(f"{name} has ended")
+
+    def signal(self, name: str, number: int) -> None:
+        self.processes[name].send_signal(number)
+
+    def kill(self, name: str) -> None:
+        self.processes[name].kill()
+        self.processes[name].wait()
+
+    def cut_power(self) -> None:
+        disks.cut_power(self.disks, [process for name, process in self.processes.items() if name != "postgres"])
+
+    def stop(self) -> None:
+        for name in self.processes.keys() - {"postgres"}:
+            self.kill(name)
+        if postgres := self.processes.get("postgres"):
+            postgres.send_signal(SIGQUIT)
+            postgres.wait()
+        for disk in self.disks:
+            disk.unmount(check=False)
+
+    # Nodes
+
+    def key(self, name: str) -> str:
+        return (self.folders[0] / f"data/{name}.key").read_text().strip()
+
+    def admin(self, method: str, path: str, body: object = None) -> Document:
+        """The first node's response, or an empty one while it is unavailable."""
+        node = accounts.Node(self.hosts[0].address, self.key("operator"), ADMIN_PORT, seconds=10)
+        status, document = node.ask(method, f"/admin/v1/{path}", body)
+        if status in (400, 401, 403, 404):
+            raise ValueError(f"{method} {path}: {status} {document}")
+        return document if status in (200, 202) else {}
+
+    def wait_until_balanced(self) -> None:
+        def is_balanced() -> bool:
+            time.sleep(0.3)
+            shards = self.admin("GET", "shards").get("items", [])
+            is_spread = len({shard.get("owner") for shard in shards}) == min(self.shards, len(self.hosts))
+            return is_spread and all(shard["state"] == "owned" and shard["owner"] == shard["target"] for shard in shards)
+
+        eventually("every node has its share of the shards", is_balanced)
+
+    def claim(self) -> tuple[int, int]:
+        """The epoch of the first shard's newest claim, and the node that logged it."""
+        logs = [(self.directory / f"logs/node-{index + 1}.log").read_text(errors="replace") for index in range(len(self.hosts))]
+        return max((int(epoch), index) for index, log in enumerate(logs) for line in re.findall(r"(?m)^.*this node owns shard 0\b.*", log)
+                   for epoch in re.findall(r"epoch\W+(\d+)", line))
+
+    def owner(self) -> int:
+        return self.claim()[1]
+
+    def divide(self, count: int) -> bool | None:
+        """Gives the order, or repeats it. Whether the cluster has that many shards; None if it can't be asked."""
+        return self.admin("POST", "shards/divide", {"to": count}).get("done")
+
+    # The log
+
+    def ask_log(self, question: str, body: object = None) -> Document:
+        """JetStream's reply to a request about the first stream, from any server."""
+        password = json.loads((self.directory / "cluster/cluster.json").read_text())["settings"]["cluster-log-password"]
+        tls = ssl.create_default_context(cafile=self.folders[0] / "cluster-ca.pem")
+        tls.load_cert_chain(self.folders[0] / "node.pem", self.folders[0] / "node.key")
+        text = json.dumps(body).encode() if body is not None else b""
+
+        def ask() -> Document | None:
+            for host in self.hosts[:SERVERS]:
+                with contextlib.suppress(OSError, ValueError):
+                    reply = jetstream.request(host.address, tls, password, f"$JS.API.STREAM.{question}.LRL-faults-0", text)
+                    if "error" not in reply:
+                        return reply
+            return None
+
+        return eventually(f"the log replies to {question}", ask)
+
+    def log_leader(self) -> int:
+        leader: str = eventually("the log has a leader", lambda: self.ask_log("INFO").get("cluster", {}).get("leader"))
+        return int(leader.split("-")[1]) - 1
+
+    def wait_until_current(self) -> None:
+        def is_current() -> bool:
+            replicas = self.ask_log("INFO").get("cluster", {}).get("replicas", [])
+            return len(replicas) == 2 and all(each.get("current") and not each.get("offline") for each in replicas)
+
+        eventually("the log's replicas are current", is_current)

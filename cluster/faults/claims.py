@@ -26,7 +26,7 @@ class Claims:
         for start in range(0, len(self.users), BATCH):
             updates = [{"leaderboard": board, "user": user, "score": 1} for user in self.users[start:start + BATCH]]
             node.insist("POST", "/v1/scores/update", {"updates": updates})
-        query = "window=monthly&season=" + node.insist("POST", f"/v1/leaderboards/{board}/seasons/end?window=monthly")["season"]
+        query: str = "window=monthly&season=" + node.insist("POST", f"/v1/leaderboards/{board}/seasons/end?window=monthly")["season"]
         eventually("the season is final", lambda: node.insist("GET", f"/v1/leaderboards/{board}/rewards?{query}")["final"])
         return query
 

@@ -131,6 +131,8 @@ class Deployment:
     def wait_until_balanced(self) -> None:
         def is_balanced() -> bool:
             time.sleep(0.3)
+            if ended := {name: process.returncode for name, process in self.processes.items() if process.poll() is not None}:
+                raise ChildProcessError(f"processes have ended unexpectedly: {ended}")
             shards = self.admin("GET", "shards").get("items", [])
             is_spread = len({shard.get("owner") for shard in shards}) == min(self.shards, len(self.hosts))
             return is_spread and all(shard["state"] == "owned" and shard["owner"] == shard["target"] for shard in shards)

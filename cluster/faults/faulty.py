@@ -85,8 +85,9 @@ class Faults:
         print(f"{count} shards after {time.monotonic() - began:.1f} s; a write took at most {self.load.longest_since(began):.2f} s")
 
     def cut_owner(self, seconds: float = 5) -> Iterator[float]:
-        owner, began = self.cluster.owner(), time.monotonic()
+        owner = self.cluster.owner()
         self.cluster.hosts[owner].drop(f"tcp dport {LOG_PORT}", hooks=("output",))
+        began = time.monotonic()
         time.sleep(seconds)
         self.cluster.hosts[owner].drop()
         yield began
@@ -108,17 +109,18 @@ class Faults:
 
     def cut_log(self, seconds: float = 15) -> Iterator[float]:
         """Cuts the log's leader off from the other servers. Nodes still reach it."""
-        host, began = self.cluster.hosts[self.cluster.log_leader()], time.monotonic()
+        host = self.cluster.hosts[self.cluster.log_leader()]
         host.drop(f"tcp dport {ROUTE_PORT}", f"tcp sport {ROUTE_PORT}")
+        began = time.monotonic()
         time.sleep(seconds)
         host.drop()
         yield began
         self.cluster.wait_until_current()
 
     def kill_log_majority(self, seconds: float = 8) -> Iterator[float]:
-        began = time.monotonic()
         for index in range(2):
             self.cluster.kill(f"nats-{index + 1}")
+        began = time.monotonic()
         time.sleep(seconds)
         for index in range(2):
             self.cluster.start_server(index)
@@ -127,10 +129,11 @@ class Faults:
 
     def fill(self, seconds: float = 5) -> Iterator[float]:
         """Makes the first group's stream full."""
-        began, answer = time.monotonic(), self.cluster.ask_log("INFO")
+        answer = self.cluster.ask_log("INFO")
         configuration = answer["config"]
         room = configuration["max_bytes"]
         self.cluster.ask_log("UPDATE", body={**configuration, "max_bytes": answer["state"]["bytes"]})
+        began = time.monotonic()
         time.sleep(seconds)
         self.cluster.ask_log("UPDATE", body={**configuration, "max_bytes": room})
         yield began

@@ -132,6 +132,8 @@ extension ShardActor {
         shard.recordInTheMaking = commits.open
         let isLease = builder.isEmpty
         keeping.isAppendingLease = isLease
+        // Memory equals the log without a lease. A full log may refuse it, and needs the checkpoint to be truncated.
+        if isLease, isShared { startCheckpointIfWanted() }
         let record = nextRecord(kind: isLease ? .lease : .data, epoch: tail.epoch, payload: [])
         let encoded = isLease ? record.encoded() : builder.encoded(as: record, reusing: committer.memory.takeBuffer())
         shard.journal?.add(builder, number: encoded.number)

@@ -33,6 +33,7 @@ final class CutLog: SharedLog {
     let base: InMemoryCommitLog
     /// Called before each append.
     let beforeAppend = Mutex<(@Sendable () async -> Void)?>(nil)
+    let isFull = Mutex(false)
     /// Told of each cut.
     let observeTruncation = Mutex<(@Sendable (ShardID, LogPosition) -> Void)?>(nil)
     private let state = Mutex(State())
@@ -120,6 +121,7 @@ final class CutLog: SharedLog {
         await beforeAppend.withLock { $0 }?()
         await waitUntilMended()
         if state.withLock({ $0.isGone }) { throw .closed }
+        if isFull.withLock({ $0 }) { throw .noSpace }
         let position = try await base.append(record, after: expected)
         // The kind is byte 9 (`LogRecord+Codec`).
         await waitUntilMended(after: LogRecord.Kind(rawValue: record.bytes[9]))

@@ -353,7 +353,7 @@ twin-cluster: cli ## The same for 100 histories on three nodes with NATS and Pos
 	.ci/install-nats
 	$(build) $(release) --product laureld
 	.ci/strip .build-release/release/laureld $(bin)
-	$(twin) --cluster --workers 1 --seeds 0-99 $(ARGS)
+	$(twin) --cluster --workers 1 --seeds 0-99 --move 5 $(ARGS)
 	TWIN_CLUSTER=1 PYTHONPATH=Tests/API:Tests/SDKs:cluster /usr/bin/python3 -B -m unittest test_adoption.RandomHistory
 
 torture-webhooks: test-build ## Deliver 100,000 events while receiver and node are killed ten times each

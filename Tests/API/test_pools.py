@@ -47,6 +47,10 @@ class Pools(unittest.TestCase):
         self.server.administer(f"POST /tenants/{tenant}/projects", {"id": project, "name": project})
         key = self.server.administer(f"POST /projects/{project}/keys", {"name": "test", "scopes": ["read", "write", "admin"]})
         self.keys[project], self.rounds[project] = key["key"], 0
+        # Other nodes poll for new keys.
+        for port in self.server.ports:
+            with contextlib.closing(Client(port, key["key"])) as client:
+                eventually(lambda client=client: "code" not in client.ask("GET /v1/leaderboards"))
         for board in BOARDS:
             self.ask(project, "POST /v1/leaderboards", {"id": board, **SUM})
         self.ask(project, "PUT /v1/hidden/cheat")
@@ -112,8 +116,13 @@ class Pools(unittest.TestCase):
     def test_a_tenant_moves_to_its_nodes_and_back(self) -> None:
         for tenant, project in [("acme", "game"), ("acme", "cache~redis"), ("default", "neighbour")]:
             self.create(tenant, project)
+        for board in BOARDS:
+            self.ask("game", "POST /v1/scores/update", {"leaderboard": board, "user": "eve", "score": 1, "metadata": {"run": "#1"}})
         with self.load():
             self.assertIn("Tenant acme is on pool gold.", self.laurel("tenants", "move", "acme", "--pool", "gold"))
+        self.ask("game", "DELETE /v1/users/eve")
+        self.laurel("backup", f"{self.folder}/erased")
+        self.assertEqual([file for file in self.folder.glob("erased/**/*") if file.is_file() and b'"run":"#1"' in file.read_bytes()], [])
         self.create("acme", "later")
         self.check_placement("gold", [2, 3])
         self.check()

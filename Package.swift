@@ -200,7 +200,7 @@ let package = Package(
             path: "Sources/Core/PageParts", exclude: ["Files"],
             swiftSettings: shared),
         .target(
-            name: "Documentation", dependencies: ["Cryptography", "ManualFiles", "PageParts"],
+            name: "Documentation", dependencies: ["Cryptography", "Gzip", "ManualFiles", "PageParts", nioCore],
             path: "Sources/Core/Documentation",
             swiftSettings: shared),
 

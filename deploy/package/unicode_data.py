@@ -16,9 +16,9 @@ from pathlib import Path
 
 MEMBER = "icu_packaged_data.cpp.o"
 ALIGNMENT = 16
-# A locale, a legacy encoding, the names of characters, or rules for breaking, sorting and transliterating text.
+# A locale, a legacy encoding, the names of characters, languages, regions or units, or rules for processing text.
 UNUSED = re.compile(
-    rb"/(?!(en|en_001|en_US|en_US_POSIX|res_index)\.res)[a-z]{2,3}(_\w*)?\.res$|\.cnv$|/unames\.icu$|/(brkitr|coll|translit)/")
+    rb"/(?!(en|en_001|en_US|en_US_POSIX|res_index)\.res)[a-z]{2,3}(_\w*)?\.res$|\.cnv$|/unames\.icu$|/(brkitr|coll|lang|region|translit|unit)/")
 
 
 def items_of(table: bytes) -> dict[bytes, bytes]:

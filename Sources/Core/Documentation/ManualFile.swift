@@ -1,15 +1,28 @@
 import Cryptography
+import Gzip
 import ManualFiles
+import NIOCore
 
 /// A page of the manual, or a file that pages use.
 package struct ManualFile: Sendable {
     /// The path in the repository, such as `docs/reference/errors.md`.
     package let path: String
+    /// Gzipped, to keep the program small.
     private let base64: String
 
     package static let embedded = encodedManualFiles().map { ManualFile(path: $0.key, base64: $0.value) }
 
-    package var bytes: [UInt8] { Cryptography.bytes(ofBase64URL: base64)! }
+    package var bytes: [UInt8] {
+        let inflater = GzipInflater()
+        inflater.append(ByteBuffer(bytes: Cryptography.bytes(ofBase64URL: base64)!))
+        var bytes: [UInt8] = []
+        do {
+            while let piece = try inflater.next() { bytes += piece.readableBytesView }
+        } catch {
+            preconditionFailure("the embedded \(path) is damaged: \(error)")
+        }
+        return bytes
+    }
 
     package var text: String { String(decoding: bytes, as: UTF8.self) }
 
@@ -45,5 +58,7 @@ package struct ManualFile: Sendable {
 }
 
 extension ManualFile {
-    package init(path: String, text: String) { self.init(path: path, base64: base64URL(Array(text.utf8))) }
+    package init(path: String, text: String) {
+        self.init(path: path, base64: base64URL(Array(ByteBuffer(string: text).gzipped().readableBytesView)))
+    }
 }

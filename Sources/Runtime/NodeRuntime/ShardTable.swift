@@ -11,9 +11,15 @@ final class ShardTable: Sendable {
     /// Makes an actor and lets it run.
     typealias Maker = @Sendable (ShardID) -> ShardActor
 
+    /// Not a tuple: each `withLock` would wrap its closure in two more thunks, which leak and finally overflow the stack.
+    private struct State {
+        var actors: [ShardActor] = []
+        var make: Maker?
+    }
+
     private let configuredCount: Int
     private let layoutNumber: Atomic<UInt64>
-    private let state = Mutex<(actors: [ShardActor], make: Maker?)>(([], nil))
+    private let state = Mutex(State())
     /// The layout, if its number alone doesn't describe it.
     private let dedicated = Mutex<ShardLayout?>(nil)
     private let heardNumber = Atomic<UInt64>(0)
@@ -32,7 +38,9 @@ final class ShardTable: Sendable {
     var places: ShardPlaces { ShardPlaces(layout, configuredCount: configuredCount) }
 
     /// - Parameter make: nil if their number can't grow
-    func open(_ actors: [ShardActor], growingBy make: Maker?) { state.withLock { $0 = (actors, make) } }
+    func open(_ actors: [ShardActor], growingBy make: Maker?) {
+        state.withLock { $0 = State(actors: actors, make: make) }
+    }
 
     /// Takes a layout that follows from a durable record, unless a newer one is known.
     func learn(_ layout: ShardLayout) {

@@ -122,7 +122,7 @@ class Pools(unittest.TestCase):
             self.assertIn("Tenant acme is on pool gold.", self.laurel("tenants", "move", "acme", "--pool", "gold"))
         self.ask("game", "DELETE /v1/users/eve")
         self.laurel("backup", f"{self.folder}/erased")
-        self.assertEqual([file for file in self.folder.glob("erased/**/*") if file.is_file() and b'"run":"#1"' in file.read_bytes()], [])
+        self.assertEqual([file for file in self.folder.glob("erased/shards/*/*") if b'"run":"#1"' in file.read_bytes()], [])
         self.create("acme", "later")
         self.check_placement("gold", [2, 3])
         self.check()

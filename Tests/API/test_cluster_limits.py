@@ -6,16 +6,18 @@ Rates are per day, so that nothing refills on a slow machine, and a long lease k
 import contextlib
 import http.client
 import json
+import socket
 import tempfile
 import unittest
 from collections import Counter
+from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from functools import cached_property
 from pathlib import Path
+from typing import Any
 
-import redis
 from ports import free_ports
-from stage import PATIENCE, SIGNING_KEYS, eventually, token
+from stage import PATIENCE, SIGNING_KEYS, Document, eventually, token
 from twin.client import Client
 from twin.servers import Cluster
 
@@ -24,66 +26,70 @@ TOP = "/v1/leaderboards/race/top"
 LIVE = "/v1/leaderboards/race/live"
 
 
-def daily(count):
+def daily(count: int) -> Document:
     return {"requests": 1, "seconds": 86400 // count, "burst": count}
 
 
 class Nodes(Cluster):
     @cached_property
-    def admins(self):
+    def admins(self) -> list[int]:
         return [self.admin, *free_ports(2)]
 
     @cached_property
-    def redis(self):
+    def redis(self) -> list[int]:
         return free_ports(3)
 
-    def settings(self, index):
+    def settings(self, index: int) -> Document:
         # Without followers, no node has all shards in memory.
         return super().settings(index) | {
             "admin": f"127.0.0.1:{self.admins[index]}", "redis": f"127.0.0.1:{self.redis[index]}", "cluster-followers": 0,
             "cluster-lease-milliseconds": 30000, "http-streams-per-address": 5} | ({"cluster-weight": 0} if index == 2 else {})
 
-    def is_settled(self, index):
+    def is_settled(self, index: int) -> bool:
         with contextlib.closing(Client(self.admins[index], (self.data(index) / "operator.key").read_text().strip())) as client:
             nodes = client.ask("GET /admin/v1/nodes")["items"]
         return Counter((node["state"], node["owned"], node["followed"]) for node in nodes) == {("alive", 2, 0): 2, ("alive", 0, 0): 1}
 
 
 class ClusterLimits(unittest.TestCase):
+    nodes: Nodes
+
     @classmethod
-    def setUpClass(cls):
+    def setUpClass(cls) -> None:
         cls.nodes = Nodes(Path(cls.enterClassContext(tempfile.TemporaryDirectory(prefix="laurel-limits-"))))
         cls.addClassCleanup(cls.nodes.close)
         cls.nodes.open()
         eventually(lambda: all(cls.nodes.is_settled(node) for node in NODES))
 
-    def request(self, node, key, path, body=None, address="127.0.0.1"):
+    def request(self, node: int, key: str | None, path: str, body: object = None, address: str = "127.0.0.1") -> http.client.HTTPResponse:
         connection = http.client.HTTPConnection("127.0.0.1", self.nodes.ports[node % 3], PATIENCE, (address, 0))
         self.addCleanup(connection.close)
         headers = {"Content-Type": "application/json"} | ({"Authorization": f"Bearer {key}"} if key else {})
         connection.request("GET" if body is None else "POST", path, None if body is None else json.dumps(body), headers)
         return self.enterContext(connection.getresponse())
 
-    def at_once(self, count, send):
+    def pipeline(self, node: int, *commands: str) -> list[str]:
+        """Without a client library, whose handshake would be charged."""
+        address = ("127.0.0.1", self.nodes.redis[node % 3])
+        with socket.create_connection(address, PATIENCE) as connection, connection.makefile() as lines:
+            connection.sendall("".join(f"{command}\r\n" for command in commands).encode())
+            replies = (line.strip() for line in lines if not line.startswith("$"))
+            return [next(replies) for _ in commands]
+
+    def at_once(self, count: int, send: Callable[[int], Any]) -> list[Any]:
         with ThreadPoolExecutor(12) as pool:
             return list(pool.map(send, range(count)))
 
-    def statuses(self, count, send):
+    def statuses(self, count: int, send: Callable[[int], http.client.HTTPResponse]) -> Counter[int]:
         return Counter(response.status for response in self.at_once(count, send))
 
-    def key(self, project, **fields):
+    def key(self, project: str, **fields: object) -> str:
         """Returns once all nodes know the key, and so every earlier change. AUTH isn't charged."""
         key = self.nodes.administer(f"POST /projects/{project}/keys", {"name": "k", "scopes": ["read", "write", "admin"]} | fields)["key"]
+        eventually(lambda: all(self.pipeline(node, f"AUTH {key}") == ["+OK"] for node in NODES))
+        return str(key)
 
-        def is_known(port):
-            with contextlib.suppress(redis.RedisError), redis.Redis("127.0.0.1", port) as client:
-                return client.auth(key)
-            return False
-
-        eventually(lambda: all(map(is_known, self.nodes.redis)))
-        return key
-
-    def project(self, name, quota=None, **settings):
+    def project(self, name: str, quota: Document | None = None, **settings: object) -> str:
         self.nodes.administer("POST /plans", {"id": name, "name": name, "quota": quota or {}})
         self.nodes.administer("POST /tenants", {"id": name, "name": name, "plan": name})
         self.nodes.administer(f"POST /tenants/{name}/projects", {"id": name, "name": name})
@@ -92,12 +98,12 @@ class ClusterLimits(unittest.TestCase):
         self.assertEqual(self.request(0, key, "/v1/leaderboards", {"id": "race"}, "127.0.0.9").status, 201)
         return key
 
-    def assert_admits(self, limit, send):
+    def assert_admits(self, limit: int, send: Callable[[int], http.client.HTTPResponse]) -> None:
         statuses = self.statuses(4 * limit, send)
         self.assertEqual(set(statuses), {200, 429})
         self.assertTrue(limit <= statuses[200] <= 1.2 * limit, statuses)
 
-    def test_a_key_through_all_nodes_or_one(self):
+    def test_a_key_through_all_nodes_or_one(self) -> None:
         self.project("keys")
         spread, single = (self.key("keys", rate=daily(10)) for _ in range(2))
         self.assert_admits(10, lambda node: self.request(node, spread, TOP))
@@ -105,38 +111,29 @@ class ClusterLimits(unittest.TestCase):
         self.assert_admits(10, lambda _: self.request(2, single, "/v1/scores/update", score))
         self.assertGreater(int(self.request(2, single, TOP).headers["Retry-After"]), 3600)
 
-    def test_a_project_a_player_and_an_address(self):
+    def test_a_project_a_player_and_an_address(self) -> None:
         key = self.project("whole", {"rate": daily(31)})
         self.assert_admits(30, lambda node: self.request(node, key, TOP))
         key = self.project("parts", user_rate=daily(4), address_rate=daily(10))
         self.assert_admits(4, lambda node: self.request(node, token("ann", project="parts"), TOP))
         self.assert_admits(10, lambda node: self.request(node, key, TOP, address="127.0.0.2"))
 
-    def test_new_guests(self):
+    def test_new_guests(self) -> None:
         self.project("guests", sessions={"guests": True, "guest_rate": daily(5)})
         key = self.nodes.administer("POST /projects/guests/keys", {"name": "game", "scopes": ["publishable"]})["key"]
         self.key("guests")
         self.assert_admits(5, lambda node: self.request(node, key, "/v1/sessions", {}))
 
-    def test_redis_pipelines(self):
+    def test_redis_pipelines(self) -> None:
         unlimited = self.project("pipes")
         key = self.key("pipes", rate=daily(60))
-
-        def send(node):
-            with redis.Redis("127.0.0.1", self.nodes.redis[node % 3], password=key, socket_timeout=PATIENCE) as client:
-                pipeline = client.pipeline(transaction=False)
-                for _ in range(7):
-                    pipeline.zincrby("counter", 1, "ann")
-                return pipeline.execute(raise_on_error=False)
-
-        replies = [reply for batch in self.at_once(30, send) for reply in batch]
-        admitted = sorted(reply for reply in replies if "RATELIMIT" not in str(reply))
+        batches = self.at_once(30, lambda node: self.pipeline(node, f"AUTH {key}", *["ZINCRBY counter 1 ann"] * 7)[1:])
+        admitted = sorted(int(reply) for batch in batches for reply in batch if not reply.startswith("-RATELIMIT"))
         self.assertIn(len(admitted), range(60, 73))
         self.assertEqual(admitted, list(range(1, len(admitted) + 1)))
-        with redis.Redis("127.0.0.1", self.nodes.redis[0], password=unlimited) as client:
-            self.assertEqual(client.zscore("counter", "ann"), len(admitted))
+        self.assertEqual(self.pipeline(0, f"AUTH {unlimited}", "ZSCORE counter ann")[1], str(len(admitted)))
 
-    def test_streams(self):
+    def test_streams(self) -> None:
         key = self.project("streams", {"streams": 2})
         self.assertEqual(self.statuses(9, lambda node: self.request(node, key, LIVE, address=f"127.0.1.{node + 1}")), {200: 2, 429: 7})
         self.doCleanups()
@@ -144,26 +141,21 @@ class ClusterLimits(unittest.TestCase):
         key = self.project("crowd")
         self.assertEqual(self.statuses(9, lambda node: self.request(node, key, LIVE, address="127.0.0.3")), {200: 5, 429: 4})
 
-    def test_a_ticket_works_once(self):
+    def test_a_ticket_works_once(self) -> None:
         ticket = json.load(self.request(2, self.project("tickets"), "/v1/live/tickets", {}))["ticket"]
         self.assertEqual(self.statuses(6, lambda node: self.request(node, None, f"{LIVE}?ticket={ticket}")), {200: 1, 401: 5})
 
-    def test_a_burst_of_new_leaderboards(self):
+    def test_a_burst_of_new_leaderboards(self) -> None:
         key = self.project("boards", {"leaderboards": 10})
         self.assertEqual(self.statuses(24, lambda node: self.request(node, key, "/v1/leaderboards", {"id": f"b{node}"})), {201: 9, 403: 15})
         self.assertEqual(self.request(0, key, "/v1/leaderboards", {"id": "race"}).status, 409)
 
-    def test_entries_count_on_every_node(self):
+    def test_entries_count_on_every_node(self) -> None:
         key = self.project("entries", {"entries": 50})
-        client = self.enterContext(redis.Redis("127.0.0.1", self.nodes.redis[2], password=key, socket_timeout=PATIENCE))
-        client.zadd("full", {f"user-{number}": 1 for number in range(50)})
+        members = " ".join(f"1 user-{number}" for number in range(50))
+        self.assertEqual(self.pipeline(2, f"AUTH {key}", f"ZADD full {members}")[1], ":50")
 
-        def is_refused(name):
-            try:
-                client.zadd(name, {"ann": 1})
-            except redis.ResponseError as error:
-                return "at most 50 entries" in str(error)
-            client.delete(name)
-            return False
+        def is_refused(name: str) -> bool:
+            return "at most 50 entries" in self.pipeline(2, f"AUTH {key}", f"ZADD {name} 1 ann", f"DEL {name}")[1]
 
         eventually(lambda: all(is_refused(f"set-{number}") for number in range(16)))

@@ -90,6 +90,10 @@ struct ServiceChecks {
         switch backup.state {
         case "off": .warning(.backup, "There is no continuous backup.", "Set backup, for example to s3://bucket/path.")
         case "ok": .ok(.backup, "\(backup.location ?? "The backup") is current.")
+        case "missing" where backup.problems.isEmpty:
+            .problem(
+                .backup, "The backup has no base yet.",
+                "If it is new, run doctor again in a minute. Otherwise, laurel backup status has the details.")
         default:
             .problem(
                 .backup, (["The backup is \(backup.state)."] + backup.problems).joined(separator: "\n"),

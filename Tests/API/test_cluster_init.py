@@ -15,7 +15,7 @@ DATABASE = "--postgres=postgres://laurel@127.0.0.1/laurel"
 
 
 class Init(unittest.TestCase):
-    def setUp(self):
+    def setUp(self) -> None:
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="laurel-init-")))
         self.output, tools = self.folder / "cluster-config", self.folder / "bin"
         tools.mkdir()
@@ -24,21 +24,21 @@ class Init(unittest.TestCase):
             (tools / name).chmod(0o755)
         self.environment = {"PATH": f"{tools}:{PROGRAMS}:{REPOSITORY}/.build-nats:{os.environ['PATH']}", "SSH": f"sh {tools}/ssh"}
 
-    def command(self, *command, code=0):
+    def command(self, *command: str | Path, code: int = 0) -> str:
         done = subprocess.run(command, cwd=self.folder, env=self.environment, capture_output=True, text=True, timeout=120, check=False)
         self.assertEqual(done.returncode, code, done.stdout + done.stderr)
         return done.stdout + done.stderr
 
-    def init(self, *arguments, code=0):
+    def init(self, *arguments: str | Path, code: int = 0) -> str:
         return self.command("laurel", "cluster", "init", *arguments, code=code)
 
-    def deploy(self, *arguments, code=0):
+    def deploy(self, *arguments: str, code: int = 0) -> str:
         return self.command("cluster-config/deploy", *arguments, code=code)
 
-    def files(self, folder):
+    def files(self, folder: str | Path) -> dict[Path, str]:
         return {path: path.read_text() for path in (self.folder / folder).rglob("*") if path.is_file()}
 
-    def test_bad_input_is_explained_and_writes_nothing(self):
+    def test_bad_input_is_explained_and_writes_nothing(self) -> None:
         for arguments, message in [
                 ([*HOSTS[:2], DATABASE], "three hosts"), (HOSTS, "--postgres"), ([*HOSTS, "--postgres=@none"], "can't be read"),
                 *(([*HOSTS, DATABASE, extra], message) for extra, message in {
@@ -51,7 +51,7 @@ class Init(unittest.TestCase):
                 self.assertIn(message, self.init(*arguments, code=2))
                 self.assertFalse(self.output.exists())
 
-    def test_secrets_are_private_and_never_replaced(self):
+    def test_secrets_are_private_and_never_replaced(self) -> None:
         self.assertIn("needs openssl", self.command("env", f"PATH={PROGRAMS}", "laurel", "cluster", "init", *HOSTS, DATABASE, code=5))
         self.init(*HOSTS, DATABASE, "--set=shards=8")
         self.assertEqual([path for path in [self.output, *self.output.rglob("*")] if path.stat().st_mode & 0o077], [])
@@ -67,7 +67,7 @@ class Init(unittest.TestCase):
             self.assertIn(name, self.init(*HOSTS, DATABASE, code=4))
         self.assertLessEqual(before.items(), self.files("cluster-config/hosts").items())
 
-    def test_names_and_ipv6_addresses_get_valid_files(self):
+    def test_names_and_ipv6_addresses_get_valid_files(self) -> None:
         for hosts, check in [(["a.example", "b.example", "c.example"], "-verify_hostname"), (["::1", "[::2]", "::3"], "-verify_ip")]:
             self.init(*hosts, DATABASE, "--in-place", f"--directory=a b{check}", '--set=cluster-log-password=$a "b" \\ #é')
             host = self.folder / f"a b{check}/hosts" / hosts[0]
@@ -77,7 +77,7 @@ class Init(unittest.TestCase):
         for line in re.findall(r"(?m)^ *\w+: [^${\n]+$", (REPOSITORY / "cluster/jetstream/server.conf").read_text()):
             self.assertIn(line, (host / "nats.conf").read_text())
 
-    def test_the_log_is_created_once_even_if_all_disks_are_lost(self):
+    def test_the_log_is_created_once_even_if_all_disks_are_lost(self) -> None:
         self.init(*HOSTS, DATABASE)
         output = self.deploy("--create-log")
         self.assertEqual(output.count("Creating the log"), 1)
@@ -90,7 +90,7 @@ class Init(unittest.TestCase):
         self.assertIn("restore a backup", self.deploy("--create-log", code=1))
         self.assertNotIn("Creating the log", self.deploy())
 
-    def test_only_changed_nodes_restart_and_systemd_accepts_the_units(self):
+    def test_only_changed_nodes_restart_and_systemd_accepts_the_units(self) -> None:
         self.init(*HOSTS, DATABASE)
         self.assertEqual(self.deploy("--create-log").count("systemctl restart laurel\n"), 3)
         self.init("127.0.0.5")
@@ -103,12 +103,12 @@ class Init(unittest.TestCase):
         (units / "laurel.service").write_text(service.replace("/usr/local/bin", str(PROGRAMS)))
         self.assertNotIn("laurel", self.command("systemd-analyze", "verify", "--man=no", *units.glob("*.service")))
 
-    def test_a_standalone_node_and_another_cluster_keep_their_data(self):
+    def test_a_standalone_node_and_another_cluster_keep_their_data(self) -> None:
         data = self.folder / HOSTS[0] / "var/lib/laurel"
         (data / "log").mkdir(parents=True)
         (data / "log/segment").write_text("scores")
         self.init(*HOSTS, DATABASE)
-        kept = re.search(r"are now in (.*)\.", self.deploy("--create-log"))[1]
+        kept = re.findall(r"are now in (.*)\.", self.deploy("--create-log"))[0]
         self.assertEqual((Path(kept, "log/segment").read_text(), list(data.iterdir())), ("scores", []))
         before = self.files(HOSTS[0])
         shutil.rmtree(self.output)

@@ -10,6 +10,7 @@ import subprocess
 import tempfile
 import time
 import unittest
+from collections.abc import Callable
 from pathlib import Path
 
 from ports import free_port, free_ports
@@ -18,13 +19,13 @@ from twin.servers import Cluster, probe
 
 
 class Doctor(unittest.TestCase):
-    def setUp(self):
+    def setUp(self) -> None:
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="laurel-doctor-")))
         self.servers = self.enterContext(contextlib.closing(Cluster(self.folder)))
         del self.servers.environment["LAUREL_PEPPER"]
         self.config = self.folder / "laurel.yaml"
 
-    def doctor(self, *arguments, **variables):
+    def doctor(self, *arguments: str, **variables: str) -> str:
         """Returns a line for each finding."""
         done = subprocess.run([PROGRAMS / "laurel", "doctor", "--json", *(arguments or ["--config", self.config])], cwd=self.folder,
                               env=os.environ | {"LAUREL_TOKEN": "none"} | variables, stdout=subprocess.PIPE, check=False, timeout=PATIENCE)
@@ -33,7 +34,7 @@ class Doctor(unittest.TestCase):
         self.assertEqual([item for item in items if (item["level"] == "ok") == bool(item["advice"])], [])
         return "\n".join("{level} {check} {message} {advice}".format(**item).replace("\n", " ") for item in items)
 
-    def wait_for(self, condition):
+    def wait_for(self, condition: Callable[[str], object]) -> str:
         end = time.monotonic() + PATIENCE
         while not condition(report := self.doctor()):
             self.assertFalse(self.servers.crashes())
@@ -41,16 +42,16 @@ class Doctor(unittest.TestCase):
             time.sleep(1)
         return report
 
-    def expect(self, report, *patterns):
+    def expect(self, report: str, *patterns: str) -> None:
         for pattern in patterns:
             self.assertRegex(report, pattern)
 
-    def kill(self, *names):
+    def kill(self, *names: str) -> None:
         for name in names:
             with self.servers.processes.pop(name) as process:
                 process.send_signal(signal.SIGQUIT if name == "postgres" else signal.SIGKILL)
 
-    def test_a_standalone_node(self):
+    def test_a_standalone_node(self) -> None:
         self.expect(self.doctor(), "problem settings .*can't be read")
         http, admin, redis = free_ports(3)
         self.config.write_text(f"http: 127.0.0.1:{http}\nadmin: 127.0.0.1:{admin}\nshards: 2\nlog-segment-bytes: {16 << 20}\n")
@@ -70,11 +71,11 @@ class Doctor(unittest.TestCase):
         (self.folder / "environment").write_text(f'# Changed\nLAUREL_DURABILITY="relaxed"\nLAUREL_REDIS=127.0.0.1:{redis}\n')
         self.expect(self.doctor(), "warning sync", "problem ports Nothing listens on redis")
 
-    def start_nats(self):
+    def start_nats(self) -> None:
         for index, host in enumerate(self.hosts):
             self.servers.spawn(f"nats-{index}", REPOSITORY / ".build-nats/nats-server", "-c", host / "nats.conf")
 
-    def test_a_cluster_from_init(self):
+    def test_a_cluster_from_init(self) -> None:
         port = self.servers.database = free_port()
         self.servers.start_postgres()
         # The cluster's ports are fixed, so the reserved port selects loopback addresses that no other test has.

@@ -12,7 +12,7 @@ from twin.client import Client
 
 
 class LocalCluster(unittest.TestCase):
-    def test_it_has_events_a_backup_and_the_demo(self):
+    def test_it_has_events_a_backup_and_the_demo(self) -> None:
         folder = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="laurel-local-")))
         folder.chmod(0o755)
         http, redis, admin = free_ports(3)

@@ -6,6 +6,7 @@ import threading
 import unittest
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
+from functools import partial
 from pathlib import Path
 
 from ports import free_port, free_ports
@@ -15,6 +16,10 @@ from twin.client import Client
 from twin.servers import Cluster, Standalone
 
 BOARDS = ["a", "b", "coins", "wins"]
+
+
+def is_admitted(client: Client) -> bool:
+    return "code" not in client.ask("GET /v1/leaderboards")
 
 
 class Pools(unittest.TestCase):
@@ -50,7 +55,7 @@ class Pools(unittest.TestCase):
         # Other nodes poll for new keys.
         for port in self.server.ports:
             with contextlib.closing(Client(port, key["key"])) as client:
-                eventually(lambda client=client: "code" not in client.ask("GET /v1/leaderboards"))
+                eventually(partial(is_admitted, client))
         for board in BOARDS:
             self.ask(project, "POST /v1/leaderboards", {"id": board, **SUM})
         self.ask(project, "PUT /v1/hidden/cheat")
@@ -132,8 +137,7 @@ class Pools(unittest.TestCase):
         self.check_placement("gold", [2, 3, 6, 7])
         self.check()
         self.laurel("shards", "verify")
-        for project, count in self.rounds.items():
-            eventually(lambda project=project, count=count: len(self.events(project)) == count)
+        eventually(lambda: all(len(self.events(project)) == count for project, count in self.rounds.items()))
 
         for settings in self.server.extra_settings:
             settings["shards"] = 4

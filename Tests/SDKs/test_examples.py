@@ -140,10 +140,17 @@ class Documents(Reader):
         block = self.example("javascript", "cohort").replace("\n\n", f"\n{FETCH_TOKEN['javascript']}\n", 1)
         self.assertEqual(run(*examples("javascript", block, []), env=self.environment), "ann\n")
 
-    def test_the_reference_is_current_and_each_example_succeeds_on_its_route(self) -> None:
+    def test_the_reference_is_current_and_each_curl_example_succeeds_on_its_route(self) -> None:
         page = (REPOSITORY / "docs/reference/http-api.md").read_text()
         self.assertTrue(run(sys.executable, "-B", REPOSITORY / "sdks/reference/generate.py") == page, "run make reference")
-        for language in ["bash", *SDKS]:
+        self.run_reference(["bash"])
+
+    def test_each_sdk_example_of_the_reference_succeeds_on_its_route(self) -> None:
+        self.run_reference(SDKS)
+
+    def run_reference(self, languages: list[str]) -> None:
+        page = (REPOSITORY / "docs/reference/http-api.md").read_text()
+        for language in languages:
             self.doCleanups()
             self.setUp()
             self.enter_test_project()

@@ -200,7 +200,7 @@ let package = Package(
             path: "Sources/Core/PageParts", exclude: ["Files"],
             swiftSettings: shared),
         .target(
-            name: "Documentation", dependencies: ["Cryptography", "Gzip", "ManualFiles", "PageParts", nioCore],
+            name: "Documentation", dependencies: ["Cryptography", "Gzip", "ManualFiles", "PageParts"],
             path: "Sources/Core/Documentation",
             swiftSettings: shared),
 

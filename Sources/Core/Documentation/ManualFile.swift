@@ -1,7 +1,6 @@
 import Cryptography
 import Gzip
 import ManualFiles
-import NIOCore
 
 /// A page of the manual, or a file that pages use.
 package struct ManualFile: Sendable {
@@ -13,15 +12,11 @@ package struct ManualFile: Sendable {
     package static let embedded = encodedManualFiles().map { ManualFile(path: $0.key, base64: $0.value) }
 
     package var bytes: [UInt8] {
-        let inflater = GzipInflater()
-        inflater.append(ByteBuffer(bytes: Cryptography.bytes(ofBase64URL: base64)!))
-        var bytes: [UInt8] = []
         do {
-            while let piece = try inflater.next() { bytes += piece.readableBytesView }
+            return try Cryptography.bytes(ofBase64URL: base64)!.gunzipped()
         } catch {
             preconditionFailure("the embedded \(path) is damaged: \(error)")
         }
-        return bytes
     }
 
     package var text: String { String(decoding: bytes, as: UTF8.self) }
@@ -59,6 +54,6 @@ package struct ManualFile: Sendable {
 
 extension ManualFile {
     package init(path: String, text: String) {
-        self.init(path: path, base64: base64URL(Array(ByteBuffer(string: text).gzipped().readableBytesView)))
+        self.init(path: path, base64: base64URL(Array(text.utf8).gzipped()))
     }
 }

@@ -20,8 +20,8 @@ package struct NodeControl: Sendable {
 extension DataDirectory {
     private var copyPath: String { path + "/control-copy.sqlite" }
 
-    /// Postgres may be down if the node has started with the same URL, pepper and admin key before. Otherwise a mistake
-    /// in one of them would go unreported.
+    /// Postgres may be down if the node has started with the same connection settings, pepper and admin key before.
+    /// Otherwise a mistake in one of them would go unreported.
     package func openControl(_ settings: Settings, pepper: KeyPepper, adminKey: APIKey) async throws -> NodeControl {
         let hasOwn = FileManager.default.fileExists(atPath: path + "/control.sqlite")
         guard let url = settings.controlURL, !url.hasPrefix("sqlite:") else {
@@ -30,7 +30,8 @@ extension DataDirectory {
             }
             return NodeControl(store: try await openControlStore(settings))
         }
-        let copy = ControlCopy(path: copyPath, origin: pepper.digest(of: "\(url) \(adminKey.text)").hexadecimal)
+        let origin = ([url, adminKey.text] + Self.libpqVariables).joined(separator: " ")
+        let copy = ControlCopy(path: copyPath, origin: pepper.digest(of: origin).hexadecimal)
         do {
             let control = try await open(try PostgresConfiguration(url: url), copy)
             if hasOwn, settings.cluster.name == nil, control.outage == nil,
@@ -46,6 +47,12 @@ extension DataDirectory {
         } catch let error as PostgresURLError {
             throw StartError("control: \(error)")
         }
+    }
+
+    /// They complete the URL. Names with an underscore, such as Kubernetes's `PGBOUNCER_PORT`, don't select a server.
+    private static var libpqVariables: [String] {
+        let variables = ProcessInfo.processInfo.environment.filter { $0.key.hasPrefix("PG") && !$0.key.contains("_") }
+        return variables.map { "\($0.key)=\($0.value)" }.sorted()
     }
 
     private func open(_ postgres: PostgresConfiguration, _ copy: ControlCopy) async throws -> NodeControl {

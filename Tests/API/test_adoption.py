@@ -38,6 +38,31 @@ class RandomHistory(unittest.TestCase):
         self.assertGreater(len(history.flagged), 3)
 
 
+class Restores(unittest.TestCase):
+    def test_another_shard_count_keeps_the_patterns_and_bans_of_every_kind_of_project(self) -> None:
+        folder = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="laurel-adoption-")))
+        server = self.enterContext(contextlib.closing(Resharded(folder)))
+        server.open()
+
+        def ask(key: str, request: str, body: object = None) -> Document:
+            with contextlib.closing(Client(server.ports[0], key)) as client:
+                return client.ask(request, body)
+
+        def prepare(project: str) -> str:
+            server.administer("POST /tenants/default/projects", {"id": project, "name": "Game"})
+            key: str = server.administer(f"POST /projects/{project}/keys", {"name": "test", "scopes": ["read", "write", "admin"]})["key"]
+            eventually(lambda: "adoptions" in ask(key, "GET /v1/adoptions"))
+            ask(key, "PUT /v1/adoptions/lb*", {"rules": [HIDE]})
+            ask(key, "PUT /v1/hidden/cheat")
+            return key
+
+        keys = [prepare(project) for project in ("spread", "one~redis", "two~redis", "shop~redis")]
+        server.restore()
+        for key in keys:
+            self.assertRegex(str(ask(key, "GET /v1/adoptions")), r"lb\*.*beyond")
+            self.assertIn("cheat", str(ask(key, "GET /v1/hidden")))
+
+
 class Adoption(unittest.TestCase):
     maxDiff = None
     server: Standalone

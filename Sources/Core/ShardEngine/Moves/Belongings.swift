@@ -6,7 +6,7 @@ package struct Belongings: Sendable {
     /// Leaderboards, requests and moves for each destination.
     fileprivate var shares: [Int: Parcel] = [:]
     fileprivate let shipments: [Int: [RequestShipment]]
-    fileprivate let bans: [(project: String, users: [[UInt8]])]
+    fileprivate var bans: [(project: String, users: [[UInt8]])]
     /// The adopted patterns, which every destination gets.
     fileprivate var patterns: [AdoptionOperation] = []
     fileprivate let uploads: [UInt8]
@@ -80,6 +80,14 @@ package struct Belongings: Sendable {
             let child = after.shard(of: key)
             return child == parent ? nil : child
         }
+    }
+
+    /// A copy with the project-wide bans and adopted patterns of only some projects.
+    package func keepingBans(of isKept: (String) -> Bool) -> Belongings {
+        var copy = self
+        copy.bans = bans.filter { isKept($0.project) }
+        copy.patterns = patterns.filter { isKept($0.project) }
+        return copy
     }
 
     /// By leaderboard number, each in ascending order.

@@ -10,7 +10,7 @@ package import ShardModel
 /// The new shards have histories of their own. Their numbers go on after the highest of the old ones, so that a reader of
 /// events sees a gap and takes no record for one that it knows.
 package struct Redistribution {
-    private let sources: [(id: ShardID, belongings: Belongings, bans: [Int?: Belongings])]
+    private let sources: [(id: ShardID, belongings: Belongings)]
     private let environment: ShardEnvironment
     private let dedications: Dedications
     private let counts: (before: Int, after: Int)
@@ -23,12 +23,20 @@ package struct Redistribution {
         environment = .offline(store)
         (counts, dedications) = ((layout.to, after), layout.dedications)
         sources = try old.map { settling in
-            let residue = layout.dedications.position(of: Int(settling.records[0].shard.number)).residue
+            let id = settling.records[0].shard
+            let residue = layout.dedications.position(of: Int(id.number)).residue
             let heirs = Self.heirs(of: residue, from: layout.to, to: after)
             let belongings = try Belongings(settling.manifest, settings: ShardSettings(), heirs: heirs) {
                 ShardMap.place(of: $0, among: after)
             }
-            return (settling.records[0].shard, belongings, try Self.bans(in: settling, layout, to: after))
+            // A `~redis` project's bans are in its only shard. For others, the first shard of their section decides.
+            let valid = belongings.keepingBans { project in
+                let key = LeaderboardKey(project: project, id: "")
+                return key.liesTogether
+                    ? layout.shard(of: key) == Int(id.number)
+                    : residue == 0 && layout.shard(Int(id.number), serves: project)
+            }
+            return (id, valid)
         }
         let manifests = old.map(\.manifest)
         time = manifests.map(\.time).max() ?? Timestamp(milliseconds: .min)
@@ -41,43 +49,19 @@ package struct Redistribution {
         -> ShardSettling
     {
         let shard = Shard(id: ShardID(UInt16(number)))
-        for (id, belongings, bans) in sources {
-            var consignment = Consignment(to: number)
-            var parcels = consignment.parcels(from: belongings, with: extras(from: Int(id.number), to: number))
-            for case let lists? in [bans[nil], bans[number]] {
-                var consignment = Consignment(to: number)
-                parcels += consignment.parcels(from: lists, with: .bans)
+        for (id, source) in sources {
+            let belongings = source.keepingBans { project in
+                let key = LeaderboardKey(project: project, id: "")
+                return !key.liesTogether || ShardMap.place(of: key, among: counts.after) == number
             }
-            for parcel in parcels {
+            var consignment = Consignment(to: number)
+            for parcel in consignment.parcels(from: belongings, with: extras(from: Int(id.number), to: number)) {
                 try shard.found(on: try parcel.pack(with: environment.loader(of: id)), among: counts.after, at: time)
                 try Self.flushRequestPages(of: shard, into: stores)
             }
             if Int(id.number) % counts.after == number { shard.inheritCounters(of: belongings) }
         }
         return try ShardSettling(shard, behind: foundation, into: stores, heir: heir)
-    }
-
-    /// The project-wide bans and adopted patterns for which an old shard is the authority, by new shard; nil for all.
-    ///
-    /// A `~redis` project keeps them in its only shard. For other projects, the section's first shard decides.
-    private static func bans(in settling: ShardSettling, _ layout: ShardLayout, to after: Int) throws
-        -> [Int?: Belongings]
-    {
-        let id = settling.records[0].shard
-        let number = Int(id.number)
-        var projects: [Int?: Set<String>] = [:]
-        for (project, _) in try Shard(id: id, settling.manifest, settings: ShardSettings()).usageOfAll {
-            let key = LeaderboardKey(project: project, id: "")
-            if key.liesTogether {
-                guard layout.shard(of: key) == number else { continue }
-                projects[ShardMap.place(of: key, among: after), default: []].insert(project)
-            } else if layout.dedications.position(of: number).residue == 0, layout.shard(number, serves: project) {
-                projects[nil, default: []].insert(project)
-            }
-        }
-        return try projects.mapValues {
-            try Belongings(settling.manifest, settings: ShardSettings(), projects: $0) { _ in nil }
-        }
     }
 
     private static func flushRequestPages(of shard: Shard, into stores: [any CheckpointStore]) throws {
@@ -98,6 +82,6 @@ package struct Redistribution {
     private func extras(from shard: Int, to new: Int) -> Consignment.Extras {
         let old = dedications.position(of: shard).residue
         // An upload has got to another line in each shard, so only a single source can say how far it is.
-        return counts.after.isMultiple(of: counts.before) && new % counts.before == old ? [.homes, .uploads] : .homes
+        return counts.after.isMultiple(of: counts.before) && new % counts.before == old ? .all : [.homes, .bans]
     }
 }

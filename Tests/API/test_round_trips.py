@@ -119,6 +119,11 @@ class RoundTrips(CommandTest):
         self.assertEqual(self.page("e0", cursors[0])["code"], "invalid_cursor")
         self.assertEqual(self.page("a", Authorization=f"Bearer {token('ann')}")["code"], "invalid_header")
 
+    def test_members_that_are_not_utf8_come_back(self) -> None:
+        run("redis-cli", "-p", str(self.redis), input=f'AUTH {self.key}\nZADD race 1 a 2 "\\xff" 3 "caf\\xe9"\nZADD copy 0 a\n')
+        self.load(self.laurel("export race"), board="copy")
+        self.assertEqual([entry["user"] for entry in self.top("copy")], ["a", "\x1aff", "caf\x1ae9"])
+
     def test_run_dimensions_are_exported_by_value(self) -> None:
         for board in ("race", "copy"):
             self.create(board, {"dimensions": [{"name": "car", "of": "run"}]})

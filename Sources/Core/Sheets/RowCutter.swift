@@ -86,7 +86,8 @@ package struct Cells {
         var cell = cell
         if !cell.isQuoted, let first = cell.text.first, min(first, cell.text[cell.text.count - 1]) <= 0x20 {
             while let last = cell.text.last, last <= 0x20 { cell.text.removeLast() }
-            cell.text.removeFirst(cell.text.prefix { $0 <= 0x20 }.count)
+            // 0x1A escapes a byte of a member that isn't UTF-8.
+            cell.text.removeFirst(cell.text.prefix { $0 <= 0x20 && $0 != 0x1A }.count)
         }
         cells.append(cell)
     }

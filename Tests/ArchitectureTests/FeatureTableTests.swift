@@ -33,6 +33,7 @@ struct FeatureTableTests {
         "migrate/import-export": ["test_imports"],
         "reference/sdks": ["test_rules"],
         "operate/tenants": ["FairnessTests", "BillingTests", "DashboardTests"],
+        "cluster/setup": ["test_cluster_init", "test_cluster_limits", "test_pools"],
         "cluster/regions": ["RegionsTests"],
     ]
 

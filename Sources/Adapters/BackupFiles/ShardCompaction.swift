@@ -44,7 +44,7 @@ struct ShardCompaction {
             while let unknown = try decoder.decode(&boards) { boards.learn(unknown, nil) }
             if !decoder.erased.isEmpty { return true }
             // The erasure may be in the log of the shard that a leaderboard has gone to, or came from.
-            if let stage = decoder.division?.stage, stage == .divided || stage == .opened { return true }
+            if decoder.completesMove { return true }
         }
         return false
     }

@@ -42,6 +42,8 @@ package struct EventDecoder: Sendable {
     package private(set) var hasOtherVersion = false
     /// The step of a division that the record has.
     package private(set) var division: Division?
+    /// Whether leaderboards have left for another shard or region, or arrived from one.
+    package private(set) var completesMove = false
     /// Set it to collect the steps of atomic submissions and crossings.
     package var jointSteps: JointStepFinder?
 
@@ -193,7 +195,7 @@ package struct EventDecoder: Sendable {
             change(exchange.draft, to: board, in: &boards)
             add(.leaderboardReplaced, of: board, .definition(version: exchange.version))
         case .move:
-            if case .divide(let division) = try MoveOperation(from: &reader) { self.division = division }
+            read(try MoveOperation(from: &reader))
             lastScored = nil
             try ArrivedBoards.read(try reader.readRun(), into: &boards)
         case .restore:
@@ -305,6 +307,17 @@ package struct EventDecoder: Sendable {
         var event = FeedEvent(id: id, at: at!, key: key, content: content)
         causes.identify(&event)
         return event
+    }
+
+    private mutating func read(_ operation: MoveOperation) {
+        switch operation {
+        case .divide(let step):
+            division = step
+            if step.stage == .divided || step.stage == .opened { completesMove = true }
+        case .moveHome(let move): if move.stage == .left { completesMove = true }
+        case .unpack(let label): if label.attempt == 0 { completesMove = true }
+        case .receive, .relay: break
+        }
     }
 
     /// All shards have such an operation. One of them makes the event.

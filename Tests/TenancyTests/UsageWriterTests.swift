@@ -50,6 +50,22 @@ import Testing
         #expect(try await desk.written(since: day) == [0: 18])
     }
 
+    @Test("A node that takes the job back doesn't count the requests again that another has written")
+    func handback() async throws {
+        let desk = Desk()
+        let (day, first) = (desk.place.clock.now.day, desk.writer())
+        func write(_ total: Int64?, by writer: UsageWriter) async {
+            desk.counts.withLock { $0["games"] = total.map { [UsageRow.requests: $0] } }
+            await writer.write()
+        }
+        await write(5, by: first)
+        await write(20, by: desk.writer())
+        desk.place.clock.advance(bySeconds: 86_400)
+        await write(nil, by: first)
+        await write(23, by: first)
+        #expect(try await desk.written(since: day) == [0: 20, 1: 3])
+    }
+
     @Test("At the end of a day its final counters are written, and the next day begins with them")
     func midnight() async throws {
         let desk = Desk()

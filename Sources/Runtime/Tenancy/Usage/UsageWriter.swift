@@ -117,6 +117,8 @@ package actor UsageWriter: Service {
     private func divideRequests(in usage: [String: [String: Int64]], _ today: Int) async -> Bool {
         var isComplete = true
         let day = min(day ?? today, today)
+        // While another node of the cluster writes, this one's counts become outdated.
+        requests = requests.filter { usage[$0.key.text] != nil }
         for (name, metrics) in usage {
             guard let project = ProjectID(name), let total = metrics[UsageRow.requests], total > 0 else { continue }
             if requests[project] == nil {

@@ -45,6 +45,10 @@ extension RealServers {
                 try await collect(
                     log.entries(of: shard, from: .start, through: LogPosition(sequence), following: nil))
             }
+            // The replica that responds may be behind.
+            var survey = LogSurvey(next: .start)
+            while survey.tails[other] == nil { survey = try await log.survey([shard, other], from: .start) }
+            #expect(survey.problems == [shard: "at \(sequence): \(change.reason)"])
             // The earlier records are there, and a watch of all shards can continue after it.
             let (entries, found) = await watched(log, from: .start)
             #expect(entries.map(\.position) == writer.acknowledged.map(\.position) && found == problem)

@@ -21,7 +21,12 @@ extension StreamLog {
         do throws(LogReader.Trouble) {
             let heads = try await reader.heads(of: shards, from: position.value, choice: 0)
             var survey = LogSurvey(next: max(position, LogPosition(heads.through + 1)))
-            survey.tails = heads.messages.compactMapValues { try? LogTail($0.entry(in: group).get()) }
+            for (shard, message) in heads.messages {
+                switch message.entry(in: group) {
+                case .success(let entry): survey.tails[shard] = LogTail(entry)
+                case .failure(let problem): survey.problems[shard] = "at \(message.sequence): \(problem)"
+                }
+            }
             return survey
         } catch {
             throw .failed(error.reason)

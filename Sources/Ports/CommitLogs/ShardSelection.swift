@@ -30,6 +30,8 @@ package struct LogProgress: Sendable {
 /// The last records of some shards according to one replica, which may be behind.
 package struct LogSurvey: Sendable {
     package var tails: [ShardID: LogTail] = [:]
+    /// Why the last records of other shards can't be decoded.
+    package var problems: [ShardID: String] = [:]
     /// Where the next survey of the same shards can begin.
     package var next: LogPosition
 

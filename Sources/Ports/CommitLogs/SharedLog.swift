@@ -35,7 +35,7 @@ package protocol SharedLog: CommitLog {
     ) async throws(ReadError)
 
     /// The last record of each of these shards that has one from `position` on. Much cheaper than `tail`, but only a
-    /// hint: it may be outdated, and omits records that can't be decoded.
+    /// hint: it may be outdated.
     func survey(_ shards: [ShardID], from position: LogPosition) async throws(ReadError) -> LogSurvey
 
     /// Delivers newly committed claims and releases of all shards, until the task is cancelled. Any may be missing.

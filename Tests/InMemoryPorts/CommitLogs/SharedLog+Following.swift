@@ -26,12 +26,17 @@ extension SharedLog {
     }
 
     package func survey(_ shards: [ShardID], from position: LogPosition) async throws(ReadError) -> LogSurvey {
+        try await tails(of: shards, from: position)
+    }
+
+    package func tails(of shards: [ShardID], from position: LogPosition) async throws(ReadError) -> LogSurvey {
         var survey = LogSurvey(next: position)
         for shard in shards {
             do throws(ReadError) {
                 if let tail = try await tail(of: shard), tail.position >= position { survey.tails[shard] = tail }
             } catch {
                 if case .failed = error { throw error }
+                survey.problems[shard] = "\(error)"
             }
         }
         return survey

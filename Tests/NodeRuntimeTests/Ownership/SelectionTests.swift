@@ -1,8 +1,11 @@
 import CommitLogs
 import Leaderboards
+import Logging
+import LoggingSupport
 import NodeCalls
 import Placement
 import ShardModel
+import Synchronization
 import Testing
 
 @testable import NodeRuntime
@@ -29,6 +32,22 @@ struct SelectionTests {
                 }
                 return readerCount == 3
             }
+        }
+    }
+
+    @Test("A survey that keeps failing is logged once with its cause, and so is a last record that can't be read")
+    func surveyFailures() async throws {
+        let (place, log) = (ClusterPlace(shardCount: 1), KeptLog(.warning))
+        let member = place.member(1, logger: log.logger)
+        member.log.surveyOutcome.withLock { $0 = .failure(.failed("no replica")) }
+        try await place.run(member) {
+            try await place.pass { log.text.contains("no replica") }
+            await place.pass(.seconds(3))
+            #expect(log.lines.count { $0.contains("no replica") } == 1)
+            var survey = LogSurvey(next: .start)
+            survey.problems[ShardID(0)] = "at 7: checksum"
+            member.log.surveyOutcome.withLock { [survey] in $0 = .success(survey) }
+            try await place.pass { log.lines.contains("the last record of shard 0 can't be read: at 7: checksum") }
         }
     }
 

@@ -34,6 +34,8 @@ final class CutLog: SharedLog {
     /// Called before each append.
     let beforeAppend = Mutex<(@Sendable () async -> Void)?>(nil)
     let isFull = Mutex(false)
+    /// Replaces the outcome of surveys.
+    let surveyOutcome = Mutex<Result<LogSurvey, ReadError>?>(nil)
     /// Told of each cut.
     let observeTruncation = Mutex<(@Sendable (ShardID, LogPosition) -> Void)?>(nil)
     private let state = Mutex(State())
@@ -137,6 +139,11 @@ final class CutLog: SharedLog {
         let tail = try await base.tail(of: shard)
         try expectKnown(shard, upTo: tail?.position)
         return tail
+    }
+
+    func survey(_ shards: [ShardID], from position: LogPosition) async throws(ReadError) -> LogSurvey {
+        if let outcome = surveyOutcome.withLock({ $0 }) { return try outcome.get() }
+        return try await tails(of: shards, from: position)
     }
 
     func found(_ shard: ShardID, on foundation: LogFoundation) { base.found(shard, on: foundation) }

@@ -1,4 +1,6 @@
 import Clustering
+import Jobs
+import Logging
 import NodeCalls
 import NodeRuntime
 import Placement
@@ -11,6 +13,7 @@ struct HoldingsExchange: PeerHandler, Service {
     let node: Node
     let membership: GossipMembership
     let links: any PeerLinks
+    let logger: Logger
 
     private static let operation: PeerOperation = "project-holdings"
     /// A former owner's late response can overwrite its successor's, so everything is fetched again after this many rounds.
@@ -22,25 +25,30 @@ struct HoldingsExchange: PeerHandler, Service {
     }
 
     func run() async {
+        // Its clock stands still so that it skips no slow node: the calls are concurrent.
+        let bulkhead = Bulkhead("fetching quota usage", logger: logger, uptime: { .zero })
         try? await cancelWhenGracefulShutdown {
             while true {
                 var cursors: [UInt64: HoldingsCursor] = [:]
                 for _ in 0..<Self.roundCount {
                     try await Task.sleep(for: .seconds(1))
-                    if await node.lacksHoldings() { cursors = await fetch(after: cursors) }
+                    if await node.lacksHoldings() { cursors = await fetch(after: cursors, bulkhead) }
                 }
             }
         }
     }
 
     /// The shards of a node that doesn't respond keep their last counts.
-    private func fetch(after cursors: [UInt64: HoldingsCursor]) async -> [UInt64: HoldingsCursor] {
+    private func fetch(after cursors: [UInt64: HoldingsCursor], _ bulkhead: Bulkhead) async -> [UInt64: HoldingsCursor]
+    {
         let peers = membership.shardNodes.map(\.id.number).filter { $0 != node.configuration.node }
         let next = await peers.concurrentMap { peer -> HoldingsCursor in
             let cursor = cursors[peer] ?? .start
-            guard let bytes = try? await links.call(Self.operation, cursor.encoded, to: peer, within: .seconds(1)),
-                let changes = try? HoldingsChanges.decode(bytes)
-            else { return cursor }
+            let changes = await bulkhead.run(for: "node \(peer)") {
+                try HoldingsChanges.decode(
+                    await links.call(Self.operation, cursor.encoded, to: peer, within: .seconds(1)))
+            }
+            guard let changes else { return cursor }
             node.apply(changes)
             return changes.cursor
         }

@@ -52,7 +52,7 @@ struct PeerTransport {
                 limits: $0, node: me, membership: directory, links: links,
                 timeout: .milliseconds(cluster.leaseMilliseconds))
         }
-        let holdings = HoldingsExchange(node: node, membership: directory, links: links)
+        let holdings = HoldingsExchange(node: node, membership: directory, links: links, logger: context.logger)
         // The handlers call the node itself, so that a forwarded request isn't forwarded again.
         let handlers: [(any PeerHandler)?] = [
             PeerService(node), RedisPeerService(node, configuration: redis), TraceHandler(PeerService(node)),

@@ -1,6 +1,7 @@
 internal import CommitLogs
 internal import Leaderboards
 internal import LogRecords
+internal import Logging
 import NodeCalls
 internal import Placement
 internal import ShardModel
@@ -52,20 +53,33 @@ extension ShardKeeper {
                 kept[id].hasMissed(rumour(of: id, in: view), before: completeness[group(of: id)].next)
             else { continue }
             kept[id].nextSearch = now + Self.searchInterval
-            tasks.addTask { _ = try? await self.look(at: shard) }
+            tasks.addTask {
+                do throws(ReadError) { _ = try await self.look(at: shard) } catch {
+                    await self.report("\(error)", inLastRecordOf: id)
+                }
+            }
         }
+    }
+
+    private func report(_ problem: String, inLastRecordOf id: ShardID) {
+        guard !Task.isCancelled, surveys[group(of: id)].problems.updateValue(problem, forKey: id) != problem else {
+            return
+        }
+        environment.logger.warning("the last record of shard \(id) can't be read: \(problem)")
     }
 
     private static let searchInterval = Duration.seconds(5)
 
     // MARK: Surveys
 
-    /// The timing of a log's surveys.
-    struct SurveyTimes {
+    /// The timing of a log's surveys, and the failures that they have logged.
+    struct SurveyState {
         /// Nil while one is under way.
         var next: Duration? = .zero
         /// When to start from the beginning again, in case a replica has omitted a record. Nil before the first survey.
         var restart: Duration?
+        var failure: ReadError?
+        var problems: [ShardID: String] = [:]
     }
 
     private static let surveyInterval = Duration.milliseconds(500)
@@ -89,12 +103,20 @@ extension ShardKeeper {
         }
         let parts = Dictionary(grouping: open) { restarts ? LogPosition.start : kept[$0].surveysFrom }
         for (position, ids) in parts.sorted(by: { $0.key < $1.key }) {
-            guard let survey = try? await cluster.logs[place].survey(ids, from: position) else { return }
+            let survey: LogSurvey
+            do throws(ReadError) { survey = try await cluster.logs[place].survey(ids, from: position) } catch {
+                if !Task.isCancelled, Swift.exchange(&surveys[place].failure, with: error) != error {
+                    environment.logger.warning("the owners in log group \(place) can't be looked up: \(error)")
+                }
+                return
+            }
             for id in ids {
                 kept[id].surveysFrom = survey.next
+                if let problem = survey.problems[id] { report(problem, inLastRecordOf: id) }
                 if let tail = survey.tails[id] { await learn(LastWord(tail), of: shards[Int(id.number)]) }
             }
         }
+        surveys[place].failure = nil
         if restarts { surveys[place].restart = now + Self.restartInterval }
     }
 }

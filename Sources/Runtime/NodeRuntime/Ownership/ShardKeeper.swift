@@ -23,7 +23,7 @@ actor ShardKeeper {
     /// By log group.
     var completeness: [LogCompleteness]
     let selections: [ShardSelection]
-    var surveys: [SurveyTimes]
+    var surveys: [SurveyState]
     /// When each log answered last.
     var heardAt: [Duration]
     private(set) var table: PlacementTable
@@ -79,7 +79,7 @@ actor ShardKeeper {
         }
         completeness = cluster.logs.map { _ in LogCompleteness() }
         selections = cluster.logs.map { _ in ShardSelection() }
-        surveys = cluster.logs.map { _ in SurveyTimes() }
+        surveys = cluster.logs.map { _ in SurveyState() }
         heardAt = cluster.logs.map { _ in now }
         table = PlacementTable(shardSet, on: [])
         let signals = cluster.logs.map { _ in

@@ -19,11 +19,15 @@ package actor ControlCopy {
     /// - Parameter origin: identifies the database. The copy of another one is ignored.
     package init(path: String, origin: String) { (self.path, self.origin) = (path, origin) }
 
-    /// Nil if there is no readable copy of this origin.
-    package func records() async -> [ControlRecord]? {
-        try? await open().read { [origin] (connection) throws(SQLError) -> [ControlRecord]? in
-            if try connection.run("SELECT id FROM copy_origin WHERE id = $1", .text(origin)).isEmpty { return nil }
-            return try connection.records(after: -1, to: .max)
+    /// Nil if the file has no copy of this origin.
+    package func records() async throws(ControlError) -> [ControlRecord]? {
+        do throws(SQLError) {
+            return try await open().read { [origin] (connection) throws(SQLError) -> [ControlRecord]? in
+                if try connection.run("SELECT id FROM copy_origin WHERE id = $1", .text(origin)).isEmpty { return nil }
+                return try connection.records(after: -1, to: .max)
+            }
+        } catch {
+            throw error.forCallers
         }
     }
 
@@ -66,7 +70,7 @@ package actor ControlCopy {
 
     private func open() async throws(SQLError) -> SQLiteDatabase {
         if let database { return database }
-        let opened = try await SQLiteDatabase.openForCopy(path: path)
+        let opened = try await SQLiteDatabase.open(path: path, for: .copy)
         database = opened
         try await SQLControlStore.migrate(opened)
         try await opened.write { (connection) throws(SQLError) in

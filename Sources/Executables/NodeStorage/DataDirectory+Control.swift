@@ -59,11 +59,20 @@ extension DataDirectory {
         do throws(ControlError) {
             return NodeControl(store: try await .postgres(postgres), copy: copy)
         } catch {
-            guard case .unavailable = error, FileManager.default.fileExists(atPath: copyPath),
-                let records = await copy.records()
-            else { throw error }
+            guard case .unavailable = error, FileManager.default.fileExists(atPath: copyPath) else { throw error }
+            let records = try await records(in: copy, outage: error.words)
             return NodeControl(store: .unreachablePostgres(postgres), copy: copy, outage: (error.words, records))
         }
+    }
+
+    private func records(in copy: ControlCopy, outage: String) async throws(ControlError) -> [ControlRecord] {
+        var problem = "is incomplete, or was made with other connection settings, another pepper or another admin key"
+        do throws(ControlError) {
+            if let records = try await copy.records() { return records }
+        } catch {
+            problem = "can't be read: \(error.words)"
+        }
+        throw .unavailable("\(outage) (its copy \(copyPath) \(problem))")
     }
 
     private static func refusal(_ problem: String, file: String) -> StartError {

@@ -51,23 +51,25 @@ final class SQLiteDatabase: SQLDatabase {
         return SQLiteDatabase(writer: writer, readers: readers)
     }
 
-    /// For filling a file that nobody else has open. The caller syncs it at the end, and discards it after a crash.
-    static func openForLoading(path: String) async throws(SQLError) -> SQLiteDatabase {
-        try makeFile(path)
-        let session = try await SQLiteSession(
-            "sqlite loader", path: path, patienceSeconds: 5,
-            settings: "PRAGMA journal_mode = MEMORY; PRAGMA synchronous = OFF; PRAGMA foreign_keys = ON;"
-                + " PRAGMA secure_delete = ON; PRAGMA cache_size = -32768")
-        return SQLiteDatabase(writer: session, readers: [session])
+    /// The use of a file that nobody else has open.
+    enum PrivateUse {
+        /// Filling it. The caller syncs it at the end, and discards it after a crash.
+        case loading
+        /// Keeping rows that another database has checked. They may arrive before the rows that they refer to.
+        case copy
     }
 
-    /// For rows that another database has checked. They may arrive before the rows that they refer to.
-    static func openForCopy(path: String) async throws(SQLError) -> SQLiteDatabase {
+    /// One session both reads and writes.
+    static func open(path: String, for use: PrivateUse) async throws(SQLError) -> SQLiteDatabase {
         try makeFile(path)
+        let pragmas =
+            switch use {
+            case .loading: ["journal_mode = MEMORY", "synchronous = OFF", "foreign_keys = ON", "cache_size = -32768"]
+            case .copy: ["journal_mode = WAL", "synchronous = FULL", "foreign_keys = OFF"]
+            }
         let session = try await SQLiteSession(
-            "sqlite copy", path: path, patienceSeconds: 5,
-            settings: "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA foreign_keys = OFF;"
-                + " PRAGMA secure_delete = ON")
+            "sqlite \(use)", path: path, patienceSeconds: 5,
+            settings: (pragmas + ["secure_delete = ON"]).map { "PRAGMA \($0)" }.joined(separator: "; "))
         return SQLiteDatabase(writer: session, readers: [session])
     }
 

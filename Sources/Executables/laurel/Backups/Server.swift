@@ -15,16 +15,12 @@ enum Server {
 
     /// Runs laureld and waits for it.
     static func run(_ arguments: [String]) throws {
-        let process = Process()
-        process.executableURL = URL(filePath: try path())
-        process.arguments = arguments
-        if hasClientAddress {
-            process.environment = ProcessInfo.processInfo.environment.filter { $0.key != httpVariable }
-        }
-        do { try process.run() } catch { throw Failure(.unavailable, "laureld can't be run: \(error)") }
-        process.waitUntilExit()
-        guard process.terminationReason == .exit, process.terminationStatus == 0 else {
-            throw Failure(.refused, "laureld \(arguments[0]) has failed: see above.")
+        var environment = ProcessInfo.processInfo.environment
+        if hasClientAddress { environment[httpVariable] = nil }
+        switch Subprocess.run([try path()] + arguments, environment: environment) {
+        case .succeeded: break
+        case .failed: throw Failure(.refused, "laureld \(arguments[0]) has failed: see above.")
+        case .notStarted(let reason): throw Failure(.unavailable, "laureld can't be run: \(reason)")
         }
     }
 

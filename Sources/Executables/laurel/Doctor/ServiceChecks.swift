@@ -90,7 +90,7 @@ struct ServiceChecks {
         switch backup.state {
         case "off": .warning(.backup, "There is no continuous backup.", "Set backup, for example to s3://bucket/path.")
         case "ok": .ok(.backup, "\(backup.location ?? "The backup") is current.")
-        case "missing" where backup.problems.isEmpty:
+        case "missing":
             .problem(
                 .backup, "The backup has no base yet.",
                 "If it is new, run doctor again in a minute. Otherwise, laurel backup status has the details.")

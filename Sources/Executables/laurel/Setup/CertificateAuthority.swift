@@ -29,28 +29,10 @@ struct CertificateAuthority {
         var arguments = command.components(separatedBy: " ") + signer
         arguments += ["-subj", "/CN=\(name)", "-keyout", stem + ".key", "-out", stem + ".pem"]
         arguments += extensions.flatMap { ["-addext", $0] }
-        if let reason = failure(of: arguments) {
+        switch Subprocess.run(arguments, capturesErrors: true) {
+        case .succeeded: break
+        case .failed(let reason), .notStarted(let reason):
             throw Failure(.unavailable, "\(stem).pem can't be created, which needs openssl 3.0 or later: \(reason)")
         }
-    }
-
-    /// Runs a command. Foundation's `Process` would hang in a sandbox without a loopback interface.
-    private static func failure(of command: [String]) -> String? {
-        let arguments: [UnsafeMutablePointer<CChar>?] = command.map { strdup($0) } + [nil]
-        let errors = Pipe()
-        var actions = posix_spawn_file_actions_t()
-        posix_spawn_file_actions_init(&actions)
-        defer {
-            posix_spawn_file_actions_destroy(&actions)
-            for argument in arguments { free(argument) }
-        }
-        posix_spawn_file_actions_adddup2(&actions, errors.fileHandleForWriting.fileDescriptor, STDERR_FILENO)
-        var (child, status): (pid_t, Int32) = (0, -1)
-        let code = posix_spawnp(&child, command[0], &actions, nil, arguments, environ)
-        guard code == 0 else { return String(cString: strerror(code)) }
-        try? errors.fileHandleForWriting.close()
-        let message = String(decoding: errors.fileHandleForReading.readDataToEndOfFile(), as: UTF8.self)
-        while waitpid(child, &status, 0) < 0, errno == EINTR {}
-        return status == 0 ? nil : message
     }
 }

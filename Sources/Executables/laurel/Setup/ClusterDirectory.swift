@@ -24,7 +24,7 @@ struct ClusterDirectory {
     /// Nil for a new cluster.
     func plan() throws -> ClusterPlan? {
         guard has("cluster.json") else {
-            let names = (try? manager.contentsOfDirectory(atPath: path)) ?? []
+            let names = try names()
             guard names.contains("hosts") || names.contains("deploy") else { return nil }
             throw Failure(.conflict, "\(path) has no cluster.json. Restore it, or choose an empty --directory.")
         }
@@ -74,6 +74,17 @@ struct ClusterDirectory {
         try manager.createDirectory(atPath: path, withIntermediateDirectories: true)
         try authority.create()
         return authority
+    }
+
+    /// Empty if the directory doesn't exist yet.
+    private func names() throws -> [String] {
+        do {
+            return try manager.contentsOfDirectory(atPath: path)
+        } catch CocoaError.fileReadNoSuchFile {
+            return []
+        } catch {
+            throw Failure(.refused, "\(path) can't be listed: \(error.localizedDescription)")
+        }
     }
 
     private func has(_ name: String) -> Bool { manager.fileExists(atPath: "\(path)/\(name)") }

@@ -35,6 +35,12 @@ package struct TenantPlacement: Sendable {
 }
 
 extension Administration {
+    /// The tenants that were moved to each pool, sorted.
+    package func tenantsByPool(_ call: AdminCall) throws -> [String: [String]] {
+        let moved = try inspection(call).layout.dedications.all.filter { !$0.pool.isEmpty }
+        return Dictionary(grouping: moved, by: \.pool).mapValues { Set($0.map(\.tenant)).sorted() }
+    }
+
     package func placement(of tenant: TenantID, _ call: AdminCall) async throws -> TenantPlacement {
         let projects = try await projectIDs(of: tenant, call)
         let state = try await state(call)

@@ -4,13 +4,14 @@ import HummingbirdCore
 import PageParts
 import UseCases
 
-/// Lets the operator change a tenant's plan, allow its scripts, and suspend or resume it.
+/// Lets the operator change a tenant's plan, allow its scripts, and suspend or resume it. Shows its nodes.
 struct CustomerPage: DashboardPage {
     let state: PageState
     let tenant: Tenant
     let projects: AdminPage<Project>
     let owners: [Member]
     let plans: [Plan]
+    let nodes: TenantNodes?
 
     private var address: String { "\(CustomersPage.path)/\(tenant.id.text)" }
 
@@ -24,7 +25,7 @@ struct CustomerPage: DashboardPage {
         return Self(
             state: context.state, tenant: tenant, projects: projects,
             owners: members.items.filter { $0.role == .owner },
-            plans: try await context.admin.plans(context.call))
+            plans: try await context.admin.plans(context.call), nodes: try await TenantNodes(of: tenant.id, context))
     }
 
     private static func tenantID(_ context: RequestContext) throws -> TenantID {
@@ -56,7 +57,7 @@ struct CustomerPage: DashboardPage {
               <section><h2>Games</h2>\(projects.links(of: tenant.id))<p><a class="more" href="\(NewGamePage.path)?tenant=\(tenant.id.text)">Add a game</a></p></section>
               <section><h2>Owners</h2><ul class="links">\(owners.isEmpty ? ["<li class=\"soft\">None yet</li>"] : addresses)\(members)</ul></section>
               <section><h2>Lua scripts</h2>\(scripts())</section>
-            </div></div>
+            </div>\(nodes?.render())</div>
             \(query.has("done") ? toast("Saved. It applies within a second.") : nil)
             """)
     }

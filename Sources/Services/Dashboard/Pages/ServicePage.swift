@@ -59,7 +59,7 @@ struct ServicePage: DashboardPage {
             "Service", in: "Service",
             """
             <header class="field"><div class="wide"><h1 class="say">\(title)</h1></div></header>
-            <div class="wide page">\(todo)\(nodes(report))\(readers(report))\(panels())
+            <div class="wide page">\(todo)\(nodes(report))\(pools())\(jobs())\(readers(report))\(panels())
               <div class="half">
               <section aria-labelledby="node"><h2 id="node">This node</h2><table class="list"><thead class="unseen"><tr><th scope="col">What</th><th scope="col">Value</th></tr></thead><tbody>\(figures)</tbody></table></section>
               <section><h2>Customers</h2><p><a href="\(CustomersPage.path)">Add or suspend a customer, or change their plan</a></p></section>
@@ -105,6 +105,33 @@ struct ServicePage: DashboardPage {
             """
     }
 
+    private func pools() -> HTML? {
+        let nodes = Dictionary(grouping: report.cluster?.listed ?? [], by: \.member.pool)
+        let pools = Set(nodes.keys).union(report.tenantsByPool.keys).subtracting([""])
+        if pools.isEmpty { return nil }
+        let rows: [HTML] = pools.sorted().map { pool in
+            let members = nodes[pool]?.map(\.name).joined(separator: ", ") ?? "None"
+            let tenants: [HTML]? = report.tenantsByPool[pool]?.map {
+                "<a href=\"\(CustomersPage.path)/\($0)\">\($0)</a> "
+            }
+            return "<tr><th scope=\"row\">\(pool)</th><td>\(members)</td><td>\(tenants ?? ["None yet"])</td></tr>"
+        }
+        return """
+            <section aria-labelledby="pools"><h2 id="pools">Dedicated nodes</h2><table class="list">
+            <thead><tr><th scope="col">Pool</th><th scope="col">Nodes</th><th scope="col">Customers</th></tr></thead><tbody>\(rows)</tbody></table></section>
+            """
+    }
+
+    private func jobs() -> HTML? {
+        guard let cluster = report.cluster else { return nil }
+        let owner = cluster.shard(ShardID(0)).owner?.node
+        let coordinator = cluster.listed.first { $0.member.id.number == owner }?.name ?? "No node"
+        return """
+            <section aria-labelledby="jobs"><h2 id="jobs">Background jobs</h2>
+            <p><strong>\(coordinator)</strong> runs the cluster-wide jobs, such as backups. Each <a href="\(CustomersPage.path)">customer’s page</a> shows where its billing, webhooks and replays run.</p></section>
+            """
+    }
+
     private func readers(_ report: ServiceReport) -> HTML? {
         if report.readers.isEmpty { return nil }
         let rows: [HTML] = report.readers.map {
@@ -137,7 +164,7 @@ struct ServicePage: DashboardPage {
 
 extension NodeSight {
     fileprivate var numberText: String { String(member.id.number) }
-    fileprivate var name: String { member.name.isEmpty ? member.title : member.name }
+    fileprivate var name: String { member.displayName }
 
     fileprivate func shardCount(_ role: ShardRole) -> Int {
         guard case .success(let report)? = report else { return 0 }

@@ -11,6 +11,7 @@ struct ServiceReport {
     var problems: [String] = []
     /// Nil on a standalone node.
     var cluster: ClusterState?
+    var tenantsByPool: [String: [String]] = [:]
     /// The consumers of each log, and their lag.
     var readers: [(log: String, reader: String, waiting: String)] = []
     var figures: [(name: String, value: String)] = []
@@ -23,7 +24,10 @@ struct ServiceReport {
         var report = Self(figures: [("State", readiness.text), ("Shards", "\(context.service.shardCount)")])
         if readiness != .ready { report.problems.append("This node is \(readiness.text).") }
         report.add(try administration.backupHealth(call))
-        if administration.isClustered { report.add(try await administration.status(call)) }
+        if administration.isClustered {
+            report.add(try await administration.status(call))
+            report.tenantsByPool = try administration.tenantsByPool(call)
+        }
         do {
             let (status, gaps) = try await administration.historyStatus(call)
             report.add(status, gapCount: gaps.count)

@@ -985,7 +985,7 @@ paths:
         - $ref: "#/components/parameters/query_cursor"
         - $ref: "#/components/parameters/query_tenant"
       responses:
-        "200": {description: "A page of projects. Without `tenant`, the first page also has the coordinator.", content: {application/json: {schema: {$ref: "#/components/schemas/JobPage"}}}}
+        "200": {description: "A page of projects. The first page begins with the jobs of the `tenant` itself, or else the coordinator's.", content: {application/json: {schema: {$ref: "#/components/schemas/JobPage"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /admin/v1/nodes:
     get:
@@ -2434,7 +2434,7 @@ components:
       type: object
       required: [jobs, project, tenant, shard, node, node_name]
       properties:
-        jobs: {type: string, enum: [coordinator, project]}
+        jobs: {type: string, enum: [coordinator, tenant, project]}
         project: {type: [string, "null"]}
         tenant: {type: [string, "null"]}
         shard: {type: integer}

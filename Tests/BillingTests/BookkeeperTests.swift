@@ -33,7 +33,9 @@ final class BookkeeperTests: NodeClock {
 
     /// A process that has just started reads a total of requests. Returns the ids of what it posts.
     @discardableResult
-    private func step(_ moment: String, requests: UInt64, postFails: Bool = false) async throws -> [String] {
+    private func step(_ moment: String, requests: UInt64, postFails: Bool = false, share: JobShare = .all) async throws
+        -> [String]
+    {
         time.withLock { $0 = Timestamp(rfc3339: "2026-\(moment):00Z")! }
         let project = Project(id: ProjectID("game")!, tenant: tenant.id, name: "Game", createdAt: tenant.createdAt)
         var usage = ProjectUsage()
@@ -48,7 +50,7 @@ final class BookkeeperTests: NodeClock {
             post: { notices in
                 if postFails { throw FeedError.unavailable("gone") }
                 self.posted.withLock { $0 = notices.map(\.id) }
-            }, share: { .all }, clock: self, logger: Logger(label: "billing") { _ in SwiftLogNoOpLogHandler() })
+            }, share: { share }, clock: self, logger: Logger(label: "billing") { _ in SwiftLogNoOpLogHandler() })
         var memory = Bookkeeper.Memory()
         try await keeper.step(&memory)
         return posted.withLock { $0 }
@@ -106,6 +108,29 @@ final class BookkeeperTests: NodeClock {
         var memory = Bookkeeper.Memory()
         try await started().step(&memory)
         #expect(store.meterDays(of: ["acme"], in: now().day...now().day).map { $0.quantities[.requests] } == [7])
+    }
+
+    @Test("Each node closes its own tenants' statements, and the month waits for all of them")
+    func sharedClosing() async throws {
+        let (layout, month) = (ShardLayout(64), ExampleCharges.november)
+        let shard = JobShare.shard(ofTenant: "acme", in: layout)
+        try #require(shard != 0)
+        // Without usage it gets no statement, which mustn't keep the month open.
+        let idle = Tenant(id: TenantID("abel")!, name: "Abel", plan: Plan.unlimited.id, createdAt: tenant.createdAt)
+        _ = try await control.commit([.insert(.tenant(idle))], note, at: now())
+        let (coordinator, owner) = (JobShare(owning: [0], in: layout), JobShare(owning: [shard], in: layout))
+        try await step("11-30T23:59", requests: 50)
+        try await step("12-03T00:00", requests: 90, share: coordinator)
+        // Beside an older node, all jobs belong to shard 0.
+        try await step("12-03T00:00", requests: 90, share: JobShare(owning: [shard], in: nil))
+        #expect(store.statements(of: ["acme"], in: month...month) == [])
+        try await step("12-03T00:00", requests: 90, share: owner)
+        try await step("12-03T00:01", requests: 90, share: owner)
+        #expect(store.firstOpenMonth() == month)
+        try await step("12-03T00:02", requests: 90, share: coordinator)
+        #expect(store.firstOpenMonth() == month.next)
+        #expect(
+            store.statements(of: ["acme"], in: month...month) == [ExampleCharges.statement(of: "acme", requests: 50)])
     }
 
     @Test("A month closes 48 hours after its end")

@@ -15,9 +15,9 @@ import ServiceLifecycle
 import Tenancy
 import Webhooks
 
-/// Background jobs. Those of projects are spread over the nodes, and the coordinator runs the others.
+/// Background jobs. Those of tenants and projects are spread over the nodes, and the coordinator runs the others.
 extension OpenNode {
-    private var share: JobShare.Source { { [node, jobShares] in await jobShares.share(of: node) } }
+    var share: JobShare.Source { { [node, jobShares] in await jobShares.share(of: node) } }
 
     /// Whether this node is the coordinator.
     var isResponsible: @Sendable () async -> Bool {
@@ -73,7 +73,7 @@ extension OpenNode {
             jobs.append(
                 job("history polling", every: .milliseconds(150), state: HistoryMark?.none) {
                     let own = await share()
-                    if hasStream && own.isCoordinator || directory.endpoints.keys.contains(where: own.includes) {
+                    if hasStream && own.isCoordinator || directory.endpoints.keys.contains(where: own.includes(_:)) {
                         try await history.store.poll(&$0)
                     }
                 })
@@ -152,7 +152,7 @@ extension OpenNode {
     /// Nil without a mail server.
     var warnings: WarningMailer? { mailer.map { WarningMailer($0, store: control.store, dashboardURL: dashboardURL) } }
 
-    private func job<State: Sendable>(
+    func job<State: Sendable>(
         _ name: String, every interval: Duration, state: State, isSpread: Bool = true,
         step: @escaping @Sendable (inout State) async throws -> Void
     ) -> any Service {

@@ -27,10 +27,11 @@ extension OpenNode {
     private struct SubscriptionRounds {
         var minute: Int64?
         var hasRelinked = false
-        var refreshDays: [TenantID: Int] = [:]
+        /// When each was last read from Stripe. The coordinator may have linked a customer since.
+        var refreshes: [TenantID: (day: Int, customer: String?)] = [:]
     }
 
-    /// Maintains all subscriptions as each minute begins, and reads each from Stripe once a day.
+    /// Maintains the subscriptions of this node's tenants as each minute begins, and reads each from Stripe once a day.
     func subscriptionJob() throws -> any Service {
         var hooks = Administration.Hooks()
         hooks.payments = paymentHooks
@@ -39,25 +40,28 @@ extension OpenNode {
             store: control.store, billing: control.store, pepper: try context.directory.pepper(context.settings),
             hooks: hooks, clock: { SystemClock().now() }, random: DataDirectory.randomBytes)
         let bulkhead = Bulkhead("subscription maintenance", logger: context.logger)
-        let start = administration.clock()
+        let (start, share) = (administration.clock(), share)
         return PeriodicJob(
             "subscription maintenance", every: .seconds(1), state: SubscriptionRounds(), logger: context.logger,
-            when: isResponsible
+            when: { await !share().isEmpty }
         ) { rounds in
             let now = administration.clock()
             guard rounds.minute != now.milliseconds / 60_000 else { return }
             rounds.minute = now.milliseconds / 60_000
-            if !rounds.hasRelinked {
+            if !rounds.hasRelinked, await share().isCoordinator {
                 await bulkhead.run(for: "Stripe's customers") {
                     try await administration.relinkCustomers(createdBefore: start)
-                    (rounds.hasRelinked, rounds.refreshDays) = (true, [:])
+                    rounds.hasRelinked = true
                 }
             }
             for subscription in try await administration.subscriptionsToMaintain() where !Task.isCancelled {
                 let tenant = subscription.tenant
+                // A round can take minutes, in which the shard may move.
+                guard await share().includes(tenant: tenant.text) else { continue }
+                let isFresh = rounds.refreshes[tenant].map { $0 == (now.day, subscription.customer) } ?? false
                 await bulkhead.run(for: "tenant \(tenant)") {
-                    try await administration.maintain(subscription, refreshes: rounds.refreshDays[tenant] != now.day)
-                    rounds.refreshDays[tenant] = now.day
+                    try await administration.maintain(subscription, refreshes: !isFresh)
+                    rounds.refreshes[tenant] = (now.day, subscription.customer)
                 }
             }
         }

@@ -7,19 +7,19 @@ import ServiceLifecycle
 extension OpenNode {
     /// The jobs that remove the data of deleted projects and erased players.
     var retentionJobs: [any Service] {
-        let logger = context.logger
+        let (logger, share) = (context.logger, share)
         let purger = Purger(
             control.store, history: history?.store, of: service, after: .seconds(context.settings.purgeAfterSeconds),
             logger: logger)
-        let purging = PeriodicJob("purging", every: purger.interval, state: (), logger: logger, when: isResponsible) {
-            _ in try await purger.purge(at: SystemClock().now())
+        let purging = job("purging", every: purger.interval, state: ()) { _ in
+            try await purger.purge(at: SystemClock().now(), in: await share())
         }
         guard let history else { return [purging] }
         let redactor = AuditRedactor(
             control.store, following: history.store, clockSkew: context.auditClockSkew, logger: logger)
-        let redaction = PeriodicJob(
-            "audit redaction", every: .seconds(5), state: AuditRedactor.Progress(), logger: logger, when: isResponsible
-        ) { try await redactor.redact(&$0, at: SystemClock().now()) }
+        let redaction = job("audit redaction", every: .seconds(5), state: AuditRedactor.Progress()) {
+            try await redactor.redact(&$0, at: SystemClock().now(), in: await share())
+        }
         return [purging, redaction]
     }
 }

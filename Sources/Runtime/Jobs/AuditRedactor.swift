@@ -4,6 +4,7 @@ import EventDocuments
 package import Feeds
 package import Leaderboards
 package import Logging
+package import NodeCalls
 
 /// Follows `user.erased` events, and removes those players from the audit entries before them.
 ///
@@ -34,9 +35,9 @@ package struct AuditRedactor: Sendable {
         bulkhead = Bulkhead("redacting the audit log", logger: logger)
     }
 
-    package func redact(_ progress: inout Progress, at now: Timestamp) async throws {
+    package func redact(_ progress: inout Progress, at now: Timestamp, in share: JobShare) async throws {
         for (project, last) in try await history.lastEventPlaces()
-        where progress.places[project] != last || progress.repeats[project] != nil {
+        where share.includes(project) && (progress.places[project] != last || progress.repeats[project] != nil) {
             await bulkhead.run(for: "project \(project)") {
                 if let pending = progress.repeats[project] {
                     // Further erasures wait too, which bounds how often the audit log is read.

@@ -33,25 +33,28 @@ package struct Purger: Sendable {
 
     package var interval: Duration { min(max(delay, .seconds(1)), .seconds(60)) }
 
-    package func purge(at now: Timestamp) async throws {
+    package func purge(at now: Timestamp, in share: JobShare) async throws {
         var finished: [ProjectID] = []
         for (id, change) in try await store.deletedProjects() {
             let stage = change.note.action == "project.purge" ? Stage(rawValue: change.note.detail) : nil
             if stage == .finished {
                 finished.append(id)
-            } else if stage == .started || change.at.advanced(by: delay) <= now {
+            } else if share.includes(id.text), stage == .started || change.at.advanced(by: delay) <= now {
                 await bulkhead.run(for: "project \(id)") { try await purge(id, version: change.revision, from: stage) }
             }
         }
         for (id, change) in try await store.deletedTenants()
-        where change.note.action != "tenant.purge" && change.at.advanced(by: delay) <= now {
+        where share.includes(tenant: id.text) && change.note.action != "tenant.purge"
+            && change.at.advanced(by: delay) <= now
+        {
             await bulkhead.run(for: "tenant \(id)") {
                 guard let tenant = try await store.tenant(id), tenant.version == change.revision else { return }
                 let note = AuditNote(actor: "laureld", action: "tenant.purge", target: id.text, tenant: id)
                 try await store.purge(tenant, note, at: clock.now())
             }
         }
-        if !finished.isEmpty { try await removeLeftovers(of: finished) }
+        // The search asks every shard and rarely finds anything, so one node does it.
+        if share.isCoordinator, !finished.isEmpty { try await removeLeftovers(of: finished) }
     }
 
     private func purge(_ id: ProjectID, version: Int64, from stage: Stage?) async throws {

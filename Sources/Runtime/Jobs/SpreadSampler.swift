@@ -40,7 +40,7 @@ package struct SpreadSampler: Sendable {
             progress.due.formUnion(try await store.projects(playedSince: now.advanced(by: Self.interval * -2)))
             progress.lastRound = now
         }
-        for project in progress.due.filter(share.includes).sorted() {
+        for project in progress.due.filter(share.includes(_:)).sorted() {
             await bulkhead.run(for: "project \(project)") {
                 try await sample(project, at: now)
                 progress.due.remove(project)

@@ -4,9 +4,9 @@ import JSON
 extension Cluster {
     struct Jobs: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Show which node runs each project's webhooks, replays and billing, and which is the coordinator."
+            abstract: "Show which node runs each project's webhooks, replays and meters, and which is the coordinator."
         )
-        @Option(help: "Show only this tenant's projects.") var tenant: String?
+        @Option(help: "Show only this tenant's billing and projects.") var tenant: String?
         @OptionGroup var options: AdminOptions
 
         func run() async throws {

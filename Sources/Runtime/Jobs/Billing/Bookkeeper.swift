@@ -8,7 +8,7 @@ import ServiceLifecycle
 
 /// Reads the meters, warns of budgets and limits, and closes months.
 ///
-/// Each node does it for the projects in its `JobShare`, and the coordinator closes months.
+/// Each node does it for the projects and tenants in its `JobShare`.
 /// Every step can be repeated, also by two nodes at once.
 package struct Bookkeeper: Service {
     private static let interval = Duration.seconds(15)
@@ -91,22 +91,29 @@ package struct Bookkeeper: Service {
         // Another node may have stored a reading, and died before its warnings.
         if share != memory.share { memory.unchecked.formUnion(tenants) }
         memory.share = share
-        if share.isCoordinator { try await closeMonths(at: round.at) }
+        try await closeMonths(in: share, at: round.at)
         try await warn(tenants, &memory, at: round.at)
     }
 
-    /// A month stays open until every tenant has its statement. The others get theirs on time, also for later months.
-    private func closeMonths(at now: Timestamp) async throws {
+    /// Closes the statements of this node's tenants. A month stays open until the coordinator finds that no tenant
+    /// lacks its statement. The others get theirs on time, also for later months.
+    private func closeMonths(in share: JobShare, at now: Timestamp) async throws {
         var next = try await store.firstOpenMonth()
-        var isComplete = true
+        var isComplete = share.isCoordinator
         while let month = next, month.closesAt <= now {
             var count = 0
             try await control.forAllTenants { page in
-                let failed = try await closing.run(batch: page, subject: { "tenant \($0.id.text) in \(month)" }) {
+                let wanted = page.filter { isComplete || share.includes(tenant: $0.id.text) }
+                let failed = try await closing.run(batch: wanted, subject: { "tenant \($0.id.text) in \(month)" }) {
                     tenants in
-                    let statements = try await store.accounts(of: tenants, in: month).compactMap(\.statement)
-                    try await store.add(statements.filter { $0.closedAt == nil }.map { $0.closed(at: now) })
-                    count += statements.count
+                    let closed = Set(
+                        try await store.statements(of: tenants.map(\.id.text), in: month...month).map(\.tenant))
+                    let rest = tenants.filter { !closed.contains($0.id.text) }
+                    let open = try await store.accounts(of: rest, in: month).compactMap(\.statement)
+                    let own = open.filter { share.includes(tenant: $0.tenant) }
+                    try await store.add(own.map { $0.closed(at: now) })
+                    if own.count < open.count { isComplete = false }
+                    count += closed.count + own.count
                 }
                 if !failed.isEmpty { isComplete = false }
             }

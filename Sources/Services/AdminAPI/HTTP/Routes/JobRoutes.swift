@@ -18,9 +18,10 @@ extension AdminRoute {
 extension JobAssignment {
     fileprivate var json: JSONValue {
         let name: String? = node.flatMap { $0.name.isEmpty ? nil : $0.name }
+        let kind = project != nil ? "project" : tenant != nil ? "tenant" : "coordinator"
         return [
-            "jobs": .string(project == nil ? "coordinator" : "project"), "project": .optional(project?.id.text),
-            "tenant": .optional(project?.tenant.text), "shard": .integer(shard), "node": .node(node?.id.number),
+            "jobs": .string(kind), "project": .optional(project?.id.text),
+            "tenant": .optional(tenant?.text), "shard": .integer(shard), "node": .node(node?.id.number),
             "node_name": .optional(name),
         ]
     }

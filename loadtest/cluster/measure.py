@@ -47,6 +47,7 @@ arrivals: {arrivals}
 connections: {connections}
 pipeline: {pipeline}
 duration: {seconds}
+seed: {seed}
 """
 
 
@@ -166,7 +167,8 @@ class Load:
         self.number += 1
         path = os.path.join(self.options.directory, f"run-{self.number}")
         with open(path + ".yaml", "w") as file:
-            values = {"name": name, "boards": 1, "mix": "{update: 1}", "arrivals": "closed", "connections": 1,
+            # With equal seeds, most updates would repeat a member's score and never reach the log.
+            values = {"name": name, "seed": self.number, "boards": 1, "mix": "{update: 1}", "arrivals": "closed", "connections": 1,
                       "preload": 0, "pipeline": 1, "seconds": self.options.seconds, **scenario}
             file.write(SCENARIO.format(**values) + (f"rate: {scenario['rate']}\n" if "rate" in scenario else ""))
         command = [self.options.laurel_load, "run", path + ".yaml", "--target", target, "--key", "@" + key, "--report", path]

@@ -14,6 +14,9 @@ package protocol ShardWork: AnyObject, Sendable {
     /// Whether `run` may change something.
     var isChanging: Bool { get }
 
+    /// How many commands of a Redis pipeline it has. Zero for other work.
+    var pipelinedCount: Int { get }
+
     /// Accepted age of what it reads; nil if that must be fresh.
     var ageMax: Duration? { get }
 
@@ -55,6 +58,7 @@ package protocol ShardWork: AnyObject, Sendable {
 }
 
 extension ShardWork {
+    package var pipelinedCount: Int { 0 }
     package var ageMax: Duration? { nil }
     package var looksAt: LeaderboardKey? { nil }
     package var scatteredValue: UInt64? { nil }

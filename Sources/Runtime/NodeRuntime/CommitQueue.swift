@@ -25,6 +25,9 @@ struct CommitQueue: ~Copyable {
     /// Nil if the open record has no commands.
     private var record: RecordBuilder?
     private var spareWaiters: [Waiter] = []
+    /// The newest records that a bulk load, and anybody else, has waited for.
+    private var lastBulk: UInt64 = 0
+    private var lastUrgent: UInt64 = 0
 
     private static let keptWaiterCount = 512
 
@@ -34,6 +37,9 @@ struct CommitQueue: ~Copyable {
 
     /// Whether there is something to append.
     var hasRecord: Bool { record != nil }
+
+    /// Whether a bulk load waits for the open record, and nobody else does.
+    var isBulk: Bool { lastBulk == open && lastUrgent < open }
 
     /// The newest record that anything in memory depends on.
     var newest: UInt64 { record == nil ? open - 1 : open }
@@ -83,7 +89,8 @@ struct CommitQueue: ~Copyable {
 
     // MARK: Answers
 
-    mutating func wait(for number: UInt64, _ recipient: Waiter.Recipient) {
+    mutating func wait(for number: UInt64, _ recipient: Waiter.Recipient, isBulk: Bool = false) {
+        if isBulk { lastBulk = max(lastBulk, number) } else { lastUrgent = max(lastUrgent, number) }
         waiters.append(Waiter(number: number, recipient: recipient))
     }
 

@@ -19,7 +19,7 @@ extension ShardActor: @preconcurrency CommittingShard {
 
     /// Makes sure that the open record is appended, or lets `run` look at what else has changed.
     func wake() {
-        guard idle != nil else { return }
+        guard idle != nil else { return endDelayIfUrgent() }
         guard mayGather else { return continueAppending() }
         if isGathering { return }
         isGathering = true

@@ -103,24 +103,7 @@ extension ShardActor {
         wake()
     }
 
-    private func appendRecordInTurn() async throws(AppendError) {
-        guard let pace = environment.ownership?.pace(of: id) else { return try await appendRecord() }
-        let ticket = await pace.enter(at: environment.clock.uptime())
-        let (clock, start, byteCount) = (environment.clock, environment.clock.uptime(), commits.openByteCount)
-        var rest = Duration.zero
-        defer {
-            if rest == .zero {
-                pace.leave(ticket, at: clock.uptime())
-            } else {
-                eventLoop.scheduleTask(in: TimeAmount(rest)) { pace.leave(ticket, at: clock.uptime()) }
-            }
-        }
-        guard commits.hasRecord else { return }
-        try await appendRecord()
-        rest = pace.rest(after: clock.uptime() - start, byteCount: byteCount)
-    }
-
-    private func appendRecord() async throws(AppendError) {
+    func appendRecord() async throws(AppendError) {
         guard let record = sealRecord() else { return }
         try await append(record.encoded, epoch: tail.epoch, tiedBy: tie.take())
         settle(record)

@@ -84,14 +84,14 @@ extension ShardActor {
 
     private func answer(_ work: any WaitingWork, after record: UInt64) {
         if mayAnswer(after: record) { return work.finish(.success(())) }
-        commits.wait(for: record, .waitingWork(work))
+        answer(.waitingWork(work), after: record)
     }
 
     /// Answers the clients that were served.
     func answerServed(after record: UInt64) {
         let served = waiting.takeServed()
         guard mayAnswer(after: record) else {
-            for work in served { commits.wait(for: record, .waitingWork(work)) }
+            for work in served { answer(.waitingWork(work), after: record) }
             return
         }
         // An answer may bring the next command, which must not come in the middle of a step.

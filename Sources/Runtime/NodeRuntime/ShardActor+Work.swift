@@ -53,7 +53,7 @@ extension ShardActor: @preconcurrency WorkReceiver {
         if work.looksAt != nil, commits.waiters.count >= environment.configuration.waitersMax {
             return work.finish(.failure(.overloaded(retryAfter: 1)))
         }
-        commits.wait(for: number, .work(work))
+        answer(.work(work), after: number, isBulk: joinsBulkLoad(work))
     }
 
     /// Returns the record that the answer depends on.

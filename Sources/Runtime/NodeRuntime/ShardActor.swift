@@ -55,6 +55,7 @@ actor ShardActor {
 
     /// Commands on their way to the log, and the answers that wait for them.
     var commits: CommitQueue
+    var bulk = BulkState()
     /// Set while the open record may enter the log only together with records of other shards.
     var tie: RecordTie?
     /// The first record that wasn't durable when metrics were taken last, and since when that is known.
@@ -147,9 +148,9 @@ actor ShardActor {
         if let error = state.failure { throw error }
         if let error = state.reloading { throw error }
         return try await withCheckedContinuation { continuation in
-            guard let patience else { return commits.wait(for: record, .task(continuation)) }
+            guard let patience else { return answer(.task(continuation), after: record) }
             let reader = ImpatientReader(continuation)
-            commits.wait(for: record, .reader(reader))
+            answer(.reader(reader), after: record)
             endPatience(of: reader, after: patience)
         }.get()
     }

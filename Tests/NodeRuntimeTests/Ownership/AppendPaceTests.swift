@@ -46,24 +46,6 @@ struct AppendPaceTests {
         #expect(entrants.names.last == last)
     }
 
-    @Test("Only bulk writes to several shards of a congested log delay the next batch")
-    func rest() async {
-        let (entrants, bulk) = (Entrants(AppendPace(atOnce: 1)), AppendPace.bulkByteCount)
-        let pace = entrants.pace
-        await entrants.enter(1)
-        #expect(pace.rest(after: .milliseconds(2), byteCount: bulk) == .zero)
-        #expect(pace.rest(after: .seconds(1), byteCount: bulk) == .zero)
-        await withTaskGroup(of: Void.self) { group in
-            group.addTask { await entrants.enter(2) }
-            await until { pace.waitingCount == 1 }
-            #expect(pace.rest(after: .milliseconds(6), byteCount: bulk) == .zero)
-            #expect(pace.rest(after: .seconds(1), byteCount: bulk - 1) == .zero)
-            #expect(pace.rest(after: .milliseconds(8), byteCount: bulk) == .milliseconds(8))
-            #expect(pace.rest(after: .seconds(1), byteCount: bulk) == AppendPace.restMax)
-            entrants.leave(1)
-        }
-    }
-
     @Test("A record that takes long holds up no others, and in the end gives back only its own place")
     func late() async {
         let entrants = Entrants(AppendPace(atOnce: 1))

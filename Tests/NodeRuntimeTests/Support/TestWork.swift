@@ -26,6 +26,7 @@ final class TestWork: ShardWork {
 
     let key: LeaderboardKey
     let cost: Int
+    let pipelinedCount: Int
     let ageMax: Duration?
     private let kind: Kind
     private let whenRun: @Sendable () -> Void
@@ -36,12 +37,13 @@ final class TestWork: ShardWork {
     ///   - whenRun: called where it is carried out
     ///   - whenEnded: called with its answer, on the shard's event loop
     init(
-        _ kind: Kind, _ key: LeaderboardKey = .a, cost: Int = 1, ageMax: Duration? = nil,
+        _ kind: Kind, _ key: LeaderboardKey = .a, cost: Int = 1, pipelinedCount: Int = 0, ageMax: Duration? = nil,
         whenRun: @escaping @Sendable () -> Void = {}, whenEnded: @escaping @Sendable () -> Void = {}
     ) {
         self.kind = kind
         self.key = key
         self.cost = cost
+        self.pipelinedCount = pipelinedCount
         self.ageMax = ageMax
         self.whenRun = whenRun
         self.whenEnded = whenEnded

@@ -13,19 +13,24 @@ final class ShardGates: Sendable {
         var mailboxes: [ShardID: AppendMailbox] = [:]
         var quarantined: [ShardID: String] = [:]
         var waitingForIdle: [CheckedContinuation<Void, Never>] = []
+
+        mutating func enterIfFree(_ shard: ShardID) -> Bool {
+            guard !isClosed, waiting[shard] == nil else { return false }
+            waiting[shard] = []
+            return true
+        }
     }
 
     private let state = Mutex(State())
 
     /// Returns when it is the caller's turn. The caller must then call `leave`.
     func enter(_ shard: ShardID) async throws(AppendError) {
+        // Even a continuation that is resumed at once costs two thread switches.
+        if state.withLock({ $0.enterIfFree(shard) }) { return }
         let isOpen = await withCheckedContinuation { (continuation: CheckedContinuation<Bool, Never>) in
             let answer: Bool? = state.withLock { state in
                 if state.isClosed { return false }
-                guard state.waiting[shard] != nil else {
-                    state.waiting[shard] = []
-                    return true
-                }
+                if state.enterIfFree(shard) { return true }
                 state.waiting[shard]!.append(continuation)
                 return nil
             }

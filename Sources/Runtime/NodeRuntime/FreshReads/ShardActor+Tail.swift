@@ -47,7 +47,7 @@ extension ShardActor {
             }
             let record = actor.fresh(actor.commits.newest)
             if actor.mayAnswer(after: record) { return finish(.success(.start)) }
-            actor.commits.wait(for: record, .call(finish))
+            actor.answer(.call(finish), after: record)
         }
     }
 

@@ -50,7 +50,7 @@ extension ShardActor: @preconcurrency VisitedShard {
             if mayAnswer(after: number) {
                 item.part.finish(.success(tail.position ?? .start))
             } else {
-                commits.wait(for: number, .work(item.part))
+                answer(.work(item.part), after: number)
             }
         }
         leave(round)

@@ -12,8 +12,6 @@ final class AppendPace: Sendable {
         var places: [UInt64: Duration] = [:]
         var waiting: [CheckedContinuation<UInt64, Never>] = []
         var lastTicket: UInt64 = 0
-        /// The time of the fastest append: what disks and network take without a queue.
-        var fastest = AppendPace.keptFor
     }
 
     private let state = Mutex(State())
@@ -21,9 +19,6 @@ final class AppendPace: Sendable {
 
     /// Bounds the bytes that the connection has to buffer.
     static let batchCountMax = 16
-    static let restMax: Duration = .milliseconds(50)
-    /// A record of this size has the commands of pipelines, or of many clients.
-    static let bulkByteCount = 1024
     static let keptFor: Duration = .milliseconds(100)
 
     init(atOnce: Int = 2) { self.atOnce = atOnce }
@@ -32,7 +27,9 @@ final class AppendPace: Sendable {
 
     /// Waits for a place, first come first served. The caller gives it back with `leave`.
     func enter(at now: Duration) async -> UInt64 {
-        await withCheckedContinuation { continuation in
+        // Even a continuation that is resumed at once costs two thread switches.
+        if let ticket = state.withLock({ $0.places.count < atOnce ? $0.take(at: now) : nil }) { return ticket }
+        return await withCheckedContinuation { continuation in
             let ticket: UInt64? = state.withLock { state in
                 guard state.places.count < atOnce else {
                     state.waiting.append(continuation)
@@ -41,18 +38,6 @@ final class AppendPace: Sendable {
                 return state.take(at: now)
             }
             if let ticket { continuation.resume(returning: ticket) }
-        }
-    }
-
-    /// For how long a record keeps its place after an append that took `time`. Zero unless bulk writes to several shards
-    /// congest the log, which then does more with fewer and larger batches.
-    func rest(after time: Duration, byteCount: Int) -> Duration {
-        state.withLock { state in
-            state.fastest = min(state.fastest, time)
-            guard byteCount >= Self.bulkByteCount, state.places.count + state.waiting.count > atOnce else {
-                return .zero
-            }
-            return min(max(time - state.fastest * 3, .zero) * 4, Self.restMax)
         }
     }
 

@@ -12,6 +12,7 @@ struct SharedOwnership: Sendable {
     let orders: (any ClusterOrders)?
     /// One for each log.
     let paces: [AppendPace]
+    let bulkLoads = BulkLoads()
     let forms = RecordForms()
 
     init(

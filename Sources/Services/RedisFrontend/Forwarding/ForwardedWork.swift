@@ -23,6 +23,7 @@ final class ForwardedWork: ShardWork, @unchecked Sendable {
 
     var project: String { part.project }
     var cost: Int { part.cost }
+    var pipelinedCount: Int { part.pipelinedCount }
     var isChanging: Bool { part.isChanging }
     func touches(_ isMeant: (LeaderboardKey) -> Bool) -> Bool { part.touches(isMeant) }
     func missing(in shard: Shard) -> [MissingPiece] { part.missing(in: shard) }

@@ -70,6 +70,7 @@ final class ShardPart: ShardWork, @unchecked Sendable {
     func reserve(_ count: Int) {
         commands.reserveCapacity(count)
         ends.reserveCapacity(count)
+        keys.reserve(min(count, 16))
     }
 
     /// Releases everything except a little memory for the next run.
@@ -139,6 +140,8 @@ final class ShardPart: ShardWork, @unchecked Sendable {
 
     /// After the first round, the number of remaining commands.
     var cost: Int { max(1, doneCount == 0 ? filledCost : commands.count - doneCount) }
+
+    var pipelinedCount: Int { commands.count }
 
     var scatteredValue: UInt64? {
         keepsEnds && !isDone && commands[doneCount].kind == .value ? commands[doneCount].scanPlace : nil
@@ -467,6 +470,8 @@ struct KeyTable: Sendable {
     private var references: [KeyReference] = []
 
     subscript(index: Int32) -> KeyReference { references[Int(index)] }
+
+    mutating func reserve(_ count: Int) { references.reserveCapacity(count) }
 
     mutating func removeAll() { references.removeAll(keepingCapacity: references.capacity <= 16) }
 

@@ -1,0 +1,48 @@
+/// Decides for how long a project's bulk records stay open, so that a congested log gets few large batches
+/// (docs/decisions/0100). A batch ends when no more pipelines arrive, since their clients are then waiting for it.
+struct CommitDelay<Member> {
+    enum Verdict {
+        case wait(Duration)
+        case append([Member])
+    }
+
+    static var delayMax: Duration { .milliseconds(100) }
+    /// Bounds the bytes that the log's connections have to buffer.
+    static var memberCountMax: Int { 256 }
+
+    /// When a pipeline last reached a shard.
+    var arrivedAt = Duration.zero
+    private(set) var members: [Member] = []
+    private var openedAt = Duration.zero
+    /// A moving average of the time by which appends exceed three times the fastest one.
+    private var congestion = Duration.zero
+    /// Bulk records that are delayed or on their way. One or two have nothing to gain from a batch.
+    private var recordCount = 0
+    private var spreadUntil = Duration.zero
+
+    private var limit: Duration { min(congestion * 8, Self.delayMax) }
+    /// Pipelines have stopped arriving after a gap of this length.
+    var gap: Duration { limit / 8 }
+
+    /// Adds a bulk record to the batch. False if it should be appended at once. Either way, `leave` must follow.
+    mutating func enter(_ member: Member, at now: Duration) -> Bool {
+        recordCount += 1
+        if recordCount > 2 { spreadUntil = now + .seconds(1) }
+        guard limit > .zero, now < spreadUntil, members.count < Self.memberCountMax else { return false }
+        if members.isEmpty { openedAt = now }
+        members.append(member)
+        return true
+    }
+
+    mutating func leave() { recordCount -= 1 }
+
+    /// - Parameter fastest: what disks and network take without a queue
+    mutating func noteAppend(taking time: Duration, fastest: Duration) {
+        congestion += (min(time - fastest * 3, Self.delayMax) - congestion) / 32
+    }
+
+    mutating func decide(at now: Duration) -> Verdict {
+        let due = min(arrivedAt + gap, openedAt + limit)
+        return now < due ? .wait(due - now) : .append(exchange(&members, with: []))
+    }
+}

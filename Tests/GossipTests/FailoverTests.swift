@@ -56,6 +56,17 @@ struct FailoverTests {
         }
     }
 
+    @Test("A fail-over is expected before it is due, and no longer once the owner answers")
+    func expected() {
+        var run = Run(seed: 1)
+        #expect(!run.gossip.nodes[1].membership.expectsFailover)
+        run.gossip.pause(0, for: .milliseconds(750))
+        #expect(run.claim(within: .milliseconds(700)) == nil)
+        #expect(run.gossip.nodes[1].membership.expectsFailover)
+        run.gossip.run(for: .milliseconds(500))
+        #expect(!run.gossip.nodes[1].membership.expectsFailover)
+    }
+
     @Test("Canary: probes alone often take longer")
     func unwatched() {
         let lateCount = (1...40 as ClosedRange<UInt64>).count { seed in

@@ -122,8 +122,7 @@ package actor GossipService: Service {
         guard let membership else { return [:] }
         return Dictionary(uniqueKeysWithValues: membership.members.map { ($0.id, membership.standing(of: $0)) })
     }
-    /// For each watched node, whether it is silent.
-    package var silences: [NodeID: Bool] { membership?.silences ?? [:] }
+    package var expectsFailover: Bool { membership?.expectsFailover ?? false }
     /// This node and all present ones.
     package var profiles: [NodeProfile] { membership?.profiles ?? [] }
     package var pieces: [Piece] { membership?.knownPieces ?? [] }

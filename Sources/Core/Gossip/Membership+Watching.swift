@@ -10,8 +10,8 @@ struct Watch: Hashable, Sendable {
 // Probes visit all nodes in turn: seconds can pass before one of them finds a node dead, and a single lost one makes a
 // suspect. A node that must act quickly on another's death watches it, with many pings of which any may be answered.
 extension Membership {
-    /// For each watched node, whether it has missed `GossipSettings.silentPings` in a row.
-    package var silences: [NodeID: Bool] { watches.mapValues { $0.unanswered.count > settings.silentPings } }
+    /// Whether a watched node is silent, or will be after three more pings. That is longer than callers take to ask again.
+    package var expectsFailover: Bool { watches.values.contains { $0.unanswered.count + 3 > settings.silentPings } }
 
     /// A member's standing: by the pings of its watch if it has one, else by the probes.
     package func standing(of member: Member) -> Standing {

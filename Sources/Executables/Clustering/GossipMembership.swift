@@ -73,21 +73,24 @@ package final class GossipMembership: ClusterMembership, PeerDirectory, Service 
         try? await cancelWhenGracefulShutdown {
             var round = 0
             while true {
-                let silences = await self.gossip.silences
                 await self.read()
                 // High-water marks change with every record, so they are published only once a second.
                 await self.write(to: self.gossip, marks: round % 5 == 0)
                 round += 1
-                try await self.rest(while: silences)
+                try await self.rest()
             }
         }
     }
 
-    /// Waits for 200 ms, or until a watched node falls silent or answers again.
-    private func rest(while silences: [NodeID: Bool]) async throws {
-        for _ in 0..<5 {
-            try await Task.sleep(for: .milliseconds(40))
-            if await gossip.silences != silences { return }
+    /// Waits for 200 ms. If a fail-over is near, it returns as soon as a node's standing changes.
+    private func rest() async throws {
+        let view = view()
+        guard view.expectsFailover else { return try await Task.sleep(for: .milliseconds(200)) }
+        for _ in 0..<20 {
+            try await Task.sleep(for: .milliseconds(10))
+            if await gossip.standings.contains(where: { $0.key != me && $0.value != view.standing(of: $0.key) }) {
+                return
+            }
         }
     }
 
@@ -97,10 +100,13 @@ package final class GossipMembership: ClusterMembership, PeerDirectory, Service 
         let members: [Member]
         let pieces: [Piece]
         let profiles: [NodeProfile]
+        let expectsFailover: Bool
     }
 
     private func snapshot(of gossip: isolated GossipService) -> Snapshot {
-        Snapshot(standings: gossip.standings, members: gossip.members, pieces: gossip.pieces, profiles: gossip.profiles)
+        Snapshot(
+            standings: gossip.standings, members: gossip.members, pieces: gossip.pieces, profiles: gossip.profiles,
+            expectsFailover: gossip.expectsFailover)
     }
 
     private func read() async {
@@ -140,6 +146,7 @@ package final class GossipMembership: ClusterMembership, PeerDirectory, Service 
             $0.present = present
             if !profiles.isEmpty { $0.view = ClusterView(profiles: profiles, standings: standings, notes: notes) }
             $0.view.leases = leases
+            $0.view.expectsFailover = known.expectsFailover
             $0.view.layoutNumber = pieces.last { $0.key.kind == .layout }?.number ?? 0
         }
     }

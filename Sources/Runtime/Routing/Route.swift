@@ -30,7 +30,7 @@ struct Route: Sendable {
     static let firstWait = Duration.milliseconds(20)
     static let longestWait = Duration.milliseconds(400)
     /// The longest wait while the shard has no owner: asking is cheap, and a fail-over is due within a second.
-    static let longestWaitForOwner = Duration.milliseconds(100)
+    static let longestWaitForOwner = Duration.milliseconds(50)
 
     /// Whether the next attempt exceeds what every request may have.
     var isRetry: Bool { sendCount > Self.hopCountMax }

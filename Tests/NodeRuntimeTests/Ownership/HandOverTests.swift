@@ -1,5 +1,6 @@
 import CommitLogs
 import Leaderboards
+import LogRecords
 import NodeCalls
 import Placement
 import ShardModel
@@ -230,6 +231,46 @@ struct HandOverTests {
             #expect(await shard.handOver(to: nodes[1].id))
             await until { await owners(members)[ShardID(0)] == nodes[1].id || Task.isCancelled }
             #expect(await owners(members) == [ShardID(0): nodes[1].id])
+        }
+    }
+
+    @Test("An heir whose watch lags claims as soon as the release is broadcast")
+    func claimOnBroadcast() async throws {
+        let place = ClusterPlace(shardCount: 1)
+        let members = [place.member(1), place.member(2)]
+        try await place.run(members) {
+            let nodes = try await settle(place, members)
+            await nodes[1].log.fallBehind(hidesTail: false)
+            try await nodes[0].node.add("ann")
+            let shard = try nodes[0].node.shards()[0]
+            #expect(await shard.handOver(to: nodes[1].id))
+            let position = try #require(await shard.tail.position)
+            var entries = try await nodes[0].log.entries(
+                of: shard.id, from: position, through: position, following: nil
+            ).makeRecoveryIterator()
+            let release = try await entries.next()?.first
+            await nodes[1].node.keeper?.hear(announced: try #require(release))
+            await until { await owners(members)[ShardID(0)] == nodes[1].id || Task.isCancelled }
+            #expect(try await nodes[1].node.table() == "ann 1")
+            nodes[1].log.mend()
+        }
+    }
+
+    @Test("An heir that is slow to claim is handed only a few shards at a time")
+    func slowClaims() async throws {
+        let place = ClusterPlace(shardCount: 32, lease: .seconds(3600))
+        let members = [place.member(1), place.member(2)]
+        try await place.run(members) {
+            try await place.pass { await owners(members).count == 32 }
+            try await place.pass { await isFollowed(members) }
+            let isFast = Flag()
+            members[1].log.beforeAppend.withLock { $0 = { await until { isFast.isRaised } } }
+            place.orders.change { $0.placement.drained = [members[0].id] }
+            try await place.pass { await owners(members).count < 32 }
+            await place.pass(.seconds(2))
+            #expect(await owners(members).count >= 32 - HeirWatch.handOversAtOnce)
+            isFast.raise()
+            try await place.pass { await owners([members[1]]).count == 32 }
         }
     }
 

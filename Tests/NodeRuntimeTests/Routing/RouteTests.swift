@@ -47,7 +47,7 @@ struct RouteTests {
             }
             waits.append(time)
         }
-        #expect(waits == [20, 40, 80, 100, 100, 100, 100].map { .milliseconds($0) })
+        #expect(waits == [20, 40, 50, 50, 50, 50, 50].map { .milliseconds($0) })
         #expect(
             route.step(after: .moved(to: nil), from: nil, at: .milliseconds(990), spread: 1) == .wait(.milliseconds(10))
         )

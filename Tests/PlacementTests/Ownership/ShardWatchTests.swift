@@ -77,6 +77,19 @@ struct ShardWatchTests {
         #expect(watch.step(as: .follower, among: others, at: .milliseconds(1100)).isClaim)
     }
 
+    @Test("An idle shard is left to its target at first, although its lease is long over")
+    func idleShard() {
+        var watch = ShardWatch(terms: short, at: .zero, spread: 0)
+        watch.saw(word(1, of: NodeID(3)), at: .zero, spread: 0)
+        var others = surroundings
+        others.standing = { $0 == NodeID(3) ? .suspect : .alive }
+        others.suspectedAt = .seconds(60)
+        #expect(watch.step(as: .follower, among: others, at: .milliseconds(60_249)) == .wait)
+        #expect(watch.step(as: .follower, among: others, at: .milliseconds(60_250)).isClaim)
+        others.target = me
+        #expect(watch.step(as: .follower, among: others, at: .seconds(60)).isClaim)
+    }
+
     @Test("While the log is late, the shard of a dead owner is claimed, and not that of one that has lost the log")
     func lateLog() {
         let terms = LeaseTerms(duration: .milliseconds(800))

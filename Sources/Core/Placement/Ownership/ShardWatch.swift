@@ -110,10 +110,13 @@ package struct ShardWatch: Sendable {
         package var lease: DeclaredLease?
         /// Whether an answer of the log's leader is overdue. Then a silent owner may only be waiting for it, too.
         package var awaitsLog: Bool
+        /// Since when this node has taken the owner for suspect or gone, if it does.
+        package var suspectedAt: Duration
 
         package init(
             me: NodeID, incarnation: UInt64, target: NodeID?, follows: Bool, isBehind: Bool = false,
             knownNumber: UInt64 = 0, lease: DeclaredLease? = nil, awaitsLog: Bool = false,
+            suspectedAt: Duration = .zero,
             standing: @escaping (NodeID) -> Standing
         ) {
             self.me = me
@@ -124,6 +127,7 @@ package struct ShardWatch: Sendable {
             self.knownNumber = knownNumber
             self.lease = lease
             self.awaitsLog = awaitsLog
+            self.suspectedAt = suspectedAt
             self.standing = standing
         }
     }
@@ -186,6 +190,8 @@ package struct ShardWatch: Sendable {
 
     /// For how many leases a node that hasn't taken a shard isn't handed it again, at most.
     private static let declinedLeases = 15
+    /// The target's lead over other followers. Without it, all of them would claim every idle shard of a dead node.
+    private static let headStart = Duration.milliseconds(250)
 
     private enum Reason { case now, whenQuiet }
 
@@ -205,7 +211,9 @@ package struct ShardWatch: Sendable {
         switch surroundings.standing(last.node) {
         case .alive: return nil
         case .suspect, .gone:
-            return surroundings.target == me || isOverdue(for: surroundings.lease, at: now) ? .whenQuiet : nil
+            if surroundings.target == me { return .whenQuiet }
+            guard now - surroundings.suspectedAt >= Self.headStart else { return nil }
+            return isOverdue(for: surroundings.lease, at: now) ? .whenQuiet : nil
         }
     }
 

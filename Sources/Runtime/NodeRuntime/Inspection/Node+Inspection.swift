@@ -54,15 +54,20 @@ extension Node {
             shardCount: places.layout.shardCount, shards: [])
         guard let shards = try? shards() else { return report }
         let asked = numbers.isEmpty ? shards : numbers.filter(shards.indices.contains).map { shards[$0] }
-        var logs: [ShardID: LogSight] = [:]
-        if let keeper { for shard in asked { logs[shard.id] = await keeper.sight(of: shard.id) } }
-        report.shards = await asked.inspect { [logs] in $0.sight(logs[$0.id] ?? LogSight()) }
+        let logs = await keeper?.sights(of: asked) ?? [:]
+        report.shards = await asked.inspect { $0.sight(logs[$0.id] ?? LogSight()) }
         return report
     }
 
     private func ordersChanged(released: [ShardID]) async {
         await orders?.refresh()
         await keeper?.endQuarantine(of: released)
+    }
+}
+
+extension ShardKeeper {
+    fileprivate func sights(of shards: [ShardActor]) -> [ShardID: LogSight] {
+        Dictionary(shards.map { ($0.id, sight(of: $0.id)) }) { first, _ in first }
     }
 }
 

@@ -66,6 +66,8 @@ package struct ClusterView: Sendable {
     /// The greatest `ShardLayout.number`; 0 if no shard is known to be divided.
     package var layoutNumber: UInt64 = 0
     package var leases: [NodeID: DeclaredLease] = [:]
+    /// Whether a watched node has stopped answering, so that its shards may have to be claimed at any moment.
+    package var expectsFailover = false
 
     package init(profiles: [NodeProfile], standings: [NodeID: Standing], notes: [ShardID: ShardNote] = [:]) {
         self.profiles = profiles

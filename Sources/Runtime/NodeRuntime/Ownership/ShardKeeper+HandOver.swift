@@ -12,21 +12,16 @@ extension ShardKeeper {
     func handOver(_ wishes: [ShardID: HeirWatch.Wish], _ group: inout DiscardingTaskGroup) {
         let now = now
         heirs.want(wishes, at: now)
-        for (id, heir) in heirs.due(at: now) where handOverCount < HeirWatch.handOversAtOnce {
+        for (id, heir) in heirs.due(at: now) where handingOver.count < HeirWatch.handOversAtOnce {
             let shard = shards[Int(id.number)]
             busy.insert(id)
-            handOverCount += 1
-            group.addTask { await self.handOver(shard, to: heir) }
+            handingOver.insert(id)
+            group.addTask { await self.perform(.proceed(.handOver(to: heir)), shard) }
         }
         for (heir, ids) in heirs.takeQuestions(at: now) {
             group.addTask { await self.ask(heir, about: ids) }
         }
         for (heir, lacks) in heirs.takeNews(at: now) { tell(of: lacks, of: heir) }
-    }
-
-    private func handOver(_ shard: ShardActor, to heir: NodeID) async {
-        defer { handOverCount -= 1 }
-        await perform(.proceed(.handOver(to: heir)), shard)
     }
 
     private func ask(_ heir: NodeID, about ids: [ShardID]) async {
@@ -119,6 +114,7 @@ extension ShardKeeper {
 
     private func claimIfReceived(_ shard: ShardActor) async {
         let id = shard.id
+        await proceed(.catchUp, shard)
         var step = ShardWatch.Step.wait
         if let last = kept[id].watch.last, await shard.hasApplied(last.number) {
             step = nextStep(of: id, in: .init(role: .follower, isBehind: false), cluster.membership.view())

@@ -23,20 +23,26 @@ extension ShardKeeper {
     }
 
     /// Takes the owner of a shard that isn't read from gossip. If that node is gone, a survey finds the owner.
-    func takeHint(for shard: ShardActor, _ view: ClusterView) async {
-        let id = shard.id
+    func takeHint(for id: ShardID, _ view: ClusterView) {
         guard !kept[id].isSelected else { return }
         let rumour = rumour(of: id, in: view)
         if let rumour, rumour.owner.map(view.standing(of:)) ?? .gone == .gone { return }
-        let owner = kept[id].owner
         kept[id].hint = rumour
-        if kept[id].owner != owner { await shard.hear(owner: kept[id].owner) }
     }
 
+    /// Takes a broadcast claim or release. The watch may be far behind it, especially while the node loads shards.
     func hear(announced entry: LogEntry) async {
         guard let shard = shard(entry.record.shard) else { return }
         kept[shard.id].announcedEpoch = entry.record.epoch
-        if !kept[shard.id].isSelected { await learn(LastWord(entry), of: shard) }
+        let (word, known) = (LastWord(entry), kept[shard.id])
+        guard known.isSelected else { return await learn(word, of: shard) }
+        guard !cluster.isMirror, known.hindrance == nil, word.position > known.watch.last?.position ?? .start else {
+            return
+        }
+        // Other followers only redirect requests, and leave reading the record to the watch.
+        guard word.heir == me else { return await shard.hear(word) }
+        await learn(word, of: shard)
+        noteIfReceived(shard.id)
     }
 
     private func learn(_ word: LastWord, of shard: ShardActor) async {
@@ -113,7 +119,14 @@ extension ShardKeeper {
             for id in ids {
                 kept[id].surveysFrom = survey.next
                 if let problem = survey.problems[id] { report(problem, inLastRecordOf: id) }
-                if let tail = survey.tails[id] { await learn(LastWord(tail), of: shards[Int(id.number)]) }
+            }
+            // All at once: at a node that has just started, requests wait for this.
+            await withDiscardingTaskGroup { group in
+                for id in ids {
+                    guard let tail = survey.tails[id] else { continue }
+                    let shard = shards[Int(id.number)]
+                    group.addTask { await self.learn(LastWord(tail), of: shard) }
+                }
             }
         }
         surveys[place].failure = nil

@@ -33,6 +33,8 @@ actor ShardKeeper {
     private var following: [ShardID: (owner: NodeID, isFollower: Bool)] = [:]
     /// Shards that this node followed when they were last attended to.
     private var followed: Set<ShardID> = []
+    /// Since when the owners of those shards have been suspect or gone.
+    private var suspectedAt: [NodeID: Duration] = [:]
     /// Shards that it follows because they are hot, in addition to the usual followers.
     private var hot: Set<ShardID> = []
     private static let hotCountMax = 8
@@ -45,8 +47,8 @@ actor ShardKeeper {
     let rewatched: [AsyncStream<Void>]
     /// The progress of the nodes that should own this node's shards.
     var heirs = HeirWatch()
-    /// How many shards are being handed over.
-    var handOverCount = 0
+    /// Shards that are being handed over. Each counts until it is claimed, so that few wait for a slow heir.
+    var handingOver: Set<ShardID> = []
     /// Shards that were just handed to this node.
     let received: AsyncStream<ShardID>
     let noteReceived: AsyncStream<ShardID>.Continuation
@@ -131,6 +133,7 @@ actor ShardKeeper {
                 for case (let shard, let state?) in zip(shards, states) {
                     await react(to: state, of: shard, view)
                     if busy.contains(shard.id) || stepped.contains(shard.id) { continue }
+                    if state.role != .follower || kept[shard.id].watch.last?.node != me { handingOver.remove(shard.id) }
                     note(isHot: state.isHot && !orders.placement.drained.contains(me), shard.id)
                     if kept[shard.id].hindrance == nil, let note = state.note { notes.append(note) }
                     if orders.placement.preparing[shard.id] == me, state.role == .follower || state.role == .owner {
@@ -144,21 +147,38 @@ actor ShardKeeper {
                     case .wait: break
                     case .proceed(.handOver(let heir)):
                         wishes[shard.id] = HeirWatch.Wish(heir: heir, number: state.note?.point.number ?? 0)
-                    // Clients wait for claims.
-                    case .proceed(let step) where !step.isClaim && busy.count >= Self.stepsAtOnce: break
+                    // The watch has yet to show this node's own release.
+                    case .proceed(.claim)
+                    where handingOver.contains(shard.id) && kept[shard.id].watch.last?.isRelease == false: break
+                    case .proceed(let step) where busy.count >= busyCountMax(for: step, of: shard.id, view): break
                     case let step:
                         busy.insert(shard.id)
                         group.addTask { await self.perform(step, shard) }
                     }
                 }
                 handOver(wishes, &group)
-                cluster.membership.watch(Set(followed.compactMap(owner(of:))))
+                watchOwners(view)
                 for pace in environment.ownership?.paces ?? [] { pace.expire(at: now) }
                 if !notes.isEmpty { cluster.membership.publish(notes) }
                 cluster.membership.tell(reachesLog: cluster.logs.indices.allSatisfy(reachesLog))
-                try? await environment.clock.sleep(for: Self.interval)
+                try? await environment.clock.sleep(for: view.expectsFailover ? Self.interval / 4 : Self.interval)
             }
         }
+    }
+
+    /// How many steps under way make this one wait. The sooner clients need a step, the higher its limit.
+    private func busyCountMax(for step: ShardWatch.Step, of id: ShardID, _ view: ClusterView) -> Int {
+        if step.isClaim { return .max }
+        let awaitsSurvey = !cluster.isMirror && surveys[group(of: id)].restart == nil
+        let isServed = owner(of: id).map { $0 != me && view.standing(of: $0) == .alive } ?? awaitsSurvey
+        return step == .follow && isServed ? Self.stepsAtOnce / 4 : Self.stepsAtOnce
+    }
+
+    private func watchOwners(_ view: ClusterView) {
+        let owners = Set(followed.compactMap(owner(of:)))
+        cluster.membership.watch(owners)
+        let suspects = owners.filter { view.standing(of: $0) != .alive }
+        suspectedAt = Dictionary(uniqueKeysWithValues: suspects.map { ($0, suspectedAt[$0] ?? now) })
     }
 
     private func note(isHot: Bool, _ id: ShardID) {
@@ -169,6 +189,8 @@ actor ShardKeeper {
         let number: UInt64
         let completeAt: Duration?
         let rumour: ShardNote?
+        /// Nil if the node reads the shard, whose records then name the owner.
+        let owner: NodeID?
     }
 
     /// Tells each shard what is known about it. Returns their conditions, or nil for those that are busy.
@@ -177,10 +199,12 @@ actor ShardKeeper {
         let briefings = shards.map { shard -> Briefing? in
             let id = shard.id
             if busy.contains(id) { return nil }
+            takeHint(for: id, view)
             let (rumour, read) = (rumour(of: id, in: view), completeness[group(of: id)])
             let isIncomplete = kept[id].isTooNew || kept[id].hasMissed(rumour, before: read.next)
             return Briefing(
-                number: kept[id].watch.last?.number ?? 0, completeAt: isIncomplete ? nil : read.time, rumour: rumour)
+                number: kept[id].watch.last?.number ?? 0, completeAt: isIncomplete ? nil : read.time, rumour: rumour,
+                owner: kept[id].isSelected ? nil : owner(of: id))
         }
         return await shards.inspect { shard -> ShardActor.Condition? in
             guard let known = briefings[Int(shard.id.number)] else {
@@ -188,6 +212,7 @@ actor ShardKeeper {
                 shard.endPatience()
                 return nil
             }
+            shard.hear(owner: known.owner)
             return shard.attend(upTo: known.number, completeAt: known.completeAt, rumour: known.rumour)
         }
     }
@@ -197,7 +222,6 @@ actor ShardKeeper {
         kept[id].watch.hear(view.leases)
         if state.role == .follower { followed.insert(id) } else { followed.remove(id) }
         if let damage = state.damage, !kept[id].remembersLoss { await quarantine(shard, damage) }
-        await takeHint(for: shard, view)
     }
 
     private static let interval: Duration = .milliseconds(100)
@@ -217,7 +241,7 @@ actor ShardKeeper {
                 isBehind: state.isBehind,
                 knownNumber: rumour(of: id, in: view)?.point.number ?? 0,
                 lease: kept[id].watch.last.flatMap { view.leases[$0.node] }, awaitsLog: awaitsLog(group(of: id)),
-                standing: view.standing(of:)),
+                suspectedAt: owner(of: id).flatMap { suspectedAt[$0] } ?? now, standing: view.standing(of:)),
             at: now)
     }
 
@@ -291,7 +315,7 @@ actor ShardKeeper {
         }
     }
 
-    private func proceed(_ step: ShardWatch.Step, _ shard: ShardActor) async {
+    func proceed(_ step: ShardWatch.Step, _ shard: ShardActor) async {
         switch step {
         case .wait: break
         case .follow:

@@ -51,6 +51,21 @@ class Init(unittest.TestCase):
                 self.assertIn(message, self.init(*arguments, code=2))
                 self.assertFalse(self.output.exists())
 
+    def test_a_directory_that_cannot_be_listed_is_left_alone(self) -> None:
+        (self.output / "hosts").mkdir(parents=True)
+        self.output.chmod(0o300)
+        limited = ["setpriv", "--bounding-set=-dac_override,-dac_read_search"] if os.getuid() == 0 else []
+        self.assertIn("can't be listed", self.command(*limited, "laurel", "cluster", "init", *HOSTS, DATABASE, code=1))
+        self.output.chmod(0o700)
+        self.assertEqual(self.files(self.output), {})
+
+    def test_commands_run_other_programs_without_a_loopback_interface(self) -> None:
+        if subprocess.call(["unshare", "--net", "true"]):
+            self.skipTest("needs network namespaces")
+        isolated = ["timeout", "60", "unshare", "--net", "laurel"]
+        self.command(*isolated, "cluster", "init", *HOSTS, DATABASE)
+        self.assertIn("laureld backup has failed", self.command(*isolated, "backup", "saved", "--data-dir=missing", code=1))
+
     def test_secrets_are_private_and_never_replaced(self) -> None:
         self.assertIn("needs openssl", self.command("env", f"PATH={PROGRAMS}", "laurel", "cluster", "init", *HOSTS, DATABASE, code=5))
         self.init(*HOSTS, DATABASE, "--set=shards=8")

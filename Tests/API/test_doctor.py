@@ -13,6 +13,7 @@ import unittest
 from collections.abc import Callable
 from pathlib import Path
 
+from buckets import environment_for
 from ports import free_port, free_ports
 from stage import PATIENCE, PROGRAMS, REPOSITORY, eventually, run
 from twin.servers import Cluster, probe
@@ -70,6 +71,17 @@ class Doctor(unittest.TestCase):
         self.expect(self.doctor(f"--admin=127.0.0.1:{admin}", "--token=@laurel-data/operator.key"), "warning settings", "warning backup")
         (self.folder / "environment").write_text(f'# Changed\nLAUREL_DURABILITY="relaxed"\nLAUREL_REDIS=127.0.0.1:{redis}\n')
         self.expect(self.doctor(), "warning sync", "problem ports Nothing listens on redis")
+
+    def test_a_backup_without_a_base(self) -> None:
+        http, admin = free_ports(2)
+        self.config.write_text(
+            f"http: 127.0.0.1:{http}\nadmin: 127.0.0.1:{admin}\nshards: 2\nlog-segment-bytes: {16 << 20}\nbackup: s3://laurel/new\n")
+        # The bucket doesn't respond, so the first upload has neither finished nor failed.
+        with socket.create_server(("127.0.0.1", 0)) as bucket:
+            variables = environment_for(f"http://127.0.0.1:{bucket.getsockname()[1]}")
+            self.servers.spawn("node", PROGRAMS / "laureld", "--config", self.config, **variables)
+            eventually(lambda: probe(http) == b"200" and probe(admin))
+            self.expect(self.doctor(**variables), "problem backup The backup has no base yet.*again in a minute")
 
     def start_nats(self) -> None:
         for index, host in enumerate(self.hosts):

@@ -2,6 +2,8 @@
 
 import contextlib
 import os
+import re
+import signal
 import tempfile
 import threading
 import unittest
@@ -12,6 +14,7 @@ from stage import PROGRAMS, Document, eventually, run
 from test_outlets import Handler, Receiver
 from twin.client import Client
 from twin.servers import Cluster
+from visitors import Visitor
 
 BOARDS = ["race", "quiz", "cup"]
 PROJECTS = [f"game-{number}" for number in range(6)]
@@ -36,13 +39,36 @@ def slowly(find: Callable[[], object]) -> None:
     eventually(lambda: find() or threading.Event().wait(0.4))
 
 
-class JobsTest(unittest.TestCase):
+class ClusterTest(unittest.TestCase):
     maxDiff = None
+    keys: dict[str, str]
 
-    def open(self, kind: type[Sending]) -> None:
+    def create(self, kind: type[Sending]) -> None:
         self.cluster = kind(Path(self.enterContext(tempfile.TemporaryDirectory(prefix="laurel-jobs-"))))
         self.addCleanup(self.cluster.close)
         self.addCleanup(lambda: print(*self.cluster.complaints(), sep="\n"))
+
+    def ask(self, project: str, request: str, body: object = None) -> Document:
+        with contextlib.closing(Client(self.cluster.ports[0], self.keys[project])) as client:
+            response = client.ask(request, body)
+        self.assertNotIn("code", response)
+        return response
+
+    def laurel(self, *command: str) -> str:
+        access = ["--admin", f"127.0.0.1:{self.cluster.admin}", "--token", f"@{self.cluster.data(0)}/operator.key"]
+        return run(PROGRAMS / "laurel", *command, *access)
+
+    def settle(self, count: int) -> None:
+        def is_settled() -> bool:
+            shards = self.cluster.administer("GET /shards")["items"]
+            return {shard["state"] for shard in shards} == {"owned"} and len({shard["owner"] for shard in shards}) == count
+
+        slowly(is_settled)
+
+
+class JobsTest(ClusterTest):
+    def open(self, kind: type[Sending]) -> None:
+        self.create(kind)
         self.cluster.open()
         self.receiver = self.enterContext(Receiver())
         self.senders: dict[str, str] = {}
@@ -71,23 +97,6 @@ class JobsTest(unittest.TestCase):
         for project in PROJECTS:
             for board in BOARDS:
                 self.ask(project, "POST /v1/leaderboards", {"id": board})
-
-    def ask(self, project: str, request: str, body: object = None) -> Document:
-        with contextlib.closing(Client(self.cluster.ports[0], self.keys[project])) as client:
-            response = client.ask(request, body)
-        self.assertNotIn("code", response)
-        return response
-
-    def laurel(self, *command: str) -> str:
-        access = ["--admin", f"127.0.0.1:{self.cluster.admin}", "--token", f"@{self.cluster.data(0)}/operator.key"]
-        return run(PROGRAMS / "laurel", *command, *access)
-
-    def settle(self, count: int) -> None:
-        def is_settled() -> bool:
-            shards = self.cluster.administer("GET /shards")["items"]
-            return {shard["state"] for shard in shards} == {"owned"} and len({shard["owner"] for shard in shards}) == count
-
-        slowly(is_settled)
 
     def play(self, rounds: int) -> None:
         """Each score takes the lead. Readers follow their cursors meanwhile."""
@@ -136,6 +145,18 @@ class JobsTest(unittest.TestCase):
 
 
 class Failover(JobsTest):
+    def check_dashboard(self, dedicated: str) -> None:
+        operator = Visitor(self.cluster.admin)
+        operator.post("/sign-in", token=(self.cluster.data(0) / "operator.key").read_text().strip())
+        pages = (operator.get(path).text for path in ("/service", "/customers/default"))
+        service, customer = (" ".join(re.sub("<[^>]+>", " ", page).split()) for page in pages)
+        coordinator = self.cluster.administer("GET /cluster/jobs")["items"][0]["node_name"]
+        self.assertIn(f"gold {dedicated} default", service)
+        self.assertIn(f"{coordinator} runs the cluster-wide jobs", service)
+        self.assertIn("Its data is on pool gold", customer)
+        for subject in ["payments", *PROJECTS]:
+            self.assertIn(f"{subject} {dedicated}", customer)
+
     def test_jobs_are_spread_survive_their_node_and_follow_a_tenant_to_its_pool(self) -> None:
         self.open(Sending)
         self.play(5)
@@ -159,3 +180,7 @@ class Failover(JobsTest):
         self.assertEqual(set(self.check_senders().values()), {max(nodes)})
         for project in PROJECTS:
             self.check_meters(project)
+        self.check_dashboard(max(nodes))
+        # The pool's node learns from the others what their shards hold.
+        self.cluster.stop(signal.SIGKILL, 1)
+        slowly(lambda: "fetching quota usage failed for node" in (self.cluster.folder / f"{max(nodes)}.log").read_text())

@@ -122,6 +122,21 @@ class Leaderboards(BoardTest):
         audit = [(entry["action"], entry["target"]) for entry in self.node.administer("GET", "/audit?limit=3", {})["items"]]
         self.assertEqual(audit, [("project.restore", "play"), ("leaderboard.restore", "play/whole"), ("project.restore", "play")])
 
+    def test_the_next_backup_lacks_the_metadata_of_a_player_who_was_erased_meanwhile(self) -> None:
+        self.start("private", DAILY)
+        for user in ("ida", "kim"):
+            score = {"leaderboard": "private", "user": user, "score": 1, "metadata": {"home": f"street of {user}"}}
+            self.node.ask("POST", "/v1/scores/update", score)
+        self.next_day()
+        self.back_up()
+        self.destroy()
+        self.node.ask("DELETE", "/v1/users/ida")
+        self.node.restart(orderly=True)
+        self.restore()
+        laurel(self.node.folder, self.node.admin, "backup", "afterwards")
+        stored = b"".join(file.read_bytes() for file in self.node.folder.glob("afterwards/shards/*/*"))
+        self.assertEqual((b"street of ida" in stored, b"street of kim" in stored), (False, True))
+
     def test_it_overwrites_only_on_request_and_that_can_be_undone(self) -> None:
         self.start("asked", {}, ann=1)
         self.back_up()

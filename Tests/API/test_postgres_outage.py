@@ -62,7 +62,7 @@ class Outage(unittest.TestCase):
                 self.assertEqual(client.receive()["status"], 503)
         cluster.stop(signal.SIGTERM, 1)
         with mock.patch.object(cluster, "database", free_port()):
-            self.assert_refused(cluster, "control database can't be opened")
+            self.assert_refused(cluster, "control database can't be opened.*other connection settings")
         cluster.start()
         self.assertEqual(len(self.ask(key, TOP)["entries"]), 3)
         with urllib.request.urlopen(f"http://{cluster.settings(0)['telemetry']}/metrics", timeout=PATIENCE) as metrics:
@@ -86,6 +86,8 @@ class Outage(unittest.TestCase):
         (node.data(0) / "control.sqlite").unlink()
         copy = node.data(0) / "control-copy.sqlite"
         copy.write_text("damaged" * 1000)
+        down = f"postgres://postgres@127.0.0.1:{free_port()}/postgres"
+        self.assert_refused(node, "refused.*control-copy.sqlite can't be read.*not a database", control=down)
         node.extra_settings[0] = {"control": empty}
         node.start()
         node.stop(signal.SIGTERM)

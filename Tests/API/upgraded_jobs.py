@@ -1,8 +1,9 @@
-"""Events, webhooks and meters through a rolling upgrade from the program in LAUREL_EARLIER_LAURELD."""
+"""Events, webhooks, meters and bills through a rolling upgrade from the program in LAUREL_EARLIER_LAURELD."""
 
 import os
 from pathlib import Path
 
+from test_cluster_billing import BillingTest
 from test_jobs import PROJECTS, JobsTest, Sending
 
 # Nodes would reject it as an unknown setting.
@@ -31,3 +32,25 @@ class Upgrade(JobsTest):
             self.assertEqual(len(nodes) > 1, index == 2, "jobs spread only after the last old node has left")
             for project in PROJECTS:
                 self.check_meters(project)
+
+
+class Billing(BillingTest):
+    def upgrade(self, index: int) -> None:
+        with self.cluster.processes.pop(f"node-{index}") as old:
+            old.terminate()
+        self.cluster.extra_settings[index] = self.stripe.settings
+        self.start()
+
+    def test_a_month_that_closes_beside_an_old_node_is_billed_once(self) -> None:
+        self.open(Mixed)
+        self.upgrade(0)
+        self.subscribe()
+        self.play()
+        self.travel("03-30T12:00")
+        self.upgrade(1)
+        self.play()
+        self.travel("04-03T12:00")
+        self.check_statements()
+        self.upgrade(2)
+        self.check_usage()
+        self.check_statements()

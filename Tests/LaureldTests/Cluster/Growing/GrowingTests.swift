@@ -33,6 +33,9 @@ extension RealClusters {
         @Test("A record that is damaged on all servers is bridged by another node's checkpoint")
         func hole() throws { try play("hole") }
 
+        @Test("A backup leaves out a player who was erased before their leaderboard came from another region")
+        func erasure() throws { try play("erasure") }
+
         @Test("A leaderboard moves to another region and back, and a mirror takes more than its stream has room for")
         func regions() throws { try play("regions") }
     }

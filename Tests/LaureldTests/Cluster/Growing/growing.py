@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Follows docs/cluster on real nodes: host names, resharding, and moving leaderboards between regions.
 
-    growing.py FOLDER_OF_LAURELD_AND_LAUREL NATS_SERVER DIRECTORY names|ipv6|division|hole|regions
+    growing.py FOLDER_OF_LAURELD_AND_LAUREL NATS_SERVER DIRECTORY names|ipv6|division|hole|erasure|regions
 """
 
 import json
@@ -159,6 +159,30 @@ def hole(cluster: Launched) -> None:
         assert "was fetched" in (cluster.directory / "logs/node-2.log").read_text()
 
 
+def erasure(cluster: Launched) -> None:
+    """The erasure is before the region's checkpoint, and the player's metadata arrives after it in a closed season."""
+    options = ("--regions=eu,us", "--nodes=1", "--shards=1", "--latency-ms=5", "--set=cluster-log-groups=1")
+
+    def move(region: str) -> None:
+        until("it is moved", lambda: "at home" in cluster.try_laurel("regions", "move", "default", "cup", f"--to={region}").stdout)
+
+    with cluster.running(*options):
+        cluster.ask(0, "POST", "leaderboards", {"id": "cup", **RULES})
+        move("us")
+        for user in ("eve", "kim"):
+            cluster.add(0, "cup", user, user, metadata={"home": f"street of {user}"})
+        cluster.ask(0, "POST", "leaderboards/cup/seasons/end?window=weekly")
+        until("it is closed", lambda: any(each["final"] for each in cluster.ask(0, "GET", "leaderboards/cup/seasons")["seasons"]))
+    # Each shutdown takes checkpoints.
+    with cluster.running(*options):
+        cluster.ask(0, "DELETE", "users/eve")
+    with cluster.running(*options):
+        move("eu")
+        cluster.laurel("backup", "erased")
+    stored = b"".join(file.read_bytes() for file in cluster.directory.glob("erased/shards/*/*"))
+    assert set(re.findall(rb"street of (...)", stored)) == {b"kim"}
+
+
 def regions(cluster: Launched) -> None:
     europe, america = 0, 100
 
@@ -190,5 +214,5 @@ def regions(cluster: Launched) -> None:
 
 
 if __name__ == "__main__":
-    stories = {story.__name__: story for story in (names, ipv6, division, hole, regions)}
+    stories = {story.__name__: story for story in (names, ipv6, division, hole, erasure, regions)}
     stories[sys.argv[4]](Launched(pathlib.Path(sys.argv[1]).resolve(), sys.argv[2], pathlib.Path(sys.argv[3])))

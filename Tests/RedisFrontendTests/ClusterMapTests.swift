@@ -15,6 +15,18 @@ struct ClusterMapTests {
 
     private static let members = (1...5).map { ClusterMap.Member(number: UInt64($0), host: "h", port: $0) }
 
+    @Test("A client gets the nodes of its pool, or else the shared ones, or else all")
+    func pools() {
+        func numbers(for pool: String, among pools: [String]) -> [UInt64] {
+            let members = zip(UInt64(1)..., pools).map { ClusterMap.Member(number: $0, host: "h", port: 1, pool: $1) }
+            return ClusterMap(members, me: 1, pool: pool, for: [7]).members.map(\.number).sorted()
+        }
+        #expect(numbers(for: "gold", among: ["", "gold", "gold", "tin"]) == [2, 3])
+        #expect(numbers(for: "", among: ["", "gold", ""]) == [1, 3])
+        #expect(numbers(for: "gold", among: ["", "tin"]) == [1])
+        #expect(numbers(for: "", among: ["gold", "tin"]) == [1, 2])
+    }
+
     @Test("A client gets the same map from every node, whatever the order in which the node knows the others")
     func agreement() {
         for client in 0..<100 {

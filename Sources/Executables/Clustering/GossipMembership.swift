@@ -209,5 +209,6 @@ extension PeerAddress {
         guard let (host, port) = description.services[.nodes].flatMap(Setting.address) else { return nil }
         let redis = description.services[.redis].flatMap(Setting.address)
         self.init(host: host, port: port, redis: redis.map { Endpoint(host: $0.0, port: $0.1) })
+        pool = description.pools.max()?.name ?? ""
     }
 }

@@ -71,7 +71,8 @@ extension RegionalService: ShardRouting {
     package var routing: (any ShardRouting)? { self }
     package var areNodesCurrent: Bool { routed.areNodesCurrent }
     package var me: UInt64 { routed.me }
-    package var redisEndpoints: [(node: UInt64, endpoint: PeerAddress.Endpoint)] { routed.redisEndpoints }
+    package var redisEndpoints: [(node: UInt64, endpoint: PeerAddress.Endpoint, pool: String)] { routed.redisEndpoints }
+    package func pool(of project: String) -> String { routed.pool(of: project) }
     package func region(at place: ShardPlace) -> String? { regions.region(at: place) }
 
     package func owner(at place: ShardPlace) -> UInt64? {

@@ -165,10 +165,15 @@ package final class RoutedService: Sendable {
     }
 
     /// Where Redis clients reach the nodes, for those nodes that say so.
-    package var redisEndpoints: [(node: UInt64, endpoint: PeerAddress.Endpoint)] {
+    package var redisEndpoints: [(node: UInt64, endpoint: PeerAddress.Endpoint, pool: String)] {
         directory.nodes().compactMap { node in
-            directory.address(of: node)?.redis.map { (node: node, endpoint: $0) }
+            guard let address = directory.address(of: node), let redis = address.redis else { return nil }
+            return (node, redis, address.pool)
         }
+    }
+
+    package func pool(of project: String) -> String {
+        node.places.layout.dedications.all.first { $0.projects.contains(project) }?.pool ?? ""
     }
 
     /// Waits.

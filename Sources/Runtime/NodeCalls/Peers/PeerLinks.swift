@@ -49,6 +49,8 @@ package struct PeerAddress: Hashable, Sendable {
     package var port: Int
     /// The address at which clients reach its Redis listener.
     package var redis: Endpoint?
+    /// Empty for a shared node.
+    package var pool = ""
 
     package struct Endpoint: Hashable, Sendable {
         package var host: String

@@ -8,7 +8,9 @@ package protocol ShardRouting: SortedSetService {
     var me: UInt64 { get }
 
     /// Where Redis clients reach the nodes, for those nodes that say so.
-    var redisEndpoints: [(node: UInt64, endpoint: PeerAddress.Endpoint)] { get }
+    var redisEndpoints: [(node: UInt64, endpoint: PeerAddress.Endpoint, pool: String)] { get }
+    /// The pool whose nodes serve a project. Empty for the shared nodes.
+    func pool(of project: String) -> String
 
     /// The node that owns a place, if it is another one of this region, and known.
     func owner(at place: ShardPlace) -> UInt64?

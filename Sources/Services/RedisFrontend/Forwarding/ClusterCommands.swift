@@ -12,13 +12,14 @@ internal import Tenancy
 /// keys and add up the results, over connections that look like any other. With one primary each key is counted once,
 /// and clients without cluster support still see all keys through any node.
 ///
-/// The primary depends on the client, which spreads clients over all nodes, but not on the node that answers, because
-/// some clients compare the answers of several nodes.
+/// The primary depends on the client, which spreads clients over the nodes of their tenant's pool, but not on the node
+/// that answers, because some clients compare the answers of several nodes.
 struct ClusterMap: Sendable {
     struct Member: Hashable, Sendable {
         var number: UInt64
         var host: String
         var port: Int
+        var pool = ""
 
         /// 40 hexadecimal digits, as clients expect.
         var id: String {
@@ -33,17 +34,27 @@ struct ClusterMap: Sendable {
     /// The primary, if there is one, then the others by number.
     let members: [Member]
     let me: UInt64
+    /// This node, if it belongs to another pool. Only `CLUSTER NODES` lists it, because clients look for `myself` there.
+    private let outsider: [Member]
 
     /// - Parameters:
     ///   - members: the nodes with their advertised addresses; older versions advertise the address that they listen on
     ///   - host: the address at which the client reached this node, in case the node doesn't know its own
+    ///   - pool: that of the client's tenant. Without a node there, it falls back as shards do
     ///   - client: identifies the client, whichever node it asks
-    init(_ members: [Member], me: UInt64, reachedAt host: String? = nil, for client: some Sequence<UInt8>) {
+    init(
+        _ members: [Member], me: UInt64, reachedAt host: String? = nil, pool: String = "",
+        for client: some Sequence<UInt8>
+    ) {
         var members = members
         for index in members.indices where members[index].isWildcard && members[index].number == me {
             members[index].host = host ?? ""
         }
         members.removeAll(where: \.isWildcard)
+        let serving = [pool, ""].first(where: members.map(\.pool).contains)
+        func isOutside(_ member: Member) -> Bool { serving != nil && member.pool != serving }
+        outsider = members.filter { $0.number == me && isOutside($0) }
+        members.removeAll(where: isOutside)
         let seed = client.fnv1a
         // Most clients keep their primary when other nodes join or leave (rendezvous hashing).
         let primary = members.max { $0.weight(seed) < $1.weight(seed) }
@@ -52,10 +63,12 @@ struct ClusterMap: Sendable {
         self.me = me
     }
 
-    init(_ routing: any ShardRouting, reachedAt host: String?, for client: some Sequence<UInt8>) {
+    init(_ routing: any ShardRouting, reachedAt host: String?, project: String?, for client: some Sequence<UInt8>) {
         self.init(
-            routing.redisEndpoints.map { Member(number: $0.node, host: $0.endpoint.host, port: $0.endpoint.port) },
-            me: routing.me, reachedAt: host, for: client)
+            routing.redisEndpoints.map {
+                Member(number: $0.node, host: $0.endpoint.host, port: $0.endpoint.port, pool: $0.pool)
+            },
+            me: routing.me, reachedAt: host, pool: project.map(routing.pool) ?? "", for: client)
     }
 }
 
@@ -75,7 +88,7 @@ extension ClientSession {
             return answer { $0.simpleString("OK") }
         }
         let subcommand = try name.definition.requireSubcommand(arguments)
-        let map = ClusterMap(routing, reachedAt: localHost, for: clientIdentity)
+        let map = ClusterMap(routing, reachedAt: localHost, project: project, for: clientIdentity)
         switch subcommand.name {
         case "cluster|keyslot": answer { $0.integer(HashSlot.of(arguments[2])) }
         case "cluster|slots": answer { $0.slots(map) }
@@ -95,7 +108,7 @@ extension ClusterMap {
     /// `CLUSTER NODES`: id, address, flags, primary, pings, epoch, state, slots.
     fileprivate var nodesText: String {
         var text = ""
-        for (index, member) in members.enumerated() {
+        for (index, member) in (members + outsider).enumerated() {
             text += "\(member.id) \(member.host):\(member.port)@\(member.port) "
             if member.number == me { text += "myself," }
             text += index == 0 ? "master -" : "slave \(members[0].id)"

@@ -35,6 +35,21 @@ struct SelectionTests {
         }
     }
 
+    @Test(
+        "A gateway or a dedicated node reads nothing while it looks for the shared nodes, and stands in if there are none",
+        arguments: [NodeProfile(id: NodeID(1), weight: 0), NodeProfile(id: NodeID(1), pools: [Pool("gold")])])
+    func startingAlone(profile: NodeProfile) async throws {
+        let place = ClusterPlace(shardCount: 1)
+        let member = place.member(1)
+        member.membership.profile.withLock { $0 = profile }
+        try await place.run(member) {
+            await place.pass(.seconds(4))
+            let keeper = try #require(member.node.keeper)
+            #expect(await !keeper.kept[0].isSelected)
+            try await place.pass { await owner(of: .a, among: [member]) != nil }
+        }
+    }
+
     @Test("A survey that keeps failing is logged once with its cause, and so is a last record that can't be read")
     func surveyFailures() async throws {
         let (place, log) = (ClusterPlace(shardCount: 1), KeptLog(.warning))

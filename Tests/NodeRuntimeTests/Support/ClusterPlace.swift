@@ -226,6 +226,8 @@ final class Rumours: Sendable {
 final class ToldMembership: ClusterMembership {
     private let me: NodeID
     private let rumours: Rumours
+    /// Replaces this node's profile in its own view.
+    let profile = Mutex<NodeProfile?>(nil)
     private let beliefs = Mutex<[NodeID]?>(nil)
 
     init(_ me: NodeID, _ rumours: Rumours) { (self.me, self.rumours) = (me, rumours) }
@@ -243,6 +245,7 @@ final class ToldMembership: ClusterMembership {
             view.notes = [:]
             view.layoutNumber = 0
         }
+        if let own = profile.withLock({ $0 }) { view.profiles = view.profiles.map { $0.id == me ? own : $0 } }
         return view
     }
 

@@ -29,6 +29,9 @@ actor ShardKeeper {
     private(set) var table: PlacementTable
     /// The input of `table`.
     private var tableBasis: TableBasis?
+    /// Until when a node that has just started waits for gossip to find a shared node.
+    private var introductionEnd: Duration?
+    private static let introductionTime = Duration.seconds(5)
     /// A cache: finding followers sorts all nodes, which is too slow for every shard ten times a second.
     private var following: [ShardID: (owner: NodeID, isFollower: Bool)] = [:]
     /// Shards that this node followed when they were last attended to.
@@ -280,7 +283,7 @@ actor ShardKeeper {
             return
         }
         let owners = owners
-        var profiles = view.profiles
+        var profiles = awaitsSharedNodes(view) ? [] : view.profiles
         if isDraining {
             for index in profiles.indices where profiles[index].id == me { profiles[index].weight = 0 }
         }
@@ -292,6 +295,14 @@ actor ShardKeeper {
         }
         tableBasis = basis
         table = PlacementTable(shardSet, on: profiles, current: owners, orders: orders, zones: basis.zones)
+    }
+
+    /// Every node starts alone. A gateway or a dedicated node would stand in for the shared nodes, and load their shards.
+    private func awaitsSharedNodes(_ view: ClusterView) -> Bool {
+        let knowsOne = view.profiles.contains { $0.weight > 0 && $0.pools.contains(.common) }
+        let end = knowsOne ? .zero : introductionEnd ?? now + Self.introductionTime
+        introductionEnd = end
+        return now < end
     }
 
     var zonesOfAbsent: [NodeID: Zone] {

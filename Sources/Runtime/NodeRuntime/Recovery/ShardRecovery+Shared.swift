@@ -107,7 +107,7 @@ extension ShardRecovery {
     ) async throws(RecoveryError) {
         let id = recovered.shard.id
         var from = recovered.tail.position.map { LogPosition($0.value + 1) } ?? .start
-        var hole: RecoveryError?
+        var cause: RecoveryError?
         while true {
             do throws(ReadError) {
                 let entries = try await environment.ownership!.log(of: id).entries(
@@ -118,14 +118,15 @@ extension ShardRecovery {
                         recovered = try await applyShared(batch, to: recovered)
                     } catch {
                         if case .newer(let id, let what) = error { throw .newer(id, at: batch[0].position, what) }
-                        if case .hole = error { hole = error }
+                        if case .hole = error { cause = error }
+                        if error == .stopping { cause = error }
                         throw .corrupted(at: batch[0].position, "\(error)")
                     }
                     if recovered.damage != nil { return }
                 }
                 return
             } catch {
-                if let hole { throw hole }
+                if let cause { throw cause }
                 // The next record may still be the first one left; applying it shows that.
                 guard case .truncated(let first) = error, first > from else { throw RecoveryError(error) }
                 from = first

@@ -97,7 +97,8 @@ class Doctor(unittest.TestCase):
                     f"backup={self.folder}/backup"]
         run(PROGRAMS / "laurel", "cluster", "init", *(host.name for host in self.hosts), *(f"--set={each}" for each in settings),
             "--in-place", f"--postgres=postgres://postgres@127.0.0.1:{port}/postgres?sslmode=disable", cwd=self.folder)
-        self.expect(self.doctor(), "problem nats .*open TCP port 4222", "ok ports Free", "problem sync .*fsync = on")
+        self.expect(self.doctor(), "problem nats .*used: Connection refused .*open TCP port 4222",
+                    "ok ports Free", "problem sync .*fsync = on")
 
         self.kill("postgres")
         self.expect(self.doctor(), "problem postgres .*refused")
@@ -118,6 +119,14 @@ class Doctor(unittest.TestCase):
         self.expect(self.doctor(LAUREL_CLUSTER_LOG_PASSWORD="wrong"), "(?i)problem nats .*authorization")
         self.expect(self.doctor(LAUREL_CLUSTER_LOG_SYSTEM_PASSWORD="wrong"), "problem sync .*cluster-log-system-password")
         self.assertNotIn("ok nats", self.doctor(LAUREL_CLUSTER_LOG_CERTIFICATE="none", LAUREL_CLUSTER_LOG_CERTIFICATE_KEY="none"))
+        self.expect(self.doctor(LAUREL_SHARDS="8", LAUREL_CLUSTER_KEYS="lost.keys"),
+                    "problem nats .*created with shards 4, and this node has 8", "problem certificates .*lost.keys")
+        self.expect(self.doctor(LAUREL_CLUSTER_LOG_BYTES=str(128 << 20)), "problem nats .*max_bytes")
+        self.expect(self.doctor(LAUREL_CLUSTER_LOG_AUTHORITY="/etc/ssl/certs/ca-certificates.crt"), "problem nats .*trusted authority")
+        unset = self.folder / "unset.yaml"
+        unset.write_text(self.config.read_text().replace('shards: "4"', ""))
+        self.assertNotIn("created with", self.doctor(f"--config={unset}"))
+        self.expect(self.doctor(f"--config={unset}", LAUREL_DATA_DIR="empty"), "this node has 256")
         self.kill("node-2")
         self.expect(self.doctor(), "problem cluster .*node-3.*UDP port 7946")
 

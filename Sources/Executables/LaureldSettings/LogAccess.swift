@@ -18,6 +18,24 @@ package struct LogAccess {
         inspection = try Self.inspection(cluster)
     }
 
+    /// The options of each log group.
+    ///
+    /// - Parameter shardCount: the number with which the cluster began; nil for a mirror
+    package func groups(_ cluster: ClusterSettings, name: String, shardCount: Int?) throws -> [StreamLogOptions] {
+        try (0..<cluster.logGroups).map { number in
+            guard let group = LogGroup(cluster: name, number: number, count: cluster.logGroups) else {
+                throw StartError("cluster: '\(name)' is not the name of a cluster")
+            }
+            var options = StreamLogOptions(group: group, client: client, inspection: inspection)
+            options.createsStream = cluster.createsLog
+            options.byteCountMax = cluster.logBytesMax
+            if let shardCount {
+                options.commonSettings = ["shards": shardCount, "cluster-log-groups": cluster.logGroups]
+            }
+            return options
+        }
+    }
+
     private static func authentication(_ cluster: ClusterSettings) throws -> Authentication {
         if let user = cluster.logUser { return .password(user: user, password: cluster.logPassword ?? "") }
         if let token = cluster.logToken { return .token(token) }

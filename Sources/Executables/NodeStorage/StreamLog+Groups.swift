@@ -14,19 +14,10 @@ extension StreamLog {
         _ cluster: ClusterSettings, name: String, originDomain: String?, shardCount: Int? = nil, _ logger: Logger,
         closing closer: inout Closer
     ) async throws -> [StreamLog] {
-        let access = try LogAccess(cluster)
+        let groups = try LogAccess(cluster).groups(cluster, name: name, shardCount: shardCount)
         var logs: [StreamLog] = []
-        for number in 0..<cluster.logGroups {
-            guard let group = LogGroup(cluster: name, number: number, count: cluster.logGroups) else {
-                throw StartError("cluster: '\(name)' is not the name of a cluster")
-            }
-            var options = StreamLogOptions(group: group, client: access.client, inspection: access.inspection)
-            options.createsStream = cluster.createsLog
+        for (number, var options) in groups.enumerated() {
             options.originDomain = originDomain
-            options.byteCountMax = cluster.logBytesMax
-            if let shardCount {
-                options.commonSettings = ["shards": shardCount, "cluster-log-groups": cluster.logGroups]
-            }
             let log: StreamLog
             do {
                 log = try await StreamLog.open(options, logger: logger) { notice in

@@ -90,7 +90,7 @@ struct LogOpening {
             {
                 switch info.error?.err_code {
                 case nil where info.error == nil:
-                    try compare(message.payload, with: configuration)
+                    try configuration.check(message.payload)
                     // A new stream has no leader at first.
                     if options.replicas == .oneForTests || info.cluster?.leader?.isEmpty == false { return info }
                     reason = "the stream has no leader"
@@ -107,21 +107,6 @@ struct LogOpening {
             await log.reader.pause()
         }
         throw .failed(reason)
-    }
-
-    private func compare(
-        _ payload: ByteBuffer, with configuration: StreamConfiguration
-    ) throws(StreamLogOpenError) {
-        struct Reply: Decodable { var config: [String: JSONValue] }
-        guard let found = JetStreamAPI.decode(Reply.self, payload)?.config else {
-            throw .failed("the stream's configuration can't be read")
-        }
-        if let count = found["num_replicas"], case .number(let count) = count, count != configuration.replicaCount {
-            throw .replicas(found: count, wanted: configuration.replicaCount)
-        }
-        if let first = configuration.disagreements(with: found).first { throw .failed(first) }
-        let drift = configuration.drift(of: found)
-        if !drift.isEmpty { throw .drift(drift) }
     }
 
     /// Creates the stream. Returns the reason if that failed. Several nodes may do this at once, with the same

@@ -10,9 +10,12 @@ package struct LogServerReport: Sendable {
     package var missingStreams: [String] = []
     /// Why it can't tell, for example without a majority.
     package var streamProblem: String?
+    /// How a stream differs from what the node requires.
+    package var mismatch: StreamLogOpenError?
 
     package static func of(
-        _ address: ServerAddress, client: ClientOptions, inspection: StreamLogOptions.Inspection, groups: [LogGroup]
+        _ address: ServerAddress, client: ClientOptions, inspection: StreamLogOptions.Inspection,
+        groups: [StreamLogOptions]
     ) async throws(StreamLogOpenError) -> LogServerReport {
         var client = client
         client.servers = [address]
@@ -20,14 +23,15 @@ package struct LogServerReport: Sendable {
         client.connectTimeout = .seconds(5)
         let (connection, server) = try await connect(client)
         var report = LogServerReport(version: server.version)
-        for group in groups where report.streamProblem == nil { await report.look(for: group.stream, on: connection) }
+        for group in groups where report.streamProblem == nil { await report.look(for: group, on: connection) }
         await connection.close()
         if case .systemAccount(let authentication) = inspection { client.authentication = authentication }
         report.problem = await problem(of: server.serverName, client)
         return report
     }
 
-    private mutating func look(for stream: String, on connection: NATSConnection) async {
+    private mutating func look(for options: StreamLogOptions, on connection: NATSConnection) async {
+        let stream = options.group.stream
         guard case .reply(let message) = await connection.request(Request(subject: JetStreamAPI.info + stream)),
             let info = JetStreamAPI.decode(JetStreamAPI.StreamInfo.self, message.payload)
         else {
@@ -36,8 +40,10 @@ package struct LogServerReport: Sendable {
         }
         if info.error?.err_code == JetStreamAPI.Problem.streamNotFound {
             missingStreams.append(stream)
+        } else if let error = info.error {
+            streamProblem = error.text
         } else {
-            streamProblem = info.error?.text
+            do { try StreamConfiguration(options).check(message.payload) } catch { mismatch = error }
         }
     }
 

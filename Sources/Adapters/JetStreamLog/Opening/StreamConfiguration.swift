@@ -74,6 +74,20 @@ struct StreamConfiguration {
         return JetStreamAPI.encode(fields)
     }
 
+    /// Throws unless the stream in this reply of JetStream has the required configuration.
+    func check(_ payload: ByteBuffer) throws(StreamLogOpenError) {
+        struct Reply: Decodable { var config: [String: JSONValue] }
+        guard let found = JetStreamAPI.decode(Reply.self, payload)?.config else {
+            throw .failed("the stream's configuration can't be read")
+        }
+        if let count = found["num_replicas"], case .number(let count) = count, count != replicaCount {
+            throw .replicas(found: count, wanted: replicaCount)
+        }
+        if let first = disagreements(with: found).first { throw .failed(first) }
+        let drift = drift(of: found)
+        if !drift.isEmpty { throw .drift(drift) }
+    }
+
     /// The common settings with which the stream was created, as far as they differ.
     func disagreements(with found: [String: JSONValue]) -> [String] {
         guard case .object(let metadata)? = found["metadata"] else { return [] }

@@ -138,7 +138,7 @@ final class ClientShell {
             .hop(to: eventLoop)
             .assumeIsolated()
             .whenComplete { result in
-                if case .failure(let error) = result { bound.value.handle(.lost(id, "\(error)")) }
+                if case .failure(let error) = result { bound.value.handle(.lost(id, ClientHandler.describe(error))) }
             }
     }
 

@@ -20,6 +20,10 @@ struct MachineChecks {
         let paths = [settings.tlsCertificate, cluster.certificate, cluster.authority, cluster.logCertificate]
         var findings = await ports() + [disk()]
         findings += Set(paths.compactMap(\.self)).sorted().map(Self.certificate)
+        let keys = [settings.tlsKey, cluster.key, cluster.logCertificateKey, cluster.keyFile]
+        for path in Set(keys.compactMap(\.self)).sorted() {
+            do { _ = try TextFile.read(path) } catch { findings.append(Self.unreadable(error)) }
+        }
         findings += await peers.filter { $0.name != settings.nodeName }.concurrentMap { await clock(of: $0) }
         return findings
     }
@@ -64,12 +68,16 @@ struct MachineChecks {
         return status.f_bavail < status.f_blocks / 10 ? .warning(.disk, message, advice) : .ok(.disk, message)
     }
 
+    private static func unreadable(_ error: any Error) -> Finding {
+        .problem(.certificates, "\(error)", "Install the file, or correct its path in the settings.")
+    }
+
     private static func certificate(_ path: String) -> Finding {
         let first: NIOSSLCertificate
         do {
             first = try PEMFile(path).certificates()[0]
         } catch {
-            return .problem(.certificates, "\(error)", "Install the file, or correct its path in the settings.")
+            return unreadable(error)
         }
         let now = time(nil)
         let advice = "Replace the file. The node needs no restart, except for cluster-log-certificate."

@@ -1,3 +1,4 @@
+import HostProcess
 import JetStreamLog
 import LaureldSettings
 import NATSClient
@@ -29,12 +30,24 @@ struct StorageChecks {
             : .warning(.sync, "A crash can lose acknowledged writes.", "Set durability to durable.")
     }
 
+    /// Unless `shards` is set, a node takes the count from its data directory. Nil if a restore will supply it.
+    private var shardCount: Int? {
+        guard settings.sources["shards"] == nil else { return settings.shardCount }
+        guard let identity = try? TextFile.read(settings.dataDirectory + "/node.yaml") else {
+            return settings.restoreLocation == nil ? settings.shardCount : nil
+        }
+        return identity.firstMatch(of: /shards: *(\d+)/).flatMap { Int($0.1) }
+    }
+
     private func log() async -> [Finding] {
         let cluster = settings.cluster
         let access: LogAccess
-        do { access = try LogAccess(cluster) } catch { return [.problem(.nats, "\(error)", "Correct that setting.")] }
-        let groups = (0..<cluster.logGroups).compactMap {
-            JetStreamLog.LogGroup(cluster: cluster.name ?? "", number: $0, count: cluster.logGroups)
+        let groups: [StreamLogOptions]
+        do {
+            access = try LogAccess(cluster)
+            groups = try access.groups(cluster, name: cluster.name ?? "", shardCount: shardCount)
+        } catch {
+            return [.problem(.nats, "\(error)", "Correct that setting.")]
         }
         let (client, inspection) = (access.client, access.inspection)
         let reports = await cluster.logServers.concurrentResults { server throws(StreamLogOpenError) in
@@ -48,6 +61,12 @@ struct StorageChecks {
                     .nats, "The log is missing: \(missing.sorted().joined(separator: ", ")).",
                     "For a new cluster, run deploy --create-log. Otherwise bring the NATS disks back, or restore a backup."
                 ))
+        }
+        if let mismatch = reports.compactMap({ try? $0.get().mismatch }).first {
+            findings.append(
+                .problem(
+                    .nats, "The node can't start with these settings: \(mismatch)",
+                    "Set shards, cluster-log-groups and cluster-log-bytes to the log's values."))
         }
         if cluster.createsLog {
             findings.append(

@@ -115,6 +115,19 @@ class Pools(unittest.TestCase):
         eventually(lambda: self.server.administer("GET /tenants/acme/pool") == expected)
         eventually(lambda: held() == (own if pool == "gold" else []))
 
+    def check_separation(self) -> None:
+        for project, ports in [("game", self.redis_ports[2:]), ("neighbour", self.redis_ports[:2])]:
+            for node in (0, 2):
+                with self.subTest(project=project, node=node), self.redis(project, node) as redis:
+                    self.assertCountEqual([member[1] for member in redis.execute_command("CLUSTER", "SLOTS")[0][2:]], ports)
+                    self.assertIn("myself", redis.execute_command("CLUSTER", "NODES"))
+        for member in self.server.administer("GET /nodes")["items"]:
+            with self.subTest(member["pool"]), self.assertRaisesRegex(AssertionError, "move the tenant"):
+                self.laurel("shards", "move", "0" if member["pool"] == "gold" else "2", "--to", member["id"], "--dry-run")
+        with self.subTest("audit"):
+            self.assertIn("tenant.move", self.laurel("audit", "list", "--tenant", "acme"))
+        self.assertIn("Pool gold has one node", self.laurel("doctor"))
+
     def events(self, project: str) -> list[Document]:
         return list(self.ask(project, "GET /v1/events?type=score.changed&leaderboard=a&user=ann&limit=1000")["events"])
 
@@ -131,6 +144,7 @@ class Pools(unittest.TestCase):
         self.create("acme", "later")
         self.check_placement("gold", [2, 3])
         self.check()
+        self.check_separation()
 
         with self.load():
             self.laurel("shards", "divide", "--to", "4", "--yes")

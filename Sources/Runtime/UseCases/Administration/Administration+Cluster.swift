@@ -55,7 +55,8 @@ extension Administration {
         let (inspection, name) = try cluster(call)
         return ClusterState(
             cluster: name, shardCount: inspection.shardCount, nodes: await inspection.nodes(shards: shards),
-            orders: orders, division: inspection.layout.isDividing ? inspection.layout : nil)
+            orders: orders, division: inspection.layout.isDividing ? inspection.layout : nil,
+            dedications: inspection.layout.dedications)
     }
 
     package func shard(_ number: Int, _ call: AdminCall) throws -> ShardID {

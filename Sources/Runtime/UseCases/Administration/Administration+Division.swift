@@ -26,8 +26,11 @@ extension Administration {
     }
 
     /// Notes what was done outside of the control database.
-    func audit(_ call: AdminCall, _ action: String, _ target: String, detail: String) async throws {
-        do { try await store.commit([], note(call, action, target, detail: detail), at: clock()) } catch {
+    func audit(_ call: AdminCall, _ action: String, _ target: String, tenant: TenantID? = nil, detail: String)
+        async throws
+    {
+        do { try await store.commit([], note(call, action, target, tenant: tenant, detail: detail), at: clock()) } catch
+        {
             throw AdminProblem(error, whileChanging: true)
         }
     }

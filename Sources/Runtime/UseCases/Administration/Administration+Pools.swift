@@ -77,7 +77,8 @@ extension Administration {
         if !dryRun {
             do throws(ServiceError) { try await inspection.divide(layout) } catch { throw AdminProblem(error) }
             try await audit(
-                call, "tenant.move", tenant.text, detail: pool.isEmpty ? "to the shared nodes" : "to pool \(pool)")
+                call, "tenant.move", tenant.text, tenant: tenant,
+                detail: pool.isEmpty ? "to the shared nodes" : "to pool \(pool)")
         }
         return TenantPlacement(of: tenant, projects: projects, layout, state)
     }
@@ -139,11 +140,7 @@ extension ClusterState {
                 .notPossible,
                 "Node \(old.title) runs version \(old.version). Upgrade all nodes before you move a tenant.")
         }
-        guard
-            present.contains(where: {
-                $0.member.pool == pool && $0.member.weight > 0 && !isDrained($0) && !isRemoved($0)
-            })
-        else {
+        guard takesShards(pool) else {
             throw AdminProblem(
                 .notPossible,
                 "No node that takes shards has the setting cluster-pool: \(pool.isEmpty ? "none" : pool). Start one first."

@@ -103,6 +103,12 @@ extension ClusterState {
             throw AdminProblem(
                 .notPossible, "Node \(title) is drained or has no weight, so it takes no shards: resume it first.")
         }
+        if let pool = pool(of: id), pool != target.member.pool {
+            throw AdminProblem(
+                .notPossible,
+                "Shard \(id) belongs on \(pool.isEmpty ? "the shared nodes" : "the nodes of pool \(pool)"), and node \(title) "
+                    + "isn't one of them. To change pools, move the tenant.")
+        }
         guard case .success? = target.report else {
             throw AdminProblem(.notPossible, "Node \(title) does not answer.")
         }

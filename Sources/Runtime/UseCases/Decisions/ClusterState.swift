@@ -15,6 +15,7 @@ package struct ClusterState: Sendable {
     package var orders: [ClusterOrder]
     /// Nil unless the shards are being divided.
     package var division: ShardLayout?
+    var dedications = Dedications.none
     /// False if the control database can't be read. Then `orders` is empty.
     package var knowsOrders = true
 
@@ -30,6 +31,19 @@ package struct ClusterState: Sendable {
 
     package func isDrained(_ node: NodeSight) -> Bool { placement.drained.contains(node.member.id) }
     package func isRemoved(_ node: NodeSight) -> Bool { placement.removed.contains(node.member.id) }
+
+    /// Whether a pool has a node that takes shards.
+    func takesShards(_ pool: String) -> Bool {
+        nodes.contains {
+            $0.member.pool == pool && $0.member.isPresent && $0.member.weight > 0 && !isDrained($0) && !isRemoved($0)
+        }
+    }
+
+    /// The pool to which placement confines a shard. Nil if any node may take it.
+    func pool(of shard: ShardID) -> String? {
+        let section = dedications.position(of: Int(shard.number)).section
+        return [section == 0 ? "" : dedications.all[section - 1].pool, ""].first(where: takesShards)
+    }
 
     /// The nodes to list: a removed one only while it is present.
     package var listed: [NodeSight] { nodes.filter { !isRemoved($0) || $0.member.isPresent } }

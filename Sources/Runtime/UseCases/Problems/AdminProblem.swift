@@ -26,7 +26,9 @@ extension AdminProblem {
         case .unavailable(let what) where whileChanging:
             self.init(
                 .outcomeUnknown, "\(what). Check whether the change was made before you try again.", retryAfter: 1)
-        case .unavailable(let what): self.init(.unavailable, "\(what). Try again.", retryAfter: 1)
+        case .unavailable(let what):
+            let stop = what.last == "." || what.last == "?" ? "" : "."
+            self.init(.unavailable, "\(what)\(stop) Try again.", retryAfter: 1)
         case .failed(let what): self.init(.storeFailed, "\(what). An operator has to look into it.")
         }
     }

@@ -53,7 +53,7 @@ class Features:
                     sys.exit(f"the database in {data} can't be created")
         return data
 
-    def start(self) -> None:
+    def start(self) -> subprocess.Popen[bytes]:
         address, log = ["-h", "127.0.0.1", "-p", str(self.port)], self.directory / "logs/postgres.log"
         with log.open("a") as output:
             self.process = subprocess.Popen(
@@ -65,6 +65,7 @@ class Features:
             time.sleep(0.2)
         print(f"postgres: 127.0.0.1:{self.port}, pid {self.process.pid}")
         print(f"customers' dashboard: http://127.0.0.1:{self.dashboard}, backup: {self.directory}/backup")
+        return self.process
 
     def stop(self) -> None:
         if self.process:

@@ -95,8 +95,8 @@ class Cluster:
         os.replace(path + ".new", path)
 
     def start(self, name: str, command: list[str], environment: dict[str, str]) -> None:
-        # It tells the CLI where node-1 is, but a node would take it for its own address.
-        inherited = {name: value for name, value in os.environ.items() if name != "LAUREL_ADMIN"}
+        # They tell the CLI where node-1 is, but a node would take them for its own addresses.
+        inherited = {name: value for name, value in os.environ.items() if name not in ("LAUREL_ADMIN", "LAUREL_HTTP")}
         with open(os.path.join(self.directory, "logs", name + ".log"), "a") as log:
             self.processes[name] = subprocess.Popen(
                 command, env={**inherited, **environment}, stdin=subprocess.DEVNULL, stdout=log, stderr=log, start_new_session=True)
@@ -203,7 +203,7 @@ class Cluster:
 
     def run(self, servers: bool = True) -> None:
         if self.features:
-            self.features.start()
+            self.processes["postgres"] = self.features.start()
         if servers:
             for index in range(SERVERS):
                 self.start_server(index)
@@ -220,8 +220,9 @@ class Cluster:
                   f"Redis 127.0.0.1:{self.options.redis + index}, pid {self.processes[f'node-{index + 1}'].pid}")
         for index, port in enumerate(self.state["nats"]):
             print(f"nats-{index + 1}: 127.0.0.1:{port}, log server log-{index + 1}, pid {self.processes[f'nats-{index + 1}'].pid}")
-        token = shlex.quote(f"@{self.data(0)}/operator.key")
-        print(f"admin API of node-1: export LAUREL_ADMIN=http://127.0.0.1:{self.options.admin} LAUREL_TOKEN={token}")
+        token, key = (shlex.quote(f"@{self.data(0)}/{name}.key") for name in ("operator", "admin"))
+        print(f"admin API of node-1: export LAUREL_ADMIN=http://127.0.0.1:{self.options.admin} LAUREL_TOKEN={token}",
+              f"LAUREL_HTTP=http://127.0.0.1:{self.http_port(0)} LAUREL_KEY={key}")
         print(f"key: {self.data(0)}/admin.key, logs: {self.directory}/logs")
 
     # While it runs: report processes that end, and start them again on request.
@@ -243,13 +244,16 @@ class Cluster:
         """Returns the reply for the one who requested it."""
         if self.processes[name].poll() is None:
             return {"problem": f"{name} is running, pid {self.processes[name].pid}"}
+        self.gone.discard(name)
+        if self.features and name == "postgres":
+            self.processes[name] = self.features.start()
+            return {"pid": self.processes[name].pid, "port": self.features.port}
         kind, _, number = name.partition("-")
         index = int(number) - 1
         if kind == "node":
             self.start_node(index)
         else:
             self.start_server(index)
-        self.gone.discard(name)
         pid = self.processes[name].pid
         print(f"{name} is started again, pid {pid}", flush=True)
         return {"pid": pid, "http": self.http_port(index)} if kind == "node" else {"pid": pid, "port": self.state["nats"][index]}

@@ -1,13 +1,15 @@
 """The cluster of `make cluster`."""
 
 import contextlib
+import os
+import signal
 import sys
 import tempfile
 import unittest
 from pathlib import Path
 
 from ports import free_ports
-from stage import PATIENCE, PROGRAMS, REPOSITORY, Child, eventually
+from stage import PATIENCE, PROGRAMS, REPOSITORY, Child, eventually, run
 from twin.client import Client
 
 
@@ -20,6 +22,7 @@ class LocalCluster(unittest.TestCase):
             sys.executable, "-B", REPOSITORY / "cluster/launch.py", PROGRAMS / "laureld", REPOSITORY / ".build-nats/nats-server",
             "--all-features", "--nodes=1", "--shards=3", f"--directory={folder}", f"--http={http}", f"--redis={redis}", f"--admin={admin}"))
         try:
+            launcher.line("LAUREL_KEY=@")
             launcher.line("The cluster is ready")
             game, operator = (self.enterContext(contextlib.closing(Client(port, (folder / f"node-1/{name}.key").read_text().strip())))
                               for port, name in [(http, "admin"), (admin, "operator")])
@@ -27,6 +30,10 @@ class LocalCluster(unittest.TestCase):
             eventually(lambda: game.ask("GET /v1/events")["events"])
             eventually(lambda: operator.ask("GET /admin/v1/backup/status")["state"] == "ok")
             self.assertEqual(operator.ask("GET /admin/v1/projects/demo")["id"], "demo")
+            os.kill(int((folder / "postgres/postmaster.pid").read_text().split()[0]), signal.SIGINT)
+            launcher.line("postgres is gone")
+            run(sys.executable, "-B", REPOSITORY / "cluster/launch.py", f"--directory={folder}", "--start=postgres")
+            eventually(lambda: game.ask("GET /v1/events").get("events"))
         finally:
             launcher.process.terminate()
             launcher.process.wait(PATIENCE)

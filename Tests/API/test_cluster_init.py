@@ -41,11 +41,14 @@ class Init(unittest.TestCase):
     def test_bad_input_is_explained_and_writes_nothing(self) -> None:
         for arguments, message in [
                 ([*HOSTS[:2], DATABASE], "three hosts"), (HOSTS, "--postgres"), ([*HOSTS, "--postgres=@none"], "can't be read"),
+                (["fd00::1", "fd00:0::1", "fd00::2", DATABASE], "twice"), ([*HOSTS, DATABASE + "?ssl=true"], "unknown option"),
                 *(([*HOSTS, DATABASE, extra], message) for extra, message in {
                     HOSTS[0]: "twice", "root@one": "isn't a host", "one:22": "isn't a host", "../one": "isn't a host",
                     "127.0.0.256": "isn't a host", "::1": "IPv6", "--set=shard=4": "no such setting", "--set=shards": "key=value",
                     "--set=durability=relaxed": "must be durable", "--set=node-name=one": "each host", "--name=a b": "cluster:",
                     "--set=cluster-pool=gold": "--host-set", "--host-set=shards=4": "must agree",
+                    "a.example": "can't reach 127.0.0.2", "--host-set=cluster-weight=0": "gateways", "--set=backup=here": "absolute",
+                    "--set=http=0.0.0.0:4222": "NATS does", "--set=cluster-log-password=a\n# b": "more than one line",
                     "--set=cluster-log-create-once=true": "lost log"}.items())]:
             with self.subTest(arguments):
                 self.assertIn(message, self.init(*arguments, code=2))
@@ -66,6 +69,17 @@ class Init(unittest.TestCase):
         self.command(*isolated, "cluster", "init", *HOSTS, DATABASE)
         self.assertIn("laureld backup has failed", self.command(*isolated, "backup", "saved", "--data-dir=missing", code=1))
 
+    def test_files_as_people_save_them(self) -> None:
+        (self.folder / "url").write_text("\ufeffpostgres://laurel@localhost/laurel \r\n  \r\n")
+        self.assertIn("Postgres on itself", self.init("\ufeffa.example=west\r", "b.example\r", "c.example", "--postgres=@url"))
+        self.assertRegex((self.output / "hosts/a.example/laurel.yaml").read_text(), 'zone: "west"\ncontrol: ".*/laurel"')
+        plan = self.output / "cluster.json"
+        text = plan.read_text()
+        for old, new, message in [('"laurel"', "8", ".settings.cluster must be text"), ('"zone"', '"x"', ".hosts[0].zone is missing"),
+                                  ('"west"', "west", "line ")]:
+            plan.write_text(text.replace(old, new))
+            self.assertIn(message, self.init(code=2))
+
     def test_secrets_are_private_and_never_replaced(self) -> None:
         self.assertIn("needs openssl", self.command("env", f"PATH={PROGRAMS}", "laurel", "cluster", "init", *HOSTS, DATABASE, code=5))
         self.init(*HOSTS, DATABASE, "--set=shards=8")
@@ -83,7 +97,7 @@ class Init(unittest.TestCase):
         self.assertLessEqual(before.items(), self.files("cluster-config/hosts").items())
 
     def test_names_and_ipv6_addresses_get_valid_files(self) -> None:
-        for hosts, check in [(["a.example", "b.example", "c.example"], "-verify_hostname"), (["::1", "[::2]", "::3"], "-verify_ip")]:
+        for hosts, check in [(["a.example", "b.example", "c.example"], "-verify_hostname"), (["::2", "[::3]", "::4"], "-verify_ip")]:
             self.init(*hosts, DATABASE, "--in-place", f"--directory=a b{check}", '--set=cluster-log-password=$a "b" \\ #é')
             host = self.folder / f"a b{check}/hosts" / hosts[0]
             run("openssl", "verify", "-x509_strict", "-CAfile", "cluster-ca.pem", check, hosts[0], "node.pem", cwd=host)
@@ -106,7 +120,7 @@ class Init(unittest.TestCase):
         self.assertNotIn("Creating the log", self.deploy())
 
     def test_only_changed_nodes_restart_and_systemd_accepts_the_units(self) -> None:
-        self.init(*HOSTS, DATABASE)
+        self.assertIn("must mount", self.init(*HOSTS, DATABASE, "--set=backup=/mnt/100% safe"))
         self.assertEqual(self.deploy("--create-log").count("systemctl restart laurel\n"), 3)
         self.init("127.0.0.5")
         self.assertEqual(self.deploy().count("systemctl restart laurel\n"), 1)
@@ -114,6 +128,7 @@ class Init(unittest.TestCase):
         self.assertEqual(self.deploy().count("systemctl restart laurel\n"), 4)
         self.assertIn("unknown host", self.deploy("--create", code=1))
         units = self.folder / HOSTS[0] / "etc/systemd/system"
+        self.assertIn('ReadWritePaths="-/mnt/100%% safe"', (units / "laurel.service.d/cluster.conf").read_text())
         service = (REPOSITORY / "deploy/systemd/laurel.service").read_text()
         (units / "laurel.service").write_text(service.replace("/usr/local/bin", str(PROGRAMS)))
         self.assertNotIn("laurel", self.command("systemd-analyze", "verify", "--man=no", *units.glob("*.service")))

@@ -39,6 +39,8 @@ package struct PostgresConfiguration: Sendable {
         }
     }
 
+    package var isLocal: Bool { Self.isHere(host) }
+
     /// Whether all hosts are this machine; libpq tries them in order. Sockets are directories, or names that begin with
     /// `@`.
     private static func isHere(_ hosts: String) -> Bool {

@@ -36,7 +36,7 @@ enum JSONFile {
     }
 
     /// `: line 2 can't be read`, with a cause that is hard to see.
-    private static func place(ofMistakeIn text: String) -> String {
+    static func place(ofMistakeIn text: String) -> String {
         let reason: String?
         do {
             _ = try JSONSerialization.jsonObject(with: Data(text.utf8), options: .fragmentsAllowed)

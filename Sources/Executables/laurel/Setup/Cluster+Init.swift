@@ -1,6 +1,7 @@
 import ArgumentParser
 import Foundation
 import HostProcess
+import SQLDatabases
 
 extension Cluster {
     struct Init: ParsableCommand {
@@ -37,7 +38,7 @@ extension Cluster {
             plan.settings.merge(try changes()) { $1 }
             try plan.check(replacing: previous)
             try output.write(plan)
-            report(plan, isNew: previous == nil)
+            try report(plan, isNew: previous == nil)
         }
 
         private func changes() throws -> [String: String] {
@@ -61,13 +62,13 @@ extension Cluster {
         private static func value(_ text: String) throws -> String {
             guard text.hasPrefix("@") else { return text }
             do {
-                return try TextFile.read(String(text.dropFirst())).trimmingCharacters(in: .newlines)
+                return try TextFile.read(String(text.dropFirst())).trimmingCharacters(in: .whitespacesAndNewlines)
             } catch {
                 throw Failure(.usage, error.description)
             }
         }
 
-        private func report(_ plan: ClusterPlan, isNew: Bool) {
+        private func report(_ plan: ClusterPlan, isNew: Bool) throws {
             let columns: [Column<ClusterPlan.Host>] = [
                 Column("host", \.address), Column("node", \.node), Column("nats", \.nats), Column("zone", \.zone),
             ]
@@ -78,6 +79,14 @@ extension Cluster {
             }
             if Set(plan.logHosts.map(\.zone)).count < ClusterPlan.logServerCount {
                 Output.complain("Two NATS servers share a zone, so the cluster doesn't survive the loss of that zone.")
+            }
+            if let folder = plan.backupDirectory {
+                Output.complain(
+                    "All hosts must mount the same \(folder), and the node's user must be able to write to it.")
+            }
+            if try plan.databases().contains(where: \.isLocal), !plan.hosts[0].isLoopback {
+                Output.complain(
+                    "Each host will look for Postgres on itself. Unless each runs a proxy, give the server's address.")
             }
             guard plan.inPlace else { return Output.say("Next: \(directory)/deploy\(isNew ? " --create-log" : "")") }
             Output.say(

@@ -28,10 +28,26 @@ struct ClusterDirectory {
             guard names.contains("hosts") || names.contains("deploy") else { return nil }
             throw Failure(.conflict, "\(path) has no cluster.json. Restore it, or choose an empty --directory.")
         }
+        var text = ""
         do {
-            return try JSONDecoder().decode(ClusterPlan.self, from: Data(TextFile.read(path + "/cluster.json").utf8))
+            text = try TextFile.read(path + "/cluster.json")
+            return try JSONDecoder().decode(ClusterPlan.self, from: Data(text.utf8))
         } catch {
-            throw Failure(.usage, "\(path)/cluster.json can't be used: \(error)")
+            throw Failure(.usage, "\(path)/cluster.json can't be used: \(Self.describe(error, in: text))")
+        }
+    }
+
+    private static func describe(_ error: any Error, in text: String) -> String {
+        func name(_ path: [any CodingKey]) -> String {
+            path.map { $0.intValue.map { "[\($0)]" } ?? ".\($0.stringValue)" }.joined()
+        }
+        switch error as? DecodingError {
+        case .keyNotFound(let key, let context): return "\(name(context.codingPath + [key])) is missing."
+        case .typeMismatch(let type, let context), .valueNotFound(let type, let context):
+            return
+                "\(name(context.codingPath)) \(type == String.self ? "must be text in quotes" : "has the wrong type")."
+        case .dataCorrupted: return "it isn't valid JSON\(JSONFile.place(ofMistakeIn: text))."
+        default: return "\(error)"
         }
     }
 
@@ -53,7 +69,7 @@ struct ClusterDirectory {
                     try authority.issue(for: host, as: "\(path)/\(folder)/node")
                 }
                 files["cluster-ca.pem"] = try TextFile.read(path + "/cluster-ca.pem")
-                if !plan.inPlace { files.merge(ServiceFiles.of(host)) { $1 } }
+                if !plan.inPlace { files.merge(ServiceFiles.of(host, backupDirectory: plan.backupDirectory)) { $1 } }
                 for (name, text) in files { try write(text, to: "\(folder)/\(name)") }
             }
             guard !plan.inPlace else { return }

@@ -1,6 +1,8 @@
 import Cryptography
+import Foundation
 import LaureldSettings
 import NIOCore
+import SQLDatabases
 
 /// A cluster's hosts, shared settings and secrets: the content of `cluster.json`, from which all settings files follow.
 ///
@@ -33,6 +35,16 @@ struct ClusterPlan: Codable {
 
     var logHosts: [Host] { hosts.filter { $0.nats != nil } }
 
+    var backupDirectory: String? { settings["backup"].flatMap { $0 == "off" || $0.contains("://") ? nil : $0 } }
+
+    func databases() throws -> [PostgresConfiguration] {
+        try ["control", "history"].filter { value(of: $0).hasPrefix("postgres") }.map { key in
+            do { return try PostgresConfiguration(url: value(of: key)) } catch {
+                throw Failure(.usage, "\(key): \(error).")
+            }
+        }
+    }
+
     /// Names the new hosts. A known host can only change its zone and settings.
     mutating func add(_ added: [Host], settings: [String: String]) throws {
         try Self.requireDistinct(added.map(\.address))
@@ -63,6 +75,12 @@ struct ClusterPlan: Codable {
         guard Set(hosts.map(\.isIPv6)).count == 1 else {
             throw Failure(.usage, "Give IPv6 addresses for all hosts, or for none.")
         }
+        if let local = hosts.first(where: \.isLoopback), !hosts.allSatisfy(\.isLoopback) {
+            throw Failure(.usage, "The other hosts can't reach \(local.address). Give its address on their network.")
+        }
+        guard hosts.contains(where: { $0.settings["cluster-weight"] != "0" }) else {
+            throw Failure(.usage, "All hosts would be gateways. Add those in a separate command.")
+        }
         try checkSettings()
         guard let previous else { return }
         for key in ["cluster", "shards", "cluster-log-groups"] + Self.secrets
@@ -75,6 +93,11 @@ struct ClusterPlan: Codable {
     private func checkSettings() throws {
         guard settings["control"]?.hasPrefix("postgres") == true, !value(of: "history").hasPrefix("sqlite") else {
             throw Failure(.usage, "The nodes share a database: give --postgres postgres://user:password@host/database.")
+        }
+        _ = try databases()
+        guard backupDirectory?.hasPrefix("/") ?? true else {
+            throw Failure(
+                .usage, "The hosts share one backup: give s3://bucket/path, or an absolute path that all mount.")
         }
         guard value(of: "cluster") != "off" else { throw Failure(.usage, "A cluster can't be named off.") }
         for key in Self.secrets where settings[key] == nil {
@@ -106,13 +129,17 @@ struct ClusterPlan: Codable {
 extension ClusterPlan.Host {
     /// Parses `host` or `host=zone`.
     init(argument: String) throws {
+        // `$(cat hosts.txt)` keeps the byte order mark and the carriage returns of a Windows file.
+        let argument = argument.trimmingPrefix("\u{FEFF}").trimmingCharacters(in: .whitespacesAndNewlines)
         self.init(address: argument.prefix { $0 != "=" }.lowercased())
         zone = String(argument.drop { $0 != "=" }.dropFirst())
         if address.hasPrefix("["), address.hasSuffix("]") { address = String(address.dropFirst().dropLast()) }
+        if isIPAddress { address = try SocketAddress(ipAddress: address, port: 0).ipAddress ?? address }
         try check()
     }
 
     var isIPAddress: Bool { !address.contains("%") && (try? SocketAddress(ipAddress: address, port: 0)) != nil }
+    var isLoopback: Bool { ["localhost", "::1"].contains(address) || isIPAddress && address.hasPrefix("127.") }
     var isIPv6: Bool { address.contains(":") }
 
     func endpoint(_ port: Int) -> String { isIPv6 ? "[\(address)]:\(port)" : "\(address):\(port)" }
@@ -124,7 +151,10 @@ extension ClusterPlan.Host {
     fileprivate func check() throws {
         let isName = address.wholeMatch(of: /([a-z0-9][a-z0-9-]*\.)*[a-z0-9][a-z0-9-]*/) != nil
         guard isIPAddress ? !["0.0.0.0", "::"].contains(address) : isName && address.contains(where: \.isLetter) else {
-            throw Failure(.usage, "'\(address)' isn't a host's name or IP address. Leave out the user and the port.")
+            throw Failure(
+                .usage,
+                "\(address.debugDescription) isn't a host's name or IP address. Separate hosts with spaces, and leave out users and ports."
+            )
         }
     }
 }

@@ -1,4 +1,5 @@
 import Foundation
+import HostProcess
 import LaureldSettings
 
 /// The settings files of one host's node and NATS server.
@@ -18,11 +19,17 @@ struct HostConfiguration {
     /// The files by name. Throws if a node would reject the settings.
     func files() throws -> [String: String] {
         let values = try defaults.merging(chosen) { $1 }.merging(derived()) { $1 }.sorted { $0.key < $1.key }
+        for (key, value) in values where value.contains(where: \.isNewline) {
+            throw Failure(.usage, "The value of \(key) has more than one line.")
+        }
         let settings: LaureldSettings.Settings
         do {
             settings = try SettingsReader.read(file: nil, environment: [:], flags: values)
         } catch {
             throw Failure(.usage, error.description.replacing("  --", with: "  "))
+        }
+        for address in settings.listeningAddresses where host.nats != nil && [4222, 6222].contains(address.port) {
+            throw Failure(.usage, "\(address.setting) can't use port \(address.port), because NATS does.")
         }
         let lines = try values.map { "\($0.key): \(try Self.quoted($0.value))" }
         var files = [

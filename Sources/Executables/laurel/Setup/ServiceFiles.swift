@@ -2,8 +2,9 @@
 ///
 /// Invariant: no installed file lets a node create the log. Only `start --create-log` does, for one start.
 enum ServiceFiles {
-    static func of(_ host: ClusterPlan.Host) -> [String: String] {
-        var files = ["install": install(on: host), "start": start, "cluster.conf": nodeUnit]
+    static func of(_ host: ClusterPlan.Host, backupDirectory: String?) -> [String: String] {
+        let unit = nodeUnit + (backupDirectory.map(access) ?? "")
+        var files = ["install": install(on: host), "start": start, "cluster.conf": unit]
         if host.nats != nil { files["laurel-nats.service"] = natsUnit }
         return files
     }
@@ -153,6 +154,12 @@ enum ServiceFiles {
         """#
 
     /// Extends the package's laurel.service.
+    /// The service's file system is read-only otherwise.
+    private static func access(to directory: String) -> String {
+        let path = directory.replacing("%", with: "%%").replacing(/["\\]/) { "\\\($0.output)" }
+        return "\nReadWritePaths=\"-\(path)\"\n\n[Unit]\nRequiresMountsFor=\"\(path)\""
+    }
+
     private static let nodeUnit = """
         \(HostConfiguration.heading)
         [Unit]

@@ -368,11 +368,12 @@ torture-cluster: cli ## Inject faults into a cluster under load (root): ROUNDS=1
 	$(build) $(release) --product laureld
 	python3 cluster/faults/play.py .build-release/release/laureld .build-nats/nats-server \
 		--pause-limit 1.5 --rounds $(ROUNDS) --log-rounds $(LOG_ROUNDS) --power-cuts $(POWER_CUTS) \
-		$(or $(ARGS),--fault pause-owner:rounds=20 --fault stop-owner:seconds=2,rounds=10 --fault cut-log:rounds=2 --fault fill)
+		$(or $(ARGS),--fault pause-owner:rounds=20 --fault stop-owner:seconds=2,rounds=10 --fault cut-log:rounds=2 \
+			--fault restart-log:rounds=5 --fault fill)
 	$(if $(ARGS),,python3 cluster/faults/play.py .build-release/release/laureld .build-nats/nats-server \
 		--shards 64 --boards 16 --pause-limit 1.5 --rounds 10 --fault crash-owner:rounds=5 --fault restart-owner:rounds=5)
 	$(if $(ARGS),,python3 cluster/faults/play.py .build-release/release/laureld .build-nats/nats-server \
-		--shards 64 --boards 256 --set cluster-hot-reads=2 --schedule cluster/faults/growing.yaml)
+		--shards 64 --boards 256 --pause-limit 1.5 --set cluster-hot-reads=2 --schedule cluster/faults/growing.yaml)
 
 drill: ## Play a fault for each alert on three nodes that Prometheus watches, and mend it by its runbook (root)
 	.ci/install $(packages) openssl postgresql prometheus python3 python3-pip util-linux

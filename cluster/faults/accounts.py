@@ -25,12 +25,12 @@ Document = dict[str, Any]
 Found = TypeVar("Found")
 
 
-def eventually(what: str, condition: Callable[[], Found | None], seconds: float = 120) -> Found:
+def eventually(what: str, condition: Callable[[], Found | None], seconds: float = 120, interval: float = 0.05) -> Found:
     end = time.monotonic() + seconds
     while not (found := condition()):
         if time.monotonic() > end:
             raise TimeoutError(f"timed out after {seconds} s, waiting until {what}")
-        time.sleep(0.05)
+        time.sleep(interval)
     return found
 
 

@@ -8,7 +8,6 @@ import re
 import shutil
 import ssl
 import subprocess
-import time
 from pathlib import Path
 from signal import SIGQUIT
 
@@ -103,6 +102,10 @@ class Deployment:
         self.processes[name].kill()
         self.processes[name].wait()
 
+    def terminate(self, name: str) -> None:
+        self.processes[name].terminate()
+        self.processes[name].wait(60)
+
     def cut_power(self) -> None:
         disks.cut_power(self.disks, [process for name, process in self.processes.items() if name != "postgres"])
 
@@ -129,15 +132,21 @@ class Deployment:
         return document if status in (200, 202) else {}
 
     def wait_until_balanced(self) -> None:
+        """Also waits for the followers: without them, the next fault would be a double one."""
+        settings = dict(setting.split("=", 1) for setting in self.options.set)
+        followers = min(int(settings.get("cluster-followers", 2)), len(self.hosts) - 1)
+
+        def is_settled(shard: Document) -> bool:
+            return shard["state"] == "owned" and shard["owner"] == shard["target"] and len(shard["followers"]) >= followers
+
         def is_balanced() -> bool:
-            time.sleep(0.3)
             if ended := {name: process.returncode for name, process in self.processes.items() if process.poll() is not None}:
                 raise ChildProcessError(f"processes have ended unexpectedly: {ended}")
             shards = self.admin("GET", "shards").get("items", [])
             is_spread = len({shard.get("owner") for shard in shards}) == min(self.shards, len(self.hosts))
-            return is_spread and all(shard["state"] == "owned" and shard["owner"] == shard["target"] for shard in shards)
+            return is_spread and all(map(is_settled, shards))
 
-        eventually("every node has its share of the shards", is_balanced)
+        eventually("every node has its share of the shards", is_balanced, interval=0.2)
 
     def claim(self) -> tuple[int, int]:
         """The epoch of the first shard's newest claim, and the node that logged it."""

@@ -31,9 +31,7 @@ class Faults:
 
     def restart_owner(self) -> Iterator[float]:
         owner, began = self.cluster.owner(), time.monotonic()
-        name = f"node-{owner + 1}"
-        self.cluster.signal(name, signal.SIGTERM)
-        self.cluster.processes[name].wait(60)
+        self.cluster.terminate(f"node-{owner + 1}")
         yield began
         self.cluster.start_node(owner)
 
@@ -49,8 +47,6 @@ class Faults:
 
     def pause_owner(self, milliseconds: int = 500) -> Iterator[float]:
         """A pause that is too short to be a death."""
-        # A node that has just come back may still be handed shards.
-        time.sleep(1)
         claim = self.cluster.claim()
         yield from self.stop_owner(milliseconds / 1000)
         time.sleep(1)
@@ -60,8 +56,7 @@ class Faults:
     def upgrade(self) -> Iterator[float]:
         """Starts one more node with the new program."""
         index, began = min(self.cluster.old), time.monotonic()
-        self.cluster.signal(f"node-{index + 1}", signal.SIGTERM)
-        self.cluster.processes[f"node-{index + 1}"].wait(60)
+        self.cluster.terminate(f"node-{index + 1}")
         self.cluster.old.remove(index)
         self.cluster.start_node(index)
         yield began
@@ -95,6 +90,13 @@ class Faults:
     def kill_log(self) -> Iterator[float]:
         leader, began = self.cluster.log_leader(), time.monotonic()
         self.cluster.kill(f"nats-{leader + 1}")
+        yield began
+        self.cluster.start_server(leader)
+        self.cluster.wait_until_current()
+
+    def restart_log(self) -> Iterator[float]:
+        leader, began = self.cluster.log_leader(), time.monotonic()
+        self.cluster.terminate(f"nats-{leader + 1}")
         yield began
         self.cluster.start_server(leader)
         self.cluster.wait_until_current()
@@ -169,3 +171,5 @@ class Faults:
 NAMES = [name.replace("_", "-") for name in dir(Faults) if not name.startswith("_")]
 # The faults in which a node ends and returns. `--pause-limit` applies to them.
 RESTARTS = {"kill-owner", "crash-owner", "restart-owner"}
+# The faults whose pauses are measured by probes.
+PROBED = RESTARTS | {"restart-log"}

@@ -86,7 +86,7 @@ def play(cluster: Deployment, load: accounts.Load, plan: Plan) -> dict[str, list
         load.wait_for(50)
         steps = getattr(faults, name.replace("-", "_"))(**terms)
         began = next(steps)
-        if name in faulty.RESTARTS:
+        if name in faulty.PROBED:
             taken = {"pause at the end": probes.longest_since(began)}
         else:
             taken = {"first acknowledged write": load.first_after(began)}
@@ -94,10 +94,10 @@ def play(cluster: Deployment, load: accounts.Load, plan: Plan) -> dict[str, list
         next(steps, None)
         cluster.wait_until_balanced()
         pause = probes.longest_since(began)
-        if name in faulty.RESTARTS:
+        if name in faulty.PROBED:
             taken["pause at the return"] = pause
-            if (longest := max(taken.values())) > cluster.options.pause_limit:
-                load.surprises.append(f"writes paused for {longest:.2f} s in round {number}")
+        if name in faulty.RESTARTS and (longest := max(taken.values())) > cluster.options.pause_limit:
+            load.surprises.append(f"writes paused for {longest:.2f} s in round {number}")
         for what, seconds in taken.items():
             times.setdefault(f"{name}, {what}", []).append(seconds)
         print(f"{number}/{len(plan)} {name}:", *(f"{what} {seconds:.2f} s," for what, seconds in taken.items()),

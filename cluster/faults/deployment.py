@@ -189,4 +189,5 @@ class Deployment:
             replicas = self.ask_log("INFO").get("cluster", {}).get("replicas", [])
             return len(replicas) == 2 and all(each.get("current") and not each.get("offline") for each in replicas)
 
-        eventually("the log's replicas are current", is_current)
+        # A deposed leader needs 2 s to discard each uncommitted append, and may have one for every shard.
+        eventually("the log's replicas are current", is_current, seconds=120 + 2 * self.shards, interval=0.25)

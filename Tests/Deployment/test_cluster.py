@@ -1,4 +1,4 @@
-"""A cluster's three commands under a real systemd. One machine is the first host, and runs the other two as transient units."""
+"""A cluster's three commands with real systemd and SSH. One machine is the first host, and runs the other two as transient units."""
 
 import shutil
 from pathlib import Path
@@ -6,14 +6,27 @@ from pathlib import Path
 from support import REPOSITORY, eventually, run
 from test_package import TARBALL, Machine
 
-DEPLOY = "SSH='sh /ssh' /cluster-config/deploy"
+DEPLOY = "SSH='ssh -l admin' /cluster-config/deploy"
+PACKAGES = ("openssh-server", "openssl", "sudo")
 
 
 class Cluster(Machine):
     def install(self) -> None:
         run("tar", "-xf", TARBALL, "-C", self.root / "opt", "--strip-components=1")
+        shutil.copy(REPOSITORY / ".build-nats/nats-server", self.root / "usr/local/bin")
+        self.download(*PACKAGES)
         self.boot()
+        self.shell("apt-get install --yes --no-install-recommends " + " ".join(PACKAGES))
         self.shell(self.shell("/opt/install").split("as root: ")[1])
+
+    def add_administrator(self) -> None:
+        self.shell("""
+            useradd --create-home admin
+            echo 'admin ALL=NOPASSWD: ALL' >/etc/sudoers.d/admin
+            ssh-keygen -t ed25519 -N '' -f /root/.ssh/id_ed25519
+            install -D -m 644 /root/.ssh/id_ed25519.pub /home/admin/.ssh/authorized_keys
+            ssh-keyscan 127.0.0.1 >/root/.ssh/known_hosts
+        """)
 
     def postgres(self) -> None:
         programs, data = max(Path("/usr/lib/postgresql").glob("*/bin")), self.folder / "postgres"
@@ -30,17 +43,15 @@ class Cluster(Machine):
             self.shell(f"systemd-run --collect --unit {unit}-{number} -p BindPaths={paths} -p TemporaryFileSystem=/var/lib {command}")
 
     def test_a_cluster_is_created_changed_and_never_gets_a_second_log(self) -> None:
-        for program in (REPOSITORY / ".build-nats/nats-server", Path("/usr/bin/openssl")):
-            shutil.copy(program, self.root / "usr/local/bin")
-        (self.root / "ssh").write_text('exec sh -c "$2"')
         self.install()
+        self.add_administrator()
         self.postgres()
         self.shell("unshare --net laurel cluster init 127.0.0.{1,2,3} --postgres postgres://laurel@127.0.0.1/postgres?sslmode=disable"
                    f" --directory /cluster-config --set shards=6 --set cluster-log-bytes={64 << 20}")
         self.others("nats", "nats-server -c /etc/laurel/nats.conf")
         self.assertIn("standalone node was stopped", self.shell(f"{DEPLOY} --create-log 127.0.0.1"))
         self.others("node", "laureld --config /etc/laurel/laurel.yaml --admin off")
-        eventually(lambda: self.shell("laurel doctor; laurel doctor | grep 'Live nodes: 3'"))
+        eventually(lambda: self.shell("ssh admin@127.0.0.1 sudo laurel doctor; laurel doctor | grep 'Live nodes: 3'"))
         self.quickstart("/usr/local")
 
         processes = "systemctl show --value --property MainPID laurel laurel-nats"

@@ -41,6 +41,14 @@ class Machine(Case):
         self.root.mkdir()
         run("tar", "-xf", DEBIAN, "-C", self.root)
 
+    def download(self, *packages: str) -> None:
+        """Fills apt's cache, because the booted machine has no network."""
+        for file in ("etc/hosts", "etc/resolv.conf"):
+            shutil.copy(Path("/", file), self.root / file)
+        run("chroot", self.root, "apt-get", "update")
+        for package in packages:
+            run("chroot", self.root, "apt-get", "install", "--yes", "--download-only", package)
+
     def boot(self) -> None:
         machine = self.start("machine", "systemd-nspawn", "--boot", "--register=no", "--keep-unit", "--private-network", "-D", self.root)
         self.init = eventually(lambda: run("pgrep", "--parent", str(machine.pid), "--exact", "systemd")).strip()
@@ -70,9 +78,7 @@ class Installation(Machine):
     def test_the_package_is_installed_upgraded_and_removed_and_the_data_stays(self) -> None:
         self.previous(self.root / "previous.deb")
         shutil.copy(PACKAGE, self.root / "new.deb")
-        for file in ("etc/hosts", "etc/resolv.conf"):
-            shutil.copy(Path("/", file), self.root / file)
-        run("chroot", self.root, "sh", "-ec", "apt-get update; for file in /*.deb; do apt-get install --yes --download-only $file; done")
+        self.download("/previous.deb", "/new.deb")
         self.boot()
 
         self.shell("apt-get install --yes /previous.deb")

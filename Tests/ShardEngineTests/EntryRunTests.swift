@@ -58,6 +58,22 @@ struct EntryRunTests {
         #expect(try runs.stateHash(of: runs.recovered(from: runs.generation)) == expected)
     }
 
+    @Test("are replayed from records that interleave sets, loaded or not", arguments: [3, 40])
+    func interleaved(setCount: Int) throws {
+        var random = SplitMix64(seed: 3)
+        let harness = ShardHarness(at: Timestamp(seconds: 1000))
+        for step in 1...3000 {
+            let member = [UInt8.random(in: 65...90, using: &random)]
+            let id = "set-\(Int.random(in: 0..<setCount, using: &random))"
+            _ = try enter([(member, Double(step % 7))], into: id, of: harness, asRun: false)
+            if step % 500 == 0 { harness.commit() }
+            if step == 1000 { harness.checkpoint() }
+        }
+        let expected = try harness.stateHash()
+        #expect(try harness.stateHash(of: harness.replayed()) == expected)
+        #expect(try harness.stateHash(of: harness.recovered(from: harness.generation)) == expected)
+    }
+
     @Test("leave a member that must be refused to single commands")
     func refused() throws {
         let harness = ShardHarness(at: Timestamp(seconds: 1000), asVersion1: true)

@@ -62,50 +62,75 @@ extension Shard {
         return leaderboard.account?.admits(entries: entries.count, storedBytes: storedBytes) ?? true
     }
 
-    /// Replays an operation, and the run that it begins. Precondition: its set is loaded, and `reader` is at its outcome.
+    /// Replays an operation and the new scores that follow it. Sets are independent, so the scores of each form runs even
+    /// if a pipeline has interleaved them. Precondition: the first set is loaded, and `reader` is at its outcome.
     func replayRun(from first: SetEntryOperation, _ reader: inout ByteReader) throws {
-        let set = SortedSet(leaderboard: residentLeaderboard(first.leaderboard))
+        var runs = [LoggedRun(of: residentLeaderboard(first.leaderboard))]
+        var (operation, index) = (first, 0)
+        while true {
+            runs[index].add(operation, rank: try reader.readVarint())
+            if runs[index].entries.count == Self.entryRunCountMax { try replay(&runs[index]) }
+            var ahead = reader
+            guard !ahead.isAtEnd, try ahead.read(UInt8.self) == OperationTag.setEntry.rawValue else { break }
+            operation = try SetEntryOperation(from: &ahead)
+            index = runs.indices.first { runs[$0].number == operation.leaderboard } ?? runs.count
+            if index == runs.count {
+                guard index < LoggedRun.openCountMax, case .resident(let set)? = leaderboards[operation.leaderboard],
+ set.draft == nil
+                else { break }
+                runs.append(LoggedRun(of: set))
+            }
+            reader = ahead
+        }
+        for index in runs.indices where !runs[index].entries.isEmpty { try replay(&runs[index]) }
+    }
+
+    /// Leaves the run empty.
+    private func replay(_ run: inout LoggedRun) throws {
+        let (set, bytes) = (run.set, run.bytes)
         guard set.isPlain else { throw ReplayError.outcomeDiffers("entry of a leaderboard that is no plain set") }
-        let run = try LoggedRun(from: first, &reader)
         try withUnsafeTemporaryAllocation(of: UInt32.self, capacity: Self.entryRunCountMax) { slots in
-            run.entries.withUnsafeBufferPointer { set.lookUp($0, in: run.bytes, into: slots) }
+            run.entries.withUnsafeBufferPointer { set.lookUp($0, in: bytes, into: slots) }
             for (index, entry) in run.entries.enumerated() {
                 let outcome = enter(
-                    UnsafeRawBufferPointer(rebasing: run.bytes[entry.member]),
+                    UnsafeRawBufferPointer(rebasing: bytes[entry.member]),
                     known: slots[index] == SortedSet.noSlot ? nil : slots[index], bits: entry.newScore!.bitPattern,
                     into: set.leaderboard)
                 guard let outcome, run.ranks[index] == UInt64(outcome.newRank) else {
-                    throw ReplayError.outcomeDiffers("place of an entry in leaderboard \(first.leaderboard)")
+                    throw ReplayError.outcomeDiffers("place of an entry in leaderboard \(run.number)")
                 }
             }
         }
+        run.entries.removeAll(keepingCapacity: true)
     }
 }
 
 /// A run as a record has it. Valid as long as the record's bytes.
 private struct LoggedRun {
-    /// From the first member to the end of the last.
-    let bytes: UnsafeRawBufferPointer
-    private(set) var entries: [SortedSet.Lookup] = []
-    private(set) var ranks: [UInt64] = []
+    /// How many sets have their runs collected at a time.
+    static let openCountMax = 16
 
-    init(from first: SetEntryOperation, _ reader: inout ByteReader) throws(ByteReader.Problem) {
+    let set: SortedSet
+    let number: UInt32
+    var entries: [SortedSet.Lookup] = []
+    private(set) var ranks = [UInt64](repeating: 0, count: Shard.entryRunCountMax)
+    private var firstMember: UnsafeRawPointer?
+
+    init(of leaderboard: Leaderboard) {
+        (set, number) = (SortedSet(leaderboard: leaderboard), leaderboard.number)
         entries.reserveCapacity(Shard.entryRunCountMax)
-        ranks.reserveCapacity(Shard.entryRunCountMax)
-        var operation = first
-        repeat {
-            let start = operation.member.baseAddress! - first.member.baseAddress!
-            entries.append(
-                SortedSet.Lookup(
-                    member: start..<start + operation.member.count, newScore: Double(bitPattern: operation.bits)))
-            ranks.append(try reader.readVarint())
-            var ahead = reader
-            guard entries.count < Shard.entryRunCountMax, !ahead.isAtEnd,
-                try ahead.read(UInt8.self) == OperationTag.setEntry.rawValue
-            else { break }
-            operation = try SetEntryOperation(from: &ahead)
-            if operation.leaderboard == first.leaderboard { reader = ahead }
-        } while operation.leaderboard == first.leaderboard
-        bytes = UnsafeRawBufferPointer(start: first.member.baseAddress, count: entries.last!.member.upperBound)
+    }
+
+    /// From the first member to the end of the last.
+    var bytes: UnsafeRawBufferPointer {
+        UnsafeRawBufferPointer(start: firstMember, count: entries.last?.member.upperBound ?? 0)
+    }
+
+    mutating func add(_ operation: SetEntryOperation, rank: UInt64) {
+        if entries.isEmpty { firstMember = operation.member.baseAddress }
+        let start = operation.member.baseAddress! - firstMember!
+        ranks[entries.count] = rank
+        entries.append(
+            SortedSet.Lookup(member: start..<start + operation.member.count, newScore: Double(bitPattern: operation.bits)))
     }
 }

@@ -20,9 +20,9 @@ struct CommitDelay<Member> {
     private var recordCount = 0
     private var spreadUntil = Duration.zero
 
-    private var limit: Duration { min(congestion * 8, Self.delayMax) }
+    private var limit: Duration { min(congestion * 10, Self.delayMax) }
     /// Pipelines have stopped arriving after a gap of this length.
-    var gap: Duration { limit / 8 }
+    var gap: Duration { limit / 10 }
 
     /// Adds a bulk record to the batch. False if it should be appended at once. Either way, `leave` must follow.
     mutating func enter(_ member: Member, at now: Duration) -> Bool {

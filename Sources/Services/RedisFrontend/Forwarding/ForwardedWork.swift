@@ -11,25 +11,35 @@ internal import ShardEngine
 final class ForwardedWork: ShardWork, @unchecked Sendable {
     typealias Ended = @Sendable (Result<CommandReplies, ServiceError>) -> Void
 
-    private let part: ShardPart
+    let project: String
+    let isChanging: Bool
+    let pipelinedCount: Int
+    /// Nil once only the replies are left.
+    private var part: ShardPart?
+    private var replies: CommandReplies?
     private let service: any SortedSetService
     private let ended: Ended
 
     init(_ part: ShardPart, _ service: any SortedSetService, _ ended: @escaping Ended) {
+        (project, isChanging, pipelinedCount) = (part.project, part.isChanging, part.pipelinedCount)
         self.service = service
         self.part = part
         self.ended = ended
     }
 
-    var project: String { part.project }
-    var cost: Int { part.cost }
-    var pipelinedCount: Int { part.pipelinedCount }
-    var isChanging: Bool { part.isChanging }
-    func touches(_ isMeant: (LeaderboardKey) -> Bool) -> Bool { part.touches(isMeant) }
-    func missing(in shard: Shard) -> [MissingPiece] { part.missing(in: shard) }
-    func run(_ step: ShardStep, into record: inout RecordBuilder) { part.run(step, into: &record) }
+    var cost: Int { part?.cost ?? 1 }
+    func touches(_ isMeant: (LeaderboardKey) -> Bool) -> Bool { part?.touches(isMeant) ?? false }
+    func missing(in shard: Shard) -> [MissingPiece] { part?.missing(in: shard) ?? [] }
+
+    func run(_ step: ShardStep, into record: inout RecordBuilder) {
+        guard let part else { return }
+        part.run(step, into: &record)
+        // Frees the commands while they are in the CPU's cache, instead of after the append.
+        if part.isDone, part.scripts == nil { (replies, self.part) = (part.repliesSoFar, nil) }
+    }
 
     func finish(_ result: Result<LogPosition, ServiceError>) {
+        guard let part else { return ended(result.map { _ in replies! }) }
         // The first command is a script that needs another key or more time.
         if case .success = result, part.doneCount == 0 { return part.startRound(as: self, service) }
         ended(result.map { _ in part.repliesSoFar })

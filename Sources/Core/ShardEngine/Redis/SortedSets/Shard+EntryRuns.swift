@@ -76,7 +76,7 @@ extension Shard {
             index = runs.indices.first { runs[$0].number == operation.leaderboard } ?? runs.count
             if index == runs.count {
                 guard index < LoggedRun.openCountMax, case .resident(let set)? = leaderboards[operation.leaderboard],
- set.draft == nil
+                    set.draft == nil
                 else { break }
                 runs.append(LoggedRun(of: set))
             }
@@ -131,6 +131,7 @@ private struct LoggedRun {
         let start = operation.member.baseAddress! - firstMember!
         ranks[entries.count] = rank
         entries.append(
-            SortedSet.Lookup(member: start..<start + operation.member.count, newScore: Double(bitPattern: operation.bits)))
+            SortedSet.Lookup(
+                member: start..<start + operation.member.count, newScore: Double(bitPattern: operation.bits)))
     }
 }

@@ -23,6 +23,8 @@ struct Route: Sendable {
     private var hopCount = 0
     /// Nil before the first wait, which most requests never need.
     private var backoff: Backoff?
+    /// Separate, so that a fail-over doesn't lengthen the wait after it, as when the old owner names this node.
+    private var ownerBackoff: Backoff?
     /// How often the request was sent to another node.
     private(set) var sendCount = 0
 
@@ -58,14 +60,14 @@ struct Route: Sendable {
                 let error = ServiceError.unavailable("no node owns the shard at the moment", retryAfter: 1)
                 // Nodes that name each other both work for nothing.
                 let isBounced = node != nil && owner != nil && owner != node
-                return wait(or: error, at: now, spread, atMost: isBounced ? Self.longestWait : Self.longestWaitForOwner)
+                return wait(or: error, at: now, spread, forOwner: !isBounced)
             }
             hopCount += 1
             sendCount += 1
             return .node(owner)
         // This node is starting or stopping: the client should ask another.
         case .unavailable where node == nil: return .fail(error)
-        case .unavailable: return wait(or: error, at: now, spread, atMost: Self.longestWaitForOwner)
+        case .unavailable: return wait(or: error, at: now, spread, forOwner: true)
         default: return wait(or: error, at: now, spread)
         }
     }
@@ -83,14 +85,14 @@ struct Route: Sendable {
     }
 
     private mutating func wait(
-        or error: ServiceError, at now: Duration, _ spread: Double, atMost: Duration = longestWait
+        or error: ServiceError, at now: Duration, _ spread: Double, forOwner: Bool = false
     ) -> Step {
         guard now < deadline else { return .fail(error) }
-        var backoff = backoff ?? Backoff(Self.firstWait...Self.longestWait)
-        let pause = backoff.next(jitter: spread)
-        self.backoff = backoff
+        var next = (forOwner ? ownerBackoff : backoff) ?? Backoff(Self.firstWait...Self.longestWait)
+        let pause = min(next.next(jitter: spread), forOwner ? Self.longestWaitForOwner : Self.longestWait)
+        if forOwner { ownerBackoff = next } else { backoff = next }
         hopCount = 0
-        return .wait(min(pause, atMost, deadline - now))
+        return .wait(min(pause, deadline - now))
     }
 }
 

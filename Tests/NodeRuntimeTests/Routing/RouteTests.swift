@@ -55,6 +55,13 @@ struct RouteTests {
         #expect(end == .fail(.unavailable("no node owns the shard at the moment", retryAfter: 1)))
     }
 
+    @Test("A request that has waited for a fail-over returns home quickly when the restarted owner sends it there")
+    func restartedOwner() {
+        var route = route()
+        for _ in 0..<20 { _ = route.step(after: .unavailable("down", retryAfter: 1), from: 2, at: .zero, spread: 1) }
+        #expect(route.step(after: .moved(to: 1), from: 2, at: .zero, spread: 1) == .wait(.milliseconds(20)))
+    }
+
     @Test("What may have been done is done again only if that makes no difference")
     func unknownOutcomes() {
         var once = route()

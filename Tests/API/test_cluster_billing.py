@@ -26,7 +26,7 @@ class BillingTest(ClusterTest):
         class Tracing(Handler):
             def api(self, path: str, text: str) -> None:
                 if path.endswith("/meter_events"):
-                    node = cluster.node_with_port(self.client_address[1], self.server.server_port)
+                    node = cluster.node_with_port(self.client_address[1], self.stripe.server.server_port)
                     reporters.update((tenant, node) for tenant in TENANTS if tenant in text)
                 super().api(path, text)
 

@@ -59,7 +59,7 @@ struct CommitDelayTests {
                 #expect(await node.start(work).end() == nil)
             case .otherProtocol: #expect(await node.start(.enter("bob")).end() == nil)
             case .read: #expect(await node.start(.count).end() == nil)
-            case .largeRecord: #expect(await node.start(TestWork(.enterMany(3000), pipelinedCount: 10)).end() == nil)
+            case .largeRecord: #expect(await node.start(TestWork(.enterMany(4500), pipelinedCount: 10)).end() == nil)
             case .handOver: #expect(await shard.handOver(to: nil))
             case .stop: break
             }

@@ -6,7 +6,7 @@ struct CommitDelay<Member> {
         case append([Member])
     }
 
-    static var delayMax: Duration { .milliseconds(100) }
+    static var delayMax: Duration { .milliseconds(200) }
     /// Bounds the bytes that the log's connections have to buffer.
     static var memberCountMax: Int { 256 }
 
@@ -20,9 +20,9 @@ struct CommitDelay<Member> {
     private var recordCount = 0
     private var spreadUntil = Duration.zero
 
-    private var limit: Duration { min(congestion * 10, Self.delayMax) }
+    private var limit: Duration { min(congestion * 20, Self.delayMax) }
     /// Pipelines have stopped arriving after a gap of this length.
-    var gap: Duration { limit / 10 }
+    var gap: Duration { limit / 20 }
 
     /// Adds a bulk record to the batch. False if it should be appended at once. Either way, `leave` must follow.
     mutating func enter(_ member: Member, at now: Duration) -> Bool {

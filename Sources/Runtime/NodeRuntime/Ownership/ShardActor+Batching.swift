@@ -6,9 +6,9 @@ internal import Synchronization
 struct BulkState {
     /// A pipeline with this many commands for one shard starts a bulk load, or keeps it going for `duration`.
     static let commandCountMin = 4
-    static let duration = Duration.milliseconds(250)
+    static let duration = Duration.milliseconds(500)
     /// A larger record gains little from growing further.
-    static let byteCountMax = 32 << 10
+    static let byteCountMax = 64 << 10
 
     var load: BulkLoad?
     var until = Duration.zero

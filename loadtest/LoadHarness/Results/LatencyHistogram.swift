@@ -18,9 +18,12 @@ package struct LatencyHistogram {
         histogram.record(value, count: UInt64(truncatingIfNeeded: count))
     }
 
-    package mutating func add(_ other: LatencyHistogram) { histogram.add(other.histogram) }
+    package mutating func add(_ other: LatencyHistogram) {
+        if count == 0 { self = other } else { histogram.add(other.histogram) }
+    }
 
-    package mutating func reset() { histogram.reset() }
+    /// Faster than the library's `reset`, whose loop isn't specialized.
+    package mutating func reset() { if count > 0 { histogram = Self.empty } }
 
     package var count: Int { Int(histogram.totalCount) }
 

@@ -29,8 +29,8 @@ final class CommandDefinition: Sendable {
         case string, hash, set, generic, server, transactions, connection, cluster, scripting
     }
 
-    /// A row of the table.
-    struct Row {
+    /// A row of the table. Debug builds fail to infer `Sendable` for it, because it contains itself through a tuple.
+    struct Row: Sendable {
         var arity: Int
         var flags: CommandFlags
         var categories: CommandCategories

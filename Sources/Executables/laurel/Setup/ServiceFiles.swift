@@ -153,13 +153,13 @@ enum ServiceFiles {
         rm -f "$etc/restart-needed"
         """#
 
-    /// Extends the package's laurel.service.
     /// The service's file system is read-only otherwise.
     private static func access(to directory: String) -> String {
         let path = directory.replacing("%", with: "%%").replacing(/["\\]/) { "\\\($0.output)" }
         return "\nReadWritePaths=\"-\(path)\"\n\n[Unit]\nRequiresMountsFor=\"\(path)\""
     }
 
+    /// Extends the package's laurel.service.
     private static let nodeUnit = """
         \(HostConfiguration.heading)
         [Unit]

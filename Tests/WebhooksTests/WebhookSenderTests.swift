@@ -346,6 +346,21 @@ final class WebhookSenderTests: Sendable {
         #expect(receiver.take().sorted() == ids(1...2))
     }
 
+    @Test("After a crash, retries wait only if the endpoint is still failing", arguments: [false, true])
+    func recoverySurvives(hasRecovered: Bool) async throws {
+        let key = makeEndpoint()
+        try await happen(1...2)
+        receiver.answer(nil)
+        var (round, next) = (WebhookSender.Round(), WebhookSender.Round())
+        try await work(sender(), &round)
+        #expect(receiver.take() == ids(1...1))
+        // The node stored the recovery, and crashed before it had sent the pending events.
+        if hasRecovered { try await history.setHealth(EndpointStanding.Health(), of: key) }
+        receiver.answer(200)
+        try await work(sender(), &next)
+        #expect(receiver.take() == (hasRecovered ? ids(1...2) : []))
+    }
+
     @Test("An endpoint gets only the types and leaderboards that it wants")
     func choice() async throws {
         _ = makeEndpoint("end_a", ["season.closed"])

@@ -147,6 +147,8 @@ extension EndpointPost.State {
             failingSince = standing.health.failingSince
             if let rest = standing.health.restsUntil { queue.rest(until: rest) }
             notedHealth = standing.health
+            // The previous sender may have stopped between the endpoint's recovery and the retries that it triggers.
+            if failingSince == nil { queue.recover() }
         } else if standing.revision != stored.revision {
             // A person wants it, and doesn't want to wait.
             queue.hurry()

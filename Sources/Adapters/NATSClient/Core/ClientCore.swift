@@ -219,6 +219,8 @@ package struct ClientCore {
 
     mutating func update(_ id: ConnectionID, _ body: (inout Connection) -> Void) {
         guard case .connected(var connection) = phase, connection.id == id else { return }
+        // With a second owner, appending to the parser's buffer would copy it.
+        phase = .idle
         body(&connection)
         phase = .connected(connection)
     }

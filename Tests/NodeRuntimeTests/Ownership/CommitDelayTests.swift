@@ -23,7 +23,7 @@ struct CommitDelayTests {
         #expect(members.count == CommitDelay<Int>.memberCountMax)
         var now = Duration.zero
         while true {
-            delay.arrivedAt = min(now, .milliseconds(lastArrival))
+            delay.noteArrival(ofCommands: 1, at: min(now, .milliseconds(lastArrival)))
             switch delay.decide(at: now) {
             case .wait(let time): now += time
             case .append(let batch):
@@ -32,6 +32,21 @@ struct CommitDelayTests {
                 return
             }
         }
+    }
+
+    @Test("A batch waits longer for missing commands, until the smaller load is the usual one")
+    func missingCommands() {
+        var delay = CommitDelay<Int>(appendsTaking: .seconds(1))
+        var now = Duration.zero
+        let waits = ([1000, 900] + Array(repeating: 500, count: 6)).map { count in
+            let start = now
+            for member in 1...3 { _ = delay.enter(member, at: now) }
+            delay.noteArrival(ofCommands: count, at: now)
+            while case .wait(let time) = delay.decide(at: now) { now += time }
+            for _ in 1...3 { delay.leave() }
+            return (now - start) / delay.gap
+        }
+        #expect(waits == [1, 1, 4, 4, 4, 4, 4, 1])
     }
 
     enum Interruption: CaseIterable { case neighbour, otherProtocol, read, largeRecord, handOver, stop }

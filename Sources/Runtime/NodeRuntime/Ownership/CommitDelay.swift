@@ -11,7 +11,12 @@ struct CommitDelay<Member> {
     static var memberCountMax: Int { 256 }
 
     /// When a pipeline last reached a shard.
-    var arrivedAt = Duration.zero
+    private var arrivedAt = Duration.zero
+    /// Commands in the open batch, and in the previous one while it is on its way.
+    private var openCount = 0
+    private var sentCount = 0
+    /// A decaying maximum of their sum, which is what the clients send before they all wait.
+    private var expectedCount = 0
     private(set) var members: [Member] = []
     private var openedAt = Duration.zero
     /// A moving average of the time by which appends exceed three times the fastest one.
@@ -23,18 +28,32 @@ struct CommitDelay<Member> {
     private var limit: Duration { min(congestion * 20, Self.delayMax) }
     /// Pipelines have stopped arriving after a gap of this length.
     var gap: Duration { limit / 20 }
+    /// While many commands are missing, their clients are probably waiting for another node's batch.
+    private var currentGap: Duration { openCount < expectedCount * 4 / 5 ? gap * 4 : gap }
+
+    mutating func noteArrival(ofCommands count: Int, at now: Duration) {
+        arrivedAt = now
+        openCount += count
+        expectedCount = max(expectedCount, sentCount + openCount)
+    }
 
     /// Adds a bulk record to the batch. False if it should be appended at once. Either way, `leave` must follow.
     mutating func enter(_ member: Member, at now: Duration) -> Bool {
         recordCount += 1
         if recordCount > 2 { spreadUntil = now + .seconds(1) }
-        guard limit > .zero, now < spreadUntil, members.count < Self.memberCountMax else { return false }
+        guard limit > .zero, now < spreadUntil, members.count < Self.memberCountMax else {
+            if members.isEmpty { openCount = 0 }
+            return false
+        }
         if members.isEmpty { openedAt = now }
         members.append(member)
         return true
     }
 
-    mutating func leave() { recordCount -= 1 }
+    mutating func leave() {
+        recordCount -= 1
+        if recordCount <= members.count { sentCount = 0 }
+    }
 
     /// - Parameter fastest: what disks and network take without a queue
     mutating func noteAppend(taking time: Duration, fastest: Duration) {
@@ -42,7 +61,11 @@ struct CommitDelay<Member> {
     }
 
     mutating func decide(at now: Duration) -> Verdict {
-        let due = min(arrivedAt + gap, openedAt + limit)
-        return now < due ? .wait(due - now) : .append(exchange(&members, with: []))
+        let due = min(arrivedAt + currentGap, openedAt + limit)
+        // The missing commands may arrive in the meantime.
+        if now < due { return .wait(min(due - now, gap)) }
+        sentCount = exchange(&openCount, with: 0)
+        expectedCount -= (expectedCount - sentCount) / 4
+        return .append(exchange(&members, with: []))
     }
 }

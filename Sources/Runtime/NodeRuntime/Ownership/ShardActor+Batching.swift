@@ -29,7 +29,7 @@ extension ShardActor {
             if bulk.load?.project == work.project { bulk.until = now + BulkState.duration }
         }
         guard now < bulk.until, let load = bulk.load, load.project == work.project else { return false }
-        load.delay.withLock { $0.arrivedAt = now }
+        load.delay.withLock { $0.noteArrival(ofCommands: count, at: now) }
         return true
     }
 

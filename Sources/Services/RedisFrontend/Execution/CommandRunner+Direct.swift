@@ -53,9 +53,7 @@ extension CommandRunner {
     ) -> Bool? {
         guard commands.count > 1, commands.allSatisfy({ $0.kind == .add }) else { return nil }
         let run = withUnsafeTemporaryAllocation(of: SortedSet.Lookup.self, capacity: commands.count) { entries in
-            for index in commands.indices {
-                entries[index] = SortedSet.Lookup(member: commands[index].member.range, newScore: commands[index].score)
-            }
+            for index in commands.indices { entries[index] = commands[index].entry }
             return shard.set(run: UnsafeBufferPointer(entries), in: bytes, of: set, into: &record)
         }
         guard run.count > 0 else { return nil }

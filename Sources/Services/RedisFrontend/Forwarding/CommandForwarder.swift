@@ -5,8 +5,9 @@ internal import RESP
 internal import ShardEngine
 
 /// Has commands run by the node that owns their keys, after this node has found that it doesn't.
-struct CommandForwarder: Sendable {
+final class CommandForwarder: Sendable {
     let routing: any ShardRouting
+    let jointRequests = PerEventLoop { JointRequests(on: $0) }
     private let background: BackgroundTasks
     private let execution: CommandExecution
 

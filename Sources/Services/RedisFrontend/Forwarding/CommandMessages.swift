@@ -106,6 +106,8 @@ struct CommandReplies: PeerMessage, Hashable {
     var count: Int { ends.count }
     var replies: [ByteBuffer] { bytes.slices(endingAt: ends) }
 
+    func start(of index: Int) -> Int { index == 0 ? 0 : ends[index - 1] }
+
     func write(to writer: inout ByteWriter) {
         writer.writeVarint(UInt64(ends.count))
         bytes.withUnsafeReadableBytes { bytes in

@@ -10,18 +10,30 @@ extension ShardPart {
     /// should try first.
     ///
     /// Precondition: the connection has taken all replies.
-    func forwardIfOwnedElsewhere() -> Bool {
+    func forwardIfOwnedElsewhere(with joint: JointRequests?) -> Bool {
         guard let routing = forwarder?.routing else { return false }
         let owner = isChanging ? routing.owner(at: place) : routing.owner(at: place, forReads: rest.count)
         // Stale reads can be served by this node.
         guard ageMax == nil, let owner else { return false }
-        return begin(at: owner)
+        return joint?.add(self, for: owner) == true || begin(at: owner)
     }
 
     /// Forwards commands of which none has run here. False if the server is stopping.
     func forward(after error: ServiceError) -> Bool {
         if case .moved(let owner?) = error, begin(at: owner) { return true }
         return startTask(after: error)
+    }
+
+    /// Sends the remaining commands to the owner, or ends the round if there are none.
+    func continueForwarding(to owner: UInt64) {
+        if !begin(at: owner) { retry(after: .moved(to: owner), from: nil) }
+    }
+
+    /// Leaves it to the route whether the commands may be sent again after a failed attempt.
+    func retry(after error: ServiceError, from owner: UInt64?) {
+        if startTask(after: error, from: owner) { return }
+        fail(error)
+        end()
     }
 
     /// False if it takes a task: nothing was sent then.
@@ -35,12 +47,9 @@ extension ShardPart {
         return forwarder.begin(nextCommands(), at: owner) { [self] result in
             switch result {
             case .success(let replies):
-                add(replies)
-                if !begin(at: owner) { end() }
-            case .failure(let error):
-                if startTask(after: error, from: owner) { return }
-                fail(error)
-                end()
+                add(replies, replies.ends.indices)
+                continueForwarding(to: owner)
+            case .failure(let error): retry(after: error, from: owner)
             }
         }
     }
@@ -61,7 +70,9 @@ extension ShardPart {
                 continue
             }
             do throws(ServiceError) {
-                add(try await forwarder.forward(nextCommands(), at: place, after: first?.error, from: first?.owner))
+                let replies = try await forwarder.forward(
+                    nextCommands(), at: place, after: first?.error, from: first?.owner)
+                add(replies, replies.ends.indices)
                 // For the next commands, this node is asked first.
                 first = nil
             } catch {
@@ -74,6 +85,13 @@ extension ShardPart {
     private func nextCommands() -> ForwardedCommands {
         var writer = ReplyWriter()
         writer.buffer.reserveCapacity(min(64 * rest.count, ForwardedCommands.byteCountMax))
+        let (count, isRepeatable) = writeNextCommands(to: &writer)
+        return ForwardedCommands(
+            CommandsRequest(project: project, version: version, writer), count: count, isRepeatable: isRepeatable)
+    }
+
+    /// Writes as many of the remaining commands as fit in a request.
+    func writeNextCommands(to writer: inout ReplyWriter) -> (count: Int, isRepeatable: Bool) {
         var count = 0
         var isRepeatable = true
         withContents { bytes, contents in
@@ -104,8 +122,7 @@ extension ShardPart {
             }
             writer.buffer.writeBytes(UnsafeRawBufferPointer(rebasing: bytes[piece]))
         }
-        return ForwardedCommands(
-            CommandsRequest(project: project, version: version, writer), count: count, isRepeatable: isRepeatable)
+        return (count, isRepeatable)
     }
 
     private func fail(_ error: ServiceError) {

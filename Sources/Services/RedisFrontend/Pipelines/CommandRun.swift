@@ -218,12 +218,14 @@ final class CommandRun: Deliverable, @unchecked Sendable {
         // Keeps the round open until every part has been handed over.
         pendingCount.store(1, ordering: .relaxed)
         let mayForward = forwarder != nil
+        let joint =
+            order.count < JointRequests.pipelineCountMin ? nil : eventLoop.flatMap { forwarder?.jointRequests[$0] }
         for (index, part) in parts.enumerated() where !part.isDone && part.isTaken {
             pendingCount.add(1, ordering: .relaxed)
             part.run = self
             if index < tours.count, let tour = tours[index] {
                 tour.start()
-            } else if !mayForward || !part.forwardIfOwnedElsewhere() {
+            } else if !mayForward || !part.forwardIfOwnedElsewhere(with: joint) {
                 if hasScripts { part.startRound(as: part, service) } else { service.enqueue(part, at: part.place) }
             }
         }

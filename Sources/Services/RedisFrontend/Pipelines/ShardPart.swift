@@ -256,8 +256,12 @@ final class ShardPart: ShardWork, @unchecked Sendable {
             replies: placeholder.take() ?? ReplyWriter(),
             replyByteCountMax: replyByteCountMax)
         swap(&runner.reply, &replies)
+        var mayInterleave =
+            commands.count >= CommandRunner.interleavedCountMin && keys.count > 1 && !step.hasBlockedClients
         repeat {
             if commands[doneCount].key >= 0 {
+                mayInterleave = mayInterleave && runInterleaved(&runner, &record)
+                if mayInterleave { continue }
                 // Blocked clients are served between any two commands.
                 runDirectCommands(countMax: step.hasBlockedClients ? 1 : Int.max, in: batch.bytes, &runner, &record)
             } else {
@@ -290,6 +294,20 @@ final class ShardPart: ShardWork, @unchecked Sendable {
             } catch {
                 runner.reply.error(error)
             }
+        }
+    }
+
+    /// Runs consecutive `ZADD`s to several keys. False if none has run.
+    private func runInterleaved(_ runner: inout CommandRunner, _ record: inout RecordBuilder) -> Bool {
+        rest.withUnsafeBufferPointer { rest in
+            let (count, start) = (CommandRunner.interleavedCount(in: rest), runner.reply.buffer.writerIndex)
+            guard count >= CommandRunner.interleavedCountMin,
+                let length = runner.addInterleaved(
+                    UnsafeBufferPointer(rebasing: rest[..<count]), keys, in: batch.bytes, &record)
+            else { return false }
+            doneCount += count
+            if keepsEnds { for number in 1...count { ends.append(start + number * length) } }
+            return true
         }
     }
 
@@ -394,13 +412,16 @@ final class ShardPart: ShardWork, @unchecked Sendable {
     }
 
     /// Adds the replies to the next commands.
-    func add(_ other: CommandReplies) {
+    func add(_ other: CommandReplies, _ indices: Range<Int>) {
+        let bytes = other.start(of: indices.lowerBound)..<other.start(of: indices.upperBound)
         if keepsEnds {
-            let start = replies.buffer.writerIndex
-            for end in other.ends { ends.append(start + end) }
+            let shift = replies.buffer.writerIndex - bytes.lowerBound
+            for index in indices { ends.append(shift + other.ends[index]) }
         }
-        replies.buffer.writeImmutableBuffer(other.bytes)
-        doneCount += other.count
+        other.bytes.withUnsafeReadableBytes {
+            _ = replies.buffer.writeBytes(UnsafeRawBufferPointer(rebasing: $0[bytes]))
+        }
+        doneCount += indices.count
     }
 
     /// Adds an error reply for each remaining command.
@@ -462,21 +483,5 @@ final class ShardPart: ShardWork, @unchecked Sendable {
         takenCount += 1
         if isTaken { clearReplies() }
         return true
-    }
-}
-
-/// The keys of a run's direct commands. Consecutive commands on the same key share an entry.
-struct KeyTable: Sendable {
-    private var references: [KeyReference] = []
-
-    subscript(index: Int32) -> KeyReference { references[Int(index)] }
-
-    mutating func reserve(_ count: Int) { references.reserveCapacity(count) }
-
-    mutating func removeAll() { references.removeAll(keepingCapacity: references.capacity <= 16) }
-
-    mutating func add(_ reference: KeyReference) -> Int32 {
-        references.append(reference)
-        return Int32(references.count - 1)
     }
 }

@@ -16,13 +16,17 @@ extension Shard {
         run entries: UnsafeBufferPointer<SortedSet.Lookup>, in bytes: UnsafeRawBufferPointer, of set: SortedSet,
         into record: inout RecordBuilder
     ) -> (count: Int, added: UInt32) {
+        guard admits(run: entries, of: set, record) else { return (0, 0) }
+        return (entries.count, self.set(admittedRun: entries, in: bytes, of: set, into: &record))
+    }
+
+    /// The same for some of the entries that `admits` has accepted in this step.
+    package func set(
+        admittedRun entries: UnsafeBufferPointer<SortedSet.Lookup>, in bytes: UnsafeRawBufferPointer, of set: SortedSet,
+        into record: inout RecordBuilder
+    ) -> UInt32 {
         precondition(entries.count <= Self.entryRunCountMax)
         let leaderboard = set.leaderboard
-        guard set.isPlain, !set.isAdopted, leaderboard.allTime.takesScoresOnly,
-            admitsAll(entries, in: leaderboard, record)
-        else {
-            return (0, 0)
-        }
         let (board, members, coding) = (leaderboard.allTime, leaderboard.members, leaderboard.rules.coding)
         return withUnsafeTemporaryAllocation(of: UInt32.self, capacity: Self.entryRunCountMax) { slots in
             set.find(entries, in: bytes, into: slots)
@@ -44,13 +48,16 @@ extension Shard {
                 changeCount += 1
             }
             if changeCount > 0 { noteChanges(ofEntries: changeCount, in: leaderboard) }
-            return (entries.count, added)
+            return added
         }
     }
 
-    private func admitsAll(
-        _ entries: UnsafeBufferPointer<SortedSet.Lookup>, in leaderboard: Leaderboard, _ record: borrowing RecordBuilder
+    /// Whether the set takes runs, and both its budget and the record have room for all these entries.
+    package func admits(
+        run entries: UnsafeBufferPointer<SortedSet.Lookup>, of set: SortedSet, _ record: borrowing RecordBuilder
     ) -> Bool {
+        let leaderboard = set.leaderboard
+        guard set.isPlain, !set.isAdopted, leaderboard.allTime.takesScoresOnly else { return false }
         var recordBytes = record.byteCount
         var storedBytes = entries.count * leaderboard.rules.entryBytes
         for entry in entries {
@@ -91,11 +98,17 @@ extension Shard {
         guard set.isPlain else { throw ReplayError.outcomeDiffers("entry of a leaderboard that is no plain set") }
         try withUnsafeTemporaryAllocation(of: UInt32.self, capacity: Self.entryRunCountMax) { slots in
             run.entries.withUnsafeBufferPointer { set.lookUp($0, in: bytes, into: slots) }
+            let leaderboard = set.leaderboard
+            let (board, members, coding) = (leaderboard.allTime, leaderboard.members, leaderboard.rules.coding)
+            let sharesBookkeeping = board.takesScoresOnly && savepoint == nil
+            defer { if sharesBookkeeping { noteChanges(ofEntries: run.entries.count, in: leaderboard) } }
             for (index, entry) in run.entries.enumerated() {
-                let outcome = enter(
-                    UnsafeRawBufferPointer(rebasing: bytes[entry.member]),
-                    known: slots[index] == SortedSet.noSlot ? nil : slots[index], bits: entry.newScore!.bitPattern,
-                    into: set.leaderboard)
+                let (member, bits) = (UnsafeRawBufferPointer(rebasing: bytes[entry.member]), entry.newScore!.bitPattern)
+                let known = slots[index] == SortedSet.noSlot ? nil : slots[index]
+                let outcome =
+                    sharesBookkeeping
+                    ? board.place(known ?? members.member(named: member), named: member, key: coding.key(ofBits: bits))
+                    : enter(member, known: known, bits: bits, into: leaderboard)
                 guard let outcome, run.ranks[index] == UInt64(outcome.newRank) else {
                     throw ReplayError.outcomeDiffers("place of an entry in leaderboard \(run.number)")
                 }

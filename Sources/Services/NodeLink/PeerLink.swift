@@ -1,3 +1,4 @@
+internal import Glibc
 internal import Logging
 internal import NIOCore
 internal import NIOPosix
@@ -175,7 +176,7 @@ final class PeerLink: @unchecked Sendable {
             .connect(host: address.host, port: address.port)
             .whenComplete { result in
                 switch result {
-                case .failure(let error): self.fail(attempt, "\(error)")
+                case .failure(let error): self.fail(attempt, Self.reason(for: error))
                 case .success(let channel):
                     switch self.state {
                     case .connecting(attempt): self.channel = channel
@@ -184,6 +185,17 @@ final class PeerLink: @unchecked Sendable {
                     }
                 }
             }
+    }
+
+    /// Without the node's address, since clients get it too.
+    static func reason(for error: any Error) -> String {
+        switch error {
+        case let error as NIOConnectionError:
+            error.connectionErrors.first.map { reason(for: $0.error) } ?? "its host name can't be resolved"
+        case let error as IOError: String(cString: strerror(error.errnoCode))
+        case ChannelError.connectTimeout: "connecting timed out"
+        default: "\(error)"
+        }
     }
 
     func greeting() -> ByteBuffer { PeerProtocol.greeting(configuration, to: configuration.meantNode ?? node) }
@@ -314,7 +326,7 @@ private final class LinkHandler: ChannelInboundHandler {
     }
 
     func errorCaught(context: ChannelHandlerContext, error: any Error) {
-        reason = "\(error)"
+        reason = PeerLink.reason(for: error)
         context.close(promise: nil)
     }
 }

@@ -146,6 +146,14 @@ extension OverSockets {
             }
         }
 
+        @Test("A refused connection is described without the node's address")
+        func refusedConnection() async throws {
+            let bootstrap = ClientBootstrap(group: MultiThreadedEventLoopGroup.singleton)
+            let connecting = bootstrap.connect(host: "127.0.0.1", port: try freePort())
+            let error = try await #require(throws: NIOConnectionError.self) { try await connecting.get() }
+            #expect(PeerLink.reason(for: error) == "Connection refused")
+        }
+
         @Test("Versions are agreed on: the highest that both speak, or a clear refusal")
         func versions() {
             var greeting = Greeting(versions: 1...3, cluster: "test", node: 1, meant: 2)

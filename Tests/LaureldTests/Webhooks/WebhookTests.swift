@@ -74,6 +74,18 @@ extension RealProcess {
             return ids
         }
 
+        /// Shows whether missing events wait for a retry, or were lost.
+        private func deliveryState(of laureld: Laureld) -> String {
+            let program =
+                "import sqlite3, sys; print([list(sqlite3.connect(sys.argv[1]).execute(q)) for q in sys.argv[2:]])"
+            let queries = [
+                "SELECT failing_since FROM history_endpoints",
+                "SELECT state, attempts, last_problem, COUNT(*) FROM history_deliveries GROUP BY 1, 2, 3",
+            ]
+            let command = ["/usr/bin/python3", "-c", program, laureld.dataDirectory + "/history.sqlite"] + queries
+            return (try? ChildProcess.run(command).text) ?? "the history can't be read"
+        }
+
         @Test("The libraries of receivers verify ten thousand requests, also while the secret is replaced")
         func verification() async throws {
             try await TemporaryDirectory.with { directory in
@@ -153,12 +165,13 @@ extension RealProcess {
                     return found.count >= last ? found : nil
                 }
                 var byteCount = 0
-                try eventually("all events came") { () -> Void? in
+                let arrival: Void? = try? eventually("all events came") { () -> Void? in
                     // Reading the list is slow, so it waits until the list stops growing.
                     let before = byteCount
                     byteCount = receiver.byteCount
                     return try byteCount == before && receiver.taken().count >= expected.count ? () : nil
                 }
+                try #require(arrival != nil, "events are missing: \(deliveryState(of: laureld))")
                 #expect(try Set(receiver.taken().keys) == expected)
                 #expect(try laureld.stop() == .exited(0))
                 try receiver.kill()

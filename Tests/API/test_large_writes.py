@@ -172,6 +172,16 @@ class OneNode(LargeTest):
 class ThreeNodes(LargeTest):
     kind = Nodes
 
+    def check_concurrent_pipelines(self) -> None:
+        """Together they fill one shard's record several times over."""
+        pipelines = [self.client(index % 3).pipeline(transaction=False) for index in range(12)]
+        for index, pipeline in enumerate(pipelines):
+            for _ in range(200):
+                pipeline.zincrby("crowded", 1, f"{index:02}" * 1000)
+        with ThreadPoolExecutor(len(pipelines)) as pool:
+            for replies in pool.map(lambda pipeline: pipeline.execute(), pipelines):
+                self.assert_same(replies, list(range(1, 201)))
+
     def test_large_writes_are_whole_through_any_node(self) -> None:
         scores = players(1000, 7)
         for index in range(3):
@@ -180,5 +190,6 @@ class ThreeNodes(LargeTest):
         for name in scores:
             transaction.hset(f"player:{name}", "level", 1)
         self.assert_same(transaction.execute(), [score for score in scores.values() for _ in range(2)] + [1] * len(scores))
+        self.check_concurrent_pipelines()
         self.check_kill(players(500, 100), "killed")
         self.assert_same([contents(self.client(2), key) for key in ("coins", "week", "{k}0")], [scores] * 3)

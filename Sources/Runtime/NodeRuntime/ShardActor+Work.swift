@@ -26,9 +26,10 @@ extension ShardActor: @preconcurrency WorkReceiver {
         return state.isLent ? nil : ValueLookahead(scanPlace: scanPlace, in: .passUnretained(shard))
     }
 
-    /// Runs work whose turn has come. If it must wait for the disk, a reload or a hold, it is attempted again later.
-    func attempt(_ work: any ShardWork, at place: ShardPlace) {
+    /// Runs work whose turn has come. If it must wait for room, the disk, a reload or a hold, it is attempted again later.
+    func attempt(_ work: any ShardWork, at place: ShardPlace, mayWaitForRoom: Bool = true) {
         let isChanging = work.isChanging
+        if isChanging, mayWaitForRoom, mustWaitForRoom(work) { return waitForRoom(work, at: place) }
         if !isChanging {
             // Memory is being reloaded. Writes are refused until then.
             if state.isReloading { return attempt(work, at: place, after: []) }

@@ -56,6 +56,7 @@ actor ShardActor {
     /// Commands on their way to the log, and the answers that wait for them.
     var commits: CommitQueue
     var bulk = BulkState()
+    var backlog: WriteBacklog?
     /// Set while the open record may enter the log only together with records of other shards.
     var tie: RecordTie?
     /// The first record that wasn't durable when metrics were taken last, and since when that is known.

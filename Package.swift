@@ -235,6 +235,8 @@ let package = Package(
             swiftSettings: shared),
 
         .target(name: "DirectSockets", path: "Sources/Ports/DirectSockets", swiftSettings: shared),
+        .target(
+            name: "ConnectionErrors", dependencies: nio, path: "Sources/Ports/ConnectionErrors", swiftSettings: shared),
         .target(name: "TaskGroups", path: "Sources/Ports/TaskGroups", swiftSettings: shared),
 
         // Adapters: the world.
@@ -258,8 +260,8 @@ let package = Package(
         .target(
             name: "ObjectStorage",
             dependencies: [
-                "Admission", "Cryptography", "Leaderboards", "ObjectStores", "Randomness", nioCore, nioPosix, tls,
-                .product(name: "AsyncHTTPClient", package: "async-http-client"),
+                "Admission", "ConnectionErrors", "Cryptography", "Leaderboards", "ObjectStores", "Randomness", nioCore,
+                nioPosix, tls, .product(name: "AsyncHTTPClient", package: "async-http-client"),
                 .product(name: "NIOHTTP1", package: "swift-nio"),
             ], path: "Sources/Adapters/ObjectStorage", swiftSettings: shared),
         .target(
@@ -269,7 +271,7 @@ let package = Package(
             name: "UringLog", dependencies: ["CommitLogs", "Leaderboards", "LogRecords", "CUring", "CIntrinsics"],
             path: "Sources/Adapters/UringLog", swiftSettings: rawMemory),
         .target(
-            name: "UringSockets", dependencies: ["CUring", "DirectSockets", logging] + nio,
+            name: "UringSockets", dependencies: ["CUring", "DirectSockets", "TaskGroups", logging] + nio,
             path: "Sources/Adapters/UringSockets",
             swiftSettings: rawMemory),
         .target(
@@ -297,7 +299,7 @@ let package = Package(
             ],
             path: "Sources/Adapters/BackupFiles", swiftSettings: shared),
         .target(
-            name: "RedisMigration", dependencies: ["HTTPConventions", "RESP", tls] + nio,
+            name: "RedisMigration", dependencies: ["ConnectionErrors", "HTTPConventions", "RESP", tls] + nio,
             path: "Sources/Adapters/RedisMigration", swiftSettings: shared),
         .target(
             name: "ScoreFiles",
@@ -329,7 +331,8 @@ let package = Package(
         .target(
             name: "NATSClient",
             dependencies: [
-                "Randomness", tls, "Cryptography", logging, heap, .product(name: "NIOTLS", package: "swift-nio"),
+                "ConnectionErrors", "Randomness", tls, "Cryptography", logging, heap,
+                .product(name: "NIOTLS", package: "swift-nio"),
             ] + nio,
             path: "Sources/Adapters/NATSClient", swiftSettings: shared),
         .target(
@@ -470,8 +473,8 @@ let package = Package(
         .target(
             name: "NodeLink",
             dependencies: [
-                "Leaderboards", "NodeCalls", "RESP", "Randomness", "Regions", "ShardModel", lifecycle, logging, nioCore,
-                nioPosix, tls, .product(name: "NIOExtras", package: "swift-nio-extras"),
+                "ConnectionErrors", "Leaderboards", "NodeCalls", "RESP", "Randomness", "Regions", "ShardModel",
+                lifecycle, logging, nioCore, nioPosix, tls, .product(name: "NIOExtras", package: "swift-nio-extras"),
             ],
             path: "Sources/Services/NodeLink", swiftSettings: shared),
 
@@ -717,7 +720,8 @@ let package = Package(
             ],
             swiftSettings: shared),
         .testTarget(
-            name: "UringSocketsTests", dependencies: ["DirectSockets", "UringSockets", "TestSupport", logging] + nio,
+            name: "UringSocketsTests",
+            dependencies: ["DirectSockets", "TaskGroups", "UringSockets", "TestSupport", logging] + nio,
             swiftSettings: shared),
         .testTarget(
             name: "CheckpointStoresTests",
@@ -807,8 +811,8 @@ let package = Package(
                 "AccessSupport", "BackupFiles", "CheckpointStores", "CommitLogs", "ControlPlane", "EventDocuments",
                 "Feeds", "Histories", "InMemoryPorts", "Leaderboards", "LogRecords", "LoggingSupport", "NodeCalls",
                 "NodeLink", "NodeRuntime", "Placement", "RESP", "RedisFrontend", "RegionalServices", "Regions",
-                "Routing", "ShardEngine", "ShardModel", "TLSCertificates", "TestSupport", lifecycle, logging, nioCore,
-                nioPosix,
+                "Routing", "ShardEngine", "ShardModel", "TLSCertificates", "TestSupport", "ConnectionErrors", lifecycle,
+                logging, nioCore, nioPosix,
             ],
             swiftSettings: shared),
         .testTarget(

@@ -1,4 +1,4 @@
-internal import Glibc
+internal import ConnectionErrors
 internal import Logging
 internal import NIOCore
 internal import NIOPosix
@@ -149,7 +149,7 @@ final class PeerLink: @unchecked Sendable {
         state = .connecting(attempt)
         guard let address = directory.address(of: node) else { return fail(attempt, "its address is not known") }
         guard configuration.security.admits(host: address.host) else {
-            return fail(attempt, "\(address.host) isn't on this machine, and there are no certificates")
+            return fail(attempt, "it isn't on this machine, and there are no certificates")
         }
         eventLoop.scheduleTask(in: .seconds(configuration.greetingSeconds)) {
             if case .connecting(attempt) = self.state { self.fail(attempt, "it sent no greeting in time") }
@@ -176,7 +176,7 @@ final class PeerLink: @unchecked Sendable {
             .connect(host: address.host, port: address.port)
             .whenComplete { result in
                 switch result {
-                case .failure(let error): self.fail(attempt, Self.reason(for: error))
+                case .failure(let error): self.fail(attempt, ConnectionFailure(error).description)
                 case .success(let channel):
                     switch self.state {
                     case .connecting(attempt): self.channel = channel
@@ -185,17 +185,6 @@ final class PeerLink: @unchecked Sendable {
                     }
                 }
             }
-    }
-
-    /// Without the node's address, since clients get it too.
-    static func reason(for error: any Error) -> String {
-        switch error {
-        case let error as NIOConnectionError:
-            error.connectionErrors.first.map { reason(for: $0.error) } ?? "its host name can't be resolved"
-        case let error as IOError: String(cString: strerror(error.errnoCode))
-        case ChannelError.connectTimeout: "connecting timed out"
-        default: "\(error)"
-        }
     }
 
     func greeting() -> ByteBuffer { PeerProtocol.greeting(configuration, to: configuration.meantNode ?? node) }
@@ -326,7 +315,7 @@ private final class LinkHandler: ChannelInboundHandler {
     }
 
     func errorCaught(context: ChannelHandlerContext, error: any Error) {
-        reason = PeerLink.reason(for: error)
+        reason = ConnectionFailure(error).description
         context.close(promise: nil)
     }
 }

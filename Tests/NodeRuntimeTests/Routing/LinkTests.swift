@@ -1,3 +1,4 @@
+import ConnectionErrors
 import Foundation
 import Logging
 import NIOCore
@@ -151,7 +152,7 @@ extension OverSockets {
             let bootstrap = ClientBootstrap(group: MultiThreadedEventLoopGroup.singleton)
             let connecting = bootstrap.connect(host: "127.0.0.1", port: try freePort())
             let error = try await #require(throws: NIOConnectionError.self) { try await connecting.get() }
-            #expect(PeerLink.reason(for: error) == "Connection refused")
+            #expect(ConnectionFailure(error).description == "Connection refused")
         }
 
         @Test("Versions are agreed on: the highest that both speak, or a clear refusal")

@@ -1,6 +1,5 @@
-internal import Glibc
+internal import ConnectionErrors
 internal import NIOCore
-internal import NIOPosix
 internal import NIOTLS
 
 /// Reports the events of one connection to the shell.
@@ -31,19 +30,8 @@ final class ClientHandler: ChannelInboundHandler {
     }
 
     func errorCaught(context: ChannelHandlerContext, error: any Error) {
-        reason = Self.describe(error)
+        reason = ConnectionFailure(error).description
         context.close(promise: nil)
-    }
-
-    /// Why a connection failed, for operators.
-    static func describe(_ error: any Error) -> String {
-        if let error = error as? NIOConnectionError {
-            return error.connectionErrors.first.map { describe($0.error) } ?? "the host name can't be resolved"
-        }
-        if let error = error as? IOError { return String(cString: strerror(error.errnoCode)) }
-        let text = "\(error)"
-        return text.contains("CERTIFICATE_VERIFY_FAILED")
-            ? "its certificate has expired, or isn't signed by a trusted authority" : text
     }
 
     func channelInactive(context: ChannelHandlerContext) {

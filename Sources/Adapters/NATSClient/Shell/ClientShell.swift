@@ -1,3 +1,4 @@
+internal import ConnectionErrors
 internal import Logging
 internal import NIOCore
 internal import NIOPosix
@@ -138,7 +139,7 @@ final class ClientShell {
             .hop(to: eventLoop)
             .assumeIsolated()
             .whenComplete { result in
-                if case .failure(let error) = result { bound.value.handle(.lost(id, ClientHandler.describe(error))) }
+                if case .failure(let error) = result { bound.value.handle(.lost(id, "\(ConnectionFailure(error))")) }
             }
     }
 

@@ -1,5 +1,6 @@
 import Admission
 import AsyncHTTPClient
+import ConnectionErrors
 import NIOCore
 import NIOHTTP1
 import NIOPosix
@@ -74,11 +75,7 @@ final class AWSTransport: Sendable {
             if timeouts.contains(error) { return "it timed out" }
             if error == .remoteConnectionClosed { return "the server closed the connection" }
         }
-        if let error = error as? NIOConnectionError {
-            return error.connectionErrors.first.map { "\($0.error)" } ?? "the host name can't be resolved"
-        }
-        let text = "\(error)"
-        return text.contains("CERTIFICATE_VERIFY_FAILED")
-            ? "its certificate is expired or isn't signed by a trusted authority; see AWS_CA_BUNDLE" : text
+        let failure = ConnectionFailure(error)
+        return failure.description + (failure == .untrustedCertificate ? "; see AWS_CA_BUNDLE" : "")
     }
 }

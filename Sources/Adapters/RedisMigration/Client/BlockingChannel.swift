@@ -1,3 +1,4 @@
+import ConnectionErrors
 import Foundation
 import NIOCore
 import NIOPosix
@@ -25,11 +26,9 @@ final class BlockingChannel: Sendable {
                 }
             }
         do { channel = try bootstrap.connect(host: endpoint.host, port: endpoint.port).wait() } catch {
-            let attempts = (error as? NIOConnectionError)?.connectionErrors
-            if attempts?.isEmpty == true { throw RedisProblem("There is no host \(endpoint.host).") }
-            let code = ((attempts?.first?.error ?? error) as? IOError)?.errnoCode ?? ETIMEDOUT
-            throw RedisProblem(
-                "\(endpoint.name) can't be reached: \(String(cString: strerror(code))).", isDisconnection: true)
+            let failure = ConnectionFailure(error)
+            if failure == .unknownHost { throw RedisProblem("There is no host \(endpoint.host).") }
+            throw RedisProblem("\(endpoint.name) can't be reached: \(failure).", isDisconnection: true)
         }
     }
 
@@ -60,7 +59,7 @@ final class BlockingChannel: Sendable {
         let advice =
             if error is NIOSSLExtraError {
                 "Its certificate is for another name."
-            } else if "\(error)".contains("CERTIFICATE_VERIFY_FAILED") {
+            } else if ConnectionFailure(error) == .untrustedCertificate {
                 "Its certificate has expired, or isn't signed by a trusted authority (--ca-file names others)."
             } else if endpoint.tls != nil {
                 "It may need a client certificate (--cert-file), or redis:// if it doesn't use TLS."

@@ -1,9 +1,12 @@
 import Leaderboards
 import NodeCalls
-import NodeRuntime
+import Placement
+import ShardEngine
 import ShardModel
 import Synchronization
 import Testing
+
+@testable import NodeRuntime
 
 /// What a project may have counts over all shards of a node.
 @Suite("Budgets of a node", .timeLimit(.minutes(20)))
@@ -91,6 +94,40 @@ struct BudgetTests {
                     == .refused(.planLimit(what: "leaderboards", limit: 2)))
             _ = try await node.delete(keys[0])
             _ = try await node.create(keys[2], .points())
+        }
+    }
+
+    @Test(
+        "entries and bytes in other shards count before the next count",
+        arguments: [PlanLimits(entriesMax: 50), PlanLimits(storedBytesMax: 5000)])
+    func entryBurst(limits: PlanLimits) async throws {
+        let place = NodePlace(shardCount: 8)
+        let plans = Plans()
+        place.limits = plans
+        plans.set(limits, of: "p")
+        try await place.run { node async throws in
+            for key in LeaderboardKey.spread(over: 8) { #expect(await node.start(.enterMany(40), key).end() == nil) }
+            let holdings = try await node.usage(of: "p").value.holdings
+            if let limit = limits.entriesMax { #expect(holdings.entries == limit) }
+            if let limit = limits.storedBytesMax { #expect((limit / 2...limit).contains(holdings.storedBytes)) }
+        }
+    }
+
+    @Test("a follower's shard keeps counting while a thread applies its records")
+    func lent() async throws {
+        let place = ClusterPlace(shardCount: 1)
+        let (owner, follower) = (place.member(1), place.member(2, limits: Plans()))
+        owner.membership.believe(alive: [1])
+        follower.membership.believe(alive: [1, 2])
+        let environment = follower.node.environment
+        try await place.run(owner, follower) {
+            try await place.pass { (await problem { try await owner.node.create(.a, .points()) }) == nil }
+            try await owner.node.add("ann")
+            try await place.pass { environment.budgets.budget(of: "p")?.used.entries == 1 }
+            await environment.table.all[0].borrow()
+            await place.pass(.seconds(3))
+            #expect(environment.budgets.budget(of: "p")?.used.entries == 1)
+            await environment.table.all[0].endLending()
         }
     }
 

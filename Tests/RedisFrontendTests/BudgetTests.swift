@@ -1,6 +1,7 @@
 import Leaderboards
 import ShardEngine
 import ShardModel
+import Synchronization
 import Testing
 
 @testable import RedisFrontend
@@ -35,6 +36,22 @@ struct BudgetTests {
         #expect(shard.replies("ZADD s XX 9 a 9 c 9 d", "ZSCORE s a") == ":0 $1 9")
         #expect(shard.replies("ZADD s 9 c 8 c", "ZCARD s") == ":1 :3")
         #expect(shard.replies("ZADD u 9 a 9 b", "EXISTS u") == "\(refusal) :0")
+    }
+
+    @Test("A command that was admitted ends although other shards fill the plan meanwhile", arguments: [false, true])
+    func overtaken(isMoving: Bool) {
+        let shard = ShardOfCommands()
+        let total = Mutex(Holdings())
+        shard.shard.budgets = { _ in Budget(PlanLimits(entriesMax: 5)) }
+        shard.shard.tallies = { _ in
+            ProjectTally(
+                report: { _ in total.withLock { $0.entries = 5 } }, total: { total.withLock { $0 } },
+                isOutdated: { isMoving })
+        }
+        #expect(shard.replies("ZADD s 1 a 2 b 3 c") == ":3")
+        shard.shard.beginStep()
+        #expect(shard.replies("ZADD s 4 d").hasPrefix(isMoving ? ":1" : "-LIMIT"))
+        #expect(shard.replies("ZADD s 4 a") == ":0")
     }
 
     @Test("A command that replaces a key is checked before it deletes anything, and RENAME is free")

@@ -59,6 +59,8 @@ package final class Shard {
     package var untoldMove: UInt64? = 0
     /// Returns the budget of a project that has no account here yet. Set by the owner of the shard.
     package var budgets: (@Sendable (_ project: String) -> Budget?)?
+    /// Returns the tally of a project whose plan caps its entries or stored bytes. Set by the owner of the shard.
+    package var tallies: (@Sendable (_ project: String) -> ProjectTally)?
     /// Whether records may contain operations that version 1 doesn't support. False while nodes with that version
     /// follow the shard. Set by the owner of the shard.
     package var mayUseNewOperations = true

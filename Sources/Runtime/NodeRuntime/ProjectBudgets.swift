@@ -13,10 +13,8 @@ package protocol ProjectLimits: Sendable {
 
 /// The unused part of each project's plan, counted over all shards about once a second.
 ///
-/// Between two counts each shard knows what was left, and what it has used of that itself. So a project that writes to
-/// several shards at once can exceed its limit by what it creates within about a second, and never by more than what
-/// was left, once for each further shard. After the next count it can create nothing more.
-/// The number of leaderboards changes rarely enough to be exact: see `LeaderboardCounts`.
+/// Between two counts, `LiveHoldings` and `LeaderboardCounts` follow the shards that the node has in memory. A project can
+/// exceed its limit by what other event loops add during one step, and by what other nodes add until this one learns of it.
 ///
 /// A count covers only the projects of shards that have changed, unless the plans have changed.
 final class ProjectBudgets: Sendable {
@@ -34,6 +32,7 @@ final class ProjectBudgets: Sendable {
     private let plans: (any ProjectLimits)?
     private let counts = Mutex(Counts())
     fileprivate let leaderboards = LeaderboardCounts()
+    fileprivate let live = LiveHoldings()
     let shared = SharedHoldings()
 
     init(_ plans: (any ProjectLimits)?) { self.plans = plans }
@@ -58,9 +57,13 @@ final class ProjectBudgets: Sendable {
 
     func recount(_ shards: [Int]) { counts.withLock { $0.reported.formUnion(shards) } }
 
-    /// Replaces the count of a shard. Returns the projects that it has or had.
-    fileprivate func update(_ shares: Shares, ofShard number: Int, at stamp: HoldingsStamp) -> [String] {
+    /// Replaces the count of a shard, or keeps it until the next one if `shares` is nil. Returns the changed projects.
+    fileprivate func update(_ shares: Shares?, ofShard number: Int, at stamp: HoldingsStamp) -> [String] {
         counts.withLock { counts in
+            guard let shares else {
+                counts.shards[number].stamp = nil
+                return []
+            }
             let old = exchange(&counts.shards[number], with: (stamp, shares)).shares
             for (project, share) in old {
                 counts.sums[project, default: Holdings()] += Holdings(
@@ -86,9 +89,11 @@ extension ProjectBudgets {
     func limit(_ shard: Shard, in table: ShardTable) {
         if isUnlimited { return }
         let counter = leaderboards.counter(for: shard.id)
-        shard.countLeaderboards { [shared, weak table] project, count, limit in
-            counter(project, count, limit) || table.map { shared.isOutdated(by: $0.layout) } ?? false
+        let isOutdated: @Sendable () -> Bool = { [shared, weak table] in
+            table.map { shared.isOutdated(by: $0.layout) } ?? false
         }
+        shard.countLeaderboards { counter($0, $1, $2) || isOutdated() }
+        shard.tallies = { [live, id = shard.id] in live.tally(of: $0, in: id, isOutdated: isOutdated) }
         shard.budgets = { self.budget(of: $0) }
         shard.setBudgets { self.budget(of: $0) }
     }
@@ -136,13 +141,16 @@ extension ShardActor {
 
     var holdings: ProjectBudgets.Shares { state.isLent || modulus == nil ? [] : shard.holdings }
 
-    fileprivate func countHoldings() -> ProjectBudgets.Shares {
+    /// Nil while a thread applies records, unless the last count may have keys that have moved since.
+    fileprivate func countHoldings() -> ProjectBudgets.Shares? {
         let shared = environment.budgets.shared
+        if state.isLent, !shared.isAfterMove { return nil }
         let shares = role == .vacant ? shared.shares(ofShard: Int(id.number)) : holdings
         if environment.ownership != nil, !state.isLent {
             shared.publish(role == .owner ? shares : nil, ofShard: Int(id.number))
         }
         environment.budgets.leaderboards.replace(shares, of: id)
+        environment.budgets.live.replace(shares, of: id)
         return shares
     }
 

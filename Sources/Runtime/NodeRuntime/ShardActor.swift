@@ -230,6 +230,7 @@ actor ShardActor {
     /// Lets `body` evaluate commands into the open record. Returns the number of the record that its answers depend on.
     func step(_ body: (inout RecordBuilder) -> Void) -> UInt64 {
         stepCount &+= 1
+        shard.beginStep()
         let wasOpen = commits.hasRecord
         var builder = commits.take() ?? makeRecord()
         body(&builder)

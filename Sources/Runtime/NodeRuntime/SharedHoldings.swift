@@ -36,6 +36,9 @@ final class SharedHoldings: Sendable {
         }
     }
 
+    /// Whether keys have moved between shards within the last few counts.
+    var isAfterMove: Bool { state.withLock { $0.ignoredCount > 0 } }
+
     /// Whether keys may have moved between shards since the last count.
     func isOutdated(by layout: ShardLayout) -> Bool {
         layout.isDividing || layout != state.withLock { $0.layout ?? layout }

@@ -68,7 +68,7 @@ final class ClusterPlace: Sendable {
     func member(
         _ number: UInt64, terms own: LeaseTerms? = nil, clock wall: (any NodeClock)? = nil, isMirror: Bool = false,
         on other: InMemoryCommitLog? = nil, logger kept: Logger? = nil, orders: ToldOrders? = nil,
-        feed: NodeFeed? = nil, hotReads: Int = 0, scrubInterval: Duration? = nil
+        feed: NodeFeed? = nil, hotReads: Int = 0, scrubInterval: Duration? = nil, limits: (any ProjectLimits)? = nil
     ) -> Member {
         let id = NodeID(number)
         var configuration = NodeConfiguration()
@@ -98,7 +98,7 @@ final class ClusterPlace: Sendable {
         cluster.isMirror = isMirror
         let node = Node(
             configuration: configuration, cluster: cluster, store: store, clock: wall ?? clock,
-            eventLoops: MultiThreadedEventLoopGroup.singleton, feed: feed, logger: logger)
+            eventLoops: MultiThreadedEventLoopGroup.singleton, limits: limits, feed: feed, logger: logger)
         node.use(wires.links(of: number, node))
         rumours.set(id, .alive)
         return Member(

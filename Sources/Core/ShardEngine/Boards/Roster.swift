@@ -13,6 +13,8 @@ final class Roster {
     private(set) var countedBytes = 0
     /// Before that, nothing is due in unlisted leaderboards; nil if unknown.
     var dueBound: Timestamp?
+    /// Counts calls of `Shard.beginStep`.
+    var stepNumber: UInt64 = 0
 
     /// Number of leaderboards that stay unfolded even in a busy shard. Small, because there are hundreds of shards, but
     /// enough for those in use.

@@ -21,6 +21,10 @@ struct Allowance {
     private(set) var ceiling = Holdings(leaderboards: .max, entries: .max, storedBytes: .max)
     /// Why no leaderboard can be created, if a soft limit is reached.
     private(set) var excess: Refusal?
+    /// Whether entries or stored bytes have a hard limit.
+    private(set) var isCapped = false
+    /// `ceiling`, less what other shards had added when a step first needed it.
+    private var narrowed: (step: UInt64, ceiling: Holdings)?
 
     init() {}
 
@@ -32,11 +36,27 @@ struct Allowance {
             excess = Self.excess(budget)
             return
         }
-        ceiling.entries = Self.ceiling(own.entries, limits.entriesMax, used: budget.used.entries)
-        ceiling.storedBytes = Self.ceiling(own.storedBytes, limits.storedBytesMax, used: budget.used.storedBytes)
+        isCapped = limits.entriesMax != nil || limits.storedBytesMax != nil
+        ceiling = narrowedCeiling(own: own, used: budget.used)
     }
 
-    mutating func lift() { (ceiling, limits.leaderboardsMax) = (Allowance().ceiling, nil) }
+    mutating func lift() { (ceiling, limits.leaderboardsMax, isCapped) = (Allowance().ceiling, nil, false) }
+
+    /// The ceiling by the running total. It stays the same during a step.
+    mutating func ceiling(inStep step: UInt64, own: Holdings, _ tally: ProjectTally) -> Holdings {
+        if let narrowed, narrowed.step == step { return narrowed.ceiling }
+        let current = narrowedCeiling(own: own, used: tally.total())
+        narrowed = (step, current)
+        return current
+    }
+
+    private func narrowedCeiling(own: Holdings, used: Holdings) -> Holdings {
+        Holdings(
+            leaderboards: ceiling.leaderboards,
+            entries: min(ceiling.entries, Self.ceiling(own.entries, limits.entriesMax, used: used.entries)),
+            storedBytes: min(
+                ceiling.storedBytes, Self.ceiling(own.storedBytes, limits.storedBytesMax, used: used.storedBytes)))
+    }
 
     private static func excess(_ budget: Budget) -> Refusal? {
         let (limits, used) = (budget.limits, budget.used)
@@ -58,16 +78,26 @@ struct Allowance {
 }
 
 extension UsageAccount {
-    /// Whether the plan has room for this much more.
+    /// How far the holdings may grow in this step.
+    @inline(__always)
+    var ceiling: Holdings {
+        guard allowance.isCapped, let tally else { return allowance.ceiling }
+        return allowance.ceiling(inStep: roster.stepNumber, own: holdings, tally)
+    }
+
+    /// Whether the plan surely has room for this much more.
     @inline(__always)
     func admits(entries: Int, storedBytes: Int) -> Bool {
-        holdings.entries <= allowance.ceiling.entries - entries
-            && holdings.storedBytes <= allowance.ceiling.storedBytes - storedBytes
+        let ceiling = ceiling
+        return holdings.entries <= ceiling.entries - entries
+            && holdings.storedBytes <= ceiling.storedBytes - storedBytes
     }
 
     /// Throws if the plan has no room for this growth. Anything that doesn't grow is allowed, even above the limit.
     func require(_ growth: Holdings) throws(Refusal) {
-        let (ceiling, limits) = (allowance.ceiling, allowance.limits)
+        let fits = admits(entries: max(0, growth.entries), storedBytes: max(0, growth.storedBytes))
+        let ceiling = fits || tally?.isOutdated() != true ? ceiling : allowance.ceiling
+        let limits = allowance.limits
         if growth.leaderboards > 0, holdings.leaderboards > ceiling.leaderboards - growth.leaderboards {
             throw .planLimit(what: "leaderboards", limit: limits.leaderboardsMax ?? .max)
         }

@@ -13,7 +13,7 @@ extension Shard {
     /// Sets the budgets of all projects.
     package func setBudgets(_ budget: (_ project: String) -> Budget?) {
         for account in usage.all {
-            account.allowance = budget(account.project).map { Allowance($0, own: account.holdings) } ?? Allowance()
+            set(budget(account.project), of: account)
             followPause(of: account)
         }
     }
@@ -22,9 +22,17 @@ extension Shard {
     package func setBudgets(of projects: [String: Budget]) {
         let accounts = projects.count < usage.count ? projects.keys.compactMap { usage[$0] } : Array(usage.all)
         for account in accounts {
-            if let budget = projects[account.project] { account.allowance = Allowance(budget, own: account.holdings) }
+            if let budget = projects[account.project] { set(budget, of: account) }
             followPause(of: account)
         }
+    }
+
+    /// Lets other shards' growth count. It doesn't within a step, so that a command which was admitted runs to its end.
+    package func beginStep() { usage.roster.stepNumber &+= 1 }
+
+    private func set(_ budget: Budget?, of account: UsageAccount) {
+        account.allowance = budget.map { Allowance($0, own: account.holdings) } ?? Allowance()
+        account.tally = account.allowance.isCapped ? account.tally ?? tallies?(account.project) : nil
     }
 
     private func followPause(of account: UsageAccount) {
@@ -39,7 +47,7 @@ extension Shard {
     func account(of project: String) -> UsageAccount {
         if let account = usage[project] { return account }
         let account = usage.account(of: project)
-        if let budget = budgets?(project) { account.allowance = Allowance(budget, own: account.holdings) }
+        if let budget = budgets?(project) { set(budget, of: account) }
         return account
     }
 

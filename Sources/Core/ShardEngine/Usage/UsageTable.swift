@@ -8,6 +8,7 @@ final class UsageAccount {
     /// The sum over the project's leaderboards in this shard.
     var holdings = Holdings() {
         didSet {
+            if let tally, holdings != oldValue { tally.report(holdings) }
             guard holdings.leaderboards != oldValue.leaderboards, allowance.limits.leaderboardsMax != nil else {
                 return
             }
@@ -16,6 +17,8 @@ final class UsageAccount {
     }
     /// How much the holdings may grow. Never affects anything stored or hashed.
     var allowance = Allowance()
+    /// Nil unless the plan caps entries or stored bytes.
+    var tally: ProjectTally?
     /// The shard's roster, where leaderboards report that they are in use.
     let roster: Roster
     /// Users whom the project hides everywhere. Nil if it never has.

@@ -153,6 +153,11 @@ class Failover(JobsTest):
         coordinator = self.cluster.administer("GET /cluster/jobs")["items"][0]["node_name"]
         self.assertIn(f"gold {dedicated} default", service)
         self.assertIn(f"{coordinator} runs the cluster-wide jobs", service)
+        self.assertIn("Pool gold has one node", service)
+        self.assertRegex(service, r"began to move the tenant \S+ to pool gold")
+        names = sorted(node["name"] for node in self.cluster.administer("GET /nodes")["items"])
+        self.assertEqual(re.findall(r"Drain (\S+)\?", service), names)
+        self.assertIn(f"Name {names[0]} State", service)
         self.assertIn("Its data is on pool gold", customer)
         for subject in ["payments", *PROJECTS]:
             self.assertIn(f"{subject} {dedicated}", customer)

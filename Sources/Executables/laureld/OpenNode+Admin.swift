@@ -106,6 +106,7 @@ extension OpenNode {
 
     private var pageSettings: DashboardResponder.Settings {
         var settings = DashboardResponder.Settings(now: { SystemClock().now() }, random: DataDirectory.randomBytes)
+        settings.nodeName = context.settings.nodeName
         settings.panels = context.settings.grafanaPanels
         settings.address = { [servedAddress] in servedAddress.text }
         settings.dashboardURL = dashboardURL

@@ -16,6 +16,7 @@ extension DashboardResponder {
         package var firstKeys: [String: String] = [:]
         /// Addresses of panels that the page Service shows in frames.
         package var panels: [String] = []
+        package var nodeName = ""
         /// Nil if single sign-on is off.
         package var singleSignOn: RelyingParty?
         /// Reads the files that members import.

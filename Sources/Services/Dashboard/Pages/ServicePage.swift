@@ -50,10 +50,11 @@ struct ServicePage: DashboardPage {
             let words = AuditWords.ofAction[change.note.action] ?? change.note.action
             var name = names[change.note.target] ?? change.note.target
             if change.note.action == "player.forget" { name = String(name.prefix { $0 != "/" }) }
-            let doubt = change.note.detail == "outcome unknown" ? " (outcome unknown)" : ""
+            var detail = change.note.action == "tenant.move" ? " \(change.note.detail)" : ""
+            if change.note.detail == "outcome unknown" { detail = " (outcome unknown)" }
             let target: HTML? = name.isEmpty ? nil : " <bdi>\(name)</bdi>"
             return
-                "<li><time datetime=\"\(change.at.description)\">\(Words.whenShort(change.at, now))</time> <span><strong>\(actor)</strong> \(words)\(target)\(doubt)</span></li>"
+                "<li><time datetime=\"\(change.at.description)\">\(Words.whenShort(change.at, now))</time> <span><strong>\(actor)</strong> \(words)\(target)\(detail)</span></li>"
         }
         return frame(
             "Service", in: "Service",
@@ -74,7 +75,7 @@ struct ServicePage: DashboardPage {
     private func nodes(_ report: ServiceReport) -> HTML? {
         guard let cluster = report.cluster, !cluster.listed.isEmpty else { return nil }
         let shardCount = Double(cluster.listed.reduce(0) { $0 + $1.shardCount(.owner) })
-        let rows: [HTML] = cluster.listed.map { node in
+        let rows: [HTML] = report.nodes.map { node in
             let badge: HTML? =
                 node.member.state == .alive ? nil : " <span class=\"badge bad\">\(node.member.state.rawValue)</span>"
             let place = [node.member.zone, node.member.version].filter { !$0.isEmpty }.joined(separator: ", ")
@@ -88,7 +89,7 @@ struct ServicePage: DashboardPage {
                 <td class="act">\(action)</td></tr>
                 """
         }
-        let dialogs: [HTML] = cluster.listed.filter { !cluster.isDrained($0) }.map { node in
+        let dialogs: [HTML] = report.nodes.filter { !cluster.isDrained($0) }.map { node in
             """
             <dialog id="drain-\(node.numberText)" class="dialog" aria-labelledby="drain-\(node.numberText)-title">
               <form method="post" action="/service"><input type="hidden" name="do" value="drain"><input type="hidden" name="node" value="\(node.numberText)">
@@ -106,7 +107,7 @@ struct ServicePage: DashboardPage {
     }
 
     private func pools() -> HTML? {
-        let nodes = Dictionary(grouping: report.cluster?.listed ?? [], by: \.member.pool)
+        let nodes = Dictionary(grouping: report.nodes, by: \.member.pool)
         let pools = Set(nodes.keys).union(report.tenantsByPool.keys).subtracting([""])
         if pools.isEmpty { return nil }
         let rows: [HTML] = pools.sorted().map { pool in

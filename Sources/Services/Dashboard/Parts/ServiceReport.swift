@@ -22,11 +22,13 @@ struct ServiceReport {
         let (administration, call) = (context.admin, context.call)
         let readiness = await context.service.readiness()
         var report = Self(figures: [("State", readiness.text), ("Shards", "\(context.service.shardCount)")])
+        report.figures.insert(("Name", context.dashboard.settings.nodeName), at: 0)
         if readiness != .ready { report.problems.append("This node is \(readiness.text).") }
         report.add(try administration.backupHealth(call))
         if administration.isClustered {
             report.add(try await administration.status(call))
             report.tenantsByPool = try administration.tenantsByPool(call)
+            report.checkPools()
         }
         do {
             let (status, gaps) = try await administration.historyStatus(call)
@@ -42,6 +44,24 @@ struct ServiceReport {
             report.problems.append("There are earlier anomalies too. laurel anomalies list prints them.")
         }
         return report
+    }
+
+    /// The cluster's nodes by name, with node-2 before node-10.
+    var nodes: [NodeSight] {
+        func order(_ name: String) -> (String, Int, String) { (name.filter { !$0.isNumber }, name.count, name) }
+        return (cluster?.listed ?? []).sorted { order($0.member.displayName) < order($1.member.displayName) }
+    }
+
+    private mutating func checkPools() {
+        guard let cluster else { return }
+        let serving = cluster.listed.filter { $0.member.isPresent && $0.member.weight > 0 && !cluster.isDrained($0) }
+        for pool in tenantsByPool.keys.sorted() where !pool.isEmpty {
+            switch serving.count(where: { $0.member.pool == pool }) {
+            case 0: problems.append("Pool \(pool) has no node in service, so its customers use the shared nodes.")
+            case 1: problems.append("Pool \(pool) has one node, so its shards have no follower.")
+            default: break
+            }
+        }
     }
 
     private mutating func add(_ backup: BackupHealth) {

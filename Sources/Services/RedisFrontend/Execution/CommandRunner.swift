@@ -185,7 +185,7 @@ extension CommandError {
         CommandError("ERR the reply would have more than \(max) entries, the maximum: request a smaller range")
     }
     static func tooMuchAtOnce(_ byteCountMax: Int) -> CommandError {
-        CommandError("ERR one command can change at most \(byteCountMax) bytes of members: split it")
+        CommandError("ERR one command can change at most \(byteCountMax) bytes of members or values: split it")
     }
     static let memberLength = CommandError("ERR a member has at most 65536 bytes, and 1 to 255 in a leaderboard")
     static let notNumber = CommandError("ERR resulting score is not a number (NaN)")

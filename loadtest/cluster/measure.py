@@ -163,7 +163,7 @@ class Load:
         self.options = options
         self.number = 0
 
-    def start(self, target, key, name, prepared=False, **scenario):
+    def start(self, target, key, name, prepared=False, flags=(), **scenario):
         self.number += 1
         path = os.path.join(self.options.directory, f"run-{self.number}")
         with open(path + ".yaml", "w") as file:
@@ -171,7 +171,7 @@ class Load:
             values = {"name": name, "seed": self.number, "boards": 1, "mix": "{update: 1}", "arrivals": "closed", "connections": 1,
                       "preload": 0, "pipeline": 1, "seconds": self.options.seconds, **scenario}
             file.write(SCENARIO.format(**values) + (f"rate: {scenario['rate']}\n" if "rate" in scenario else ""))
-        command = [self.options.laurel_load, "run", path + ".yaml", "--target", target, "--key", "@" + key, "--report", path]
+        command = [self.options.laurel_load, "run", path + ".yaml", "--target", target, "--key", "@" + key, "--report", path, *flags]
         if prepared:
             command.append("--skip-preparation")
         return path, subprocess.Popen(command, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True)
@@ -202,9 +202,10 @@ def idle(place, load, name, nodes=1):
 
 def updates(places, load, name):
     """Updates a second to several nodes at once. Places: of Redis listeners, with their key."""
-    shape = {"boards": 96, "connections": 16, "pipeline": 500}
-    started = [load.start(f"redis://127.0.0.1:{port}", key, name, **shape) for port, key in places]
-    return sum(load.result(one)["all"]["perSecond"] for one in started)
+    first, *others = (f"redis://127.0.0.1:{port}" for port, _ in places)
+    # A repeated request often changes nothing, and then isn't a durable update.
+    flags = [f"--distinct={min(load.options.seconds, 20) * 1_000_000}", *(f"--node={other}" for other in others)]
+    return load.run(first, places[0][1], name, flags=flags, boards=96, connections=16 * len(places), pipeline=500)["all"]["perSecond"]
 
 
 def place_figures(place, load, options, nodes):

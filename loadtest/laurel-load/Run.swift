@@ -16,14 +16,26 @@ struct Run: ParsableCommand {
     var core: Int?
     @Flag(help: "Use the leaderboards and members of an earlier run.")
     var skipPreparation = false
+    @Option(help: "Another node of the target's cluster. The nodes share the connections.")
+    var node: [String] = []
+    @Option(help: "Prepare this many requests, and stop rather than repeat one.")
+    var distinct: Int?
 
     func run() throws {
         let target = try targetOptions.resolved()
         let scenario = try scenarioOptions.resolved()
+        let others = try node.map(targetOptions.resolved(at:))
+        guard others.allSatisfy({ $0.wire == target.wire }) else {
+            throw ValidationError("--node needs the same protocol as --target")
+        }
+        let distinctMax = RequestPool.distinctCountMax(scenario)
+        guard 1...distinctMax ~= distinct ?? 1 else { throw ValidationError("--distinct is 1 to \(distinctMax)") }
         if let core { try Cores.pin(to: core) }
         Interruption.listen()
         let display = ProgressDisplay()
-        let result = try LoadRun(scenario, target) { display.show($0) }.run(
+        var load = LoadRun(scenario, target) { display.show($0) }
+        (load.otherNodes, load.distinctCount) = (others, distinct)
+        let result = try load.run(
             prepares: !skipPreparation, metrics: metrics.map { try Target($0.replacing(/\/metrics$/, with: "")) })
         display.finish()
         let markdown = MarkdownReport(result).text

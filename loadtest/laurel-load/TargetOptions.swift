@@ -10,9 +10,11 @@ struct TargetOptions: ParsableArguments {
     @Flag(help: "Allow a server on another machine. Only use it with permission.")
     var allowRemote = false
 
-    func resolved() throws -> Target {
+    func resolved() throws -> Target { try resolved(at: target) }
+
+    func resolved(at address: String) throws -> Target {
         do {
-            let target = try Target(self.target, keys: try key.map(Keys.read))
+            let target = try Target(address, keys: try key.map(Keys.read))
             try target.check(allowsRemote: allowRemote)
             return target
         } catch {

@@ -54,6 +54,28 @@ extension RealProcess {
             try redis.stop()
         }
 
+        @Test("Several nodes share the connections, and distinct requests are sent once")
+        func nodes() throws {
+            let directory = try TemporaryDirectory()
+            defer { directory.remove() }
+            let (one, other) = (try RedisServer(directory: directory.path), try RedisServer(directory: directory.path))
+            let target = ["--target", "redis://127.0.0.1:\(one.port)"]
+            let report = try run(
+                target + ["--node", "redis://127.0.0.1:\(other.port)", "--distinct", "25"],
+                scenario: "mix: {enter: 1}\nconnections: 3\npipeline: 10\nduration: 600", in: directory)
+            #expect(report.all.count == 25)
+            let counts = try [one, other].map {
+                try ChildProcess.run(["redis-cli", "-p", "\($0.port)", "ZCARD", "lb"])
+            }
+            #expect(counts.map { $0.text.filter(\.isNumber) } == ["15", "10"])
+            for (flag, value) in [("--node", "http://127.0.0.1:\(other.port)"), ("--distinct", "0")] {
+                let (status, text) = try LaurelLoad.run(["run", directory.path + "/short.yaml", flag, value] + target)
+                #expect(status != .exited(0) && text.contains("Error: \(flag)"), "\(text)")
+            }
+            try one.stop()
+            try other.stop()
+        }
+
         @Test("Every operation, in an open loop, against laureld over both of its protocols")
         func laurel() throws {
             let directory = try TemporaryDirectory()

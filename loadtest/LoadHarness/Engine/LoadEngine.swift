@@ -19,7 +19,7 @@ package protocol LoadDriver<Reader> {
 ///
 /// A request costs its share of a send and a receive, without allocations and copies.
 package final class LoadEngine<Reader: ReplyReader> {
-    package let target: Target
+    private let targets: [Target]
     package let connections: UnsafeMutablePointer<Connection<Reader>>
     package let count: Int
     private let epoll: Int32
@@ -30,9 +30,11 @@ package final class LoadEngine<Reader: ReplyReader> {
     private static var eventCountMax: Int { 512 }
 
     /// Doesn't connect yet.
-    /// - Parameter depth: the maximum of pending requests on a connection.
-    package init(_ target: Target, connections count: Int, depth: Int) {
-        self.target = target
+    /// - Parameters:
+    ///   - others: more nodes, which get connections in turn.
+    ///   - depth: the maximum of pending requests on a connection.
+    package init(_ target: Target, and others: [Target] = [], connections count: Int, depth: Int) {
+        targets = [target] + others
         self.count = count
         connections = .allocate(capacity: count)
         for place in 0..<count { (connections + place).initialize(to: Connection(depth: depth)) }
@@ -60,6 +62,7 @@ package final class LoadEngine<Reader: ReplyReader> {
 
     /// Connects, and authenticates where the protocol begins with that.
     package func open(_ place: Int) throws(HarnessError) {
+        let target = targets[place % targets.count]
         let socket = try Socket.connect(target)
         do throws(HarnessError) {
             if target.wire == .resp, let key = target.keys.first {

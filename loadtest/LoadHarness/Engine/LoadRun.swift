@@ -5,6 +5,10 @@ internal import Glibc
 package struct LoadRun: Sendable {
     package var scenario: Scenario
     package var target: Target
+    /// More nodes of the target's cluster, which share the connections with it.
+    package var otherNodes: [Target] = []
+    /// If set, this many requests are prepared, and none is sent twice.
+    package var distinctCount: Int?
     /// Called after each interval.
     package var progress: @Sendable (RunProgress) -> Void
 
@@ -64,7 +68,9 @@ private struct TypedRun<Reader: ReplyReader, Writer: RequestWriter> {
 
     init(_ run: LoadRun, _ writer: Writer) {
         whole = run
-        scenario = run.scenario
+        var scenario = run.scenario
+        scenario.requestsMax = min(scenario.requestsMax, run.distinctCount ?? .max)
+        self.scenario = scenario
         self.writer = writer
     }
 
@@ -77,7 +83,8 @@ private struct TypedRun<Reader: ReplyReader, Writer: RequestWriter> {
         whole.progress(RunProgress(stage: .preparing("requests"), share: 0))
         let pool = makePool(scenario.mix, stream: 0)
         let recorder = Recorder(scenario.operations)
-        let engine = LoadEngine<Reader>(whole.target, connections: scenario.connections, depth: scenario.pipeline)
+        let engine = LoadEngine<Reader>(
+            whole.target, and: whole.otherNodes, connections: scenario.connections, depth: scenario.pipeline)
         try engine.openAll()
         return scenario.isOpenLoop
             ? try runOpen(engine, pool, recorder) : try runClosed(engine, pool, recorder)
@@ -85,8 +92,8 @@ private struct TypedRun<Reader: ReplyReader, Writer: RequestWriter> {
 
     private mutating func makePool(_ mix: Mix, stream: Int) -> RequestPool {
         var chooser = RequestChooser(scenario, stream: stream)
-        return RequestPool(count: RequestPool.count(scenario, mix), writer: &writer, chooser: &chooser) {
-            place, chooser in
+        let count = whole.distinctCount == nil ? RequestPool.count(scenario, mix) : scenario.requestsMax
+        return RequestPool(count: count, writer: &writer, chooser: &chooser) { place, chooser in
             // Even the shortest run has each operation at least once.
             place < mix.parts.count ? mix.parts[place].operation : chooser.operation(mix)
         }

@@ -42,6 +42,12 @@ extension RequestPool {
     /// A pool has fewer requests if they are large, to stay below about half a gigabyte.
     private static let bytesUsual = 512 << 20
 
+    /// The limit of `LoadRun.distinctCount`, at which the pools take a few gigabytes.
+    package static func distinctCountMax(_ scenario: Scenario) -> Int {
+        let scores = scenario.operations.reduce(1) { max($0, $1.scoreCount(scenario)) }
+        return 20_000_000 / scores / (1 + scenario.spikes.count { $0.mix != nil })
+    }
+
     package static func count(_ scenario: Scenario, _ mix: Mix) -> Int {
         // Members that are added in order must not repeat before the last one.
         if mix.operations == [.enter] { return max(scenario.members * scenario.boardCount, scenario.pipeline) }

@@ -27,52 +27,6 @@ extension ShardActor {
         transition(.loaded)
     }
 
-    /// Applies new records of the log. Records applied before are skipped, and missing ones before those given are read
-    /// from the log.
-    func apply(_ entries: [LogEntry]) async throws(RecoveryError) {
-        // Waiting for a checkpoint would delay the claims and records of other shards. The keeper catches up after it.
-        guard let last = entries.last, !isTakingCheckpoint else { return }
-        try await advance(to: last.record.number) { recovered throws(RecoveryError) in
-            let next = entries.first { $0.record.number > recovered.tail.number }
-            let recovery = ShardRecovery(environment: self.environment)
-            guard next?.record.number == recovered.tail.number + 1 else {
-                return try await recovery.applyShared(to: &recovered, through: last.position)
-            }
-            recovered = try await recovery.applyShared(entries, to: recovered)
-        }
-    }
-
-    /// Applies the log up to its last known record.
-    func catchUp(through last: LastWord, evenIfHeld: Bool = false) async throws(RecoveryError) {
-        try await advance(to: last.number, evenIfHeld: evenIfHeld) { recovered throws(RecoveryError) in
-            try await ShardRecovery(environment: self.environment).applyShared(to: &recovered, through: last.position)
-        }
-    }
-
-    private func advance(
-        to number: UInt64, evenIfHeld: Bool = false,
-        _ body: (inout RecoveredShard) async throws(RecoveryError) -> Void
-    ) async throws(RecoveryError) {
-        guard state.tenure == .following, number > tail.number else { return }
-        await borrow()
-        defer {
-            endLending()
-            tellMoves()
-        }
-        guard role == .follower, number > tail.number, evenIfHeld || !isHeld else { return }
-        var recovered = RecoveredShard(shard: shard, tail: tail)
-        var failure: RecoveryError?
-        do throws(RecoveryError) { try await body(&recovered) } catch { failure = error }
-        if let failure, !failure.leavesRecordsWhole {
-            dropMemory()
-            throw failure
-        }
-        commits.tail = recovered.tail
-        checkpoint.bytesSinceLast += recovered.appliedBytes
-        if recovered.damage != nil { dropMemory() }
-        if let failure { throw failure }
-    }
-
     /// Appends a claim after the last applied record. True if this node owns the shard now.
     func claim(after position: LogPosition?) async throws(AppendError) -> Bool {
         guard transition(.claim) else { return false }
@@ -179,7 +133,7 @@ extension ShardActor {
         dropMemory()
     }
 
-    private func dropMemory() {
+    func dropMemory() {
         transition(.drop)
         endHandOver(false)
         install(RecoveredShard(shard: Shard(id: id, settings: environment.configuration.shard)))

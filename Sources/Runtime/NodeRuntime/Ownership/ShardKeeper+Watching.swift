@@ -3,6 +3,7 @@ internal import Leaderboards
 import LogRecords
 internal import Logging
 import NodeCalls
+internal import NIOCore
 internal import Placement
 internal import ShardModel
 internal import TaskGroups
@@ -135,24 +136,51 @@ extension ShardKeeper {
 
     private func take(_ progress: LogProgress, of place: Int) async {
         defer { completeness[place].read(upTo: progress.next) }
-        let parts = Dictionary(grouping: progress.entries, by: \.record.shard).sorted { $0.key < $1.key }
+        let parts = Dictionary(grouping: progress.entries, by: \.record.shard)
+        let changed = parts.keys.sorted().compactMap(shard)
+        var words: [ShardID: LastWord] = [:]
+        for shard in changed {
+            guard let entries = parts[shard.id], let word = entries.last.map(LastWord.init) else { continue }
+            if note(word, of: shard.id) { words[shard.id] = word }
+            feed?.put(entries, of: shard.id)
+        }
         // Together, the shards share the cost of waking their event loops and the threads that apply records.
+        let applications = await changed.inspect { [words] shard in
+            if let word = words[shard.id] { shard.hear(word) }
+            return shard.beginApplying(parts[shard.id] ?? [])
+        }
         await withDiscardingTaskGroup { group in
-            for (id, entries) in parts where Int(id.number) < shards.count {
-                let shard = shards[Int(id.number)]
-                group.addTask { await self.take(entries, of: shard) }
+            var running: [(ShardActor, EventLoopFuture<Result<Void, RecoveryError>>)] = []
+            for (shard, application) in zip(changed, applications) {
+                switch application {
+                case .unneeded: noteIfReceived(shard.id)
+                case .mustWait: group.addTask { await self.apply(parts[shard.id] ?? [], to: shard) }
+                // A handover must not wait for other shards.
+                case .begun(let future) where kept[shard.id].watch.last?.isRelease == true:
+                    group.addTask { await self.finish([(shard, future)]) }
+                case .begun(let future): running.append((shard, future))
+                }
             }
+            await finish(running)
         }
     }
 
-    private func take(_ entries: [LogEntry], of shard: ShardActor) async {
-        await saw(LastWord(entries[entries.count - 1]), of: shard)
-        feed?.put(entries, of: shard.id)
+    private func apply(_ entries: [LogEntry], to shard: ShardActor) async {
         do throws(RecoveryError) {
             try await shard.apply(entries)
             noteIfReceived(shard.id)
         } catch {
             await note(error, at: shard)
+        }
+    }
+
+    /// Waits for shards that are applying records. Their futures don't fail.
+    private func finish(_ running: [(shard: ShardActor, future: EventLoopFuture<Result<Void, RecoveryError>>)]) async {
+        guard let loop = running.last?.shard.eventLoop,
+            let results = try? await EventLoopFuture.whenAllSucceed(running.map(\.future), on: loop).get()
+        else { return }
+        for (shard, result) in zip(running.map(\.shard), results) {
+            if case .failure(let error) = result { await note(error, at: shard) } else { noteIfReceived(shard.id) }
         }
     }
 
@@ -164,10 +192,14 @@ extension ShardKeeper {
     }
 
     func saw(_ word: LastWord, of shard: ShardActor) async {
-        kept[shard.id].watch.saw(word, at: now, spread: spread)
+        if note(word, of: shard.id) { await shard.hear(word) }
+    }
+
+    /// Returns whether the shard should hear the word.
+    private func note(_ word: LastWord, of id: ShardID) -> Bool {
+        kept[id].watch.saw(word, at: now, spread: spread)
         // Words come from several sources, in any order.
-        guard kept[shard.id].watch.last?.position == word.position else { return }
-        if kept[shard.id].newerHint == nil || kept[shard.id].isSelected { await shard.hear(word) }
+        return kept[id].watch.last?.position == word.position && (kept[id].newerHint == nil || kept[id].isSelected)
     }
 }
 

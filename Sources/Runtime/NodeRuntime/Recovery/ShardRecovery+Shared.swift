@@ -138,17 +138,19 @@ extension ShardRecovery {
     func applyShared(
         _ entries: [LogEntry], to recovered: RecoveredShard
     ) async throws(RecoveryError) -> RecoveredShard {
-        let (recovery, id) = (self, recovered.shard.id)
-        return try await onThread { () throws(RecoveryError) in
-            var recovered = recovered
-            for entry in entries where entry.record.number > recovered.tail.number {
-                let due = recovered.tail.number + 1
-                if recovery.isMirror, entry.record.number > due { throw .hole(id, due...entry.record.number - 1) }
-                try recovery.apply(entry, to: &recovered)
-                if recovered.damage != nil { break }
-            }
-            return recovered
+        try await onThread { [self] () throws(RecoveryError) in try applying(entries, to: recovered) }
+    }
+
+    /// The same on the calling thread, which may block.
+    func applying(_ entries: [LogEntry], to recovered: RecoveredShard) throws(RecoveryError) -> RecoveredShard {
+        var recovered = recovered
+        for entry in entries where entry.record.number > recovered.tail.number {
+            let due = recovered.tail.number + 1
+            if isMirror, entry.record.number > due { throw .hole(recovered.shard.id, due...entry.record.number - 1) }
+            try apply(entry, to: &recovered)
+            if recovered.damage != nil { break }
         }
+        return recovered
     }
 
     private func tail(of id: ShardID) async throws(RecoveryError) -> LogTail? {

@@ -54,6 +54,12 @@ def status(port: int, path: str) -> int | None:
         return None
 
 
+def batch_scheduling() -> list[str]:
+    """A command prefix for the policy in the NATS unit of `laurel cluster init`. Empty where a sandbox forbids it."""
+    prefix = ["chrt", "--batch", "0"]
+    return prefix if shutil.which("chrt") and subprocess.call([*prefix, "true"], stderr=subprocess.DEVNULL) == 0 else []
+
+
 class Cluster:
     """`region` is None if the cluster is the only one."""
 
@@ -135,7 +141,7 @@ class Cluster:
         configuration = self.server_configuration()
         if self.region:
             configuration = self.region.server_configuration(configuration, self.directory, index)
-        self.start(f"nats-{index + 1}", [self.options.nats_server, "-c", configuration], {
+        self.start(f"nats-{index + 1}", [*batch_scheduling(), self.options.nats_server, "-c", configuration], {
             "LAUREL_NATS_NAME": f"log-{index + 1}", "LAUREL_NATS_LISTEN": f"127.0.0.1:{self.state['nats'][index]}",
             "LAUREL_NATS_CLUSTER_LISTEN": f"127.0.0.1:{self.state['routes'][index]}",
             "LAUREL_NATS_ROUTES": f"[{routes}]",

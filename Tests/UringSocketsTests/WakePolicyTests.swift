@@ -1,4 +1,5 @@
 import NIOCore
+import TaskGroups
 import Testing
 
 @testable import UringSockets
@@ -8,7 +9,7 @@ struct WakePolicyTests {
     private var now = NIODeadline.uptimeNanoseconds(1_000_000_000)
 
     /// The changes during 500 rounds.
-    private mutating func changes(reading reads: Int, every gap: TimeAmount) -> [WakePolicy.Scheduling] {
+    private mutating func changes(reading reads: Int, every gap: TimeAmount) -> [SchedulingPolicy] {
         (0..<500).compactMap { _ in
             now = now + gap
             return policy.count(reads: reads, at: now)

@@ -78,7 +78,8 @@ class Deployment:
         eventually("Postgres is ready", lambda: subprocess.call([tools / "pg_isready", "-q", "-h", HUB, "-U", "postgres"]) == 0)
 
     def start_server(self, index: int) -> None:
-        self.spawn(f"nats-{index + 1}", *self.hosts[index].enter, self.options.nats_server, "-c", self.folders[index] / "nats.conf")
+        self.spawn(f"nats-{index + 1}", *self.hosts[index].enter, "chrt", "--batch", "0",
+                   self.options.nats_server, "-c", self.folders[index] / "nats.conf")
 
     def start_node(self, index: int, *arguments: str) -> None:
         name, program, settings = f"node-{index + 1}", self.options.laureld, self.folders[index] / "laurel.yaml"

@@ -2,6 +2,7 @@ internal import CUring
 internal import Glibc
 internal import NIOCore
 internal import NIOPosix
+internal import TaskGroups
 internal import Synchronization
 
 /// The io_uring of one event loop.
@@ -51,7 +52,7 @@ internal import Synchronization
     private var spareBuffer: ByteBuffer?
     private var spareList: [RingConnection] = []
     /// Nil if the operator has chosen a scheduling policy.
-    private var wakePolicy = WakePolicy.Scheduling.current == .normal ? WakePolicy() : nil
+    private var wakePolicy = SchedulingPolicy.current == .normal ? WakePolicy() : nil
 
     /// Connections beyond this many are left to NIO.
     private static let connectionCountMax = 16_384

@@ -9,6 +9,7 @@ internal import Placement
 internal import ServiceLifecycle
 internal import ShardEngine
 internal import Synchronization
+internal import TaskGroups
 
 /// A node: shards on the event loops, which share one log and one checkpoint store.
 ///
@@ -80,7 +81,9 @@ package final class Node: Service, Sendable {
     }
 
     package func run() async throws {
-        environment.threads.start()
+        // In a cluster they apply followers' records, and would interrupt the event loop that hands them over.
+        let policy: SchedulingPolicy = environment.ownership == nil ? .normal : .batch
+        policy.apply(toThreadsOf: environment.threads.start)
         environment.loadingThread.start()
         environment.ownership?.exchange.verifier.start()
         do {

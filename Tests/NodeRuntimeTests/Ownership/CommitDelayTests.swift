@@ -12,7 +12,7 @@ struct CommitDelayTests {
     func conditions(milliseconds: Int) {
         var delay = CommitDelay<Int>(appendsTaking: .milliseconds(milliseconds))
         #expect((1...3).map { delay.enter($0, at: .zero) } == [false, false, milliseconds > 3])
-        for _ in 1...3 { delay.leave() }
+        for _ in 1...3 { delay.leave(at: .zero) }
         #expect([0.5, 2].map { delay.enter(1, at: .seconds($0)) } == [milliseconds > 3, false])
     }
 
@@ -43,10 +43,32 @@ struct CommitDelayTests {
             for member in 1...3 { _ = delay.enter(member, at: now) }
             delay.noteArrival(ofCommands: count, at: now)
             while case .wait(let time) = delay.decide(at: now) { now += time }
-            for _ in 1...3 { delay.leave() }
+            for _ in 1...3 { delay.leave(at: now) }
             return (now - start) / delay.gap
         }
         #expect(waits == [1, 1, 4, 4, 4, 4, 4, 1])
+    }
+
+    @Test("A steady load's batch ends sooner, and a straggler waits for the clients of the batch before it")
+    func steadyLoad() {
+        var delay = CommitDelay<Int>(appendsTaking: .seconds(1))
+        var now = Duration.zero
+        func wait() -> Double {
+            let start = now
+            for member in 1...3 { _ = delay.enter(member, at: now) }
+            while case .wait(let time) = delay.decide(at: now) { now += time }
+            return (now - start) / delay.gap
+        }
+        for _ in 1...3 { _ = delay.enter(0, at: now) }
+        for (count, gaps) in [(1000, 1), (990, 0.25), (1005, 0.25)] {
+            for _ in 1...3 { delay.leave(at: now) }
+            delay.noteArrival(ofCommands: count, at: now)
+            #expect(wait() == gaps)
+        }
+        delay.noteArrival(ofCommands: 10, at: now)
+        now += delay.gap * 10
+        for _ in 1...3 { delay.leave(at: now) }
+        #expect(wait() == 4)
     }
 
     enum Interruption: CaseIterable { case neighbour, otherProtocol, read, largeRecord, handOver, stop }

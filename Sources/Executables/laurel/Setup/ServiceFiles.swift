@@ -189,6 +189,8 @@ enum ServiceFiles {
         Restart=always
         RestartSec=2
         LimitNOFILE=65536
+        # On a busy host, each message would otherwise preempt the node that is about to send the next one.
+        CPUSchedulingPolicy=batch
         CapabilityBoundingSet=
         NoNewPrivileges=yes
         PrivateDevices=yes

@@ -10,13 +10,14 @@ struct CommitDelay<Member> {
     /// Bounds the bytes that the log's connections have to buffer.
     static var memberCountMax: Int { 256 }
 
-    /// When a pipeline last reached a shard.
-    private var arrivedAt = Duration.zero
+    /// When a pipeline last reached a shard, or got the answer that its client needs to send the next one.
+    private var activeAt = Duration.zero
     /// Commands in the open batch, and in the previous one while it is on its way.
     private var openCount = 0
     private var sentCount = 0
     /// A decaying maximum of their sum, which is what the clients send before they all wait.
     private var expectedCount = 0
+    private var lastCount = 0
     private(set) var members: [Member] = []
     private var openedAt = Duration.zero
     /// A moving average of the time by which appends exceed three times the fastest one.
@@ -29,10 +30,16 @@ struct CommitDelay<Member> {
     /// Pipelines have stopped arriving after a gap of this length.
     var gap: Duration { limit / 20 }
     /// While many commands are missing, their clients are probably waiting for another node's batch.
-    private var currentGap: Duration { openCount < expectedCount * 4 / 5 ? gap * 4 : gap }
+    private var currentGap: Duration { lacksMany ? gap * 4 : isComplete ? shortGap : gap }
+    private var lacksMany: Bool { openCount < expectedCount * 4 / 5 }
+    /// Whether a steady load's commands have all come. Their number varies a little with the keys.
+    private var isComplete: Bool {
+        openCount >= expectedCount * 31 / 32 && abs(openCount - lastCount) <= lastCount / 32
+    }
+    private var shortGap: Duration { gap / 4 }
 
     mutating func noteArrival(ofCommands count: Int, at now: Duration) {
-        arrivedAt = now
+        activeAt = now
         openCount += count
         expectedCount = max(expectedCount, sentCount + openCount)
     }
@@ -50,7 +57,8 @@ struct CommitDelay<Member> {
         return true
     }
 
-    mutating func leave() {
+    mutating func leave(at now: Duration) {
+        if sentCount > 0 { activeAt = now }
         recordCount -= 1
         if recordCount <= members.count { sentCount = 0 }
     }
@@ -61,10 +69,11 @@ struct CommitDelay<Member> {
     }
 
     mutating func decide(at now: Duration) -> Verdict {
-        let due = min(arrivedAt + currentGap, openedAt + limit)
+        let due = min(activeAt + currentGap, openedAt + limit)
         // The missing commands may arrive in the meantime.
-        if now < due { return .wait(min(due - now, gap)) }
+        if now < due { return .wait(min(due - now, lacksMany ? gap : shortGap)) }
         sentCount = exchange(&openCount, with: 0)
+        lastCount = sentCount
         expectedCount -= (expectedCount - sentCount) / 4
         return .append(exchange(&members, with: []))
     }

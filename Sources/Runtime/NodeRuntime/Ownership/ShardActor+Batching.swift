@@ -53,7 +53,7 @@ extension ShardActor {
             return try await appendRecord()
         }
         let (clock, load) = (environment.clock, mayDelay ? bulk.load : nil)
-        defer { load?.delay.withLock { $0.leave() } }
+        defer { load?.delay.withLock { $0.leave(at: BulkLoad.now) } }
         let isDelayed = load?.enter(self) ?? false
         if isDelayed { await withUnsafeContinuation { bulk.delay = $0 } }
         let ticket = isDelayed && mayDelay ? nil : await pace.enter(at: clock.uptime())

@@ -16,6 +16,7 @@ package enum ConnectionFailure: Hashable, CustomStringConvertible {
         case ChannelError.connectTimeout: self = .timedOut
         // NIOSSL has BoringSSL's reason only as text.
         case _ where "\(error)".contains("CERTIFICATE_VERIFY_FAILED"): self = .untrustedCertificate
+        case _ where "\(error)".contains("WRONG_VERSION_NUMBER"): self = .other("it doesn't use TLS")
         default: self = .other("\(error)")
         }
     }

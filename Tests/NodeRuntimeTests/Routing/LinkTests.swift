@@ -155,6 +155,15 @@ extension OverSockets {
             #expect(ConnectionFailure(error).description == "Connection refused")
         }
 
+        @Test("BoringSSL's reasons are put in plain words")
+        func handshakeFailures() {
+            enum TLSError: Error { case handshakeFailed(String) }
+            let failures = ["WRONG_VERSION_NUMBER", "CERTIFICATE_VERIFY_FAILED"].map {
+                ConnectionFailure(TLSError.handshakeFailed("SSL routines:OPENSSL_internal:\($0) at tls_record.cc:127"))
+            }
+            #expect(failures == [.other("it doesn't use TLS"), .untrustedCertificate])
+        }
+
         @Test("Versions are agreed on: the highest that both speak, or a clear refusal")
         func versions() {
             var greeting = Greeting(versions: 1...3, cluster: "test", node: 1, meant: 2)

@@ -50,6 +50,9 @@ struct ServicePage: DashboardPage {
             let words = AuditWords.ofAction[change.note.action] ?? change.note.action
             var name = names[change.note.target] ?? change.note.target
             if change.note.action == "player.forget" { name = String(name.prefix { $0 != "/" }) }
+            if change.note.action.hasPrefix("node.") {
+                name = report.cluster?.nodes.first { $0.numberText == change.note.target }?.name ?? name
+            }
             var detail = change.note.action == "tenant.move" ? " \(change.note.detail)" : ""
             if change.note.detail == "outcome unknown" { detail = " (outcome unknown)" }
             let target: HTML? = name.isEmpty ? nil : " <bdi>\(name)</bdi>"

@@ -21,8 +21,9 @@ struct ServiceReport {
     static func load(_ context: RequestContext) async throws -> Self {
         let (administration, call) = (context.admin, context.call)
         let readiness = await context.service.readiness()
-        var report = Self(figures: [("State", readiness.text), ("Shards", "\(context.service.shardCount)")])
-        report.figures.insert(("Name", context.dashboard.settings.nodeName), at: 0)
+        var report = Self(figures: [("Name", context.dashboard.settings.nodeName), ("State", readiness.text)])
+        // A cluster lists the shards of each node instead.
+        if !administration.isClustered { report.figures.append(("Shards", "\(context.service.shardCount)")) }
         if readiness != .ready { report.problems.append("This node is \(readiness.text).") }
         report.add(try administration.backupHealth(call))
         if administration.isClustered {

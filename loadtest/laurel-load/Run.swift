@@ -28,6 +28,9 @@ struct Run: ParsableCommand {
         guard others.allSatisfy({ $0.wire == target.wire }) else {
             throw ValidationError("--node needs the same protocol as --target")
         }
+        guard others.count < scenario.connections else {
+            throw ValidationError("--node needs a scenario with at least one connection per node")
+        }
         let distinctMax = RequestPool.distinctCountMax(scenario)
         guard 1...distinctMax ~= distinct ?? 1 else { throw ValidationError("--distinct is 1 to \(distinctMax)") }
         if let core { try Cores.pin(to: core) }

@@ -1,6 +1,7 @@
 """What the operator allows a tenant: scripts, leaderboards and storage."""
 
 import contextlib
+import itertools
 import json
 import re
 from concurrent.futures import ThreadPoolExecutor
@@ -52,6 +53,34 @@ class TenantLimits(UploadTest):
         self.add_tenant(leaderboards=10)
         with ThreadPoolExecutor(8) as pool:
             self.assertCountEqual(pool.map(create, range(40)), ["created"] * 10 + ["plan_limit"] * 30)
+
+    def test_a_transaction_needs_room_for_its_data_only_once(self) -> None:
+        self.start("redis=127.0.0.1:0")
+        self.add_tenant(stored_bytes=3_400_000)
+        client = self.redis()
+        client.ask("MULTI")
+        for number in range(30):
+            client.ask("SET", f"save-{number}", "x" * 100_000)
+        self.assertEqual(client.ask("EXEC"), ["OK"] * 30)
+        replies = [str(client.ask("SET", f"more-{number}", "x" * 100_000)) for number in range(5)]
+        self.assertEqual(["LIMIT" in reply for reply in replies], [False] * 3 + [True] * 2)
+
+    def test_a_set_counts_once_while_it_moves_between_shards(self) -> None:
+        self.start("redis=127.0.0.1:0")
+        self.add_tenant(entries=50_000)
+        mover, writer = self.redis(), self.redis()
+        for first in range(0, 30_000, 3000):
+            mover.ask("ZADD", "set-0", *(word for number in range(first, first + 3000) for word in ("1", f"{number:036}")))
+        keys = itertools.cycle("abcdef")
+        with ThreadPoolExecutor(1) as pool:
+            moves = pool.submit(lambda: [mover.ask("RENAME", f"set-{number}", f"set-{number + 1}") for number in range(4)])
+            while not moves.done():
+                key = next(keys)
+                self.assertEqual([writer.ask("ZADD", key, "1", "ann"), writer.ask("DEL", key)], [1, 1])
+        self.assertEqual(moves.result(), ["OK"] * 4)
+        self.assertIn("LIMIT", str(mover.ask("COPY", "set-4", "copy")))
+        self.assertEqual(mover.ask("ZRANGESTORE", "copy", "set-4", "0", "19999"), 20_000)
+        self.assertIn("LIMIT", str(writer.ask("ZADD", "other", "1", "ann")))
 
     def test_uploads_report_names_that_the_plan_has_no_room_for(self) -> None:
         self.add_tenant()

@@ -109,7 +109,7 @@ extension Shard {
     func apply(_ operation: DefineOperation) {
         savepoint?.willDefine(operation.leaderboard)
         nextNumber = max(nextNumber, operation.leaderboard + 1)
-        let account = usage.account(of: operation.key.project)
+        let account = account(of: operation.key.project)
         // All keys share one copy of the project's name.
         let key = LeaderboardKey(project: account.project, id: operation.key.id)
         let leaderboard = Leaderboard(
@@ -163,6 +163,8 @@ extension Shard {
             account.holdings.leaderboards -= 1
         }
         if !residency.key.isTrashed { account.count(LeaderboardSize(), insteadOf: size) }
+        if residency.key == residency.key.shelf { account.scratch = ScratchSpace() }
+        dropScratch(of: residency.key)
         recent.removeAll()
         isDirty = true
     }

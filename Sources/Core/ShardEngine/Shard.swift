@@ -175,6 +175,7 @@ package final class Shard {
         leaderboard.lastUse = time
         leaderboard.isClean = false
         isDirty = true
+        noteScratch(of: leaderboard)
         leaderboard.settle()
     }
 

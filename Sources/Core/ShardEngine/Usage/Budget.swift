@@ -18,13 +18,14 @@ package typealias LeaderboardCounter = @Sendable (_ project: String, _ count: In
 /// command becomes an operation, so a replay has the same result under any limits.
 struct Allowance {
     private(set) var limits = PlanLimits()
+    /// By the last count.
     private(set) var ceiling = Holdings(leaderboards: .max, entries: .max, storedBytes: .max)
     /// Why no leaderboard can be created, if a soft limit is reached.
     private(set) var excess: Refusal?
     /// Whether entries or stored bytes have a hard limit.
     private(set) var isCapped = false
-    /// `ceiling`, less what other shards had added when a step first needed it.
-    private var narrowed: (step: UInt64, ceiling: Holdings)?
+    /// The ceiling by the running total when a step first needed it.
+    private var live: (step: UInt64, ceiling: Holdings)?
 
     init() {}
 
@@ -37,25 +38,24 @@ struct Allowance {
             return
         }
         isCapped = limits.entriesMax != nil || limits.storedBytesMax != nil
-        ceiling = narrowedCeiling(own: own, used: budget.used)
+        ceiling = makeCeiling(own: own, used: budget.used)
     }
 
     mutating func lift() { (ceiling, limits.leaderboardsMax, isCapped) = (Allowance().ceiling, nil, false) }
 
     /// The ceiling by the running total. It stays the same during a step.
     mutating func ceiling(inStep step: UInt64, own: Holdings, _ tally: ProjectTally) -> Holdings {
-        if let narrowed, narrowed.step == step { return narrowed.ceiling }
-        let current = narrowedCeiling(own: own, used: tally.total())
-        narrowed = (step, current)
+        if let live, live.step == step { return live.ceiling }
+        let current = makeCeiling(own: own, used: tally.total())
+        live = (step, current)
         return current
     }
 
-    private func narrowedCeiling(own: Holdings, used: Holdings) -> Holdings {
+    private func makeCeiling(own: Holdings, used: Holdings) -> Holdings {
         Holdings(
             leaderboards: ceiling.leaderboards,
-            entries: min(ceiling.entries, Self.ceiling(own.entries, limits.entriesMax, used: used.entries)),
-            storedBytes: min(
-                ceiling.storedBytes, Self.ceiling(own.storedBytes, limits.storedBytesMax, used: used.storedBytes)))
+            entries: Self.ceiling(own.entries, limits.entriesMax, used: used.entries),
+            storedBytes: Self.ceiling(own.storedBytes, limits.storedBytesMax, used: used.storedBytes))
     }
 
     private static func excess(_ budget: Budget) -> Refusal? {
@@ -82,13 +82,13 @@ extension UsageAccount {
     @inline(__always)
     var ceiling: Holdings {
         guard allowance.isCapped, let tally else { return allowance.ceiling }
-        return allowance.ceiling(inStep: roster.stepNumber, own: holdings, tally)
+        return allowance.ceiling(inStep: roster.stepNumber, own: charged, tally)
     }
 
     /// Whether the plan surely has room for this much more.
     @inline(__always)
     func admits(entries: Int, storedBytes: Int) -> Bool {
-        let ceiling = ceiling
+        let (ceiling, holdings) = (ceiling, charged)
         return holdings.entries <= ceiling.entries - entries
             && holdings.storedBytes <= ceiling.storedBytes - storedBytes
     }
@@ -97,7 +97,7 @@ extension UsageAccount {
     func require(_ growth: Holdings) throws(Refusal) {
         let fits = admits(entries: max(0, growth.entries), storedBytes: max(0, growth.storedBytes))
         let ceiling = fits || tally?.isOutdated() != true ? ceiling : allowance.ceiling
-        let limits = allowance.limits
+        let (limits, holdings) = (allowance.limits, charged)
         if growth.leaderboards > 0, holdings.leaderboards > ceiling.leaderboards - growth.leaderboards {
             throw .planLimit(what: "leaderboards", limit: limits.leaderboardsMax ?? .max)
         }

@@ -3,9 +3,9 @@ internal import RankTrees
 package import ShardModel
 
 extension Shard {
-    /// The holdings of each project in this shard, unsorted, for adding them up.
+    /// What counts towards each project's quotas in this shard, unsorted.
     package var holdings: [(project: String, holdings: Holdings)] {
-        usage.all.filter { !$0.isBlank }.map { ($0.project, $0.holdings) }
+        usage.all.filter { !$0.isBlank }.map { ($0.project, $0.charged) }
     }
 
     package func countLeaderboards(with counter: @escaping LeaderboardCounter) { usage.leaderboardCounter = counter }
@@ -27,11 +27,12 @@ extension Shard {
         }
     }
 
-    /// Lets other shards' growth count. It doesn't within a step, so that a command which was admitted runs to its end.
+    /// Lets other shards' changes count. They don't within a step, so that a command which was admitted runs to its end.
     package func beginStep() { usage.roster.stepNumber &+= 1 }
 
     private func set(_ budget: Budget?, of account: UsageAccount) {
-        account.allowance = budget.map { Allowance($0, own: account.holdings) } ?? Allowance()
+        account.scratch.expire(at: time)
+        account.allowance = budget.map { Allowance($0, own: account.charged) } ?? Allowance()
         account.tally = account.allowance.isCapped ? account.tally ?? tallies?(account.project) : nil
     }
 
@@ -132,13 +133,17 @@ extension Shard {
     }
 
     /// Throws if the plan has no room for a plain set that replaces the current one.
+    ///
+    /// - Parameter staged: its earlier parts, if they don't count yet
     package func requireBudget(
-        toReplace old: SortedSet?, withMembers count: Int, nameByteCount: Int, of key: LeaderboardKey
+        toReplace old: SortedSet?, withMembers count: Int, nameByteCount: Int, of key: LeaderboardKey,
+        staged: Holdings = Holdings()
     ) throws(Refusal) {
         var growth = Holdings(
             leaderboards: 1, entries: count,
             storedBytes: StoredBytes.ofLeaderboard(key) + count * Self.plainEntryBytes(nameByteCount: 0) + nameByteCount
         )
+        growth += staged
         if let size = old?.leaderboard.countedSize {
             growth.leaderboards = 0
             growth.entries -= size.entries

@@ -31,13 +31,13 @@ extension Shard {
     /// Runs writes without the plan's limits. Their growth uses up the key's reservation, if it has one.
     package func withoutLimits<Failure>(on key: LeaderboardKey, _ body: () throws(Failure) -> Void) throws(Failure) {
         let account = account(of: key.project)
-        let (allowance, before) = (account.allowance, account.holdings)
+        let (allowance, before) = (account.allowance, account.charged)
         account.allowance.lift()
         defer { account.allowance = allowance }
         try body()
         guard let room = holds.reservations[key] else { return }
         holds.reservations[key] = Holdings(
-            entries: max(0, room.entries + before.entries - account.holdings.entries),
-            storedBytes: max(0, room.storedBytes + before.storedBytes - account.holdings.storedBytes))
+            entries: max(0, room.entries + before.entries - account.charged.entries),
+            storedBytes: max(0, room.storedBytes + before.storedBytes - account.charged.storedBytes))
     }
 }

@@ -8,13 +8,17 @@ final class UsageAccount {
     /// The sum over the project's leaderboards in this shard.
     var holdings = Holdings() {
         didSet {
-            if let tally, holdings != oldValue { tally.report(holdings) }
+            if let tally, holdings != oldValue { tally.report(charged) }
             guard holdings.leaderboards != oldValue.leaderboards, allowance.limits.leaderboardsMax != nil else {
                 return
             }
             _ = leaderboardCounter?(project, holdings.leaderboards, .max)
         }
     }
+    /// Filled only if there is a `tally`.
+    var scratch = ScratchSpace() { didSet { tally?.report(charged) } }
+    /// What counts towards the quotas.
+    var charged: Holdings { holdings.subtracting(scratch.total) }
     /// How much the holdings may grow. Never affects anything stored or hashed.
     var allowance = Allowance()
     /// Nil unless the plan caps entries or stored bytes.

@@ -89,7 +89,7 @@ extension CommandRunner {
         if part.contents.kind == .sortedSet {
             for field in part.contents.fields { try requireLength(of: field.name, in: nil) }
         }
-        try requireRoom(for: part, in: key)
+        try requireRoom(for: part, in: key, after: part.isFirst ? Holdings() : shard.scratchSize(of: staged))
         let bans = try admitBans(of: part.bans, under: key, &record)
         let target = part.isFirst && part.isLast ? key : staged
         if part.isFirst {
@@ -121,22 +121,25 @@ extension CommandRunner {
         }
     }
 
-    /// The parts before it count already, and what the key has now is going to go.
-    private func requireRoom(for part: CrossingStep.Part, in key: LeaderboardKey) throws(CommandError) {
+    /// Requires room for this part and the staged ones, less what the key has now.
+    private func requireRoom(for part: CrossingStep.Part, in key: LeaderboardKey, after staged: Holdings)
+        throws(CommandError)
+    {
         let contents = part.contents
         if contents.fields.isEmpty { return }
-        let byteCount = part.isMoved ? 0 : contents.fields.byteCount
+        let byteCount = contents.fields.byteCount
         do throws(Refusal) {
             guard part.isLast || shard.mayUseNewOperations else { throw .objection(.olderNodes) }
             guard contents.kind == .sortedSet else {
                 let old = KeyItem(key, in: shard, at: now)?.byteCount ?? 0
-                return try shard.requireRoom(forValue: key, growingBy: byteCount - old)
+                return try shard.requireRoom(
+                    forValue: key, growingBy: part.isMoved ? 0 : staged.storedBytes + byteCount - old)
             }
             try shard.requireRoomForLeaderboard()
             if part.isMoved { return }
             try shard.requireBudget(
                 toReplace: shard.sortedSet(key, at: now), withMembers: contents.fields.count,
-                nameByteCount: byteCount - 16 * contents.fields.count, of: key)
+                nameByteCount: byteCount - 16 * contents.fields.count, of: key, staged: staged)
         } catch {
             throw CommandError(error)
         }

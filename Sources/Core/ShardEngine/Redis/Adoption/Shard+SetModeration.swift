@@ -67,7 +67,7 @@ extension Shard {
         _ record: inout RecordBuilder
     ) throws(Refusal) {
         var (player, opened) = (playerCase(of: user, in: key), [ScoreReview]())
-        let number = usage.account(of: key.project).adoptions.reviewCount + 1
+        let number = account(of: key.project).adoptions.reviewCount + 1
         for finding in findings {
             var review = ScoreReview(
                 .shard(number: number, tag: key.reviewTag), user: user, at: record.time, rule: finding.rule,
@@ -117,7 +117,7 @@ extension Shard {
     func makeRoom(
         for count: Int, in used: (Adoptions) -> Int, beside own: LeaderboardKey, _ record: inout RecordBuilder
     ) throws(Refusal) {
-        let account = usage.account(of: own.project)
+        let account = account(of: own.project)
         var free: Int { Self.caseCountMax - used(account.adoptions) - count }
         if free >= 0 { return }
         // A search in vain isn't repeated for each member of a command.

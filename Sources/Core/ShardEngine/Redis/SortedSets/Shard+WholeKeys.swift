@@ -121,6 +121,7 @@ extension Shard {
         if !old.isPart { account.counters.leaderboardsDeleted &+= 1 }
         recent.removeAll()
         changed(set)
+        dropScratch(of: old)
         return true
     }
 

@@ -103,7 +103,7 @@ extension OpenShelf {
         guard shard.mayUseNewOperations, byteCount + 32 <= shard.settings.records.commandByteCountMax,
             let account = shelf.account
         else { return false }
-        return account.holdings.storedBytes + byteCount + 16 <= account.ceiling.storedBytes
+        return account.charged.storedBytes + byteCount + 16 <= account.ceiling.storedBytes
     }
 
     private func begin(_ tag: ValueOperation.Tag, of slot: Slot, _ record: inout RecordBuilder) {

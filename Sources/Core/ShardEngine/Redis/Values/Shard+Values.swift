@@ -87,7 +87,9 @@ extension Shard {
             watches.noteChange(of: LeaderboardKey(project: key.project, id: id))
         }
         savepoint?.willChangeValues(on: shelf)
+        let byteCount = shelf.members.notes.byteCount
         shelf.changeNotes { $0.apply(operation.change, to: operation.id, listsDeadlines: shelf.isPart) }
+        noteScratch(after: operation.change, of: key, growth: shelf.members.notes.byteCount - byteCount)
         if shelf.isPart, case .setDeadline(let deadline?) = operation.change {
             shelf.nextExpiry = min(shelf.nextExpiry ?? deadline, deadline)
         }
@@ -96,6 +98,7 @@ extension Shard {
         default: shelf.account?.counters.setEntriesChanged &+= UInt64(operation.change.entryCount)
         }
         changed(shelf)
+        if key.isHidden, shelf.members.notes.head(of: key.id) == nil { dropScratch(of: key) }
         shelf.enlist()
     }
 

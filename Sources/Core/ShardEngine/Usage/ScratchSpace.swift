@@ -1,0 +1,73 @@
+package import Leaderboards
+package import ShardModel
+
+/// The sizes of a project's hidden keys that crossings use for a moment. Quotas leave them out, or a command would need
+/// room for its data twice.
+///
+/// Not part of the shard's state: a key that isn't listed, as after a restart, simply counts.
+struct ScratchSpace {
+    private var keys: [String: (size: Holdings, changedAt: Timestamp)] = [:]
+    /// Invariant: the sum over `keys`.
+    private(set) var total = Holdings()
+
+    /// Drops keys that were abandoned, or that have left with a division.
+    private static let lifetime = Duration.seconds(300)
+
+    subscript(id: String) -> Holdings { keys[id]?.size ?? Holdings() }
+
+    /// - Parameter size: nil if the key is gone
+    mutating func set(_ size: Holdings?, of id: String, at time: Timestamp) {
+        total = total.subtracting(self[id])
+        total += size ?? Holdings()
+        keys[id] = size.map { ($0, time) }
+        // A long crossing leaves a large table.
+        if keys.isEmpty { keys = [:] }
+    }
+
+    mutating func expire(at time: Timestamp) {
+        for (id, key) in keys where key.changedAt.advanced(by: Self.lifetime) < time { set(nil, of: id, at: time) }
+    }
+}
+
+// Call these before the holdings grow and after they shrink, so that other shards never see too high a total.
+extension Shard {
+    /// The part of a hidden key that the quotas leave out.
+    package func scratchSize(of key: LeaderboardKey) -> Holdings { usage[key.project]?.scratch[key.id] ?? Holdings() }
+
+    @inline(__always)
+    func noteScratch(of set: Leaderboard) {
+        guard set.account?.tally != nil, set.key.isHidden else { return }
+        noteScratch(Holdings(entries: set.members.size.entries, storedBytes: set.members.size.storedBytes), of: set.key)
+    }
+
+    /// - Parameter growth: of the shelf, by this change
+    func noteScratch(after change: ValueChange, of key: LeaderboardKey, growth: Int) {
+        if case .rename(let id) = change {
+            let new = LeaderboardKey(project: key.project, id: id)
+            if new.isHidden { noteScratch(value(new, at: time).map { Holdings(storedBytes: $0.byteCount) }, of: new) }
+        } else if key.isHidden, growth > 0 {
+            noteScratch(Holdings(storedBytes: scratchSize(of: key).storedBytes + growth), of: key)
+        }
+    }
+
+    /// The key was deleted or renamed.
+    func dropScratch(of key: LeaderboardKey) {
+        if key.isHidden { usage[key.project]?.scratch.set(nil, of: key.id, at: time) }
+    }
+
+    private func noteScratch(_ size: Holdings?, of key: LeaderboardKey) {
+        guard let account = usage[key.project], account.tally != nil else { return }
+        switch key.purpose {
+        case .staged, .leaving, .intent, .footprint, .lock: account.scratch.set(size, of: key.id, at: time)
+        case .restored, .roster, nil: break
+        }
+    }
+}
+
+extension Holdings {
+    func subtracting(_ other: Holdings) -> Holdings {
+        Holdings(
+            leaderboards: leaderboards - other.leaderboards, entries: entries - other.entries,
+            storedBytes: storedBytes - other.storedBytes)
+    }
+}

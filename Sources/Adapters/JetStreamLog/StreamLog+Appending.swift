@@ -43,10 +43,9 @@ extension StreamLog {
         if record.bytes.count > recordByteCountMax {
             throw .invalid("a record has \(record.bytes.count) bytes; the limit is \(recordByteCountMax)")
         }
-        // Only the encoder makes an `EncodedRecord`, so bytes that pass their checksum are those that it has hashed.
-        guard record.bytes.withUnsafeBytes({ try? LogRecord.validate($0) }) == record.bytes.count,
-            let decoded = record.bytes.withUnsafeBytes({ try? LogRecord(validated: $0) }),
-            decoded.shard == record.shard, decoded.number == record.number
+        guard let (decoded, count, hash) = try? record.bytes.withUnsafeBytes({ try LogRecord.decode($0) }),
+            count == record.bytes.count, hash == record.hash, decoded.shard == record.shard,
+            decoded.number == record.number
         else { throw .invalid("the record's bytes don't match its description") }
         guard group.contains(record.shard) else { throw .invalid("shard \(record.shard) belongs to another group") }
         return decoded

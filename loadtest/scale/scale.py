@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 # From docs/reference/performance.md.
-MEMBER_BYTES = 57
+MEMBER_BYTES = 61
 LEADERBOARD_BYTES = 1334
 MEMBERS_LOADED_A_SECOND = 10e6
 
@@ -18,7 +18,7 @@ MEMBERS_LOADED_A_SECOND = 10e6
 SHARDS = 4096
 COPIES = 3
 RENEWALS_A_SECOND = 2.5
-# A node asks twice for the last record of a shard that it loads, and once more before a claim. Each time it sends 13 requests.
+# A node asks twice for the last record of a shard that it loads, and once more before a claim. Each takes at most 13 requests.
 TAIL_QUERIES_AT_START = 13 * (2 * COPIES + 1)
 # Of every other shard, it gets a record from its survey, and the broadcast of the claim.
 OWNER_RECORDS_AT_START = 2

@@ -10,7 +10,7 @@ struct Sizing {
     var nodes: Double
 
     private static let gibibyte = Double(1 << 30)
-    private static let entryBytes = 57.0
+    private static let entryBytes = 61.0
     private static let storedEntryBytes = 33.0
     private static let leaderboardBytes = 1334.0
     private static let recordBytes = 350.0
@@ -76,7 +76,7 @@ struct Sizing {
             warnings.append("If one leaderboard gets most scores, set idempotency-bytes: \(keyLimit)")
         }
         if scores > 150_000 { warnings.append("Send scores in batches, and measure: the log may be the limit.") }
-        if nodes > 30 { warnings.append("Every node reads the whole log: consider several clusters.") }
+        if nodes > 300 { warnings.append("The log may not keep up beyond 300 nodes: consider several clusters.") }
         return warnings
     }
 

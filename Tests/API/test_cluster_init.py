@@ -85,7 +85,7 @@ class Init(unittest.TestCase):
         self.init(*HOSTS, DATABASE, "--set=shards=8")
         self.assertEqual([path for path in [self.output, *self.output.rglob("*")] if path.stat().st_mode & 0o077], [])
         before = self.files("cluster-config/hosts")
-        self.init("127.0.0.5=west", "--host-set=cluster-pool=gold")
+        self.assertRegex(self.init("127.0.0.5=west", "--host-set=cluster-pool=gold"), "127.0.0.5 .* west +gold")
         self.init("127.0.0.5", *reversed(HOSTS), DATABASE)
         self.assertRegex((self.output / "hosts/127.0.0.5/laurel.yaml").read_text(), '(?s)cluster-pool: "gold".*cluster-zone: "west"')
         self.assertFalse((self.output / "hosts/127.0.0.5/nats.conf").exists())

@@ -71,6 +71,7 @@ extension Cluster {
         private func report(_ plan: ClusterPlan, isNew: Bool) throws {
             let columns: [Column<ClusterPlan.Host>] = [
                 Column("host", \.address), Column("node", \.node), Column("nats", \.nats), Column("zone", \.zone),
+                Column("pool") { $0.settings["cluster-pool"] },
             ]
             Output.say(Table(columns: columns, items: plan.hosts).text)
             Output.say("\n\(directory) has the cluster's secrets. Keep a private copy: a restore needs them.")

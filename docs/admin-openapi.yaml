@@ -2465,11 +2465,12 @@ components:
         consumers: {type: array, items: {$ref: "#/components/schemas/Consumer"}}
     ClusterStatus:
       type: object
-      required: [cluster, healthy, problems, nodes, shards, logs, consumers, quarantines, moves, orders]
+      required: [cluster, healthy, problems, warnings, nodes, shards, logs, consumers, quarantines, moves, orders]
       properties:
         cluster: {type: string}
         healthy: {type: boolean}
         problems: {type: array, items: {type: string}}
+        warnings: {type: array, description: Pools with too few nodes in service. They don't affect `healthy`., items: {type: string}}
         nodes: {type: array, items: {$ref: "#/components/schemas/Node"}}
         shards: {type: object, description: The number of shards in each state., additionalProperties: {type: integer}}
         logs:

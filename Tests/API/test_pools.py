@@ -127,6 +127,7 @@ class Pools(unittest.TestCase):
         with self.subTest("audit"):
             self.assertIn("tenant.move", self.laurel("audit", "list", "--tenant", "acme"))
         self.assertIn("Pool gold has one node", self.laurel("doctor"))
+        self.assertIn("warning: pool gold has one node", self.laurel("cluster", "status"))
 
     def events(self, project: str) -> list[Document]:
         return list(self.ask(project, "GET /v1/events?type=score.changed&leaderboard=a&user=ann&limit=1000")["events"])

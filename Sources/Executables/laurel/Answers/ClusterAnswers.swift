@@ -6,6 +6,8 @@ struct ClusterStatus: Decodable, Sendable {
     var cluster: String
     var healthy: Bool
     var problems: [String]
+    /// Nil from older nodes.
+    var warnings: [String]?
     var nodes: [Node]
     /// Number of shards by their state.
     var shards: [String: Int64]

@@ -43,8 +43,9 @@ struct Cluster: AsyncParsableCommand {
     }
 
     private static func text(of status: ClusterStatus) -> String {
-        var head = "Cluster \(status.cluster): \(status.healthy ? "all is well" : "look at this")"
-        for problem in status.problems { head += "\n  \(Output.printable(problem))" }
+        let concerns = status.problems + (status.warnings ?? []).map { "warning: \($0)" }
+        var head = "Cluster \(status.cluster): \(concerns.isEmpty ? "all is well" : "look at this")"
+        for problem in concerns { head += "\n  \(Output.printable(problem))" }
         var parts = [
             head, Table(columns: Nodes.columns, items: status.nodes).text, "Shards: \(text(ofShards: status.shards))",
             Table(columns: logColumns, items: status.logs).text,

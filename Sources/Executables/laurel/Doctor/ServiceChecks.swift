@@ -57,26 +57,17 @@ struct ServiceChecks {
                     .cluster, "This node sees only \(Self.names(of: nodes)).",
                     "Start the other nodes, give them the same cluster-keys, and \(firewallAdvice)."))
         }
-        checkPools()
+        findings += (status.warnings ?? []).map { warning in
+            .warning(
+                .cluster, warning.prefix(1).uppercased() + warning.dropFirst() + ".",
+                "Add or resume nodes, so that at least two have that cluster-pool.")
+        }
         let versions = Dictionary(grouping: nodes, by: \.version).map { "\($0.key) on \(Self.names(of: $0.value))" }
         let message = versions.sorted().joined(separator: "\n")
         findings.append(
             versions.count > 1
                 ? .warning(.versions, message, "Finish the upgrade: new features stay off until all nodes have it.")
                 : .ok(.versions, message))
-    }
-
-    private mutating func checkPools() {
-        let pools = Dictionary(grouping: nodes.filter { $0.weight > 0 }) { $0.pool ?? "none" }
-        for (pool, members) in pools.sorted(by: { $0.key < $1.key }) where pool != "none" {
-            let count = members.count { !$0.drained }
-            guard count < 2 else { continue }
-            let state =
-                count == 0
-                ? "is drained, so its tenants use the shared nodes" : "has one node, so its shards have no follower"
-            findings.append(
-                .warning(.cluster, "Pool \(pool) \(state).", "Add or resume a node with cluster-pool: \(pool)."))
-        }
     }
 
     private var firewallAdvice: String {

@@ -32,11 +32,18 @@ package struct ClusterState: Sendable {
     package func isDrained(_ node: NodeSight) -> Bool { placement.drained.contains(node.member.id) }
     package func isRemoved(_ node: NodeSight) -> Bool { placement.removed.contains(node.member.id) }
 
-    /// Whether a pool has a node that takes shards.
-    func takesShards(_ pool: String) -> Bool {
-        nodes.contains {
+    /// The nodes of a pool that take shards.
+    func servingNodes(of pool: String) -> [NodeSight] {
+        nodes.filter {
             $0.member.pool == pool && $0.member.isPresent && $0.member.weight > 0 && !isDrained($0) && !isRemoved($0)
         }
+    }
+
+    func takesShards(_ pool: String) -> Bool { !servingNodes(of: pool).isEmpty }
+
+    /// Whether draining the node would send its shards to another pool.
+    package func isLastOfPool(_ node: NodeSight) -> Bool {
+        servingNodes(of: node.member.pool).map(\.member.id) == [node.member.id]
     }
 
     /// The pool to which placement confines a shard. Nil if any node may take it.

@@ -2,6 +2,7 @@ package import CommitLogs
 import ControlPlane
 import Leaderboards
 import NodeCalls
+import ShardModel
 
 /// A summary of a cluster, and its health.
 package struct ClusterStatus {
@@ -15,6 +16,22 @@ package struct ClusterStatus {
         self.logGroups = logGroups
         shards = state.shards
         consumers = state.consumers(of: logGroups)
+    }
+
+    /// Pools that don't give their tenants isolation or failover. The cluster still counts as healthy.
+    package var warnings: [String] {
+        let pools = Set(state.dedications.all.map(\.pool)).subtracting([""])
+        var warnings = pools.sorted().compactMap { pool -> String? in
+            switch state.servingNodes(of: pool).count {
+            case 0: "pool \(pool) has no node in service, so its tenants use the shared nodes"
+            case 1: "pool \(pool) has one node, so its shards have no follower"
+            default: nil
+            }
+        }
+        if !state.takesShards(""), state.nodes.contains(where: { state.takesShards($0.member.pool) }) {
+            warnings.append("no shared node is in service, so the dedicated nodes hold the shared shards")
+        }
+        return warnings
     }
 
     /// Everything that needs attention. Moves in progress don't.

@@ -221,6 +221,7 @@ extension ClusterStatus {
         let problems = problems
         return [
             "cluster": .string(state.cluster), "healthy": .boolean(problems.isEmpty), "problems": .strings(problems),
+            "warnings": .strings(warnings),
             "nodes": .array(state.listed.map { $0.json(in: state) }), "shards": .object(counts),
             "logs": .array(logGroups.map(\.json)), "consumers": .array(consumers.map(\.json)),
             "quarantines": .array(

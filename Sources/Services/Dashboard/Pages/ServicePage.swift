@@ -93,14 +93,20 @@ struct ServicePage: DashboardPage {
                 """
         }
         let dialogs: [HTML] = report.nodes.filter { !cluster.isDrained($0) }.map { node in
-            """
-            <dialog id="drain-\(node.numberText)" class="dialog" aria-labelledby="drain-\(node.numberText)-title">
-              <form method="post" action="/service"><input type="hidden" name="do" value="drain"><input type="hidden" name="node" value="\(node.numberText)">
-                <h2 id="drain-\(node.numberText)-title">Drain \(node.name)?</h2>
-                <p>Its shards move to the other nodes, and players won’t notice. Then you can switch it off.</p>
-                <p class="acts"><button class="button first">Drain it</button> <a class="button" href="#main" data-close>Not now</a></p></form>
-            </dialog>
-            """
+            let effect: String =
+                switch (cluster.isLastOfPool(node), node.member.pool) {
+                case (false, _): "Its shards move to the other nodes, and players won’t notice."
+                case (true, ""): "It is the last shared node, so its shards move to any dedicated nodes."
+                case (true, let pool): "It is the last node of pool \(pool), so its customers move to the shared nodes."
+                }
+            return """
+                <dialog id="drain-\(node.numberText)" class="dialog" aria-labelledby="drain-\(node.numberText)-title">
+                  <form method="post" action="/service"><input type="hidden" name="do" value="drain"><input type="hidden" name="node" value="\(node.numberText)">
+                    <h2 id="drain-\(node.numberText)-title">Drain \(node.name)?</h2>
+                    <p>\(effect) Then you can switch it off.</p>
+                    <p class="acts"><button class="button first">Drain it</button> <a class="button" href="#main" data-close>Not now</a></p></form>
+                </dialog>
+                """
         }
         return """
             <section aria-labelledby="nodes"><h2 id="nodes">Nodes</h2><table class="list">

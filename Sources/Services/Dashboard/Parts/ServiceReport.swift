@@ -29,7 +29,6 @@ struct ServiceReport {
         if administration.isClustered {
             report.add(try await administration.status(call))
             report.tenantsByPool = try administration.tenantsByPool(call)
-            report.checkPools()
         }
         do {
             let (status, gaps) = try await administration.historyStatus(call)
@@ -53,18 +52,6 @@ struct ServiceReport {
         return (cluster?.listed ?? []).sorted { order($0.member.displayName) < order($1.member.displayName) }
     }
 
-    private mutating func checkPools() {
-        guard let cluster else { return }
-        let serving = cluster.listed.filter { $0.member.isPresent && $0.member.weight > 0 && !cluster.isDrained($0) }
-        for pool in tenantsByPool.keys.sorted() where !pool.isEmpty {
-            switch serving.count(where: { $0.member.pool == pool }) {
-            case 0: problems.append("Pool \(pool) has no node in service, so its customers use the shared nodes.")
-            case 1: problems.append("Pool \(pool) has one node, so its shards have no follower.")
-            default: break
-            }
-        }
-    }
-
     private mutating func add(_ backup: BackupHealth) {
         problems += backup.problems
         let age =
@@ -84,7 +71,7 @@ struct ServiceReport {
     }
 
     private mutating func add(_ status: ClusterStatus) {
-        problems += status.problems.map { $0.prefix(1).uppercased() + $0.dropFirst() + "." }
+        problems += (status.problems + status.warnings).map { $0.prefix(1).uppercased() + $0.dropFirst() + "." }
         cluster = status.state
         for log in status.logGroups {
             if let used = log.byteCount, let room = log.byteCountMax, room > 0 {

@@ -116,6 +116,7 @@ class Doctor(unittest.TestCase):
         run("gcc", "-shared", "-fPIC", "-o", self.folder / "clock.so", REPOSITORY / "Tests/Golden/clock.c")
         for offset, patterns in [("400000000", ["node-2 is .* behind", "has expired"]), ("-3600", ["node-3 is 3... s ahead", "valid yet"])]:
             self.expect(self.doctor(LD_PRELOAD=f"{self.folder}/clock.so", CLOCK_OFFSET_SECONDS=offset), *patterns)
+        self.expect(self.doctor(LAUREL_PEPPER="7" * 64), "problem settings .*another pepper")
         self.expect(self.doctor(LAUREL_CLUSTER_LOG_PASSWORD="wrong"), "(?i)problem nats .*authorization")
         self.expect(self.doctor(LAUREL_CLUSTER_LOG_SYSTEM_PASSWORD="wrong"), "problem sync .*cluster-log-system-password")
         self.assertNotIn("ok nats", self.doctor(LAUREL_CLUSTER_LOG_CERTIFICATE="none", LAUREL_CLUSTER_LOG_CERTIFICATE_KEY="none"))

@@ -18,7 +18,7 @@ extension SQLControlStore {
     package func register(_ pepper: KeyPepper, isKnownToBeNew: Bool, at now: Timestamp) async throws(ControlError)
         -> Int?
     {
-        let id = SQLValue.text(pepper.digest(of: "fingerprint").hexadecimal)
+        let id = pepper.fingerprint
         return try await write { (connection) throws(SQLError) -> Int? in
             var own = try connection.run("SELECT since FROM peppers WHERE id = $1", id)
             if own.isEmpty {
@@ -31,13 +31,32 @@ extension SQLControlStore {
                     id, .integer(isOriginal ? 0 : now.milliseconds))
             }
             let since = try own[0].integer()
-            if since == 0 { return nil }
-            var count = try connection.run(Self.olderKeys, .integer(since), .integer(now.milliseconds))
-            return try count[0].number()
+            return since == 0 ? nil : try connection.countKeys(madeBefore: since, validAt: now)
         }
     }
+}
 
-    private static let olderKeys = """
+extension KeyPepper {
+    fileprivate var fingerprint: SQLValue { .text(digest(of: "fingerprint").hexadecimal) }
+}
+
+extension SQLConnection {
+    /// How many valid keys and member tokens a node with this pepper refuses. Unlike `register`, it writes nothing.
+    func countKeys(refusedWith pepper: KeyPepper, at now: Timestamp) throws(SQLError) -> Int {
+        var own = try run("SELECT since FROM peppers WHERE id = $1", pepper.fingerprint)
+        if !own.isEmpty { return try countKeys(madeBefore: own[0].integer(), validAt: now) }
+        let knowsOriginal = try !run("SELECT id FROM peppers WHERE since = 0").isEmpty
+        return knowsOriginal ? try countKeys(madeBefore: .max, validAt: now) : 0
+    }
+
+    fileprivate func countKeys(madeBefore milliseconds: Int64, validAt now: Timestamp) throws(SQLError) -> Int {
+        var count = try run(SQLControlStore.olderKeys, .integer(milliseconds), .integer(now.milliseconds))
+        return try count[0].number()
+    }
+}
+
+extension SQLControlStore {
+    fileprivate static let olderKeys = """
         SELECT COUNT(*) FROM (
             SELECT created_at, expires_at, revoked_at FROM api_keys
             WHERE project IN (SELECT id FROM projects WHERE deleted = 0) AND scopes <> \(Scopes.publishable.rawValue)

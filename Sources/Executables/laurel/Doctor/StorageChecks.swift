@@ -1,6 +1,8 @@
+import Foundation
 import HostProcess
 import JetStreamLog
 import LaureldSettings
+import Leaderboards
 import NATSClient
 import SQLDatabases
 import TaskGroups
@@ -13,7 +15,7 @@ struct StorageChecks {
         var findings = settings.cluster.name == nil ? [durability] : await log()
         let databases = [("control", settings.controlURL), ("history", settings.history)]
         for url in Set(databases.compactMap(\.1)).sorted() where url.hasPrefix("postgres") {
-            findings += await Self.postgres(url, for: databases.filter { $0.1 == url }.map(\.0), nodeCount: nodeCount)
+            findings += await postgres(url, for: databases.filter { $0.1 == url }.map(\.0), nodeCount: nodeCount)
         }
         if settings.cluster.name != nil, settings.history == "sqlite" {
             findings.append(
@@ -107,14 +109,16 @@ struct StorageChecks {
     }
 
     /// - Parameter keys: the settings that have this URL, each with its own connections
-    private static func postgres(_ url: String, for keys: [String], nodeCount: Int) async -> [Finding] {
+    private func postgres(_ url: String, for keys: [String], nodeCount: Int) async -> [Finding] {
         let name = "The \(keys.joined(separator: " and ")) database"
         let report: PostgresReport
         let needed: Int
         do {
             let configuration = try PostgresConfiguration(url: url)
             needed = configuration.connectionCount * keys.count * nodeCount
-            report = try await PostgresReport.of(configuration)
+            let now = Timestamp(milliseconds: Int64(Date.now.timeIntervalSince1970 * 1000))
+            let pepper = keys.contains("control") ? settings.pepper : nil
+            report = try await PostgresReport.of(configuration, pepper: pepper, at: now)
         } catch {
             let message = "\(name) can't be used: \(error)"
             return [.problem(.postgres, message, "Start Postgres. Then check the URL, its sslmode, and pg_hba.conf.")]
@@ -130,6 +134,12 @@ struct StorageChecks {
         if report.connectionsMax < needed {
             let message = "\(name) allows \(report.connectionsMax) connections, and the nodes can open \(needed)."
             findings.append(.warning(.postgres, message, "Raise max_connections."))
+        }
+        if report.refusedKeyCount > 0 {
+            findings.append(
+                .problem(
+                    .settings, "Keys and tokens made with another pepper are refused here: \(report.refusedKeyCount).",
+                    "Give all nodes the earlier pepper. If it is lost, create new keys and revoke the old ones."))
         }
         return findings
     }

@@ -802,7 +802,7 @@ let package = Package(
             name: "JetStreamLogTests",
             dependencies: [
                 "CommitLogs", "JetStreamLog", "JetStreamSupport", "Leaderboards", "LogRecords", "NATSClient",
-                "PortConformance", "ShardModel", "TestSupport", logging, nioCore,
+                "PortConformance", "ShardModel", "TaskGroups", "TestSupport", logging, nioCore, nioPosix,
             ],
             swiftSettings: shared),
         .testTarget(

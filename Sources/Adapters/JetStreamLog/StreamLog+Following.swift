@@ -14,6 +14,8 @@ extension StreamLog {
         try await run.run()
     }
 
+    package func hurry(through position: LogPosition) { reader.alarm.ring(for: position.value) }
+
     @concurrent package func survey(
         _ shards: [ShardID], from position: LogPosition
     ) async throws(ReadError) -> LogSurvey {

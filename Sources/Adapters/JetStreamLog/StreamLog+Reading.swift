@@ -62,6 +62,7 @@ extension StreamLog {
         do throws(LogReader.Trouble) { leadership = try await reader.leadership(in: options.originDomain) } catch {
             throw .failed(error.reason)
         }
+        if options.originDomain == nil { await replicas.note(leader: leadership.server) }
         let last = LogPosition(leadership.state.last_seq)
         let known = lastKnown.withLock { known in
             known = max(known, last)

@@ -44,7 +44,7 @@ package struct StreamLogOptions: Sendable {
     package var readPatience: Duration = .seconds(15)
     /// How long `open` tries to reach the servers.
     package var openPatience: Duration = .seconds(60)
-    /// Delay before followers ask again when there were no new records.
+    /// Delay before followers ask again when they have all records, except during a bulk load (`PollPace`).
     package var pollInterval: Duration = .milliseconds(25)
     /// The same while they wait for an `AppendSignal`, which can be lost, and which older nodes don't send.
     package var quietPollInterval: Duration = .milliseconds(250)

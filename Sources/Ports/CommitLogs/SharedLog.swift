@@ -34,6 +34,9 @@ package protocol SharedLog: CommitLog {
         _ take: @escaping @Sendable (LogProgress) async -> Void
     ) async throws(ReadError)
 
+    /// Has `follow` deliver the records up to this one soon. Otherwise it may gather those of a bulk load for a while.
+    func hurry(through position: LogPosition)
+
     /// The last record of each of these shards that has one from `position` on. Much cheaper than `tail`, but only a
     /// hint: it may be outdated.
     func survey(_ shards: [ShardID], from position: LogPosition) async throws(ReadError) -> LogSurvey
@@ -73,6 +76,7 @@ package protocol SharedLog: CommitLog {
 }
 
 extension SharedLog {
+    package func hurry(through position: LogPosition) {}
     package func consumers() async throws(ReadError) -> [LogConsumer] { [] }
     package func removeConsumer(_ name: String) async throws(AppendError) -> Bool { false }
     package func endQuarantine(of shard: ShardID) {}

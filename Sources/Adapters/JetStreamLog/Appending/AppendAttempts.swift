@@ -29,7 +29,9 @@ struct AppendAttempts {
         while true {
             for effect in effects {
                 switch effect {
-                case .send(let attempt): sent.append(send(attempt, on: replicas.main, mailbox))
+                case .send(let attempt):
+                    let shortcut = attempt == 1 ? replicas.toLeader : nil
+                    sent.append(send(attempt, on: shortcut ?? replicas.main, mailbox))
                 case .sendElsewhere(let attempt):
                     sent.append(send(attempt, on: await replicas.connection(attempt), mailbox))
                 case .pause(let pause): mailbox.wake(after: duration(of: pause), on: replicas.main.eventLoop)
@@ -55,9 +57,11 @@ struct AppendAttempts {
         _ attempt: Int, on connection: NATSConnection, _ mailbox: AppendMailbox
     ) -> (connection: NATSConnection, id: RequestID) {
         let id = connection.makeRequestID()
-        connection.send(request, as: id) { event in
+        connection.send(request, as: id) { [replicas] event in
             switch event {
-            case .end(let outcome): mailbox.post(.reply(attempt: attempt, AppendReply(outcome)))
+            case .end(let outcome):
+                if case .reply = outcome {} else { replicas.noteFailure(of: connection) }
+                mailbox.post(.reply(attempt: attempt, AppendReply(outcome)))
             case .late(let message): mailbox.post(.reply(attempt: attempt, AppendReply(message)))
             case .part: break
             }

@@ -9,6 +9,8 @@ struct Leadership {
     var age: Duration
     /// The stream's size, which an operator may change at any time.
     var byteCountMax: Int?
+    /// The leader's server name. Nil for a single server.
+    var server: String?
 }
 
 // A server that is cut off from the others keeps its clients and goes on answering them. Asked about the stream, it
@@ -58,7 +60,7 @@ extension LogReader {
         guard let age = cluster.leaderAge(ofReplicas: options.replicas.rawValue) else {
             return .failure(Trouble(reason: "the stream's leader has no contact with a majority"))
         }
-        return .success(Leadership(state: state, age: age, byteCountMax: size))
+        return .success(Leadership(state: state, age: age, byteCountMax: size, server: cluster.leader))
     }
 
     /// The most recent answer of the other servers.

@@ -11,6 +11,12 @@ extension LogReader {
     /// last record would start a second history. What a replica has is committed, so such a leader refuses an append
     /// after it.
     func tail(of shard: ShardID) async throws(ReadError) -> LogTail? {
+        if let entry = await tailBatches.entry(of: shard, lookUp: lastEntries),
+            entry.position >= witness[shard]?.position ?? .start
+        {
+            witness.note(entry)
+            return LogTail(entry)
+        }
         let end = ContinuousClock.now + options.readPatience
         var time = Self.replicaTimeout
         while true {
@@ -64,7 +70,7 @@ extension LogReader {
         }
     }
 
-    private static let replicaTimeout = Duration.milliseconds(500)
+    static let replicaTimeout = Duration.milliseconds(500)
 
     private enum Answer {
         case tail(LogEntry)

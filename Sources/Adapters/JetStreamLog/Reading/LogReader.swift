@@ -11,6 +11,8 @@ struct LogReader: Sendable {
     let options: StreamLogOptions
     let witness: Witness
     let notice: @Sendable (StreamLogNotice) -> Void
+    let tailBatches = TailBatches()
+    let alarm = PollAlarm()
 
     /// Why there was no usable answer.
     struct Trouble: Error, Hashable {

@@ -23,6 +23,7 @@ struct LogRun {
     var batchCount = LogReader.batchCount
     /// Whether the last batch was probably all that its replica had.
     private(set) var isAtEnd = false
+    private(set) var pace = PollPace()
     private var verifier: ChainVerifier
     private var choice = 0
 
@@ -56,7 +57,9 @@ struct LogRun {
             if case .through(let last) = end, next > last { return nil }
             if Task.isCancelled { throw .failed("the task was cancelled") }
             switch try await step() {
-            case .entries(let entries): return entries
+            case .entries(let entries):
+                pace.note(entries, at: .now)
+                return entries
             case .skipped: continue
             case .behind:
                 if end == .never {
@@ -86,7 +89,7 @@ struct LogRun {
     private func pause(since activeAt: inout ContinuousClock.Instant) async -> LogReader.Trouble? {
         // A mirror gets no signals, and a run of one shard doesn't see all the records that send them.
         guard reader.options.originDomain == nil, scope == .everything, .now >= activeAt + AppendSignal.quietTime else {
-            try? await Task.sleep(for: reader.options.pollInterval)
+            await reader.waitForPoll(from: next, at: pace)
             return nil
         }
         defer { activeAt = .now }

@@ -18,6 +18,8 @@ final class ReplicaSet: Sendable {
         var isSearching = false
         var nextSearch: ContinuousClock.Instant?
         var versions: [ServerAddress: ServerVersion] = [:]
+        var toLeader: NATSConnection?
+        var avoidsLeaderUntil = ContinuousClock.now
     }
 
     init(main: NATSConnection, options: ClientOptions, logger: Logger) {
@@ -32,6 +34,31 @@ final class ReplicaSet: Sendable {
         let choice = choice % count
         return choice == 0 ? main : pinned(addresses[choice - 1]) ?? main
     }
+
+    /// A connection to the stream's leader, which saves an append and its reply a hop between servers. Nil if the main
+    /// one is as good.
+    var toLeader: NATSConnection? { state.withLock(\.toLeader) }
+
+    /// - Parameter name: of the server that leads the stream; nil if none does
+    func note(leader name: String?) async {
+        var found: NATSConnection?
+        if let name, let own = await main.server(), own.info.serverName != name {
+            for (_, connection) in ways(otherThan: own.address) {
+                if await connection.server()?.info.serverName == name { found = connection }
+            }
+        }
+        state.withLock { $0.toLeader = .now < $0.avoidsLeaderUntil ? nil : found }
+    }
+
+    /// Stops using `toLeader` for a while if this is that connection. The leader may be unreachable for this node alone.
+    func noteFailure(of connection: NATSConnection) {
+        state.withLock { state in
+            guard state.toLeader === connection else { return }
+            (state.toLeader, state.avoidsLeaderUntil) = (nil, .now + Self.avoidanceTime)
+        }
+    }
+
+    private static let avoidanceTime: Duration = .seconds(30)
 
     /// The number of connections to choose from.
     var count: Int { 1 + options.servers.count }

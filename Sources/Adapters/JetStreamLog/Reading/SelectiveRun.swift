@@ -16,6 +16,7 @@ struct SelectiveRun {
     private var next: UInt64
     private var tails: [ShardID: LogTail] = [:]
     private var choice = 0
+    private var pace = PollPace()
     /// When a poll last reached `next`.
     private var polledAt: ContinuousClock.Instant?
     /// When the stream last had a new record of any shard.
@@ -69,10 +70,10 @@ struct SelectiveRun {
         (tails, polledAt) = ([:], nil)
         var run = LogRun(reader, .everything, from: LogPosition(next), .never, following: nil)
         while selection.shards == nil, let entries = try await run.nextBatch() {
-            let due = ContinuousClock.now + log.options.pollInterval
+            let readAt = ContinuousClock.now
             next = run.next
             await take(LogProgress(entries, next: LogPosition(next)))
-            if run.isAtEnd { try? await Task.sleep(until: due) }
+            if run.isAtEnd { await reader.waitForPoll(from: next, at: run.pace, after: readAt) }
         }
     }
 
@@ -128,14 +129,15 @@ struct SelectiveRun {
             }
             open.replaceSubrange(..<advanced.count, with: advanced.filter { !$0.isDone })
             for backfill in advanced { tails[backfill.shard] = backfill.tail }
-            await take(LogProgress(advanced.flatMap(\.entries), next: LogPosition(next)))
+            let entries = advanced.flatMap(\.entries)
+            pace.note(entries, at: .now)
+            await take(LogProgress(entries, next: LogPosition(next)))
         }
     }
 
     private mutating func pause(for signals: NATSConnection.Subscription?) async {
         guard let signals, ContinuousClock.now >= activeAt + AppendSignal.quietTime else {
-            try? await Task.sleep(for: log.options.pollInterval)
-            return
+            return await reader.waitForPoll(from: next, at: pace)
         }
         let interval = log.options.quietPollInterval
         let isSignalled = await withTaskGroup(of: Bool.self) { tasks in

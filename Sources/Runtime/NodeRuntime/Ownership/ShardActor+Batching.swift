@@ -59,8 +59,10 @@ extension ShardActor {
         let ticket = isDelayed && mayDelay ? nil : await pace.enter(at: clock.uptime())
         defer { if let ticket { pace.leave(ticket, at: clock.uptime()) } }
         guard commits.hasRecord else { return }
-        let start = BulkLoad.now
+        let (start, isBulk) = (BulkLoad.now, commits.isBulk)
         try await appendRecord()
+        // The history gets the record by reading it back, which must not wait for another project's bulk load.
+        if !isBulk, let position = tail.position { environment.ownership?.log(of: id).hurry(through: position) }
         loads.noteAppend(taking: BulkLoad.now - start, for: load)
     }
 }

@@ -56,6 +56,8 @@ extension RealProcess {
             let largest = "--members 100b --rankings 10000 --leaderboards 1b --scores 10m --history-days 36500"
             #expect(try laurel("size --json " + largest).contains("may not keep up"))
             #expect(try laurel("size " + largest).contains("idempotency-bytes: 137438953472"))
+            #expect(try !laurel("size --members 1b --nodes 300").contains("several clusters"))
+            #expect(try laurel("size --members 1b --nodes 301").contains("several clusters"))
         }
     }
 }

@@ -122,6 +122,7 @@ package actor GossipService: Service {
         guard let membership else { return [:] }
         return Dictionary(uniqueKeysWithValues: membership.members.map { ($0.id, membership.standing(of: $0)) })
     }
+    package var cutOff: [Member] { membership?.cutOff ?? [] }
     package var expectsFailover: Bool { membership?.expectsFailover ?? false }
     /// This node and all present ones.
     package var profiles: [NodeProfile] { membership?.profiles ?? [] }

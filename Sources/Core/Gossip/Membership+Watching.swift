@@ -16,9 +16,14 @@ extension Membership {
     /// A member's standing: by the pings of its watch if it has one, else by the probes.
     package func standing(of member: Member) -> Standing {
         guard member.isPresent else { return .gone }
-        let isDoubted =
-            watches[member.id].map { $0.unanswered.count > settings.silentPings } ?? (member.state == .suspect)
-        return isDoubted || !member.description.reachesLog ? .suspect : .alive
+        return isDoubted(member) || !member.description.reachesLog ? .suspect : .alive
+    }
+
+    /// The members that are suspect only because they say that they can't reach the log.
+    package var cutOff: [Member] { members.filter { $0.isPresent && !$0.description.reachesLog && !isDoubted($0) } }
+
+    private func isDoubted(_ member: Member) -> Bool {
+        watches[member.id].map { $0.unanswered.count > settings.silentPings } ?? (member.state == .suspect)
     }
 
     mutating func watch(_ nodes: Set<NodeID>, at now: Instant) {

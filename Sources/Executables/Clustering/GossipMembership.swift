@@ -100,13 +100,14 @@ package final class GossipMembership: ClusterMembership, PeerDirectory, Service 
         let members: [Member]
         let pieces: [Piece]
         let profiles: [NodeProfile]
+        let cutOff: [Member]
         let expectsFailover: Bool
     }
 
     private func snapshot(of gossip: isolated GossipService) -> Snapshot {
         Snapshot(
             standings: gossip.standings, members: gossip.members, pieces: gossip.pieces, profiles: gossip.profiles,
-            expectsFailover: gossip.expectsFailover)
+            cutOff: gossip.cutOff, expectsFailover: gossip.expectsFailover)
     }
 
     private func read() async {
@@ -146,6 +147,7 @@ package final class GossipMembership: ClusterMembership, PeerDirectory, Service 
             $0.present = present
             if !profiles.isEmpty { $0.view = ClusterView(profiles: profiles, standings: standings, notes: notes) }
             $0.view.leases = leases
+            $0.view.cutOff = known.cutOff.filter { $0.id != me }.map { $0.description.profile(of: $0.id) }
             $0.view.expectsFailover = known.expectsFailover
             $0.view.layoutNumber = pieces.last { $0.key.kind == .layout }?.number ?? 0
         }

@@ -3,6 +3,7 @@ import InMemoryPorts
 import Leaderboards
 import NodeCalls
 import NodeRuntime
+import Placement
 import Testing
 
 @Suite("A silent log", .timeLimit(.minutes(20)))
@@ -59,6 +60,31 @@ struct SilentLogTests {
             await place.pass(.seconds(10))
             #expect(try await place.records.tail(of: ShardID(0))?.epoch == epoch)
             #expect(await owner(of: .a, among: members)?.id == first.id)
+        }
+    }
+
+    @Test("While one log has no leader, the shards of another keep their owners, unless those die")
+    func electionInAnotherLog() async throws {
+        let (place, healthy) = (ClusterPlace(shardCount: 2), InMemoryCommitLog())
+        let members = (1...3).map { place.member($0, and: healthy) }
+        place.rumours.becomeHonest()
+        try await place.run(members) {
+            await place.pass(.seconds(30))
+            let before = try #require(try await healthy.tail(of: ShardID(1)))
+            let others = members.filter { $0.id.number != before.node }
+
+            for member in members { member.log.loseLeader(clock: place.clock) }
+            await place.pass(.seconds(15))
+            for member in others { member.log.mend() }
+            await place.pass(.seconds(2))
+            for member in members { member.log.mend() }
+            await place.pass(.seconds(10))
+            #expect(try await healthy.tail(of: ShardID(1))?.epoch == before.epoch)
+
+            for member in members { member.log.loseLeader(clock: place.clock) }
+            await place.pass(.seconds(5))
+            for member in members where member.id.number == before.node { place.rumours.set(member.id, .gone) }
+            try await place.pass { try await healthy.tail(of: ShardID(1))?.node != before.node }
         }
     }
 }

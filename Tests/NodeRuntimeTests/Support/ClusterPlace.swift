@@ -62,12 +62,14 @@ final class ClusterPlace: Sendable {
     ///   - wall: a clock of its own
     ///   - isMirror: whether the log is another region's to it
     ///   - other: its log, if not the one that all share
+    ///   - second: a further log group, which is never cut
     ///   - kept: where its log goes, if not nowhere
     ///   - orders: those that it hears of, if not those that all hear of
     ///   - feed: what takes its events, if anything does
     func member(
         _ number: UInt64, terms own: LeaseTerms? = nil, clock wall: (any NodeClock)? = nil, isMirror: Bool = false,
-        on other: InMemoryCommitLog? = nil, logger kept: Logger? = nil, orders: ToldOrders? = nil,
+        on other: InMemoryCommitLog? = nil, and second: InMemoryCommitLog? = nil, logger kept: Logger? = nil,
+        orders: ToldOrders? = nil,
         feed: NodeFeed? = nil, hotReads: Int = 0, scrubInterval: Duration? = nil, limits: (any ProjectLimits)? = nil
     ) -> Member {
         let id = NodeID(number)
@@ -93,7 +95,8 @@ final class ClusterPlace: Sendable {
         let logger = kept ?? quiet
         let store = InMemoryCheckpointStore(disk: disk)
         var cluster = NodeCluster(
-            logs: [log], membership: membership, terms: own ?? terms, orders: orders ?? self.orders)
+            logs: [log] + (second.map { [CutLog($0)] } ?? []), membership: membership, terms: own ?? terms,
+            orders: orders ?? self.orders)
         cluster.keeping = keeping
         cluster.isMirror = isMirror
         let node = Node(
@@ -176,13 +179,19 @@ final class Rumours: Sendable {
         /// Nodes say that they can't reach the log, if they can't.
         var areHonest = false
         var standings: [NodeID: Standing] = [:]
+        var cutOff: Set<NodeID> = []
         var notes: [ShardID: ShardNote] = [:]
         var layout: ShardLayout?
     }
 
     private let state = Mutex(State())
 
-    func set(_ node: NodeID, _ standing: Standing) { state.withLock { $0.standings[node] = standing } }
+    func set(_ node: NodeID, _ standing: Standing) {
+        state.withLock { state in
+            state.standings[node] = standing
+            state.cutOff.remove(node)
+        }
+    }
 
     func note(_ layout: ShardLayout) { state.withLock { $0.layout = max($0.layout ?? layout, layout) } }
 
@@ -192,6 +201,7 @@ final class Rumours: Sendable {
         state.withLock { state in
             guard state.areHonest, state.standings[node] == (reachesLog ? .suspect : .alive) else { return }
             state.standings[node] = reachesLog ? .alive : .suspect
+            if reachesLog { state.cutOff.remove(node) } else { state.cutOff.insert(node) }
         }
     }
 
@@ -217,6 +227,7 @@ final class Rumours: Sendable {
             let alive = standings.filter { $0.value == .alive }.keys.sorted()
             var view = ClusterView(
                 profiles: alive.map { NodeProfile(id: $0) }, standings: standings, notes: state.notes)
+            view.cutOff = state.cutOff.subtracting([node]).sorted().map { NodeProfile(id: $0) }
             view.layoutNumber = state.layout?.number ?? 0
             return view
         }

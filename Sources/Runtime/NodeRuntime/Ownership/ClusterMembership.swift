@@ -40,7 +40,7 @@ package protocol ClusterMembership: Sendable {
     func view() -> ClusterView
     /// Tells other nodes about the shards that this node owns.
     func publish(_ notes: [ShardNote])
-    /// Tells other nodes whether this node reaches the whole log. If not, they take over its shards as if it were dead.
+    /// Tells other nodes whether this node reaches the whole log. If not, those that do take over its shards.
     func tell(reachesLog: Bool)
     /// Names the nodes whose shards this one follows. Their standing is then known within a second.
     func watch(_ owners: Set<NodeID>)
@@ -66,6 +66,8 @@ package struct ClusterView: Sendable {
     /// The greatest `ShardLayout.number`; 0 if no shard is known to be divided.
     package var layoutNumber: UInt64 = 0
     package var leases: [NodeID: DeclaredLease] = [:]
+    /// The other nodes that are suspect only because they can't reach the whole log. They aren't in `profiles`.
+    package var cutOff: [NodeProfile] = []
     /// Whether a watched node has stopped answering, so that its shards may have to be claimed at any moment.
     package var expectsFailover = false
 
@@ -76,6 +78,12 @@ package struct ClusterView: Sendable {
     }
 
     package func standing(of node: NodeID) -> Standing { standings[node] ?? .gone }
+
+    /// Counts the nodes that are cut off as alive.
+    mutating func excuseCutOff() {
+        for profile in cutOff { standings[profile.id] = .alive }
+        profiles += exchange(&cutOff, with: [])
+    }
 }
 
 /// The newest record of a shard that its owner knows to be committed.

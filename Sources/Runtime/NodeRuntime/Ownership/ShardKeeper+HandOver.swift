@@ -57,7 +57,7 @@ extension ShardKeeper {
 
     /// Hands all shards over before the node stops, each to a node that has nearly all of it if possible.
     func handOverAll() async {
-        let view = cluster.membership.view()
+        let view = currentView()
         updateTable(view, cluster.orders?.current().placement ?? .none)
         var numbers: [ShardID: UInt64] = [:]
         for shard in shards { if let word = await shard.lastWord() { numbers[shard.id] = word.number } }
@@ -117,7 +117,7 @@ extension ShardKeeper {
         await proceed(.catchUp, shard)
         var step = ShardWatch.Step.wait
         if let last = kept[id].watch.last, await shard.hasApplied(last.number) {
-            step = nextStep(of: id, in: .init(role: .follower, isBehind: false), cluster.membership.view())
+            step = nextStep(of: id, in: .init(role: .follower, isBehind: false), currentView())
         }
         await perform(step.isClaim ? .proceed(step) : .wait, shard)
     }

@@ -108,7 +108,7 @@ extension ShardKeeper {
     /// The moves that these orders would cause.
     func plan(_ orders: PlacementOrders) -> [PlacementPlan.Move] {
         let table = PlacementTable(
-            shardSet, on: cluster.membership.view().profiles, current: owners, orders: orders, zones: zonesOfAbsent)
+            shardSet, on: currentView().profiles, current: owners, orders: orders, zones: zonesOfAbsent)
         return PlacementPlan(from: owners, to: table).moves
     }
 

@@ -76,6 +76,16 @@ extension ShardKeeper {
     /// `reachesLog` ends on any, although they ask at different moments.
     func awaitsLog(_ place: Int) -> Bool { now - heardAt[place] >= cluster.terms.grace - Self.askingInterval * 1.5 }
 
+    /// The other nodes, as this one should treat them. While one log has no leader, all nodes say that they are cut off.
+    /// Each would take itself for the only one left, and claim the shards of the other logs.
+    func currentView() -> ClusterView {
+        // Another node may need a whole timeout to hear from the new leader, and then gossip must spread that.
+        if cluster.logs.indices.contains(where: awaitsLog) { excusesUntil = now + cluster.terms.grace * 2.5 }
+        var view = cluster.membership.view()
+        if now < excusesUntil { view.excuseCutOff() }
+        return view
+    }
+
     /// Finds out how each selected shard of a group ends. Returns the position from which to watch the log.
     ///
     /// Records appended in the meantime must be seen as well, here or by the watch.

@@ -26,6 +26,8 @@ actor ShardKeeper {
     var surveys: [SurveyState]
     /// When each log answered last.
     var heardAt: [Duration]
+    /// Until when other nodes may be cut off by the same election in a log as this one was.
+    var excusesUntil = Duration.zero
     private(set) var table: PlacementTable
     /// The input of `table`.
     private var tableBasis: TableBasis?
@@ -120,7 +122,7 @@ actor ShardKeeper {
     private func takeSteps() async {
         await withDiscardingTaskGroup { group in
             while !Task.isCancelled {
-                let view = cluster.membership.view()
+                let view = currentView()
                 environment.ownership?.forms.update(cluster.membership.members())
                 let orders = cluster.orders?.current() ?? ShardOrders()
                 grow(view, orders)

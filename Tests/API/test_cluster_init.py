@@ -80,6 +80,11 @@ class Init(unittest.TestCase):
             plan.write_text(text.replace(old, new))
             self.assertIn(message, self.init(code=2))
 
+    def test_hosts_on_one_machine_get_their_own_admin_addresses(self) -> None:
+        self.init(*HOSTS, DATABASE, "--in-place")
+        for host in HOSTS:
+            self.assertIn(f'admin: "{host}:8081"', (self.output / "hosts" / host / "laurel.yaml").read_text())
+
     def test_secrets_are_private_and_never_replaced(self) -> None:
         self.assertIn("needs openssl", self.command("env", f"PATH={PROGRAMS}", "laurel", "cluster", "init", *HOSTS, DATABASE, code=5))
         self.init(*HOSTS, DATABASE, "--set=shards=8")

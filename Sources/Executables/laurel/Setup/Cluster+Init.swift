@@ -93,7 +93,7 @@ extension Cluster {
             Output.say(
                 """
                 Next, in each folder of \(directory)/hosts: nats-server -c nats.conf, and laureld --config laurel.yaml
-                Only for a new cluster's first start, add --set cluster-log-create-once=true on one node.
+                For a new cluster, start one node first, with --set cluster-log-create-once=true.
                 """)
         }
     }

@@ -43,7 +43,8 @@ struct HostConfiguration {
     private var defaults: [String: String] {
         [
             "http": host.listener(8080), "redis": host.listener(6379), "telemetry": host.listener(9464),
-            "admin": "127.0.0.1:8081",
+            // Loopback hosts that run in place share one machine.
+            "admin": plan.inPlace && host.isLoopback ? host.endpoint(8081) : "127.0.0.1:8081",
         ]
     }
 

@@ -60,7 +60,7 @@ struct ServiceChecks {
         findings += (status.warnings ?? []).map { warning in
             .warning(
                 .cluster, warning.prefix(1).uppercased() + warning.dropFirst() + ".",
-                "Add or resume nodes, so that at least two have that cluster-pool.")
+                "Add or resume nodes, so that there are two shared nodes, and two in each pool that has tenants.")
         }
         let versions = Dictionary(grouping: nodes, by: \.version).map { "\($0.key) on \(Self.names(of: $0.value))" }
         let message = versions.sorted().joined(separator: "\n")

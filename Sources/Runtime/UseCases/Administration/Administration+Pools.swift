@@ -143,7 +143,7 @@ extension ClusterState {
         guard takesShards(pool) else {
             throw AdminProblem(
                 .notPossible,
-                "No node that takes shards has the setting cluster-pool: \(pool.isEmpty ? "none" : pool). Start one first."
+                "No node that takes shards has the setting cluster-pool: \(pool.isEmpty ? "none" : pool). Start or resume one first."
             )
         }
         try checkNoQuarantine()

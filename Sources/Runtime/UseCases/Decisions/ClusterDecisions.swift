@@ -36,11 +36,7 @@ extension ClusterState {
     package func drain(_ number: UInt64, _ signature: Signature) throws(AdminProblem) -> ClusterDecision {
         let node = try node(number)
         guard !isRemoved(node) else { throw AdminProblem(.notPossible, "Node \(node.member.title) was removed.") }
-        let others = nodes.filter { other in
-            other.member.id != node.member.id && other.member.state == .alive && other.member.weight > 0
-                && !isDrained(other) && !isRemoved(other)
-        }
-        guard !others.isEmpty else {
+        guard hasSubstitute(for: node) else {
             throw AdminProblem(.notPossible, "There is no other node that could take the shards.")
         }
         return ClusterDecision(

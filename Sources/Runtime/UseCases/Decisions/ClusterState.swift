@@ -41,6 +41,14 @@ package struct ClusterState: Sendable {
 
     func takesShards(_ pool: String) -> Bool { !servingNodes(of: pool).isEmpty }
 
+    /// Whether any other node could take the node's shards.
+    package func hasSubstitute(for node: NodeSight) -> Bool {
+        nodes.contains { other in
+            other.member.id != node.member.id && other.member.state == .alive && other.member.weight > 0
+                && !isDrained(other) && !isRemoved(other)
+        }
+    }
+
     /// Whether draining the node would send its shards to another pool.
     package func isLastOfPool(_ node: NodeSight) -> Bool {
         servingNodes(of: node.member.pool).map(\.member.id) == [node.member.id]

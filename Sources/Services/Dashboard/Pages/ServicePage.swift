@@ -93,26 +93,34 @@ struct ServicePage: DashboardPage {
                 """
         }
         let dialogs: [HTML] = report.nodes.filter { !cluster.isDrained($0) }.map { node in
-            let effect: String =
-                switch (cluster.isLastOfPool(node), node.member.pool) {
-                case (false, _): "Its shards move to the other nodes, and players won’t notice."
-                case (true, ""): "It is the last shared node, so its shards move to any dedicated nodes."
-                case (true, let pool): "It is the last node of pool \(pool), so its customers move to the shared nodes."
-                }
-            return """
-                <dialog id="drain-\(node.numberText)" class="dialog" aria-labelledby="drain-\(node.numberText)-title">
-                  <form method="post" action="/service"><input type="hidden" name="do" value="drain"><input type="hidden" name="node" value="\(node.numberText)">
-                    <h2 id="drain-\(node.numberText)-title">Drain \(node.name)?</h2>
-                    <p>\(effect) Then you can switch it off.</p>
-                    <p class="acts"><button class="button first">Drain it</button> <a class="button" href="#main" data-close>Not now</a></p></form>
-                </dialog>
-                """
+            """
+            <dialog id="drain-\(node.numberText)" class="dialog" aria-labelledby="drain-\(node.numberText)-title">
+              <form method="post" action="/service"><input type="hidden" name="do" value="drain"><input type="hidden" name="node" value="\(node.numberText)">
+                <h2 id="drain-\(node.numberText)-title">Drain \(node.name)?</h2>
+                <p>\(effect(ofDraining: node, in: cluster))</p>
+                <p class="acts"><button class="button first">Drain it</button> <a class="button" href="#main" data-close>Not now</a></p></form>
+            </dialog>
+            """
         }
         return """
             <section aria-labelledby="nodes"><h2 id="nodes">Nodes</h2><table class="list">
             <thead><tr><th scope="col">Node</th><th scope="col" class="extra strip">Shards</th><th scope="col" class="act"><span class="unseen">Action</span></th></tr></thead>
             <tbody>\(rows)</tbody></table>\(dialogs)</section>
             """
+    }
+
+    private func effect(ofDraining node: NodeSight, in cluster: ClusterState) -> String {
+        guard cluster.hasSubstitute(for: node) else {
+            return "No other node could take its shards. Bring one back first."
+        }
+        guard node.member.isPresent else { return "It is down, and will take no shards when it returns." }
+        let move =
+            switch (cluster.isLastOfPool(node), node.member.pool) {
+            case (false, _): "Its shards move to the other nodes, and players won’t notice."
+            case (true, ""): "It is the last shared node, so its shards move to the dedicated nodes."
+            case (true, let pool): "It is the last node of pool \(pool), so its customers move to other nodes."
+            }
+        return move + " Then you can switch it off."
     }
 
     private func pools() -> HTML? {

@@ -5,7 +5,6 @@ import pty
 import random
 import subprocess
 
-from ports import free_port
 from redis_moves import DEADLINE, PASSWORD, VALKEY, Move, contents, state
 from stage import PATIENCE, PROGRAMS, eventually
 
@@ -95,10 +94,6 @@ class Copying(Move):
                 self.assertIn(str(port), complaint)
                 self.assertNotIn(value, complaint)
         self.assertEqual(contents(self.target), {b"old": b"1"})
-
-    def test_an_unreachable_server_has_its_own_exit_code(self) -> None:
-        for ports in ((free_port(), self.redis), (self.source_port, free_port())):
-            self.assertIn("can't be reached", self.copy(code=5, ports=ports).stderr)
 
     def test_the_source_needs_only_a_user_who_may_read(self) -> None:
         self.fill(b"")

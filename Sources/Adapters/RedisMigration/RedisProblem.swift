@@ -2,7 +2,7 @@
 package struct RedisProblem: Error, CustomStringConvertible {
     package let description: String
     /// Whether a connection has closed or couldn't be opened, so that a new one may succeed.
-    package let isDisconnection: Bool
+    let isDisconnection: Bool
 
     init(_ description: String, isDisconnection: Bool = false) {
         (self.description, self.isDisconnection) = (description, isDisconnection)

@@ -30,7 +30,7 @@ extension Failure {
     /// Runs `body`, and turns a problem with Redis into a failure of the command.
     static func fromRedis<Result>(_ body: () throws -> Result) throws -> Result {
         do { return try body() } catch let problem as RedisProblem {
-            throw Failure(problem.isDisconnection ? .unavailable : .refused, Output.printable(problem.description))
+            throw Failure(.refused, Output.printable(problem.description))
         }
     }
 }

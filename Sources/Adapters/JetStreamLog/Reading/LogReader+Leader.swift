@@ -41,7 +41,8 @@ extension LogReader {
     /// For further servers, after one timeout has passed already.
     private static let shortTimeout: Duration = .milliseconds(500)
 
-    private func leadership(
+    /// Asks only this connection's server.
+    func leadership(
         in domain: String?, by connection: NATSConnection, within time: Duration
     ) async -> Result<Leadership, Trouble> {
         let info: JetStreamAPI.StreamInfo

@@ -46,8 +46,10 @@ extension LogReader {
     /// The last records of several shards, over as many replies as `tail` takes. A shard is missing if anything about it
     /// is in doubt.
     func lastEntries(of shards: [ShardID]) async -> [ShardID: LogEntry] {
-        // Without a leader the replicas decide, as in `tail`.
-        let end = (try? await streamInfo(within: Self.replicaTimeout))?.state?.last_seq ?? 0
+        // A slow leader may have more than the replicas. Single lookups wait longer for it, and report errors.
+        guard case .success(let leader) = await leadership(in: nil, by: replicas.main, within: Self.replicaTimeout)
+        else { return [:] }
+        let end = leader.state.last_seq
         let answers = await (1...askCount).concurrentResults { choice throws(Trouble) in
             try await heads(
                 of: shards, from: 1, choice: choice, within: Self.replicaTimeout,

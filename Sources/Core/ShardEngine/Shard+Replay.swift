@@ -103,10 +103,7 @@ extension Shard {
             }
             try checkClosing(operation)
             apply(operation)
-        case .setEntry:
-            let operation = try SetEntryOperation(from: &reader)
-            try require(operation.leaderboard, load)
-            try replayRun(from: operation, &reader)
+        case .setEntry, .setEntries: try replayScores(tag, from: &reader, load)
         case .adoption: apply(try AdoptionOperation(from: &reader))
         case .adoptedEntry:
             let operation = try AdoptedEntryOperation(from: &reader)

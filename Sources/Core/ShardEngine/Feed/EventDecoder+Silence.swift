@@ -17,6 +17,7 @@ extension EventDecoder {
             case OperationTag.setEntry.rawValue:
                 _ = try SetEntryOperation(from: &reader)
                 _ = try reader.readVarint()
+            case OperationTag.setEntries.rawValue: try SetEntriesOperation.skip(in: &reader)
             case OperationTag.changeValue.rawValue: try ValueOperation.skip(in: &reader)
             case OperationTag.tie.rawValue: _ = try TieOperation(from: &reader)
             default: return false

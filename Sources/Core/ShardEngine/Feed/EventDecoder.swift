@@ -247,6 +247,7 @@ package struct EventDecoder: Sendable {
         case .setEntry:
             _ = try SetEntryOperation(from: &reader)
             _ = try reader.readVarint()
+        case .setEntries: try SetEntriesOperation.skip(in: &reader)
         case .changeValue:
             let change = try ValueOperation(from: &reader)
             jointSteps?.read(change)

@@ -30,7 +30,7 @@ struct OperationSubject {
         switch tag {
         case .submit, .submitByTime, .submitLate, .setEntry, .adoptedEntry, .removeEntry, .withdraw, .mark, .trim,
             .changeValue, .setDeadline, .orderByTime, .openSeason, .openBackfill, .closeSeason, .sealSeason,
-            .sealBackfill, .sealWithIdentity, .endSeason, .dropSeason, .dropSnapshot:
+            .sealBackfill, .sealWithIdentity, .endSeason, .dropSeason, .dropSnapshot, .setEntries:
             numbers = [try varint()]
         case .note, .claim, .membership, .reviewRules, .review, .hiding, .settle, .upgradeClaim, .rewrite, .strike,
             .postponeExpiry, .attach, .unmark:

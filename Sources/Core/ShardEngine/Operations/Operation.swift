@@ -65,6 +65,7 @@ enum OperationTag: UInt8 {
     case adoptedEntry = 77
     case setEvent = 78
     case unmark = 79
+    case setEntries = 80
 }
 
 /// The start of a data record's payload.

@@ -8,7 +8,7 @@ import ShardModel
 //   varint  number of entries before it afterwards
 //
 struct SetEntryOperation {
-    /// Upper bound of its bytes in a record, apart from the member's.
+    /// Upper bound of its bytes in a record, apart from the member's. It also holds for an entry of operation 80.
     static let overheadMax = 24
 
     var leaderboard: UInt32
@@ -32,7 +32,13 @@ struct SetEntryOperation {
     init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         leaderboard = UInt32(truncatingIfNeeded: try reader.readVarint())
         member = try reader.readRun()
-        bits = try reader.read()
+        bits = try Self.readBits(from: &reader)
+    }
+
+    @inline(__always)
+    static func readBits(from reader: inout ByteReader) throws(ByteReader.Problem) -> UInt64 {
+        let bits: UInt64 = try reader.read()
         guard !Double(bitPattern: bits).isNaN, bits != (-0.0).bitPattern else { throw .invalid("score") }
+        return bits
     }
 }

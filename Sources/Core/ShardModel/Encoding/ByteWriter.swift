@@ -44,6 +44,15 @@
 
     @inlinable package mutating func write(bytes: [UInt8]) { bytes.withUnsafeBytes { write(bytes: $0) } }
 
+    /// Appends a copy of earlier bytes.
+    @inlinable @inline(__always)
+    package mutating func repeatBytes(in range: Range<Int>) {
+        precondition(range.lowerBound >= 0 && range.upperBound <= count)
+        reserve(range.count)
+        (storage + count).copyMemory(from: storage + range.lowerBound, byteCount: range.count)
+        count += range.count
+    }
+
     /// A length as varint, then the bytes.
     @inlinable @inline(__always)
     package mutating func writeRun(_ bytes: UnsafeRawBufferPointer) {

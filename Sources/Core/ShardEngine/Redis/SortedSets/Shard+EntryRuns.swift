@@ -3,7 +3,7 @@ import RankTrees
 import ShardModel
 
 // Consecutive new scores for one plain set, as in a bulk load. They share their look-ups, the check of the budget and the
-// bookkeeping. Records and state are the same as after single calls of `set`.
+// bookkeeping, and one operation in the log. The state is the same as after single calls of `set`.
 extension Shard {
     /// Maximum length of a run: enough to hide the memory's latency, few enough for the cache.
     package static var entryRunCountMax: Int { 32 }
@@ -36,6 +36,7 @@ extension Shard {
             }
             set.prefetch(entries, at: UnsafeBufferPointer(slots))
             var (changeCount, added) = (0, UInt32(0))
+            var operation: SetEntriesOperation.Writer?
             for index in entries.indices {
                 let member = UnsafeRawBufferPointer(rebasing: bytes[entries[index].member])
                 let (slot, bits) = (slots[index], set.bits(of: entries[index].newScore!))
@@ -43,7 +44,16 @@ extension Shard {
                     let outcome = board.place(
                         slot, named: member, key: coding.key(ofBits: bits))
                 else { continue }
-                log(SetEntryOperation(leaderboard: leaderboard.number, member: member, bits: bits), outcome, &record)
+                if changeCount == 0, usesCurrentLog {
+                    begin(.setEntries, in: &record)
+                    operation = SetEntriesOperation.Writer(leaderboard: leaderboard.number, to: &record.writer)
+                }
+                if operation != nil {
+                    operation!.add(member, bits: bits, rank: Int(outcome.newRank), to: &record.writer)
+                } else {
+                    let single = SetEntryOperation(leaderboard: leaderboard.number, member: member, bits: bits)
+                    log(single, outcome, &record)
+                }
                 if outcome.oldRank == nil { added |= 1 &<< UInt32(index) }
                 changeCount += 1
             }
@@ -67,84 +77,5 @@ extension Shard {
         }
         guard recordBytes <= settings.records.fullByteCount else { return false }
         return leaderboard.account?.admits(entries: entries.count, storedBytes: storedBytes) ?? true
-    }
-
-    /// Replays an operation and the new scores that follow it. Sets are independent, so the scores of each form runs even
-    /// if a pipeline has interleaved them. Precondition: the first set is loaded, and `reader` is at its outcome.
-    func replayRun(from first: SetEntryOperation, _ reader: inout ByteReader) throws {
-        var runs = [LoggedRun(of: residentLeaderboard(first.leaderboard))]
-        var (operation, index) = (first, 0)
-        while true {
-            runs[index].add(operation, rank: try reader.readVarint())
-            if runs[index].entries.count == Self.entryRunCountMax { try replay(&runs[index]) }
-            var ahead = reader
-            guard !ahead.isAtEnd, try ahead.read(UInt8.self) == OperationTag.setEntry.rawValue else { break }
-            operation = try SetEntryOperation(from: &ahead)
-            index = runs.indices.first { runs[$0].number == operation.leaderboard } ?? runs.count
-            if index == runs.count {
-                guard index < LoggedRun.openCountMax, case .resident(let set)? = leaderboards[operation.leaderboard],
-                    set.draft == nil
-                else { break }
-                runs.append(LoggedRun(of: set))
-            }
-            reader = ahead
-        }
-        for index in runs.indices where !runs[index].entries.isEmpty { try replay(&runs[index]) }
-    }
-
-    /// Leaves the run empty.
-    private func replay(_ run: inout LoggedRun) throws {
-        let (set, bytes) = (run.set, run.bytes)
-        guard set.isPlain else { throw ReplayError.outcomeDiffers("entry of a leaderboard that is no plain set") }
-        try withUnsafeTemporaryAllocation(of: UInt32.self, capacity: Self.entryRunCountMax) { slots in
-            run.entries.withUnsafeBufferPointer { set.lookUp($0, in: bytes, into: slots) }
-            let leaderboard = set.leaderboard
-            let (board, members, coding) = (leaderboard.allTime, leaderboard.members, leaderboard.rules.coding)
-            let sharesBookkeeping = board.takesScoresOnly && savepoint == nil
-            defer { if sharesBookkeeping { noteChanges(ofEntries: run.entries.count, in: leaderboard) } }
-            for (index, entry) in run.entries.enumerated() {
-                let (member, bits) = (UnsafeRawBufferPointer(rebasing: bytes[entry.member]), entry.newScore!.bitPattern)
-                let known = slots[index] == SortedSet.noSlot ? nil : slots[index]
-                let outcome =
-                    sharesBookkeeping
-                    ? board.place(known ?? members.member(named: member), named: member, key: coding.key(ofBits: bits))
-                    : enter(member, known: known, bits: bits, into: leaderboard)
-                guard let outcome, run.ranks[index] == UInt64(outcome.newRank) else {
-                    throw ReplayError.outcomeDiffers("place of an entry in leaderboard \(run.number)")
-                }
-            }
-        }
-        run.entries.removeAll(keepingCapacity: true)
-    }
-}
-
-/// A run as a record has it. Valid as long as the record's bytes.
-private struct LoggedRun {
-    /// How many sets have their runs collected at a time.
-    static let openCountMax = 16
-
-    let set: SortedSet
-    let number: UInt32
-    var entries: [SortedSet.Lookup] = []
-    private(set) var ranks = [UInt64](repeating: 0, count: Shard.entryRunCountMax)
-    private var firstMember: UnsafeRawPointer?
-
-    init(of leaderboard: Leaderboard) {
-        (set, number) = (SortedSet(leaderboard: leaderboard), leaderboard.number)
-        entries.reserveCapacity(Shard.entryRunCountMax)
-    }
-
-    /// From the first member to the end of the last.
-    var bytes: UnsafeRawBufferPointer {
-        UnsafeRawBufferPointer(start: firstMember, count: entries.last?.member.upperBound ?? 0)
-    }
-
-    mutating func add(_ operation: SetEntryOperation, rank: UInt64) {
-        if entries.isEmpty { firstMember = operation.member.baseAddress }
-        let start = operation.member.baseAddress! - firstMember!
-        ranks[entries.count] = rank
-        entries.append(
-            SortedSet.Lookup(
-                member: start..<start + operation.member.count, newScore: Double(bitPattern: operation.bits)))
     }
 }

@@ -1,4 +1,4 @@
-internal import NIOCore
+package import NIOCore
 
 /// Commands that arrived together: one buffer, and one list with the places of all arguments.
 ///
@@ -12,6 +12,9 @@ package final class CommandBatch: @unchecked Sendable {
     var argumentEnds: [Int] = []
 
     package init() {}
+
+    /// For commands that were parsed elsewhere and refer to these bytes.
+    package init(bytes: ByteBuffer) { buffer = bytes }
 
     package var count: Int { argumentEnds.count }
     package var isEmpty: Bool { argumentEnds.isEmpty }

@@ -1,28 +1,33 @@
 import Leaderboards
+import NIOCore
 import NodeCalls
 import ShardEngine
 import ShardModel
 
 @testable import RedisFrontend
 
-/// A node that owns nothing. The test answers its requests from the owner's shards, and nothing is retried.
+/// A node that owns few shards or none. The test answers its requests from the owner's shards, and nothing is retried.
 ///
 /// Sendable because the requests are accessed on one event loop.
 final class HandOwner: ShardRouting, @unchecked Sendable {
+    let areNodesCurrent: Bool
     private let shards: HandShards
-    private var requests: [(commands: CommandsRequest, answered: PeerAnswered)] = []
+    private let owned: Set<Int>
+    private var requests: [(operation: PeerOperation, bytes: [UInt8], answered: PeerAnswered)] = []
 
-    init(_ shards: HandShards) { self.shards = shards }
+    init(_ shards: HandShards, owning owned: Set<Int> = [], areNodesCurrent: Bool = true) {
+        (self.shards, self.owned, self.areNodesCurrent) = (shards, owned, areNodesCurrent)
+    }
 
     /// Runs or fails the requests that were sent so far, and returns their number.
-    func answer(failing error: ServiceError? = nil) -> Int {
+    func answer(on eventLoop: any EventLoop, failing error: ServiceError? = nil) -> Int {
         let due = exchange(&requests, with: [])
-        let execution = CommandExecution(service: shards, configuration: RedisConfiguration())
-        for (commands, answered) in due {
+        let peer = RedisPeerService(shards)
+        for (operation, bytes, answered) in due {
             if let error {
                 answered(.success(PeerAnswer<CommandReplies>(.failure(error)).encoded))
-            } else {
-                execution.begin(commands, KeyCache(service: shards)) { answered(.success(PeerAnswer($0).encoded)) }
+            } else if !peer.begin(operation, bytes, on: eventLoop, { answered(.success($0)) }) {
+                answered(.failure(.unknownOperation))
             }
         }
         return due.count
@@ -31,8 +36,7 @@ final class HandOwner: ShardRouting, @unchecked Sendable {
     func begin(
         _ operation: PeerOperation, _ request: some PeerMessage, to owner: UInt64, _ answered: @escaping PeerAnswered
     ) -> Bool {
-        guard let commands = request as? CommandsRequest else { return false }
-        requests.append((commands, answered))
+        requests.append((operation, request.encoded, answered))
         return true
     }
 
@@ -40,8 +44,8 @@ final class HandOwner: ShardRouting, @unchecked Sendable {
     var routing: (any ShardRouting)? { self }
     var redisEndpoints: [(node: UInt64, endpoint: PeerAddress.Endpoint, pool: String)] { [] }
     func pool(of project: String) -> String { "" }
-    func owner(at place: ShardPlace) -> UInt64? { 2 }
-    func owner(at place: ShardPlace, forReads count: Int) -> UInt64? { 2 }
+    func owner(at place: ShardPlace) -> UInt64? { owned.contains(place.index) ? nil : 2 }
+    func owner(at place: ShardPlace, forReads count: Int) -> UInt64? { owner(at: place) }
     func place(of key: LeaderboardKey) -> ShardPlace { shards.place(of: key) }
     func pause(_ time: Duration) async {}
 
@@ -59,7 +63,10 @@ final class HandOwner: ShardRouting, @unchecked Sendable {
         _ body: @escaping @Sendable (Shard, inout RecordBuilder, _ seed: UInt64) -> Value
     ) async throws(ServiceError) -> Value { throw .moved(to: 2) }
 
-    func enqueue(_ work: any ShardWork, at place: ShardPlace) { work.finish(.failure(.moved(to: 2))) }
+    func enqueue(_ work: any ShardWork, at place: ShardPlace) {
+        if owned.contains(place.index) { shards.enqueue(work, at: place) } else { work.finish(.failure(.moved(to: 2))) }
+    }
+
     func wait(_ work: any WaitingWork, at place: ShardPlace) { work.finish(.failure(.moved(to: 2))) }
     func endWait(of work: any WaitingWork, at place: ShardPlace) {}
     func waitingCount() async -> Int { 0 }

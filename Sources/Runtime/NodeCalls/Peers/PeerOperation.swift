@@ -21,6 +21,7 @@ package struct PeerOperation: RawRepresentable, ExpressibleByStringLiteral, Hash
 
     // Commands of a Redis client.
     package static let commands: PeerOperation = "redis-commands"
+    package static let memberCommands: PeerOperation = "redis-member-commands"
     package static let transaction: PeerOperation = "redis-transaction"
     package static let fingerprints: PeerOperation = "redis-fingerprints"
     package static let crossingStep: PeerOperation = "redis-crossing-step"

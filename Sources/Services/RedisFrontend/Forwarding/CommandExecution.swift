@@ -33,6 +33,15 @@ struct CommandExecution: Sendable {
         }
     }
 
+    func begin(_ commands: MemberCommands, _ keys: KeyCache, _ ended: @escaping ForwardedWork.Ended) {
+        do throws(ServiceError) {
+            let part = try commands.part(configuration, keys)
+            service.enqueue(ForwardedWork(part, service, ended), at: part.place)
+        } catch {
+            ended(.failure(error))
+        }
+    }
+
     /// Runs all commands in one step. Returns nil, without running any, if a watched key has changed or there
     /// are no keys.
     func run(

@@ -9,7 +9,7 @@ final class CommandForwarder: Sendable {
     let routing: any ShardRouting
     let jointRequests = PerEventLoop { JointRequests(on: $0) }
     private let background: BackgroundTasks
-    private let execution: CommandExecution
+    let execution: CommandExecution
 
     /// Nil without other nodes.
     init?(_ service: any SortedSetService, _ configuration: RedisConfiguration, _ background: BackgroundTasks) {
@@ -25,11 +25,10 @@ final class CommandForwarder: Sendable {
     /// Makes the first attempt to send commands to the owner of their keys, without a task. Calls `answered` with what
     /// `forward` returns, on any event loop. False if it isn't possible: nothing was sent then.
     func begin(
-        _ commands: ForwardedCommands, at owner: UInt64,
+        _ operation: PeerOperation, _ commands: some PeerMessage, count: Int, at owner: UInt64,
         _ answered: @escaping @Sendable (Result<CommandReplies, ServiceError>) -> Void
     ) -> Bool {
-        let count = commands.count
-        return routing.begin(.commands, commands.request, to: owner) { result in
+        routing.begin(operation, commands, to: owner) { result in
             answered(
                 Result { () throws(ServiceError) in
                     try Self.checked(try decodeAnswer(try result.get()), upTo: count)

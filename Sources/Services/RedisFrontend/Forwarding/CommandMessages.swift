@@ -36,10 +36,7 @@ struct CommandsRequest: PeerMessage, Hashable {
 
     init(from reader: inout ByteReader) throws(ByteReader.Problem) {
         project = try reader.readString()
-        guard let version = ProtocolVersion(rawValue: Int(try reader.read(UInt8.self))) else {
-            throw .invalid("protocol version")
-        }
-        self.version = version
+        version = try reader.readProtocolVersion()
         commands = ByteBuffer(bytes: try reader.readRun())
     }
 
@@ -83,6 +80,15 @@ struct CommandsRequest: PeerMessage, Hashable {
     }
 }
 
+extension ByteReader {
+    mutating func readProtocolVersion() throws(Problem) -> ProtocolVersion {
+        guard let version = ProtocolVersion(rawValue: Int(try read(UInt8.self))) else {
+            throw .invalid("protocol version")
+        }
+        return version
+    }
+}
+
 /// The replies to all commands, or to the first of them: varint count, then each as a run.
 struct CommandReplies: PeerMessage, Hashable {
     /// All replies, one after the other from index 0 on.
@@ -108,6 +114,11 @@ struct CommandReplies: PeerMessage, Hashable {
 
     func start(of index: Int) -> Int { index == 0 ? 0 : ends[index - 1] }
 
+    @inline(__always)
+    func withReply(at index: Int, _ body: (UnsafeRawBufferPointer) -> Void) {
+        bytes.withUnsafeReadableBytes { body(UnsafeRawBufferPointer(rebasing: $0[start(of: index)..<ends[index]])) }
+    }
+
     func write(to writer: inout ByteWriter) {
         writer.writeVarint(UInt64(ends.count))
         bytes.withUnsafeReadableBytes { bytes in
@@ -120,14 +131,15 @@ struct CommandReplies: PeerMessage, Hashable {
     }
 
     init(from reader: inout ByteReader) throws(ByteReader.Problem) {
-        self.init(ByteBuffer(), endingAt: [])
         let count = try reader.readCount(atMost: 1 << 20)
+        var ends: [Int] = []
         ends.reserveCapacity(min(count, ForwardedCommands.commandCountMax))
-        bytes.reserveCapacity(8 * ends.capacity)
+        var bytes = ByteWriter(capacity: 8 * ends.capacity)
         for _ in 0..<count {
-            bytes.writeBytes(try reader.readRun())
-            ends.append(bytes.writerIndex)
+            bytes.write(bytes: try reader.readRun())
+            ends.append(bytes.count)
         }
+        self.init(bytes.withBytes { ByteBuffer(bytes: $0) }, endingAt: ends)
     }
 }
 

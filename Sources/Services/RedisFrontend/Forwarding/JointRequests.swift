@@ -2,96 +2,120 @@ internal import NIOCore
 import NodeCalls
 internal import RESP
 
-/// Combines the parts that long pipelines of one event loop have for the same shard of another node. Spread over many
-/// shards, a pipeline leaves each part so few commands that a request of its own would cost more than running them.
+/// Combines the commands that long pipelines of one event loop have for the same shard. Spread over many shards, a
+/// pipeline leaves each so few commands that a request of their own would cost more than running them.
 ///
-/// The owner can't tell a joint request from one client's. Used on its event loop only, hence `@unchecked Sendable`.
+/// Used on its event loop only, hence `@unchecked Sendable`.
 final class JointRequests: @unchecked Sendable {
-    /// Shorter pipelines aren't combined, since the owner would take them for a bulk load and delay its commit.
-    static let pipelineCountMin = 128
-
     private let eventLoop: any EventLoop
-    /// By the index of the shard.
-    private var filling: [Int: JointRequest] = [:]
-    private var isScheduled = false
+    /// By the index of the shard, the request that takes more commands.
+    private var filling: [JointRequest?] = []
+    private var unsent: [JointRequest] = []
 
     init(on eventLoop: any EventLoop) { self.eventLoop = eventLoop }
 
-    /// Sends the part's remaining commands once everything that has arrived was read. False if it must go alone.
-    func add(_ part: ShardPart, for owner: UInt64) -> Bool {
-        guard JointRequest.suits(part) else { return false }
-        if filling[part.place.index]?.add(part, for: owner) == true { return true }
-        filling.updateValue(JointRequest(part, for: owner), forKey: part.place.index)?.send()
-        if !exchange(&isScheduled, with: true) { eventLoop.execute { self.sendAll() } }
-        return true
+    /// The request that a run has at this place, if it's the one that is being added.
+    @inline(__always)
+    func request(at place: ShardPlace, of run: CommandRun) -> JointRequest? {
+        guard place.index < filling.count, let request = filling[place.index], request.lastRun == ObjectIdentifier(run)
+        else { return nil }
+        return request
     }
 
-    private func sendAll() {
-        isScheduled = false
-        for request in exchange(&filling, with: [:]).values { request.send() }
+    /// A request with room for another run. It is sent once everything that has arrived was read.
+    func request(to target: JointRequest.Target, _ forwarder: CommandForwarder, _ keys: KeyCache) -> JointRequest {
+        let index = target.place.index
+        if index >= filling.count { filling += repeatElement(nil, count: index + 1 - filling.count) }
+        if let request = filling[index], request.target == target, request.hasRoom { return request }
+        if unsent.isEmpty { eventLoop.execute { self.sendAll(forwarder, keys) } }
+        let request = JointRequest(to: target)
+        filling[index] = request
+        unsent.append(request)
+        return request
+    }
+
+    private func sendAll(_ forwarder: CommandForwarder, _ keys: KeyCache) {
+        // A request that is answered at once lets its clients add others.
+        let due = exchange(&unsent, with: [])
+        for request in due { filling[request.target.place.index] = nil }
+        var local: [JointRequest] = []
+        for request in due where !request.sendIfOwnedElsewhere(forwarder) { local.append(request) }
+        for request in local { request.runHere(forwarder.execution, keys) }
     }
 }
 
-/// The commands of several parts, one part after another. Sendable because only its current holder accesses it.
-private final class JointRequest: @unchecked Sendable {
-    private let owner: UInt64
-    private var shares: [(part: ShardPart, count: Int)] = []
-    private var writer = ReplyWriter()
-    private var count = 0
-
-    /// Only parts that write, and have small commands with short replies, so that none fails or holds up the others.
-    static func suits(_ part: ShardPart) -> Bool {
-        part.isChanging && part.rest.count <= ForwardedCommands.commandCountMax / 8
-            && part.batch.bytes.count <= ForwardedCommands.byteCountMax && part.rest.allSatisfy(\.hasMember)
+/// The commands of several runs for one shard, one run after another. Sendable because only its current holder accesses
+/// it, and nobody changes it after the answer.
+final class JointRequest: @unchecked Sendable {
+    struct Target: Equatable {
+        let place: ShardPlace
+        let project: String
+        let version: ProtocolVersion
     }
 
-    init(_ part: ShardPart, for owner: UInt64) {
+    let target: Target
+    private var builder: MemberCommands.Builder? = MemberCommands.Builder()
+    private var runs: [CommandRun] = []
+    /// The run that is adding commands, and the index of this request among its own.
+    private(set) var lastRun: ObjectIdentifier?
+    private(set) var indexInLastRun: Int32 = 0
+    private(set) var count = 0
+    private var byteCount = 0
+
+    /// Nil if it was run on this node.
+    private(set) var owner: UInt64?
+    /// The replies to the first commands. Unless there is a `failure`, the others haven't run.
+    private(set) var replies = CommandReplies([])
+    private(set) var failure: ServiceError?
+
+    init(to target: Target) {
+        self.target = target
+        runs.reserveCapacity(8)
+    }
+
+    /// Checked only between runs: in two requests, a run's commands could overtake each other.
+    var hasRoom: Bool {
+        count < ForwardedCommands.commandCountMax / 2 && byteCount < ForwardedCommands.byteCountMax / 2
+    }
+
+    /// The run is told when the answer is there.
+    func enter(_ run: CommandRun, as index: Int) {
+        runs.append(run)
+        (lastRun, indexInLastRun) = (ObjectIdentifier(run), Int32(index))
+    }
+
+    /// Returns the index of the command's reply.
+    @inline(__always)
+    func add(_ command: PipelineCommand, on key: KeyReference, in bytes: UnsafeRawBufferPointer) -> Int32 {
+        builder!.add(command, on: key, in: bytes)
+        count += 1
+        byteCount += Int(command.member.count + command.scoreText.count)
+        return Int32(count - 1)
+    }
+
+    fileprivate func sendIfOwnedElsewhere(_ forwarder: CommandForwarder) -> Bool {
+        guard let owner = forwarder.routing.owner(at: target.place) else { return false }
         self.owner = owner
-        shares.reserveCapacity(8)
-        writer.buffer.reserveCapacity(4096)
-        append(part)
-    }
-
-    /// False if the part belongs in another request.
-    func add(_ part: ShardPart, for owner: UInt64) -> Bool {
-        let first = shares[0].part
-        guard owner == self.owner, part.place == first.place, part.project == first.project,
-            part.version == first.version, count + part.rest.count <= ForwardedCommands.commandCountMax,
-            !ForwardedCommands.isEnough(count, writer)
-        else { return false }
-        append(part)
+        let isBegun = forwarder.begin(.memberCommands, takeCommands(), count: count, at: owner) { self.end($0) }
+        if !isBegun { end(.success(CommandReplies([]))) }
         return true
     }
 
-    private func append(_ part: ShardPart) {
-        let written = part.writeNextCommands(to: &writer).count
-        shares.append((part, written))
-        count += written
+    fileprivate func runHere(_ execution: CommandExecution, _ keys: KeyCache) {
+        execution.begin(takeCommands(), keys) { self.end($0) }
     }
 
-    func send() {
-        let first = shares[0].part
-        let request = CommandsRequest(
-            project: first.project, version: first.version, exchange(&writer, with: ReplyWriter()))
-        let commands = ForwardedCommands(request, count: count, isRepeatable: false)
-        if first.forwarder?.begin(commands, at: owner, { self.answer($0) }) != true { separate() }
+    private func takeCommands() -> MemberCommands {
+        MemberCommands(builder.take()!, project: target.project, version: target.version)
     }
 
-    private func answer(_ result: Result<CommandReplies, ServiceError>) {
+    private func end(_ result: Result<CommandReplies, ServiceError>) {
         switch result {
-        case .success(let replies):
-            var start = 0
-            for (part, count) in shares {
-                let end = min(start + count, replies.count)
-                part.add(replies, start..<end)
-                part.continueForwarding(to: owner)
-                start = end
-            }
-        // Concerns one key, and nothing has run.
-        case .failure(.homeMoved): separate()
-        case .failure(let error): for share in shares { share.part.retry(after: error, from: owner) }
+        case .success(let replies): self.replies = replies
+        // Nothing has run, and most runs will succeed by themselves.
+        case .failure(.homeMoved), .failure(.unknownOperation): break
+        case .failure(let error): failure = error
         }
+        for run in exchange(&runs, with: []) { run.finished() }
     }
-
-    private func separate() { for share in shares { share.part.continueForwarding(to: owner) } }
 }

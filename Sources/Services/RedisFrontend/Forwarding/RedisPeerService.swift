@@ -31,14 +31,19 @@ package struct RedisPeerService: PeerHandler {
         _ operation: PeerOperation, _ request: [UInt8], on eventLoop: any EventLoop,
         _ answered: @escaping @Sendable ([UInt8]) -> Void
     ) -> Bool {
-        guard operation == .commands else { return false }
+        guard operation == .commands || operation == .memberCommands else { return false }
+        let ended: ForwardedWork.Ended = { answered(PeerAnswer($0).encoded) }
         do throws(ServiceError) {
+            if operation == .memberCommands {
+                execution.begin(try decodeRequest(request) as MemberCommands, keyCaches[eventLoop], ended)
+                return true
+            }
             let commands: CommandsRequest = try decodeRequest(request)
             // A flush needs a task.
             if FlushRequest(commands, execution.configuration) != nil { return false }
-            execution.begin(commands, keyCaches[eventLoop]) { answered(PeerAnswer($0).encoded) }
+            execution.begin(commands, keyCaches[eventLoop], ended)
         } catch {
-            answered(PeerAnswer<CommandReplies>(.failure(error)).encoded)
+            ended(.failure(error))
         }
         return true
     }

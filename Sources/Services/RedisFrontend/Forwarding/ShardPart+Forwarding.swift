@@ -10,12 +10,12 @@ extension ShardPart {
     /// should try first.
     ///
     /// Precondition: the connection has taken all replies.
-    func forwardIfOwnedElsewhere(with joint: JointRequests?) -> Bool {
+    func forwardIfOwnedElsewhere() -> Bool {
         guard let routing = forwarder?.routing else { return false }
         let owner = isChanging ? routing.owner(at: place) : routing.owner(at: place, forReads: rest.count)
         // Stale reads can be served by this node.
         guard ageMax == nil, let owner else { return false }
-        return joint?.add(self, for: owner) == true || begin(at: owner)
+        return begin(at: owner)
     }
 
     /// Forwards commands of which none has run here. False if the server is stopping.
@@ -25,7 +25,7 @@ extension ShardPart {
     }
 
     /// Sends the remaining commands to the owner, or ends the round if there are none.
-    func continueForwarding(to owner: UInt64) {
+    private func continueForwarding(to owner: UInt64) {
         if !begin(at: owner) { retry(after: .moved(to: owner), from: nil) }
     }
 
@@ -44,7 +44,8 @@ extension ShardPart {
             return true
         }
         guard let forwarder else { return false }
-        return forwarder.begin(nextCommands(), at: owner) { [self] result in
+        let commands = nextCommands()
+        return forwarder.begin(.commands, commands.request, count: commands.count, at: owner) { [self] result in
             switch result {
             case .success(let replies):
                 add(replies, replies.ends.indices)
@@ -91,7 +92,7 @@ extension ShardPart {
     }
 
     /// Writes as many of the remaining commands as fit in a request.
-    func writeNextCommands(to writer: inout ReplyWriter) -> (count: Int, isRepeatable: Bool) {
+    private func writeNextCommands(to writer: inout ReplyWriter) -> (count: Int, isRepeatable: Bool) {
         var count = 0
         var isRepeatable = true
         withContents { bytes, contents in

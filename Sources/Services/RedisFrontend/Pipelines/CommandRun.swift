@@ -25,6 +25,10 @@ final class CommandRun: Deliverable, @unchecked Sendable {
     private var spare: ShardPart?
     /// While a short pipeline has only direct commands on values, they wait here, and there are no parts.
     private var values: [(command: PipelineCommand, place: ShardPlace, key: UnsafeRawPointer?)] = []
+    /// Likewise while a long pipeline may share its requests with others.
+    private var joint = JointRun()
+    private var mayJoin = false
+    private var jointErrorCount = 0
     /// For each part, the tour that takes it to its shards. Empty if the run has no tours.
     private var tours: [Tour?] = []
     /// Has lent the tours, and all parts but the first.
@@ -52,6 +56,9 @@ final class CommandRun: Deliverable, @unchecked Sendable {
         self.project = project
         self.version = version
         self.ageMax = ageMax
+        mayJoin =
+            batch.count >= JointRun.commandCountMin && ageMax == nil && forwarder?.routing.areNodesCurrent == true
+            && batch.bytes.count <= ForwardedCommands.byteCountMax
     }
 
     /// Disables stale reads for the whole run.
@@ -64,6 +71,7 @@ final class CommandRun: Deliverable, @unchecked Sendable {
     /// Releases everything except a little memory for the next run.
     func end() {
         connection = nil
+        if mayJoin { (joint, jointErrorCount) = (JointRun(), 0) }
         if let lender = lender.take() {
             for case let tour? in tours where lender.spareTours.count < Tour.spareCountMax {
                 tour.reset()
@@ -82,7 +90,7 @@ final class CommandRun: Deliverable, @unchecked Sendable {
         lastKey = UnsafeRawBufferPointer(start: nil, count: 0)
     }
 
-    var isEmpty: Bool { parts.isEmpty && values.isEmpty }
+    var isEmpty: Bool { parts.isEmpty && values.isEmpty && joint.entries.isEmpty }
 
     // MARK: Filling
 
@@ -103,6 +111,12 @@ final class CommandRun: Deliverable, @unchecked Sendable {
             lastKey = UnsafeRawBufferPointer(start: nil, count: 0)
             parts[part].keyAddress = key.baseAddress
             add(to: part).add(command, nil)
+            return true
+        }
+        if mayJoin, let reference = cache.reference(key, project: project), !cache.hasMixedPlaces,
+            joint.add(command, on: reference, of: batch)
+        {
+            if lender == nil { lender = cache }
             return true
         }
         if key.count > 0, key.hasBytes(of: lastKey) {
@@ -129,6 +143,7 @@ final class CommandRun: Deliverable, @unchecked Sendable {
     /// Precondition: the run isn't empty.
     func add(answer: ByteBuffer) {
         if !values.isEmpty { distributeValues(among: nil) }
+        if mayJoin { distributeJointRun() }
         add(to: current).add(answer: answer)
     }
 
@@ -140,6 +155,7 @@ final class CommandRun: Deliverable, @unchecked Sendable {
 
     private func part(at place: ShardPlace, _ cache: KeyCache) -> Int? {
         if !values.isEmpty { distributeValues(among: nil) }
+        if mayJoin { distributeJointRun() }
         if let part = existingPart(at: place) { return part }
         // A key with two places would be in two parts, and its commands could overtake each other.
         return !parts.isEmpty && cache.isStale ? nil : addPart(at: place, cache)
@@ -204,35 +220,75 @@ final class CommandRun: Deliverable, @unchecked Sendable {
         values.removeAll(keepingCapacity: values.count <= 32)
     }
 
+    // MARK: Joint requests
+
+    /// Moves the commands of `joint` into parts. If they were sent, adds their replies, and returns each part's request.
+    @discardableResult
+    private func distributeJointRun() -> [JointRequest] {
+        let joint = exchange(&joint, with: JointRun())
+        mayJoin = false
+        guard let cache = lender else { return [] }
+        var lastKey: KeyReference?
+        for entry in joint.entries {
+            let index = existingPart(at: entry.key.place) ?? addPart(at: entry.key.place, cache)
+            add(to: index).add(entry.command, entry.key === lastKey ? nil : entry.key)
+            lastKey = entry.key
+        }
+        var requests: [JointRequest] = []
+        for (entry, part) in zip(joint.entries, order) where !joint.requests.isEmpty {
+            let (request, reply) = (joint.requests[Int(entry.request)], Int(entry.reply))
+            if part == requests.count { requests.append(request) }
+            if reply < request.replies.count { parts[Int(part)].add(request.replies, reply..<reply + 1) }
+        }
+        return requests
+    }
+
+    private func sendJointly(_ forwarder: CommandForwarder, _ cache: KeyCache, on eventLoop: any EventLoop) {
+        let (open, project, version) = (forwarder.jointRequests[eventLoop], project, version)
+        joint.send(for: self, from: batch.bytes, in: open) {
+            open.request(to: JointRequest.Target(place: $0, project: project, version: version), forwarder, cache)
+        }
+        pendingCount.store(joint.requests.count, ordering: .relaxed)
+    }
+
     // MARK: Rounds
 
     func start(_ service: any SortedSetService, for connection: RedisConnection, on eventLoop: any EventLoop) {
         self.connection = connection
         self.eventLoop = eventLoop
         if !values.isEmpty { distributeValues(among: service.localShards) }
+        if joint.isWorthSending, let forwarder, let lender { return sendJointly(forwarder, lender, on: eventLoop) }
+        if mayJoin { distributeJointRun() }
         startRound(service)
     }
 
     /// Starts another round. Precondition: the previous one has ended, and its replies were taken.
-    func startRound(_ service: any SortedSetService) {
+    ///
+    /// - Parameter requests: the joint requests in which the parts' commands were sent before
+    func startRound(_ service: any SortedSetService, after requests: [JointRequest] = []) {
         // Keeps the round open until every part has been handed over.
         pendingCount.store(1, ordering: .relaxed)
         let mayForward = forwarder != nil
-        let joint =
-            order.count < JointRequests.pipelineCountMin ? nil : eventLoop.flatMap { forwarder?.jointRequests[$0] }
         for (index, part) in parts.enumerated() where !part.isDone && part.isTaken {
             pendingCount.add(1, ordering: .relaxed)
             part.run = self
             if index < tours.count, let tour = tours[index] {
                 tour.start()
-            } else if !mayForward || !part.forwardIfOwnedElsewhere(with: joint) {
+            } else if index < requests.count, part.isChanging, let error = requests[index].failure {
+                // Reads start afresh instead, since the error may concern only writes.
+                if let owner = requests[index].owner {
+                    part.retry(after: error, from: owner)
+                } else {
+                    part.finish(.failure(error))
+                }
+            } else if !mayForward || !part.forwardIfOwnedElsewhere() {
                 if hasScripts { part.startRound(as: part, service) } else { service.enqueue(part, at: part.place) }
             }
         }
         finished()
     }
 
-    /// Called by a part, on any event loop.
+    /// Called by a part or a joint request, on any event loop.
     func finished() {
         guard pendingCount.subtract(1, ordering: .acquiringAndReleasing).newValue == 0, let eventLoop else { return }
         if eventLoop.inEventLoop { return deliver() }
@@ -240,12 +296,17 @@ final class CommandRun: Deliverable, @unchecked Sendable {
     }
 
     /// Ends the round, on the connection's event loop.
-    func deliver() { connection?.roundEnded() }
+    func deliver() {
+        if mayJoin, joint.lacksReplies, let forwarder {
+            return startRound(forwarder.execution.service, after: distributeJointRun())
+        }
+        connection?.roundEnded()
+    }
 
     var isDone: Bool { parts.count == 1 ? parts[0].isDone : takenCount == order.count }
 
     /// Number of errors among the replies, except those that were ready before the run.
-    var errorCount: Int { parts.reduce(0) { $0 + $1.errorCount } }
+    var errorCount: Int { parts.reduce(jointErrorCount) { $0 + $1.errorCount } }
 
     /// Counts a run that is done.
     func measure() {
@@ -265,6 +326,8 @@ final class CommandRun: Deliverable, @unchecked Sendable {
     func takeReplies(into output: inout ByteBuffer) {
         if parts.count == 1 {
             parts[0].takeAllReplies(into: &output)
+        } else if mayJoin {
+            jointErrorCount = joint.takeReplies(into: &output)
         } else {
             for index in parts.indices { ShardPart.prefetch(ObjectIdentifier(parts[index])) }
             for part in parts { part.prefetch() }

@@ -9,7 +9,7 @@ internal import ShardModel
 final class KeyReference: Sendable {
     let key: LeaderboardKey
     let place: ShardPlace
-    fileprivate let name: [UInt8]
+    let name: [UInt8]
 
     init(_ key: LeaderboardKey, at place: ShardPlace) {
         self.key = key
@@ -28,6 +28,8 @@ final class KeyCache: @unchecked Sendable {
     /// That of the places in the slots.
     private var version: UInt64
     private var places: ShardPlaces?
+    /// Whether references since the last `refresh` may have two places for one key.
+    private(set) var hasMixedPlaces = false
     /// The project that was asked about last, and the place of all its keys if they lie together.
     private var lastProject: String?
     private var commonPlace: ShardPlace?
@@ -49,6 +51,7 @@ final class KeyCache: @unchecked Sendable {
         if current == version { return }
         (version, places, lastProject) = (current, service.localPlaces, nil)
         slots = Array(repeating: nil, count: slots.count)
+        hasMixedPlaces = false
     }
 
     /// Whether keys may have got other places since the last `refresh`.
@@ -66,6 +69,7 @@ final class KeyCache: @unchecked Sendable {
         let key = LeaderboardKey(project: project, name: bytes)
         guard key.database == 0 else { return nil }
         let reference = KeyReference(key, at: service.place(of: key))
+        if isStale { hasMixedPlaces = true }
         slots[index] = reference
         return reference
     }

@@ -123,6 +123,15 @@ final class ShardPart: ShardWork, @unchecked Sendable {
         commands.append(command)
     }
 
+    /// Precondition: the part is empty, and all commands are direct ones on these keys.
+    func fill(with commands: [PipelineCommand], on keys: KeyTable) {
+        (self.commands, self.keys, lastKey) = (commands, keys, 0)
+        isChanging = commands.contains(where: \.isDirectWrite)
+        filledCost = commands.reduce(0) { $0 + $1.cost }
+        keepsEnds = true
+        ends.reserveCapacity(commands.count)
+    }
+
     func add(_ command: PreparedCommand) {
         if command.isWrite { isChanging = true }
         if command.isScript, scripts == nil { (scripts, keepsEnds) = (PipelinedScripts(), true) }

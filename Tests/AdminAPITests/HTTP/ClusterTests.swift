@@ -303,6 +303,21 @@ import Testing
         }
     }
 
+    @Test("A shard in the middle of a handover needs no attention, but one that stays without an owner does")
+    func statusDuringHandOver() async throws {
+        let site = try await AdminSite()
+        try await site.run { client in
+            site.cluster.change { $0.sights.removeLast() }
+            let settled = site.cluster.state.withLock { $0.sights }
+            site.cluster.change(1, shard: 0) { $0.role = .follower }
+            let stuck = try await client.get("cluster")
+            #expect(stuck.json["problems"] == ["1 shard is without an owner: 0"])
+            site.cluster.change { $0.nextSights = settled }
+            let passing = try await client.get("cluster")
+            #expect(passing.json["problems"] == [])
+        }
+    }
+
     @Test("A cluster is healthy until something needs attention, and then lists it")
     func status() async throws {
         let site = try await AdminSite()

@@ -10,6 +10,8 @@ import Synchronization
 final class FakeCluster: ClusterInspection {
     struct State {
         var sights: [NodeSight] = []
+        /// Replace `sights` once those were reported.
+        var nextSights: [NodeSight]?
         var moves: [PlacementPlan.Move] = []
         var comparison: Result<ShardComparison, ServiceError> = .success(
             ShardComparison(shard: 3, owner: 1, number: 7, hash: .zero, followers: [(2, .same)]))
@@ -79,7 +81,12 @@ final class FakeCluster: ClusterInspection {
         }
     }
 
-    func nodes(shards: [Int]) async -> [NodeSight] { state.withLock { $0.sights } }
+    func nodes(shards: [Int]) async -> [NodeSight] {
+        state.withLock { state in
+            defer { if let next = state.nextSights.take() { state.sights = next } }
+            return state.sights
+        }
+    }
 
     func plan(_ orders: PlacementOrders) async -> [PlacementPlan.Move] {
         state.withLock { state in

@@ -46,7 +46,13 @@ extension Administration {
     package func status(_ call: AdminCall) async throws -> ClusterStatus {
         let (inspection, _) = try cluster(call)
         let state = try await visibleState(call)
-        return ClusterStatus(state, logGroups: await inspection.logGroups())
+        var status = ClusterStatus(state, logGroups: await inspection.logGroups())
+        // In the middle of a handover, neither node reports itself as the owner.
+        let unowned = status.shards.filter { $0.condition == .unowned }.map { Int($0.id.number) }
+        guard !unowned.isEmpty, state.haveAllAnswered else { return status }
+        try await Task.sleep(for: .milliseconds(300))
+        status.update(unowned, from: try await self.state(ofShards: unowned, with: state.orders, call))
+        return status
     }
 
     private func state(

@@ -67,6 +67,8 @@ package struct ClusterState: Sendable {
         orders.first { $0.kind == kind && $0.shard == shard }
     }
 
+    var haveAllAnswered: Bool { !nodes.contains { if case .failure? = $0.report { true } else { false } } }
+
     package var shards: [ShardState] { (0..<shardCount).map { shard(ShardID(UInt16($0))) } }
 
     package func shard(_ id: ShardID) -> ShardState {

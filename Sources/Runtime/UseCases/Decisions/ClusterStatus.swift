@@ -8,7 +8,7 @@ import ShardModel
 package struct ClusterStatus {
     package let state: ClusterState
     package let logGroups: [LogCondition]
-    package let shards: [ShardState]
+    package private(set) var shards: [ShardState]
     package let consumers: [ConsumerState]
 
     init(_ state: ClusterState, logGroups: [LogCondition]) {
@@ -16,6 +16,10 @@ package struct ClusterStatus {
         self.logGroups = logGroups
         shards = state.shards
         consumers = state.consumers(of: logGroups)
+    }
+
+    mutating func update(_ numbers: [Int], from later: ClusterState) {
+        for number in numbers { shards[number] = later.shard(shards[number].id) }
     }
 
     /// Pools that don't give their tenants isolation or failover. The cluster still counts as healthy.

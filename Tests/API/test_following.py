@@ -122,6 +122,14 @@ class Following(Move):
         self.assertIn("repl-backlog-size", follower.rest(code=1))
         self.assertEqual(self.target.dbsize(), 4)
 
+    def test_an_outage_is_reported_and_a_signal_ends_the_wait(self) -> None:
+        self.fill(b"")
+        follower = self.follow()
+        self.source.shutdown(nosave=True)
+        follower.line("is unreachable")
+        follower.process.terminate()
+        self.assertIn("Stopped while", follower.rest(code=1))
+
     def test_with_monitor_a_key_that_expires_and_returns_loses_its_old_members(self) -> None:
         self.fill(b"")
         follower = self.follow("--monitor")

@@ -14,6 +14,8 @@ package struct RedisEndpoint: Sendable {
     let tls: NIOSSLContext?
     /// The server's certificate must have this name or the server's IP address.
     private(set) var certifiedName: String?
+    /// Asked after each failed attempt to reconnect, with the server's name and the number of attempts so far.
+    package var mayKeepWaiting: @Sendable (_ server: String, _ attemptCount: Int) -> Bool = { _, _ in true }
 
     /// - Parameter tls: evaluated only for a `rediss://` address
     package init(

@@ -25,14 +25,20 @@ final class RedisSocket {
     /// Tries every half second, which also lets the server finish the commands of the lost connection.
     static func reconnect(to endpoint: RedisEndpoint) throws -> RedisSocket {
         let end = ContinuousClock.now + outageMax
+        var attemptCount = 0
         while true {
             usleep(500_000)
+            attemptCount += 1
             do {
                 let socket = try RedisSocket(endpoint)
                 // A tunnel or proxy accepts connections even while the server is down.
                 _ = try socket.info("server")
                 return socket
-            } catch let problem as RedisProblem where problem.isDisconnection && .now < end {}
+            } catch let problem as RedisProblem where problem.isDisconnection && .now < end {
+                guard endpoint.mayKeepWaiting(endpoint.name, attemptCount) else {
+                    throw RedisProblem("Stopped while \(endpoint.name) was unreachable, so the copy isn't current.")
+                }
+            }
         }
     }
 

@@ -1,6 +1,7 @@
 """Dedicated nodes: a tenant moves there under load, adds a project, is resharded and restored, and moves back."""
 
 import contextlib
+import subprocess
 import tempfile
 import threading
 import unittest
@@ -35,9 +36,12 @@ class Pools(unittest.TestCase):
         self.rounds: dict[str, int] = {}
         self.server.administer("POST /tenants", {"id": "acme", "name": "Acme", "plan": "unlimited"})
 
+    def command(self, *words: str) -> list[str]:
+        return [str(PROGRAMS / "laurel"), *words, "--admin", f"127.0.0.1:{self.server.admin}",
+                "--token", f"@{self.server.data(0)}/operator.key"]
+
     def laurel(self, *words: str) -> str:
-        return run(PROGRAMS / "laurel", *words, "--admin", f"127.0.0.1:{self.server.admin}",
-                   "--token", f"@{self.server.data(0)}/operator.key")
+        return run(*self.command(*words))
 
     def ask(self, project: str, request: str, body: object = None, *, node: int = 0, once: str | None = None) -> Document:
         with contextlib.closing(Client(self.server.ports[node], self.keys[project])) as client:
@@ -128,6 +132,10 @@ class Pools(unittest.TestCase):
             self.assertIn("tenant.move", self.laurel("audit", "list", "--tenant", "acme"))
         self.assertIn("Pool gold has one node", self.laurel("doctor"))
         self.assertIn("warning: pool gold has one node", self.laurel("cluster", "status"))
+        last = next(member["id"] for member in self.server.administer("GET /nodes")["items"] if member["pool"] == "gold")
+        drained = subprocess.run(self.command("nodes", "drain", last), capture_output=True, text=True, check=True, timeout=PATIENCE)
+        self.assertIn("Warning: pool gold has no node in service", drained.stderr)
+        self.laurel("nodes", "resume", last)
 
     def events(self, project: str) -> list[Document]:
         return list(self.ask(project, "GET /v1/events?type=score.changed&leaderboard=a&user=ann&limit=1000")["events"])

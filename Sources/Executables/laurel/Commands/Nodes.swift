@@ -53,7 +53,14 @@ struct Nodes: AsyncParsableCommand {
                 if !order.dryRun, !waiting.noWait { try await wait(client, for: id) }
                 let names = await naming.nodeNames(from: client, options)
                 try options.show(moves: answer, names: names)
+                if !order.dryRun { await warnOfPools(client) }
             }
+        }
+
+        /// The node may have been the last one of its pool. The drain has succeeded, even if the status can't be read.
+        private func warnOfPools(_ client: AdminClient) async {
+            let status: Answer<ClusterStatus>? = try? await client.send(.get, "cluster")
+            for warning in status?.content.warnings ?? [] { Progress.say("Warning: \(Output.printable(warning))") }
         }
 
         private func wait(_ client: AdminClient, for id: String) async throws {

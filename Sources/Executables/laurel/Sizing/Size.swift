@@ -28,9 +28,9 @@ struct Size: ParsableCommand {
 
     func run() throws {
         let sizing = Sizing(
-            entries: Double(members.value * rankings), leaderboards: Double(leaderboards.value),
-            scores: Double(scores.value), reads: Double(reads.value), historyDays: Double(historyDays),
-            nodes: Double(nodes))
+            entries: Double(members.value * rankings), members: Double(members.value),
+            leaderboards: Double(leaderboards.value), scores: Double(scores.value), reads: Double(reads.value),
+            historyDays: Double(historyDays), nodes: Double(nodes))
         if json { try Output.json(document(sizing)) } else { lines(sizing).forEach(Output.say) }
     }
 

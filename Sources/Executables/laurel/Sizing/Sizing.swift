@@ -2,6 +2,8 @@
 struct Sizing {
     /// Members in all rankings together.
     var entries: Double
+    /// Members of the largest possible ranking.
+    var members: Double
     var leaderboards: Double
     /// A second, in the busiest hour.
     var scores: Double
@@ -74,6 +76,11 @@ struct Sizing {
                     + "and the maximum idempotency-bytes: \(Self.keyLimitBytesMax)")
         } else if Double(keyLimit) > Self.keyLimitBytes {
             warnings.append("If one leaderboard gets most scores, set idempotency-bytes: \(keyLimit)")
+        }
+        if members * Self.entryBytes > Double(boardBytes) {
+            warnings.append(
+                "A leaderboard can't span nodes: one with all players needs \(whole(members * Self.entryBytes) >> 30) GiB "
+                    + "on its owner and on each follower.")
         }
         if scores > 150_000 { warnings.append("Send scores in batches, and measure: the log may be the limit.") }
         if nodes > 300 { warnings.append("The log may not keep up beyond 300 nodes: consider several clusters.") }

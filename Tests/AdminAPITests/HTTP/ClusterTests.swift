@@ -318,6 +318,18 @@ import Testing
         }
     }
 
+    @Test("A new shard needs an owner only once it has keys", arguments: [0, 1])
+    func statusDuringDivision(dividedCount: Int) async throws {
+        let site = try await AdminSite()
+        try await site.run { client in
+            site.cluster.change { $0.sights.removeLast() }
+            site.cluster.change { $0.layout = ShardLayout(from: 2, to: 4, dividedCount: dividedCount)! }
+            site.cluster.change(1, shard: 2) { $0.role = .follower }
+            let status = try await client.get("cluster")
+            #expect(status.json["problems"] == (dividedCount == 0 ? [] : ["1 shard is without an owner: 2"]))
+        }
+    }
+
     @Test("A cluster is healthy until something needs attention, and then lists it")
     func status() async throws {
         let site = try await AdminSite()

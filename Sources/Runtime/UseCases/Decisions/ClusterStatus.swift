@@ -38,6 +38,11 @@ package struct ClusterStatus {
         return warnings
     }
 
+    /// A division's new shards get their owners first, and their keys later.
+    private func hasKeys(_ shard: ShardID) -> Bool {
+        state.division.map { $0.modulus(of: Int(shard.number)) != nil } ?? true
+    }
+
     /// Everything that needs attention. Moves in progress don't.
     package var problems: [String] {
         var problems: [String] = []
@@ -57,7 +62,8 @@ package struct ClusterStatus {
         for (condition, what) in [
             (ShardState.Condition.unowned, "without an owner"), (.quarantined, "quarantined"), (.failed, "failing"),
         ] {
-            let ids = shards.filter { $0.condition == condition }.map(\.id.description)
+            let ids = shards.filter { $0.condition == condition && (condition != .unowned || hasKeys($0.id)) }
+                .map(\.id.description)
             guard !ids.isEmpty else { continue }
             let more = ids.count > 8 ? " and more" : ""
             let are = ids.count == 1 ? "1 shard is" : "\(ids.count) shards are"

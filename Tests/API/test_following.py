@@ -130,6 +130,14 @@ class Following(Move):
         follower.process.terminate()
         self.assertIn("Stopped while", follower.rest(code=1))
 
+    def test_a_server_that_hangs_is_reported_and_a_signal_ends_the_wait(self) -> None:
+        self.fill(b"")
+        follower = self.follow()
+        self.source.client_pause(25_000)
+        follower.line("hasn't replied")
+        follower.process.terminate()
+        self.assertIn("Stopped while", follower.rest(code=1))
+
     def test_with_monitor_a_key_that_expires_and_returns_loses_its_old_members(self) -> None:
         self.fill(b"")
         follower = self.follow("--monitor")

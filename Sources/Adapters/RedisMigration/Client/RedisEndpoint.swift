@@ -14,8 +14,10 @@ package struct RedisEndpoint: Sendable {
     let tls: NIOSSLContext?
     /// The server's certificate must have this name or the server's IP address.
     private(set) var certifiedName: String?
-    /// Asked after each failed attempt to reconnect, with the server's name and the number of attempts so far.
-    package var mayKeepWaiting: @Sendable (_ server: String, _ attemptCount: Int) -> Bool = { _, _ in true }
+    /// Told when the server stops responding, and when it is back.
+    package var notify: @Sendable (String) -> Void = { _ in }
+    /// Whether to give up on a server that doesn't respond.
+    package var isInterrupted: @Sendable () -> Bool = { false }
 
     /// - Parameter tls: evaluated only for a `rediss://` address
     package init(
@@ -38,6 +40,10 @@ package struct RedisEndpoint: Sendable {
     }
 
     var name: String { host.contains(":") ? "[\(host)]:\(port)" : "\(host):\(port)" }
+
+    func checkInterruption() throws {
+        if isInterrupted() { throw RedisProblem("Stopped while \(name) wasn't responding, so the copy isn't current.") }
+    }
 
     /// Another node of the same cluster.
     func moved(to node: RedisClusterNode) -> RedisEndpoint {

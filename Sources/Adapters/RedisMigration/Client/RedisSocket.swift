@@ -25,19 +25,20 @@ final class RedisSocket {
     /// Tries every half second, which also lets the server finish the commands of the lost connection.
     static func reconnect(to endpoint: RedisEndpoint) throws -> RedisSocket {
         let end = ContinuousClock.now + outageMax
-        var attemptCount = 0
+        var hasWarned = false
         while true {
             usleep(500_000)
-            attemptCount += 1
             do {
                 let socket = try RedisSocket(endpoint)
                 // A tunnel or proxy accepts connections even while the server is down.
                 _ = try socket.info("server")
+                if hasWarned { endpoint.notify("\(endpoint.name) is back.") }
                 return socket
             } catch let problem as RedisProblem where problem.isDisconnection && .now < end {
-                guard endpoint.mayKeepWaiting(endpoint.name, attemptCount) else {
-                    throw RedisProblem("Stopped while \(endpoint.name) was unreachable, so the copy isn't current.")
+                if !Swift.exchange(&hasWarned, with: true) {
+                    endpoint.notify("Warning: \(endpoint.name) is unreachable. Retrying for up to a minute.")
                 }
+                try endpoint.checkInterruption()
             }
         }
     }
@@ -135,11 +136,20 @@ final class RedisSocket {
     private func nextReply() throws -> Reply {
         while true {
             do { if let reply = try parser.next() { return reply } } catch { throw foreign }
-            guard let bytes = try channel.receive(timeoutSeconds: 30) else {
-                let advice = endpoint.tls == nil ? "" : " Without TLS, its address begins with redis://."
-                throw RedisProblem("The server at \(name) hasn't replied for 30 s." + advice)
-            }
-            parser.append(bytes)
+            parser.append(try receive())
         }
+    }
+
+    private func receive() throws -> ByteBuffer {
+        if let bytes = try channel.receive(timeoutSeconds: 5) { return bytes }
+        endpoint.notify("Warning: \(name) hasn't replied for 5 s.")
+        for _ in 5..<30 {
+            try endpoint.checkInterruption()
+            guard let bytes = try channel.receive(timeoutSeconds: 1) else { continue }
+            endpoint.notify("\(name) is back.")
+            return bytes
+        }
+        let advice = endpoint.tls == nil ? "" : " Without TLS, its address begins with redis://."
+        throw RedisProblem("The server at \(name) hasn't replied for 30 s." + advice)
     }
 }

@@ -65,22 +65,22 @@ struct CopyRedis: ParsableCommand {
 
     private func connect() throws -> KeyCopy {
         let environment = ProcessInfo.processInfo.environment
-        var redis = try RedisEndpoint(
+        let redis = try RedisEndpoint(
             source, password: environment["REDISCLI_AUTH"],
             tls: tls(trusting: caFile, presenting: certFile))
-        var laurel = try RedisEndpoint(
+        let laurel = try RedisEndpoint(
             to, password: key.text(), passwordOrigin: "--key or LAUREL_KEY",
             tls: tls(trusting: caFile ?? environment["LAUREL_CA_FILE"]))
-        redis.mayKeepWaiting = { Self.mayKeepWaiting(for: $0, attemptCount: $1) }
-        laurel.mayKeepWaiting = redis.mayKeepWaiting
         return try KeyCopy(
-            redis: redis, laurel: laurel, isReversed: reverse, matching: match,
+            redis: watched(redis), laurel: watched(laurel), isReversed: reverse, matching: match,
             isDryRun: mode == .dryRun || mode == .compare)
     }
 
-    private static func mayKeepWaiting(for server: String, attemptCount: Int) -> Bool {
-        if attemptCount == 1 { Progress.say("Warning: \(server) is unreachable. Retrying for up to a minute.") }
-        return !isInterrupted.load(ordering: .relaxed)
+    private func watched(_ endpoint: RedisEndpoint) -> RedisEndpoint {
+        var endpoint = endpoint
+        endpoint.notify = Progress.say
+        endpoint.isInterrupted = { Self.isInterrupted.load(ordering: .relaxed) }
+        return endpoint
     }
 
     private func tls(trusting authorities: String?, presenting certificate: String? = nil) throws -> TLSConfiguration {

@@ -132,10 +132,10 @@ class Pools(unittest.TestCase):
             self.assertIn("tenant.move", self.laurel("audit", "list", "--tenant", "acme"))
         self.assertIn("Pool gold has one node", self.laurel("doctor"))
         self.assertIn("warning: pool gold has one node", self.laurel("cluster", "status"))
-        last = next(member["id"] for member in self.server.administer("GET /nodes")["items"] if member["pool"] == "gold")
-        drained = subprocess.run(self.command("nodes", "drain", last), capture_output=True, text=True, check=True, timeout=PATIENCE)
-        self.assertIn("Warning: pool gold has no node in service", drained.stderr)
-        self.laurel("nodes", "resume", last)
+        for member in self.server.administer("GET /nodes")["items"]:
+            drain = self.command("nodes", "drain", member["id"], "--dry-run")
+            warning = subprocess.run(drain, capture_output=True, text=True, check=True, timeout=PATIENCE).stderr
+            self.assertEqual("last of its pool" in warning, member["pool"] == "gold")
 
     def events(self, project: str) -> list[Document]:
         return list(self.ask(project, "GET /v1/events?type=score.changed&leaderboard=a&user=ann&limit=1000")["events"])

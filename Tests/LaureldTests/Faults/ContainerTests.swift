@@ -58,6 +58,7 @@ extension RealProcess {
             #expect(try laurel("size " + largest).contains("idempotency-bytes: 137438953472"))
             #expect(try !laurel("size --members 1b --nodes 300").contains("several clusters"))
             #expect(try laurel("size --members 1b --nodes 30").contains("one with all players needs 57 GiB"))
+            #expect(try laurel("size --members 500m --nodes 8 --leaderboards 1").contains("55 GiB of memory"))
             #expect(try !laurel("size --members 1b --nodes 3").contains("all players"))
             #expect(try laurel("size --members 1b --nodes 301").contains("several clusters"))
         }

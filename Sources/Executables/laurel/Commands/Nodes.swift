@@ -50,17 +50,24 @@ struct Nodes: AsyncParsableCommand {
                     .post, "nodes/\(escaped(node))/drain", body: order.body)
                 // Another node may get the name in the meantime, so the id is used from here on.
                 let id = answer.content.orders.first?.content.node ?? node
+                await warnIfLastOfPool(id, client)
                 if !order.dryRun, !waiting.noWait { try await wait(client, for: id) }
                 let names = await naming.nodeNames(from: client, options)
                 try options.show(moves: answer, names: names)
-                if !order.dryRun { await warnOfPools(client) }
             }
         }
 
-        /// The node may have been the last one of its pool. The drain has succeeded, even if the status can't be read.
-        private func warnOfPools(_ client: AdminClient) async {
-            let status: Answer<ClusterStatus>? = try? await client.send(.get, "cluster")
-            for warning in status?.content.warnings ?? [] { Progress.say("Warning: \(Output.printable(warning))") }
+        /// The order stands even if the nodes can't be listed.
+        private func warnIfLastOfPool(_ id: String, _ client: AdminClient) async {
+            let answer: Answer<Page<Node>>? = try? await client.send(.get, "nodes")
+            let nodes = answer?.content.items.map(\.content) ?? []
+            guard let found = nodes.first(where: { $0.id == id || $0.name == id }), found.weight > 0 else { return }
+            let hasSubstitute = nodes.contains {
+                $0.id != found.id && $0.pool == found.pool && $0.weight > 0 && !$0.drained && !$0.removed
+                    && !["dead", "left"].contains($0.state)
+            }
+            if hasSubstitute { return }
+            Progress.say("Warning: node \(node) is the last of its pool, so its shards go to another pool's nodes.")
         }
 
         private func wait(_ client: AdminClient, for id: String) async throws {

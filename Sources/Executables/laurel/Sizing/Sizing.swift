@@ -90,8 +90,9 @@ struct Sizing {
     private var dailyScores: Double { scores * 86_400 / 3 }
     private var dailyKeyBytes: Double { dailyScores * Self.storedKeyBytes }
     private var survivors: Double { max(1, nodes - 1) }
-    /// The part of all data that a node has, with three copies of each shard, while one node is away.
-    private var share: Double { min(1, 3 / survivors) }
+    /// The part of all data that a node has, with three copies of each shard, while one node is away. It is at least
+    /// that of an average leaderboard, which can't span nodes.
+    private var share: Double { min(1, max(3 / survivors, 1 / max(1, leaderboards))) }
 
     private func whole(_ bytes: Double) -> Int64 { Int64(max(1, bytes / Self.gibibyte).rounded(.up)) << 30 }
 }

@@ -67,6 +67,18 @@ struct FailoverTests {
         #expect(!run.gossip.nodes[1].membership.expectsFailover)
     }
 
+    @Test("A node that can't reach the log counts as cut off only while it answers")
+    func cutOff() {
+        var run = Run(seed: 1)
+        let description = run.gossip.nodes[1].membership.member(Simulation.id(0))!.description
+        run.gossip.handle(.describe(description.with(reachesLog: false)), 0)
+        run.gossip.run(for: .seconds(2))
+        #expect(run.gossip.nodes[1].membership.cutOff.map(\.id) == [Simulation.id(0)])
+        run.gossip.crash(0)
+        run.gossip.run(for: .seconds(1))
+        #expect(run.gossip.nodes[1].membership.cutOff.isEmpty)
+    }
+
     @Test("Canary: probes alone often take longer")
     func unwatched() {
         let lateCount = (1...40 as ClosedRange<UInt64>).count { seed in

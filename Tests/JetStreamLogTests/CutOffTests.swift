@@ -51,6 +51,7 @@ extension RealServers {
                 return answerCount >= 5 ? true : nil
             }
             await #expect(throws: ReadError.self) { try await bound.end() }
+            #expect(await bound.reader.lastEntries(of: [ShardID(1)]).isEmpty)
 
             _ = try await eventually("it is left") {
                 let end = try? await log.end()

@@ -33,6 +33,9 @@ ROUNDS ?= 1000
 torture-cluster: ROUNDS := $(if $(filter file,$(origin ROUNDS)),100,$(ROUNDS))
 LOG_ROUNDS ?= 20
 POWER_CUTS ?= 5
+# In a variable, because make's functions split their arguments at commas.
+further_faults := --fault pause-owner:rounds=20 --fault stop-owner:seconds=2,rounds=10 --fault cut-log:rounds=2 \
+	--fault restart-log:rounds=5 --fault fill
 # How long the fuzzer runs on each parser, in seconds.
 SECONDS ?= 600
 FUZZ_BUILD ?= debug
@@ -368,8 +371,7 @@ torture-cluster: cli ## Inject faults into a cluster under load (root): ROUNDS=1
 	$(build) $(release) --product laureld
 	python3 cluster/faults/play.py .build-release/release/laureld .build-nats/nats-server \
 		--pause-limit 1.5 --rounds $(ROUNDS) --log-rounds $(LOG_ROUNDS) --power-cuts $(POWER_CUTS) \
-		$(or $(ARGS),--fault pause-owner:rounds=20 --fault stop-owner:seconds=2,rounds=10 --fault cut-log:rounds=2 \
-			--fault restart-log:rounds=5 --fault fill)
+		$(or $(ARGS),$(further_faults))
 	$(if $(ARGS),,python3 cluster/faults/play.py .build-release/release/laureld .build-nats/nats-server \
 		--shards 64 --boards 16 --pause-limit 1.5 --rounds 10 --fault crash-owner:rounds=5 --fault restart-owner:rounds=5)
 	$(if $(ARGS),,python3 cluster/faults/play.py .build-release/release/laureld .build-nats/nats-server \

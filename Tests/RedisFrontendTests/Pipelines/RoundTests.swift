@@ -68,7 +68,7 @@ struct RoundTests {
             let commands = (0..<3000).map { number in
                 number % 50 == 0
                     ? "ZADD \(keys[0]) 1 \(name)a\(number) 2 b\(number)"
-                    : "ZADD \(keys[number % placeCount]) 1 \(name)\(number)"
+                    : "ZADD \(keys[number % placeCount]) 1 \(number)\(name)"
             }
             try await client.send(commands)
             #expect(try await client.received() == (0..<3000).map { $0 % 50 == 0 ? ":2\r\n" : ":1\r\n" }.joined())

@@ -59,8 +59,10 @@ struct Nodes: AsyncParsableCommand {
 
         /// The order stands even if the nodes can't be listed.
         private func warnIfLastOfPool(_ id: String, _ client: AdminClient) async {
-            let answer: Answer<Page<Node>>? = try? await client.send(.get, "nodes")
-            let nodes = answer?.content.items.map(\.content) ?? []
+            guard let answer: Answer<Page<Node>> = try? await client.send(.get, "nodes") else {
+                return Progress.say("Warning: the nodes can't be listed, so node \(node) may be the last of its pool.")
+            }
+            let nodes = answer.content.items.map(\.content)
             guard let found = nodes.first(where: { $0.id == id || $0.name == id }), found.weight > 0 else { return }
             let hasSubstitute = nodes.contains {
                 $0.id != found.id && $0.pool == found.pool && $0.weight > 0 && !$0.drained && !$0.removed

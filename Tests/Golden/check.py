@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Compares a version of Laurel with what an older one stored and answered.
 
-    check.py kept LAURELD LAUREL RECORDING      opens the old data, asks, writes on, verifies; restores the old backup and adds to it
+    check.py kept LAURELD LAUREL RECORDING      opens the old data, asks, writes on, verifies; restores the old backups and adds to them
     check.py replay LAURELD LAUREL RECORDING    plays the old conversation to a new node
 
 Prints every answer that differs, but for those that corrections.json has with a reason, and fails if there is one.
@@ -11,20 +11,23 @@ import argparse
 import shutil
 import tempfile
 from collections.abc import Iterable
+from datetime import UTC, datetime
 from pathlib import Path
 
 from golden.asked.requests import http, submit
 from golden.compare import Corrections, Difference, Times, differences
 from golden.node import SHARDS, Node, Programs
-from golden.recording import BACKUP, FIRST_DAY, KILLED, LAST_DAY, NEXT_DAY, SPANS, STOPPED, Recording
+from golden.recording import BACKUP, BACKUP_KEY, CONTINUOUS, ENCRYPTED, FIRST_DAY, KILLED, LAST_DAY, NEXT_DAY, SPANS, STOPPED, Recording
 from golden.steps import Player, Step
 
 HOUR = 3600.0
 CHANGED = ("tie-last", "all leaderboards", "projects/default/limits")
 """What titles of questions have whose answers another score changes."""
+CHANGED_BY_SHIPPED = ("what game-key opens", "what new-key opens", "projects/race/limits")
 SECRETS = ("pepper", "admin.key", "operator.key")
 WRITE = submit({"leaderboard": "tie-last", "user": "new", "score": 1000}, title="a new score")
 READ = http("GET /v1/leaderboards/tie-last/rank/new", "its rank")
+READ_SHIPPED = http("GET /v1/leaderboards/laps/rank/shipped", "the score in a segment", key="game-key")
 
 
 class Comparison:
@@ -48,6 +51,19 @@ class Comparison:
         self.continue_backup()
         if LAST_DAY in self.recording.chapters:
             self.continue_history()
+        if self.recording.has_continuous_backups:
+            self.restore_continuous()
+            self.continue_timeline()
+            self.restore_encrypted()
+
+    def restore(self, backup: Path, name: str, *options: str, secrets: Iterable[str] = SECRETS, **environment: str) -> Path:
+        """Returns a new data directory, with these files of the old node."""
+        data = self.folder / name
+        command: list[str | Path] = [self.programs.laurel, "restore", backup, "--to-directory", data, *options]
+        self.programs.run(command, NEXT_DAY.begin + 2 * HOUR, **environment)
+        for secret in secrets:
+            shutil.copy(self.folder / STOPPED / secret, data / secret)
+        return data
 
     def after_crash(self) -> None:
         """Everything is made of the log, and the next day goes on as it did."""
@@ -67,23 +83,46 @@ class Comparison:
         self.ask_and_go_on(data, self.recording.questions(NEXT_DAY))
 
     def restored(self) -> None:
-        backup, data = self.recording.unpack(BACKUP, self.folder), self.folder / "restored"
-        now = NEXT_DAY.begin + HOUR
-        self.programs.run([self.programs.laurel, "backup", "verify", backup], now)
-        self.programs.run([self.programs.laurel, "restore", backup, "--to-directory", data], now)
-        for name in SECRETS:
-            shutil.copy(self.folder / STOPPED / name, data / name)
-        self.ask_and_go_on(data, [step for step in self.recording.questions(NEXT_DAY) if not step.get("history")])
+        backup = self.recording.unpack(BACKUP, self.folder)
+        self.programs.run([self.programs.laurel, "backup", "verify", backup], NEXT_DAY.begin + HOUR)
+        data = self.restore(backup, "restored")
+        # The history joined manual backups in the same release.
+        has_history = self.recording.has_continuous_backups
+        self.ask_and_go_on(data, [step for step in self.recording.questions(NEXT_DAY) if has_history or not step.get("history")])
 
     def continue_backup(self) -> None:
         """The old backup takes what its node has written since, and then restores both."""
-        backup, data, now = self.folder / BACKUP, self.folder / "continued", NEXT_DAY.begin + 2 * HOUR
+        backup, now = self.folder / BACKUP, NEXT_DAY.begin + 2 * HOUR
         self.programs.run([self.programs.laurel, "backup", backup, "--data-dir", self.folder / STOPPED], now, LAUREL_SHARDS=str(SHARDS))
-        self.programs.run([self.programs.laurel, "restore", backup, "--to-directory", data], now)
-        for name in SECRETS:
-            shutil.copy(self.folder / STOPPED / name, data / name)
-        with Node(self.programs, data, now) as node:
+        with Node(self.programs, self.restore(backup, "continued"), now) as node:
             expect(Player(node).play([READ]), {"score": 1000, "rank": 1})
+
+    def restore_continuous(self) -> None:
+        """The end of the first day, which is in segments alone."""
+        archive, now = self.recording.unpack(CONTINUOUS, self.folder), FIRST_DAY.begin + HOUR / 2
+        data = self.restore(archive, "first-day", "--at", datetime.fromtimestamp(now, UTC).isoformat())
+        with Node(self.programs, data, now) as node:
+            self.play(node, self.recording.questions(FIRST_DAY), self.recording.names)
+
+    def continue_timeline(self) -> None:
+        """The upgraded node adds a segment to the old timeline, which then restores what both versions have written."""
+        archive, now = self.folder / CONTINUOUS, NEXT_DAY.begin + HOUR / 2
+        data = self.recording.unpack(STOPPED, self.folder / "upgraded")
+        with Node(self.programs, data, now, [f"backup={archive}"]) as node:
+            expect(Player(node).play([WRITE]), {"accepted": True, "rank": 1})
+            node.stop()
+        self.programs.run([self.programs.laurel, "backup", "verify", archive], now + 60)
+        with Node(self.programs, self.restore(archive, "latest", "--timeline", "1"), now + 60) as node:
+            expect(Player(node).play([READ]), {"score": 1000, "rank": 1})
+            self.play(node, unchanged(self.recording.questions(NEXT_DAY)), self.recording.names)
+
+    def restore_encrypted(self) -> None:
+        """The backup brings its own pepper."""
+        archive, names = self.recording.unpack(ENCRYPTED, self.folder), self.recording.names
+        data = self.restore(archive, "decrypted", secrets=["admin.key", "operator.key"], LAUREL_BACKUP_KEY=BACKUP_KEY)
+        with Node(self.programs, data, NEXT_DAY.begin + HOUR / 2) as node:
+            expect(Player(node, names).play([READ_SHIPPED]), {"score": 42})
+            self.play(node, unchanged(self.recording.questions(NEXT_DAY), CHANGED_BY_SHIPPED), names)
 
     def continue_history(self) -> None:
         """Waiting webhooks arrive with their old ids, and old cursors, rules, reviews and replays still work."""
@@ -100,8 +139,7 @@ class Comparison:
             node.stop()
         with Node(self.programs, data, NEXT_DAY.begin + HOUR) as node:
             expect(Player(node).play([READ]), {"score": 1000, "rank": 1})
-            others = [step for step in questions if not any(part in step["title"] for part in CHANGED)]
-            self.play(node, others, names)
+            self.play(node, unchanged(questions), names)
             node.stop()
         self.programs.verify(data, NEXT_DAY.begin + 2 * HOUR)
 
@@ -111,6 +149,10 @@ class Comparison:
         for chapter in self.recording.chapters:
             with Node(self.programs, data, chapter.begin) as node:
                 names = self.play(node, self.recording.read(chapter), names, SPANS)
+
+
+def unchanged(questions: list[Step], changed: Iterable[str] = CHANGED) -> list[Step]:
+    return [step for step in questions if not any(part in step["title"] for part in changed)]
 
 
 def expect(played: Iterable[Step], fields: dict[str, object]) -> None:

@@ -4,17 +4,19 @@
     record.py LAURELD LAUREL FOLDER [--docs DOCS]
 
 Plays a fixed conversation to a new node and lays it into FOLDER with the answers, the node's data directory (once after a crash and once
-after a stop) and a backup. Refuses to while DOCS, today's documentation, has routes and commands that the conversation doesn't touch.
+after a stop), a manual backup and two continuous ones. Refuses to while DOCS, today's documentation, has routes and commands that the
+conversation doesn't touch.
 """
 
 import argparse
 import re
 import tempfile
+import time
 from pathlib import Path
 
 from golden.asked import first_day, last_day, next_day, state
-from golden.node import Node, Programs
-from golden.recording import BACKUP, FIRST_DAY, KILLED, LAST_DAY, NEXT_DAY, STOPPED, Recording
+from golden.node import PATIENCE, Node, Programs
+from golden.recording import BACKUP, BACKUP_KEY, CONTINUOUS, ENCRYPTED, FIRST_DAY, KILLED, LAST_DAY, NEXT_DAY, SHIPPED, STOPPED, Recording
 from golden.steps import Player, Step
 
 DOCS = Path(__file__).resolve().parents[2] / "docs"
@@ -32,16 +34,37 @@ def back_up(programs: Programs, node: Node, backup: Path, now: float, *options: 
     programs.run([programs.laurel, "backup", backup, "--admin", address, "--token", token, *options], now)
 
 
+def wait_for_bases(archive: Path, count: int) -> None:
+    """A base is complete once its verification has been written."""
+    end = time.monotonic() + PATIENCE
+    while len(list(archive.glob("checks/[!.]*"))) < count:
+        if time.monotonic() > end:
+            raise TimeoutError(f"{archive} never had {count} bases")
+        time.sleep(0.05)
+
+
+def record_encrypted(programs: Programs, recording: Recording, folder: Path) -> None:
+    """On a copy of the stopped node, because a node has only one continuous backup."""
+    data, archive = recording.unpack(STOPPED, folder), folder / ENCRYPTED
+    with Node(programs, data, NEXT_DAY.begin + 900, [f"backup={archive}", f"backup-key={BACKUP_KEY}"]) as node:
+        wait_for_bases(archive, 1)
+        list(Player(node, recording.names).play([SHIPPED | {"until": {"json.accepted": True}}]))
+        node.stop()
+    recording.pack(ENCRYPTED, archive)
+
+
 def record(programs: Programs, recording: Recording) -> None:
     with tempfile.TemporaryDirectory(prefix="laurel-golden-") as folder:
-        data, backup = Path(folder) / "data", Path(folder) / "backup"
-        with Node(programs, data, FIRST_DAY.begin, LOG_ONLY) as node:
+        data, backup, archive = Path(folder) / "data", Path(folder) / BACKUP, Path(folder) / CONTINUOUS
+        with Node(programs, data, FIRST_DAY.begin, [*LOG_ONLY, f"backup={archive}"]) as node:
+            wait_for_bases(archive, 1)
             player = Player(node)
             recording.write(FIRST_DAY, list(player.play(first_day() + questions())))
             # Two runs, so that the backup has both records and checkpoints.
             back_up(programs, node, backup, FIRST_DAY.begin + 600)
         recording.pack(KILLED, data)
-        with Node(programs, data, NEXT_DAY.begin, BUSY) as node:
+        with Node(programs, data, NEXT_DAY.begin, [*BUSY, f"backup={archive}"]) as node:
+            wait_for_bases(archive, 2)
             player = Player(node, player.names)
             recording.write(NEXT_DAY, list(player.play(next_day() + questions())))
             back_up(programs, node, backup, NEXT_DAY.begin + 600, "--full")
@@ -49,6 +72,8 @@ def record(programs: Programs, recording: Recording) -> None:
         recording.names = player.names
         recording.pack(STOPPED, data)
         recording.pack(BACKUP, backup)
+        recording.pack(CONTINUOUS, archive)
+        record_encrypted(programs, recording, Path(folder))
         with Node(programs, data, LAST_DAY.begin) as node:
             recording.write(LAST_DAY, list(Player(node, player.names).play(last_day())))
 

@@ -13,7 +13,7 @@ AT = 1_700_000_000_123
 
 
 def record(stage: Stage, client: str) -> dict[str, str]:
-    """One score whose answer was lost, and two that were never sent."""
+    """One score whose answer was lost, and three that were never sent. The last has the device's time and an attachment."""
     store = stage.folder / client
     store.mkdir()
     stage.create("race", SUM)
@@ -24,6 +24,7 @@ def record(stage: Stage, client: str) -> dict[str, str]:
         stage.assertEqual(driver.call("flush")["error"], "network")
         driver.call("enqueue", user="änn", score="5", at=AT)
         driver.call("enqueue", user="änn", score="7", at=AT, metadata={"car": "rød"}, build="1.0")
+        driver.call("enqueue", board="best", user="cy", score="1", attachment="Z2hvc3Q=")
         driver.end()
     return {file.name: file.read_bytes().decode() for file in sorted(store.iterdir())}
 

@@ -125,10 +125,14 @@ class Rules(Results):
                 (self.store / name).write_bytes(text.encode())
             # Older than the server remembers, even on the day of the recording.
             self.age_records(24 * 365)
+            # Queues of a418e0b5 had neither attachments nor the device's time.
+            attached = {} if recording.parent.name == "a418e0b5" else {"cy": 1}
             with Driver(self.client, options) as driver:
                 self.assertEqual(driver.call("flush")["count"], 0)
-                self.assertEqual([event["event"] for event in driver.events], ["sent bob", "sent änn", "sent änn"])
-            self.assertEqual([self.scores("best"), self.scores("race")], [{"bob": 1.5}, {"änn": 12}])
+                self.assertEqual([event["event"] for event in driver.events], [f"sent {user}" for user in ("bob", "änn", "änn", *attached)])
+                for user in attached:
+                    self.assertEqual(driver.call("attachment", board="best", user=user)["attachment"], "Z2hvc3Q=")
+            self.assertEqual([self.scores("best"), self.scores("race")], [{"bob": 1.5, **attached}, {"änn": 12}])
             entry = self.ask("GET", "/v1/leaderboards/race/top?metadata=true")["entries"][0]
             self.assertEqual((entry["metadata"], entry["updated_at"]), ({"car": "rød"}, "2023-11-14T22:13:20.123Z"))
 

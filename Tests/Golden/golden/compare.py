@@ -45,6 +45,7 @@ GENERATED = [
     (re.compile(r"lrl_(live|test|member|operator)_\w+"), r"lrl_\1_…"),
     (re.compile(r"\b(key|mem|tok|ten|prj|end|tkt)_[a-z0-9]{8,}"), r"\1_…"),
     (re.compile(r"^http://[^/]+(/\w+\?code=)\w+"), r"\1…"),
+    (re.compile(r"_guest:[\w-]+"), "_guest:…"),
     (re.compile(r"whsec_[\w+/=]+"), "whsec_…"),
     # Without the underscore, since the order of events matters.
     (re.compile(r"\bevt_\w+"), "evt…"),

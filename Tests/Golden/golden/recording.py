@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Any
 
 from golden import steps
-from golden.asked.requests import BEGIN, DAY
+from golden.asked.requests import BEGIN, DAY, score, submit
 from golden.steps import Step
 
 
@@ -40,6 +40,12 @@ STOPPED = "stopped"
 """The data directory behind the next day, after a stop in order: with checkpoints."""
 BACKUP = "backup"
 """A backup that was taken at the end of the next day."""
+CONTINUOUS = "continuous"
+"""The continuous backup of the first two days: one timeline across the crash, with a base at the beginning of each day."""
+ENCRYPTED = "encrypted"
+"""An encrypted continuous backup: a base of the stopped node, and a segment with the score `SHIPPED`."""
+BACKUP_KEY = "the key of the golden recordings' encrypted backups"
+SHIPPED = submit(score("laps", "shipped", 42), title="a score in a segment", key="game-key")
 
 
 @dataclass
@@ -50,6 +56,10 @@ class Recording:
     def chapters(self) -> tuple[Chapter, ...]:
         """The first release had no history, so it has no last day."""
         return CHAPTERS[:2] if self.folder.name == "35daabc" else CHAPTERS
+
+    @property
+    def has_continuous_backups(self) -> bool:
+        return self.folder.name not in ("35daabc", "a418e0b5")
 
     def write(self, chapter: Chapter, played: list[Step]) -> None:
         steps.write(self.folder / f"{chapter.name}.jsonl", played)

@@ -1,6 +1,7 @@
 """What a recording consists of: requests with their answers, one a line."""
 
 import csv
+import hashlib
 import http.client
 import io
 import json
@@ -25,7 +26,7 @@ Step = dict[str, Any]
 - `loose`: only what kind of answer comes is compared, since it is another one each time
 - `varies`: like `loose` on a new node, but compared in full on the recorded data
 - `state`: only reads what was stored, so on the recorded data even ids and times must be the same
-- `history`: needs the history, which a backup doesn't have
+- `history`: needs the history, which the backups of older releases don't have
 - `answer`: what came
 """
 
@@ -118,7 +119,7 @@ class Player:
 
 
 def content_of(kind: str, content: bytes) -> dict[str, Any]:
-    """A body as JSON; of bytes that are none, whether there are any."""
+    """A body as JSON; of other bytes, whether there are any, and the digest of a download."""
     if not content:
         return {}
     if "ndjson" in kind:
@@ -130,6 +131,8 @@ def content_of(kind: str, content: bytes) -> dict[str, Any]:
             return {"text": content.decode(errors="replace")}
     if "csv" in kind:
         return {"bytes": True, "rows": list(csv.DictReader(io.StringIO(content.decode())))}
+    if "octet-stream" in kind:
+        return {"bytes": True, "sha256": hashlib.sha256(content).hexdigest()}
     return {"bytes": True}
 
 

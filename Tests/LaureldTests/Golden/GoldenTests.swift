@@ -22,11 +22,12 @@ extension RealProcess {
             try python(["check.py", what, Laureld.binary(), builtProduct("laurel"), recording])
         }
 
-        @Test("Each release whose data must always open has a recording", arguments: ["35daabc", "a418e0b5"])
+        @Test(
+            "Each release whose data must always open has a recording", arguments: ["35daabc", "a418e0b5", "0976356f"])
         func recorded(release: String) { #expect(Self.recordings.contains(release)) }
 
         @Test(
-            "The data directory opens whole, after a crash and after a stop, and is written on; so does the backup",
+            "The data directory opens whole, after a crash and after a stop, and is written on; so do the backups",
             arguments: recordings)
         func kept(recording: String) throws { try check("kept", recording) }
 

@@ -1,12 +1,16 @@
-"""Invitations, accounts and plan changes of a studio; names and sessions of its players."""
+"""Invitations, accounts and plan changes of a studio; names, sessions and attachments of its players."""
 
+import base64
+import random
 from collections.abc import Iterator
+from typing import Any
 
-from golden.asked.requests import admin, http, score
+from golden.asked.requests import SEED, admin, http, redis, score
 from golden.steps import Step
 
 OWNER = {"email": "owner@example.com", "role": "owner"}
 PASSWORD = "password=gravel+otter+lantern+plum"
+GHOSTS = "/v1/leaderboards/ghosts"
 
 
 def sign_in() -> Step:
@@ -53,9 +57,48 @@ def players() -> Iterator[Step]:
         yield http(request, key=key)
     yield admin("POST /projects/kart/keys", "a publishable key", json={"name": "game", "scopes": ["publishable"]},
                 save={"publishable": "json.key"}, loose=True)  # fmt: skip
-    yield http("POST /v1/sessions", key="publishable", json={}, save={"guest": "json.user", "guest-token": "json.token"}, loose=True)
-    as_guest = {"headers": {"Authorization": "Bearer {{guest-token}}"}, "loose": True}
-    yield http("POST /v1/players/{{guest}}/transfer-codes") | as_guest
-    yield http("POST /v1/players/{{guest}}/links", "a link with an invalid ID token", json={"id_token": "none"}) | as_guest
+    yield from guest()
+    yield from adopted_set()
     for request in ("GET /projects/kart/refusals", "GET /projects/kart/feed"):
         yield admin(request, loose=True)
+
+
+def with_token(token: str, request: str, title: str = "", **more: Any) -> Step:
+    return {"title": title or request, "http": request, "headers": {"Authorization": f"Bearer {{{{{token}}}}}"}, **more}
+
+
+def guest() -> Iterator[Step]:
+    """A guest with two devices, a name, and an attachment that has replaced another one."""
+    session = {"guest": "json.user", "guest-token": "json.token", "first-device": "json.device_secret"}
+    yield http("POST /v1/sessions", key="publishable", json={}, save=session, loose=True)
+    yield with_token("guest-token", "PUT /v1/players/{{guest}}", json={"name": "Mona"})
+    for value in (2, 3):
+        ghost = base64.b64encode(random.Random(SEED + value).randbytes(value * 1000)).decode()
+        body = {"leaderboard": "ghosts", "user": "{{guest}}", "score": value, "attachment": ghost}
+        yield with_token("guest-token", "POST /v1/scores/update", f"a guest's score of {value}", json=body)
+    yield with_token("guest-token", "POST /v1/players/{{guest}}/transfer-codes", save={"transfer-code": "json.code"}, loose=True)
+    transfer = {"transfer_code": "{{transfer-code}}"}
+    yield http("POST /v1/sessions", "a second device", "publishable", json=transfer, save={"second-device": "json.device_secret"},
+               loose=True)  # fmt: skip
+    yield http("POST /v1/sessions", "a transfer code that was used", "publishable", json=transfer)
+    yield with_token("guest-token", "POST /v1/players/{{guest}}/transfer-codes", "a transfer code that stays unused", loose=True)
+    yield with_token("guest-token", "POST /v1/players/{{guest}}/links", "a link with an invalid ID token", json={"id_token": "none"})
+
+
+def adopted_set() -> Iterator[Step]:
+    yield redis("AUTH {{indie-key}}", on="kart")
+    yield redis("ZADD laps:1 61.5 ann 59 bob", on="kart")
+    yield http("PUT /v1/adoptions/laps:*", key="indie-key", json={"order": "asc"})
+    yield redis("ZADD laps:1 60 cleo", on="kart")
+
+
+def player_state() -> Iterator[Step]:
+    """Each sign-in returns another token, so the following question shows whose it is."""
+    for target in (f"{GHOSTS}/top", f"{GHOSTS}/entries/ann/attachment", "/v1/players/ann", "/v1/leaderboards/laps:1/top"):
+        yield http(f"GET {target}", f"kart: {target}", "indie-key")
+    yield with_token("guest-token", "GET /v1/players/{{guest}}", "what the guest's first token opens")
+    for device in ("first-device", "second-device"):
+        yield http("POST /v1/sessions", f"the {device} signs in", "publishable", json={"device_secret": f"{{{{{device}}}}}"},
+                   save={"returned": "json.user", "returned-token": "json.token"}, loose=True)  # fmt: skip
+        for target in ("/v1/players/{{returned}}", GHOSTS + "/entries/{{returned}}/attachment"):
+            yield with_token("returned-token", f"GET {target}", f"{device}: {target}")

@@ -153,7 +153,7 @@ def connections() -> Iterator[Step]:
                      "EVALSHA 930269f31393d0be681588b6ab08dccee7d6bb67 0"):
         yield redis(question)
     for question in ("SUBSCRIBE news", "PSUBSCRIBE n*", "UNSUBSCRIBE", "PUNSUBSCRIBE", "PUBLISH news 1", "PUBSUB NUMPAT",
-                     "SELECT 15", "SET apart 1", "ZADD aside 1 a", "DBSIZE", "SELECT 0"):
+                     "PUBSUB CHANNELS", "PUBSUB NUMSUB news", "SELECT 15", "SET apart 1", "ZADD aside 1 a", "DBSIZE", "SELECT 0"):
         yield redis(question)
     # A project with two keys.
     yield redis("HELLO 3 AUTH any {{game-key}}", on="c", loose=True)
@@ -183,7 +183,8 @@ def redis_project() -> Iterator[Step]:
 
 def values_state() -> Iterator[Step]:
     for question in ("MGET motto games empty lock ticket", "EXPIRETIME lock", "HGETALL {t}ann", "HGETALL {t}one", "SMEMBERS {t}known",
-                     "EXPIRETIME {t}known", "SMEMBERS {t}clan", "ZRANGE unusual 0 -1"):  # fmt: skip
+                     "EXPIRETIME {t}known", "SMEMBERS {t}clan", "ZRANGE unusual 0 -1", "GET runs",
+                     "SELECT 15", "GET apart", "ZRANGE aside 0 -1 WITHSCORES", "SELECT 0"):  # fmt: skip
         yield redis(question)
     yield redis("AUTH {{shop-key}}", on="shop")
     for connection in ("shop", "a"):

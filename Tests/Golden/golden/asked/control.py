@@ -21,6 +21,7 @@ def control() -> Iterator[Step]:
     yield admin("POST /plans", json={"id": "own", "name": "Own", "quota": {"leaderboards": 50, "entries": None, "keys": 9}})
     yield admin("PATCH /plans/own", json={"quota": {"leaderboards": 60, "rate": {"requests": 5000, "seconds": 1, "burst": 9000}}})
     yield admin("PUT /tenants/acme/plan", json={"plan": "own"})
+    yield admin("PUT /tenants/acme/scripts", json={"allowed": True})
     yield admin("POST /tenants/acme/projects", json={"id": "race", "name": "Race"})
     yield admin("POST /tenants/acme/projects", "a project for tests", json={"id": "lab", "name": "Lab", "environment": "test"})
     yield admin("PATCH /projects/race", json={"name": "The Race"})
@@ -108,9 +109,10 @@ def operations() -> Iterator[Step]:
                     "GET /shards", "GET /cluster/jobs",
                     "POST /shards/rebalance", "GET /shards/1", "POST /shards/1/unpin", "POST /shards/1/verify",
                     "POST /shards/1/release", "GET /log/consumers", "GET /regions", "GET /regions/eu",
-                    "POST /regions/eu/promote"):  # fmt: skip
+                    "POST /regions/eu/promote", "GET /tenants/acme/pool"):  # fmt: skip
         yield admin(request)
     yield admin("POST /projects/race/restore", loose=True)
+    yield admin("PUT /tenants/acme/pool", json={"pool": "large", "dry_run": True})
     yield admin("POST /shards/1/move", json={"to": "2"})
     yield admin("POST /shards/divide", json={"to": 64, "dry_run": True})
     yield admin("POST /regions/eu/leaderboards", json={"project": "race", "leaderboard": "laps"})

@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 from golden.asked import history
+from golden.asked.accounts import player_state
 from golden.asked.commands import values_state
 from golden.asked.contests import contest_state
 from golden.asked.moderation import moderation_state
@@ -84,6 +85,7 @@ def state() -> Iterator[Step]:
     yield from history.state()
     yield from moderation_state()
     yield from contest_state()
+    yield from player_state()
     yield from control_state()
 
 

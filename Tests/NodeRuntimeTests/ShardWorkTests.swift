@@ -4,6 +4,7 @@ import InMemoryPorts
 import Leaderboards
 import NodeCalls
 import ServiceLifecycle
+import ShardEngine
 import ShardModel
 import TestSupport
 import Testing
@@ -128,6 +129,27 @@ struct ShardWorkTests {
             #expect(await look.end() == nil)
             #expect(look.count == 101)
         }
+    }
+
+    @Test("a step that overflows its record is taken back, and the commands before it count")
+    func overflow() async throws {
+        let place = NodePlace()
+        let room = RecordRoom(byteCountMax: 16 << 10)
+        place.configuration.shard.records = room
+        try await place.run { node async throws in
+            place.log.step()
+            let first = node.start(.enter("ann"))
+            await place.log.arrival()
+            let second = node.start(.enter("bob"))
+            let long = node.start(.enterMany(1000))
+            let look = node.start(.count)
+            #expect(await long.end() == .refused(room.refusal))
+            place.log.run()
+            for work in [first, second, look] { #expect(await work.end() == nil) }
+            #expect(look.count == 2)
+            #expect(await node.start(.enter("cid")).end() == nil)
+        }
+        #expect(await place.verify() == [])
     }
 
     @Test("on a full disk what was done is taken back and said to be, and reads wait for what is true")

@@ -50,6 +50,7 @@ extension Shard {
         try checkEvents(addedBy: definition, to: leaderboard, at: record.time)
         try checkWindows(removedBy: definition, from: leaderboard)
         try checkUpgrade(definition)
+        try reserveRoom(toRedefine: leaderboard, as: definition, moving: moved, &record)
         try keepLadder(of: leaderboard, before: definition, into: &record)
         keepGroupRules(of: leaderboard, before: definition, into: &record)
         noteRemovedSnapshots(of: leaderboard, before: definition, into: &record)
@@ -66,6 +67,20 @@ extension Shard {
         apply(operation)
         for event in moved { reschedule(event, in: leaderboard, into: &record) }
         return leaderboard.description
+    }
+
+    private func reserveRoom(
+        toRedefine leaderboard: Leaderboard, as definition: LeaderboardDefinition, moving moved: [MovedEvent],
+        _ record: inout RecordBuilder
+    ) throws(Refusal) {
+        if moved.isEmpty { return }
+        var count = record.measure { RedefineOperation(leaderboard: .max, definition: definition).write(to: &$0) }
+        for event in moved {
+            guard let slot = leaderboard.seasons.first(where: { $0.window == event.name }) else { continue }
+            count += byteCount(toSetEndOf: slot.name, in: leaderboard, &record)
+        }
+        // The rest is for notes about leagues, groups and snapshots.
+        try record.reserve(count + settings.records.scoreByteCountMax)
     }
 
     /// Numbers are never used twice. The last ones are left for what has begun already.

@@ -63,7 +63,7 @@ extension Shard {
                 due <= record.time, !moves.isAway(whole(of: leaderboard.key))
             {
                 count += doDueWork(in: leaderboard, into: &record)
-                if record.byteCount >= RecordBuilder.closingByteCountMax { return count }
+                if !record.hasRoomForDueWork { return count }
             }
             dueNumbers.removeLast()
         }
@@ -75,13 +75,16 @@ extension Shard {
             discard([leaderboard.number], into: &record)
             return 1
         }
-        if leaderboard.draft?.state.expiresAt ?? .never <= record.time { removeDraft(of: leaderboard, into: &record) }
+        if leaderboard.draft?.state.expiresAt ?? .never <= record.time {
+            let count = byteCount(toRemoveDraftOf: leaderboard, &record)
+            if record.hasRoom(for: count) { removeDraft(of: leaderboard, into: &record) }
+        }
         var count = findOverdue(in: leaderboard, into: &record)
         count += settleResults(of: leaderboard, into: &record)
         for slot in leaderboard.seasons where !slot.isClosed {
             let closing = usesCurrentLog ? leaderboard.closing(of: slot) : slot.closesAt
             guard closing <= leaderboard.time(at: record.time) else { continue }
-            if record.byteCount >= RecordBuilder.closingByteCountMax { return count }
+            if !record.hasRoomForDueWork { return count }
             close(slot, of: leaderboard, into: &record)
             count += 1
         }

@@ -25,10 +25,21 @@ extension Shard {
         let end = leaderboard.time(at: record.time).advanced(by: .milliseconds(1))
         // A repetition within that millisecond gets the same response as a later one.
         if slot.season.end == end { throw .unknownSeason }
+        try record.reserve(byteCount(toSetEndOf: slot.name, in: leaderboard, &record))
         setEnd(end, ofSeason: slot.season.id, of: window, in: leaderboard, into: &record)
         return SeasonDescription(
             window: name, season: leaderboard.seasons[index].season, entryCount: slot.board?.visibleCount ?? 0,
             isClosed: false)
+    }
+
+    /// What `setEnd` logs.
+    func byteCount(toSetEndOf name: SeasonName, in whole: Leaderboard, _ record: inout RecordBuilder) -> Int {
+        let operation = EndSeasonOperation(
+            leaderboard: nextNumber, window: name.window, season: name.id, end: .never, closesAt: .never)
+        let count = partNumbers(of: whole).count {
+            residentLeaderboard($0).index(ofSeason: name.id, window: name.window) != nil
+        }
+        return (1 + count) * record.measure { operation.write(to: &$0) }
     }
 
     /// Changes the end of an open season, also in the parts and the draft.
@@ -71,8 +82,7 @@ extension Leaderboard {
     /// The season of a window at an instant, whether it had scores or not.
     func season(of window: WindowDefinition, at instant: Timestamp) -> Season? {
         if let index = index(ofSeasonAt: instant, window: window.name) { return seasons[index].season }
-        return window.season(at: instant, beside: seasons.filter { $0.window == window.name }.map(\.season))
-            .map { asJoined($0, of: window) }
+        return unopenedSeason(of: window, storedAs: window.name, at: instant).map { asJoined($0, of: window) }
     }
 
     /// An event is named after its local start time, and players may join it before it is stored. It keeps the name under
@@ -97,9 +107,14 @@ extension Leaderboard {
     /// The season at an instant, or the last one if an event is over.
     func latestSeason(of window: WindowDefinition, at instant: Timestamp) -> Season? {
         if let season = season(of: window, at: instant) { return season }
-        let begun = seasons.filter { $0.window == window.name && $0.season.start <= instant }
-        return begun.max { $0.season.start < $1.season.start }?.season
-            ?? window.latestSeason(at: instant).map { asJoined($0, of: window) }
+        let last: Season?
+        if let sorted = sortedSeasons(of: window.name) {
+            last = sorted.neighbours(of: instant, in: seasonSlots).earlier
+        } else {
+            let begun = seasons.filter { $0.window == window.name && $0.season.start <= instant }
+            last = begun.max { $0.season.start < $1.season.start }?.season
+        }
+        return last ?? window.latestSeason(at: instant).map { asJoined($0, of: window) }
     }
 }
 

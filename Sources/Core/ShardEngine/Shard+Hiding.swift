@@ -36,6 +36,7 @@ extension Shard {
             if !isHidden { liftReviews(of: user, isBanned: marks & ban != 0, in: leaderboard, &record) }
             updateHiding(of: user, isBanned: isHidden, in: leaderboard, &record)
         }
+        if leaderboard.form.hasParts { try reserveRoom(toHide: isHidden, user, in: leaderboard, &record) }
         let leaders = leaders(of: leaderboard, watching: user)
         user.withUnsafeBytes { user in
             for number in [leaderboard.number] + partNumbers(of: leaderboard) {
@@ -45,16 +46,34 @@ extension Shard {
         announceLeaders(since: leaders, into: &record)
     }
 
+    private func reserveRoom(
+        toHide isHidden: Bool, _ user: [UInt8], in whole: Leaderboard, _ record: inout RecordBuilder
+    )
+        throws(Refusal)
+    {
+        let parts = partNumbers(of: whole).map(residentLeaderboard).filter { part in
+            user.withUnsafeBytes { part.banDiffers(from: isHidden, of: $0) }
+        }
+        let each = user.withUnsafeBytes { name in
+            record.measure { MarkOperation(leaderboard: .max, user: name, mark: 0).write(to: &$0) }
+        }
+        try spread(over: parts, each: each, rest: each, &record) { part, record in
+            user.withUnsafeBytes { hide(isHidden, $0, on: part, into: &record) }
+        }
+    }
+
     /// Makes a player's marks agree with their reviews, in a leaderboard and its parts.
     ///
     /// - Parameter isBanned: nil to leave the moderator's ban as it is
     func updateHiding(
         of user: [UInt8], isBanned: Bool? = nil, in leaderboard: Leaderboard, _ record: inout RecordBuilder
     ) {
+        let marks = leaderboard.marks(of: user, isBanned: isBanned)
+        // Most reviews hide nobody, and the rest takes as long as there are seasons and parts.
+        if marks == leaderboard.localMarks(of: user) { return }
         let leaders = leaders(of: leaderboard, watching: user)
         // `missingForRules` loads them. Even without that, `submitToParts` hides the score itself.
         let hasParts = !leaderboard.form.definition.runDimensions.isEmpty && missingParts(of: leaderboard).isEmpty
-        let marks = leaderboard.marks(of: user, isBanned: isBanned)
         setMarks(marks, of: user, on: leaderboard, includingParts: hasParts, into: &record)
         announceLeaders(since: leaders, into: &record)
     }
@@ -103,9 +122,7 @@ extension Shard {
     func hide(
         _ isHidden: Bool, _ user: UnsafeRawBufferPointer, on leaderboard: Leaderboard, into record: inout RecordBuilder
     ) {
-        guard let member = leaderboard.members.table.find(user),
-            (leaderboard.members.localMarks(of: member) & HidingReason.leaderboard.rawValue != 0) != isHidden
-        else { return }
+        guard leaderboard.banDiffers(from: isHidden, of: user) else { return }
         let operation = MarkOperation(leaderboard: leaderboard.number, user: user, mark: isHidden ? 1 : 0)
         begin(.mark, in: &record)
         operation.write(to: &record.writer)
@@ -136,5 +153,13 @@ extension Shard {
 
     static func cannotHide(_ message: String) -> Refusal {
         .invalidDefinition([DefinitionProblem(field: "hidden", code: "upgrade", message: message)])
+    }
+}
+
+extension Leaderboard {
+    /// False if the member isn't known.
+    fileprivate func banDiffers(from isBanned: Bool, of user: UnsafeRawBufferPointer) -> Bool {
+        guard let member = members.table.find(user) else { return false }
+        return (members.localMarks(of: member) & HidingReason.leaderboard.rawValue != 0) != isBanned
     }
 }

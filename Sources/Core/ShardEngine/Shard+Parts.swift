@@ -14,7 +14,7 @@ extension Shard {
         var outcome = SubmissionOutcome(status: .unchanged)
         for part in whole.parts(of: operation.attributes) {
             let leaderboard = try resident(part, of: whole, into: &record)
-            takeDueSnapshots(of: leaderboard, into: &record)
+            try takeDueSnapshots(of: leaderboard, into: &record)
             matchSeasons(of: leaderboard, to: whole, at: operation.at, into: &record)
             var copy = operation
             copy.leaderboard = leaderboard.number
@@ -38,8 +38,8 @@ extension Shard {
             // A Redis client has created a plain set with the part's key.
             if numbers[part.key] != nil { throw .leaderboardExists }
             let dimension = whole.definition.dimensions.firstIndex(of: part.dimension)!
-            if whole.members.valueCount(dimension: dimension) >= LeaderboardPart.countMax {
-                throw .limitReached(what: "values of dimension \(part.dimension)", limit: LeaderboardPart.countMax)
+            if whole.members.valueCount(dimension: dimension) >= settings.partCountMax {
+                throw .limitReached(what: "values of dimension \(part.dimension)", limit: settings.partCountMax)
             }
             if leaderboards.count >= settings.leaderboardCountMax {
                 throw .limitReached(what: "leaderboards of a shard", limit: settings.leaderboardCountMax)
@@ -51,12 +51,15 @@ extension Shard {
     ///
     /// Otherwise the whole might still count the run, and a part not: if the whole was on disk when the season ended,
     /// the part may have been sealed first.
-    func closeDueSeasons(of whole: Leaderboard, at instant: Timestamp, into record: inout RecordBuilder) {
+    func closeDueSeasons(of whole: Leaderboard, at instant: Timestamp, into record: inout RecordBuilder) throws(Refusal)
+    {
         guard let next = whole.nextClosing, next <= whole.time(at: record.time) else { return }
         for window in whole.definition.windows {
             guard let index = whole.index(ofSeasonAt: instant, window: window.name) else { continue }
             let slot = whole.seasons[index]
-            if !slot.isClosed, slot.closesAt <= whole.time(at: record.time) { close(slot, of: whole, into: &record) }
+            guard !slot.isClosed, slot.closesAt <= whole.time(at: record.time) else { continue }
+            try record.requireRoomForClosing()
+            close(slot, of: whole, into: &record)
         }
     }
 
@@ -137,12 +140,20 @@ extension Shard {
     /// The leaderboards of all parts and of the draft, by number. Precondition: the whole is in memory.
     func partNumbers(of whole: Leaderboard) -> [UInt32] {
         if whole.isPlainSet || whole.isPart { return [] }
-        return (whole.allParts.map(\.key) + [whole.key.draft]).compactMap { numbers[$0] }
+        guard whole.form.hasParts else { return numbers[whole.key.draft].map { [$0] } ?? [] }
+        let valueCount = (0..<whole.members.dimensionCount).reduce(0) { $0 + whole.members.valueCount(dimension: $1) }
+        if let known = whole.members.parts, known.keysVersion == keysVersion, known.valueCount == valueCount {
+            return known.numbers
+        }
+        let found = (whole.allParts.map(\.key) + [whole.key.draft]).compactMap { numbers[$0] }
+        whole.members.parts = KnownParts(numbers: found, keysVersion: keysVersion, valueCount: valueCount)
+        return found
     }
 
     /// The parts of a leaderboard that are only on disk.
     func missingParts(of whole: Leaderboard) -> [MissingPiece] {
-        partNumbers(of: whole).compactMap { number in
+        guard hasStored else { return [] }
+        return partNumbers(of: whole).compactMap { number in
             if case .stored(let stored)? = leaderboards[number] { return .leaderboard(stored) }
             return nil
         }
@@ -172,6 +183,13 @@ extension Shard {
         else { return nil }
         return numbers[part.key]
     }
+}
+
+/// A result of `Shard.partNumbers`. Every score that hides its player needs it.
+struct KnownParts {
+    let numbers: [UInt32]
+    let keysVersion: UInt64
+    let valueCount: Int
 }
 
 extension Leaderboard {

@@ -8,6 +8,7 @@ extension Shard {
         _ key: LeaderboardKey, user: [UInt8], into record: inout RecordBuilder
     ) throws(Refusal) {
         let leaderboard = try resident(key, at: record.time)
+        if leaderboard.form.hasParts { try reserveRoom(toWithdraw: user, from: leaderboard, &record) }
         var wasThere = user.withUnsafeBytes { bytes in
             mayUseNewOperations && !leaderboard.isPlainSet
                 ? withdraw(bytes, from: leaderboard, into: &record)
@@ -78,7 +79,7 @@ extension Shard {
             setCause(outer, &record)
         }
         for (count, member) in expired.enumerated() {
-            if record.byteCount >= RecordBuilder.closingByteCountMax { return count }
+            if !record.hasRoomForDueWork { return count }
             let name = leaderboard.members.name(of: member)
             if let day = whole?.lastDay(ofActive: name, at: now), day > leaderboard.members.days[Int(member)] {
                 carryOut(PostponeExpiryOperation(leaderboard: leaderboard.number, user: name, day: day), into: &record)

@@ -49,7 +49,7 @@ extension Shard {
     private func missingLeaderboards(for batch: SubmissionBatch, at indices: some Sequence<Int>, project: String)
         -> [MissingPiece]
     {
-        var missing: [MissingPiece] = []
+        var (missing, seen) = ([MissingPiece](), Set<MissingPiece>())
         var last = Submission.Slice.absent
         for index in indices {
             let slice = batch.submissions[index].leaderboard
@@ -59,12 +59,12 @@ extension Shard {
             if !attributes.isEmpty {
                 let key = LeaderboardKey(project: project, id: batch.string(slice))
                 let parts = missingParts(of: key, for: Array(batch.text(attributes)))
-                for piece in parts where !missing.contains(piece) { missing.append(piece) }
+                for piece in parts where seen.insert(piece).inserted { missing.append(piece) }
             }
             if slice == last { continue }
             last = slice
             let key = LeaderboardKey(project: project, id: batch.string(slice))
-            if let piece = missingWhole(key), !missing.contains(piece) { missing.append(piece) }
+            if let piece = missingWhole(key), seen.insert(piece).inserted { missing.append(piece) }
         }
         return missing
     }

@@ -31,26 +31,32 @@ extension Shard {
     }
 
     /// Takes the snapshots that are due, before a change of the all-time ranking.
-    func takeDueSnapshots(of leaderboard: Leaderboard, into record: inout RecordBuilder) {
-        guard leaderboard.form.hasSnapshots, let next = leaderboard.nextClosing,
-            next <= leaderboard.time(at: record.time)
-        else { return }
+    ///
+    /// - Parameter closingOthers: whether to close the due seasons of all windows
+    func takeDueSnapshots(of leaderboard: Leaderboard, closingOthers: Bool = false, into record: inout RecordBuilder)
+        throws(Refusal)
+    {
+        let now = leaderboard.time(at: record.time)
+        guard leaderboard.form.hasSnapshots || closingOthers, let next = leaderboard.nextClosing, next <= now else {
+            return
+        }
         for slot in leaderboard.seasons
-        where !slot.isClosed && slot.closesAt <= leaderboard.time(at: record.time)
-            && leaderboard.showsAllTime(slot.window)
-        {
+        where !slot.isClosed && slot.closesAt <= now && (closingOthers || leaderboard.showsAllTime(slot.window)) {
+            // A part names no winners, so its closing is short. By then the whole has taken the score.
+            if !leaderboard.isPart { try record.requireRoomForClosing() }
             close(slot, of: leaderboard, into: &record)
         }
     }
 
     /// Removes the sealed seasons of a window that are too many, the oldest first. One whose claims are held stays.
+    /// Those that the record has no room for go with the next closing.
     private func dropSeasons(
         of window: String, _ leaderboard: Leaderboard, into record: inout RecordBuilder
     ) {
         guard let kept = leaderboard.seasonsKept(of: window) else { return }
         let slots = leaderboard.seasons.filter { $0.window == window && $0.isClosed }
         for slot in slots.sorted(by: { $0.season.start < $1.season.start }).dropLast(kept)
-        where !leaderboard.isHeld(slot) {
+        where !leaderboard.isHeld(slot) && record.hasSpareRoom {
             let (key, end) = (Note.lastDropped(of: window), slot.season.end ?? .never)
             if usesCurrentLog, leaderboard.hasResult(slot), leaderboard[key].map({ $0.at < end }) ?? true {
                 note(key, Milestone(reviewCount: leaderboard.reviewCount, at: end), in: leaderboard, &record)
@@ -138,7 +144,7 @@ extension Shard {
         operation.write(to: &record.writer)
         apply(operation)
         setCause(outer, &record)
-        lockGroupsAtEnd(in: leaderboard, into: &record)
+        lockGroups(afterOpening: season, of: window.name, in: leaderboard, into: &record)
     }
 
     func apply(_ operation: OpenSeasonOperation) {

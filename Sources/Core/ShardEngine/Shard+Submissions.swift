@@ -2,7 +2,7 @@ import Leaderboards
 package import ShardModel
 
 extension Shard {
-    /// Enters scores, in order. Refused ones aren't logged.
+    /// Enters scores in order, as many as the record has room for, and returns their outcomes. Refused ones aren't logged.
     ///
     /// Precondition: the pieces returned by `missing(for:project:)` are loaded.
     package func submit(
@@ -19,10 +19,16 @@ extension Shard {
         }
         batch.bytes.withUnsafeBytes { bytes in
             var lookahead = Lookahead(in: bytes)
+            let end = record.batchEnd
             for (place, index) in indices.enumerated() {
+                guard record.isBefore(end) else { return outcomes.removeSubrange(place...) }
                 let line = batch.submissions[index].line
                 if attempt?.take(line, in: uploads) == false { continue }
                 enter(index, of: batch, project: project, &lookahead, outcome: &outcomes[place], into: &record)
+                if record.isPutOff {
+                    attempt?.putBack(line)
+                    return outcomes.removeSubrange(place...)
+                }
                 if attempt != nil, case .refused = outcomes[place].status { attempt?.refuse(line) }
             }
         }
@@ -34,7 +40,9 @@ extension Shard {
         return outcomes
     }
 
-    /// Enters a whole batch. Overwrites `outcomes` in place, so that a caller who keeps them allocates nothing.
+    /// The same for a whole batch. Overwrites `outcomes` in place, so that a caller who keeps them allocates nothing.
+    ///
+    /// A batch of one score always has an outcome.
     package func submit(
         _ batch: SubmissionBatch, project: String, outcomes: inout [SubmissionOutcome], into record: inout RecordBuilder
     ) {
@@ -42,8 +50,11 @@ extension Shard {
         while outcomes.count < batch.count { outcomes.append(SubmissionOutcome(status: .unchanged)) }
         batch.bytes.withUnsafeBytes { bytes in
             var lookahead = Lookahead(in: bytes)
+            let end = record.batchEnd
             for index in 0..<batch.count {
+                guard record.isBefore(end) else { return outcomes.removeSubrange(index...) }
                 enter(index, of: batch, project: project, &lookahead, outcome: &outcomes[index], into: &record)
+                if record.isPutOff, batch.count > 1 { return outcomes.removeSubrange(index...) }
             }
         }
     }
@@ -53,6 +64,8 @@ extension Shard {
         _ value: Column.Value, of user: UnsafeRawBufferPointer, known: UInt32? = nil, to leaderboard: Leaderboard,
         into record: inout RecordBuilder
     ) throws(Refusal) {
+        // A command with many members doesn't know what reviews and drafts add to each.
+        guard record.hasRoom(for: record.room.scoreByteCountMax) else { throw record.room.refusal }
         var submission = Submission()
         submission.user = Submission.Slice(count: user.count)
         submission.score.append(value)
@@ -66,6 +79,7 @@ extension Shard {
         outcome: inout SubmissionOutcome, into record: inout RecordBuilder
     ) {
         let (submission, bytes) = (batch.submissions[index], lookahead.bytes)
+        record.isPutOff = false
         do throws(Refusal) {
             let leaderboard = try target(bytes[submission.leaderboard], project: project, at: record.time)
             let known = batch.count > 1 ? lookahead.slot(of: index, among: batch.submissions, in: leaderboard) : nil
@@ -221,12 +235,14 @@ extension Shard {
         if mayUseNewOperations, !leaderboard.isOrderedByTime, !leaderboard.isPlainSet {
             orderByTime(leaderboard, into: &record)
         }
-        if hasParts { closeDueSeasons(of: leaderboard, at: operation.at, into: &record) }
-        if leaderboard.form.hasSnapshots { takeDueSnapshots(of: leaderboard, into: &record) }
+        if hasParts { try closeDueSeasons(of: leaderboard, at: operation.at, into: &record) }
+        if leaderboard.form.hasSnapshots { try takeDueSnapshots(of: leaderboard, into: &record) }
         operation.goesByTime = leaderboard.isOrderedByTime
         if !leaderboard.form.definition.windows.isEmpty, leaderboard.openSeasons(at: operation.at) == nil {
             try openSeasons(for: operation, leaderboard, into: &record)
         }
+        let work: Int? = operation.attributes.isEmpty ? nil : leaderboard.members.seasonWork
+        defer { if let work { record.seasonWork += leaderboard.members.seasonWork &- work } }
         if !operation.attributes.isEmpty { try changeGroups(before: operation, in: leaderboard, into: &record) }
         if mayHaveNotes, !leaderboard.isPart, let checker = leaderboard.members.reviews?.checker {
             try enter(operation, checkedBy: checker, into: leaderboard, known: known, outcome: &outcome, &record)

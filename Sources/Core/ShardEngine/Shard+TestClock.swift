@@ -18,12 +18,23 @@ extension Shard {
         if new < old, whole.allTime.count > 0 || !whole.seasons.isEmpty || whole.hasNotesBesideRules {
             throw .objection(.clockGoesBack)
         }
-        for leaderboard in [whole] + partNumbers(of: whole).map(residentLeaderboard) {
+        let all = [whole] + partNumbers(of: whole).map(residentLeaderboard)
+        let definitions = all.map { leaderboard in
             var definition = leaderboard.definition
             definition.clockOffsetMilliseconds = new.milliseconds - record.time.milliseconds
-            redefine(leaderboard, definition, into: &record)
-            _ = doDueWork(in: leaderboard, into: &record)
+            return definition
         }
+        var count = 0
+        for var definition in definitions {
+            definition.version += 1
+            count += record.measure {
+                RedefineOperation(leaderboard: nextNumber, definition: definition).write(to: &$0)
+            }
+        }
+        try record.reserve(count)
+        for (leaderboard, definition) in zip(all, definitions) { redefine(leaderboard, definition, into: &record) }
+        (record.reservedByteCount, record.exemptByteCount) = (0, count)
+        for leaderboard in all { _ = doDueWork(in: leaderboard, into: &record) }
         return new
     }
 

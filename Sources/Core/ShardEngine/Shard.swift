@@ -17,7 +17,9 @@ package final class Shard {
 
     /// By number. Use `sortedNumbers` for a stable order.
     var leaderboards: [UInt32: Residency] = [:] { didSet { lastShelf = nil } }
-    var numbers = LeaderboardIndex()
+    var numbers = LeaderboardIndex() { didSet { keysVersion &+= 1 } }
+    /// Increases whenever `numbers` changes.
+    private(set) var keysVersion: UInt64 = 0
     var nextNumber: UInt32 = 1
     var requests: RequestTable
     var archive = RequestArchive()
@@ -94,7 +96,7 @@ package final class Shard {
         self.settings = settings
         self.limits = limits
         requests = RequestTable(horizon: settings.requestHorizon, countMax: settings.requestCountMax)
-        uploads = UploadTable(horizon: settings.requestHorizon)
+        uploads = UploadTable(horizon: settings.requestHorizon, capacity: settings.uploadCountMax)
     }
 
     /// Where a leaderboard is.

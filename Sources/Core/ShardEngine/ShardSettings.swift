@@ -19,6 +19,10 @@ package struct ShardSettings: Hashable, Sendable {
     package var leaderboardCountMax = 1 << 20
     /// A backfill opens no more seasons while a window has this many open ones.
     package var openSeasonCountMax = WindowDefinition.openSeasonCountMax
+    /// Maximum number of values of a run dimension.
+    package var partCountMax = LeaderboardPart.countMax
+    /// Maximum number of entries in a shard's `UploadTable`.
+    package var uploadCountMax = UploadTable.countMax
     /// How long a deleted leaderboard can be brought back. The owner logs it, so nodes may differ.
     package var trashRetention = Duration.zero
 
@@ -26,19 +30,31 @@ package struct ShardSettings: Hashable, Sendable {
     package var records = RecordRoom()
 
     package init() {}
+
+    /// Shrinks the limits, so that tests reach them with a few small requests.
+    package mutating func shrink() {
+        records = .small
+        (requestCountMax, uploadCountMax) = (16, 8)
+        (leaderboardCountMax, partCountMax) = (256, 12)
+        // Enough for two windows to need a `SeasonIndex`.
+        openSeasonCountMax = 10
+    }
 }
 
 /// A log record has a maximum size, and a command can't be split between two. So everything that adds to a record
-/// leaves room for the next command.
+/// leaves room for the next command. Longer commands reserve their room: see `RecordBuilder+Room.swift`.
 package struct RecordRoom: Hashable, Sendable {
     /// Maximum size of a record's payload.
     package let byteCountMax: Int
+
+    /// For tests. The longest closing of a season still fits.
+    package static let small = RecordRoom(byteCountMax: 256 << 10)
 
     package init(byteCountMax: Int = LogRecord.payloadByteCountMax) { self.byteCountMax = byteCountMax }
 
     /// If the current record is larger, new requests wait until it's appended.
     package var pendingByteCountMax: Int { byteCountMax / 8 * 3 }
-    /// Maximum size of an HTTP request. Its operations take up to the same size, and their outcomes as much again.
+    /// Maximum size of an HTTP request. A batch of scores may still take several records.
     package var requestByteCountMax: Int { byteCountMax / 8 * 3 }
     /// If the current record is larger, the remaining commands of a batch wait for the next one.
     package var fullByteCount: Int { byteCountMax / 8 * 5 }

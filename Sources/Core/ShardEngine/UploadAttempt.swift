@@ -5,13 +5,12 @@ import Leaderboards
 /// Refused lines are bits in further entries of the `UploadTable`, one for each block of 64 lines, which older nodes replay
 /// and ignore. A line whose bit is missing is skipped, so none counts twice.
 struct UploadAttempt {
-    /// Leaves most of the table to the progress of uploads.
-    private static let entryCountMax = UploadTable.countMax / 4
-
     private let name: String
     private let covered: UInt64
     private let now: Timestamp
     private var lastLine: UInt64
+    /// The same before the last call of `take`.
+    private var formerLastLine: UInt64 = 0
     private var blocks: [UInt64: (stored: UInt64, refused: UInt64)] = [:]
 
     init(name: String, covered: UInt64, at now: Timestamp) {
@@ -25,7 +24,7 @@ struct UploadAttempt {
             let stored = table.line(of: name(ofBlock: index), at: now)
             blocks[index] = (stored, stored)
         }
-        lastLine = max(lastLine, line)
+        (formerLastLine, lastLine) = (lastLine, max(lastLine, line))
         guard let block = blocks[index], block.refused & bit != 0 else { return line > covered }
         blocks[index]?.refused &= ~bit
         return true
@@ -34,11 +33,18 @@ struct UploadAttempt {
     /// Precondition: the line was taken.
     mutating func refuse(_ line: UInt64) { blocks[line / 64]?.refused |= 1 << (line % 64) }
 
+    /// Leaves the line that was taken last to the next attempt.
+    mutating func putBack(_ line: UInt64) {
+        lastLine = formerLastLine
+        if line <= covered { refuse(line) }
+    }
+
     /// What to log. The progress is renewed with every block, so that it expires last.
     func operations(for table: UploadTable) -> [UploadOperation] {
         var operations: [UploadOperation] = []
         for (index, block) in blocks.sorted(by: { $0.key < $1.key }) where block.refused != block.stored {
-            guard block.stored != 0 || table.count + operations.count < Self.entryCountMax else { continue }
+            // Leaves most of the table to the progress of uploads.
+            guard block.stored != 0 || table.count + operations.count < table.capacity / 4 else { continue }
             operations.append(UploadOperation(upload: name(ofBlock: index), line: block.refused))
         }
         if operations.isEmpty, lastLine == covered { return [] }

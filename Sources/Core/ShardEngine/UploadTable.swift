@@ -11,11 +11,15 @@ struct UploadTable {
     static let countMax = 10_000
 
     let horizon: Duration
+    /// At most `countMax`.
+    let capacity: Int
     private var uploads: [String: Progress] = [:]
     /// Lower bound of all times.
     private var earliest = Timestamp.distantFuture
 
-    init(horizon: Duration) { self.horizon = horizon }
+    init(horizon: Duration, capacity: Int = UploadTable.countMax) {
+        (self.horizon, self.capacity) = (horizon, capacity)
+    }
 
     var count: Int { uploads.count }
 
@@ -25,7 +29,7 @@ struct UploadTable {
     }
 
     mutating func advance(_ upload: String, to line: UInt64, at time: Timestamp) {
-        if uploads[upload] == nil, uploads.count >= Self.countMax { forgetOldest() }
+        if uploads[upload] == nil, uploads.count >= capacity { forgetOldest() }
         uploads[upload] = Progress(line: line, time: time)
         earliest = min(earliest, time)
     }

@@ -29,6 +29,9 @@ struct CommitQueue: ~Copyable {
     private var lastBulk: UInt64 = 0
     private var lastUrgent: UInt64 = 0
 
+    /// The record of a step that was abandoned. Its answers fail when the shard reloads.
+    static let never = UInt64.max
+
     private static let keptWaiterCount = 512
 
     init(behind tail: ShardTail) { self.tail = tail }
@@ -90,7 +93,13 @@ struct CommitQueue: ~Copyable {
     // MARK: Answers
 
     mutating func wait(for number: UInt64, _ recipient: Waiter.Recipient, isBulk: Bool = false) {
-        if isBulk { lastBulk = max(lastBulk, number) } else { lastUrgent = max(lastUrgent, number) }
+        if number == Self.never {
+            // No record has to hurry for it.
+        } else if isBulk {
+            lastBulk = max(lastBulk, number)
+        } else {
+            lastUrgent = max(lastUrgent, number)
+        }
         waiters.append(Waiter(number: number, recipient: recipient))
     }
 

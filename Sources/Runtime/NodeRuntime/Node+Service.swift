@@ -18,15 +18,13 @@ extension Node: LeaderboardService {
         if parts.count == 1 {
             let part = parts.removeFirst()
             let shard = shards[part.place.index]
-            let answer = try await shard.submit(batch, at: part.indices, project: project, upload: upload, part.place)
-            return answer.value.map { SubmissionAnswer(.success($0), at: answer.position) }
+            return try await shard.submit(batch, at: part.indices, project: project, upload: upload, part.place)
         }
         let unanswered = SubmissionAnswer(.failure(.unavailable("not reached", retryAfter: 1)), at: .start)
         var answers = [SubmissionAnswer](repeating: unanswered, count: batch.count)
         let results = await parts.concurrentResults { part throws(ServiceError) -> [SubmissionAnswer] in
             let shard = shards[part.place.index]
-            let answer = try await shard.submit(batch, at: part.indices, project: project, upload: upload, part.place)
-            return answer.value.map { SubmissionAnswer(.success($0), at: answer.position) }
+            return try await shard.submit(batch, at: part.indices, project: project, upload: upload, part.place)
         }
         for (part, result) in zip(parts, results) { answers.fill(part.indices, with: result) }
         return answers

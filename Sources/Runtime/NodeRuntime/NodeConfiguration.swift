@@ -62,6 +62,13 @@ package struct NodeConfiguration: Sendable {
     }
 
     package init() {}
+
+    /// Shrinks the limits, so that tests reach them with a few small requests.
+    package mutating func shrinkLimits() {
+        shard.shrink()
+        pendingBytesMax = shard.records.pendingByteCountMax
+        checkpointSliceBytes = 1 << 10
+    }
 }
 
 /// When a write is answered.

@@ -23,10 +23,12 @@ extension ShardActor {
                 continue
             }
             try expect(place, of: project) { batch.names(in: project, at: indices, $0) }
-            let done: Positioned<SubmissionOutcome?> = try await write { shard, record in
-                shard.submitWithAttachment(batch, project: project, upload: upload, into: &record)
+            let done: Positioned<(outcome: SubmissionOutcome?, isPutOff: Bool)> = try await write { shard, record in
+                let outcome = shard.submitWithAttachment(batch, project: project, upload: upload, into: &record)
+                return (outcome, record.isPutOff)
             }
-            if let outcome = done.value { return Positioned([outcome], at: done.position) }
+            if let outcome = done.value.outcome { return Positioned([outcome], at: done.position) }
+            if done.value.isPutOff { try await awaitNextRecord() }
         }
     }
 

@@ -8,6 +8,17 @@ extension ShardActor {
     func apply<Change: LeaderboardChange>(
         _ change: Change
     ) async throws(ServiceError) -> Positioned<Change.Answer> {
+        for _ in 0..<Self.attemptCountMax {
+            if let answer = try await applyIfThereIsRoom(change) { return answer }
+            try await awaitNextRecord()
+        }
+        throw .overloaded(retryAfter: 1)
+    }
+
+    /// Returns nil if the change was put off.
+    private func applyIfThereIsRoom<Change: LeaderboardChange>(
+        _ change: Change
+    ) async throws(ServiceError) -> Positioned<Change.Answer>? {
         try await turn(of: change.key.project)
         await outlastHold(on: change.key)
         if (change as? TransactionStep)?.kind == .prepare { try await yieldToHoldWaiters(of: change.key) }
@@ -31,9 +42,15 @@ extension ShardActor {
             deferLeaders(of: affected, request)
         }
         let clock = environment.clock
-        return try await write { shard, record throws(Refusal) in
-            try change.apply(to: shard, into: &record) { clock.randomNumber() }
+        let done: Positioned<Change.Answer?> = try await write { shard, record throws(Refusal) in
+            do throws(Refusal) {
+                return try change.apply(to: shard, into: &record) { clock.randomNumber() }
+            } catch {
+                if record.isPutOff { return nil }
+                throw error
+            }
         }
+        return done.value.map { Positioned($0, at: done.position) }
     }
 
     /// - Parameter options: in place of the question's own

@@ -5,11 +5,34 @@ internal import ShardEngine
 internal import ShardModel
 
 extension ShardActor {
+    /// Returns an answer for each index. Throws only if no score has an outcome.
     func submit(
         _ batch: SubmissionBatch, at indices: [Int], project: String, upload: String?, _ place: ShardPlace
-    ) async throws(ServiceError) -> Positioned<[SubmissionOutcome]> {
-        if batch.hasAttachment { return try await submitWithAttachment(batch, project: project, place) }
+    ) async throws(ServiceError) -> [SubmissionAnswer] {
+        if batch.hasAttachment { return try await submitWithAttachment(batch, project: project, place).answers }
         try await turn(of: project, cost: indices.count)
+        var answers = try await submitSome(batch, at: indices, project: project, upload: upload, place).answers
+        var fruitlessCount = 0
+        while answers.count < indices.count {
+            let rest = Array(indices[answers.count...])
+            do throws(ServiceError) {
+                guard fruitlessCount < Self.attemptCountMax else { throw .overloaded(retryAfter: 1) }
+                try await awaitNextRecord()
+                let more = try await submitSome(batch, at: rest, project: project, upload: upload, place).answers
+                if more.isEmpty { fruitlessCount += 1 }
+                answers += more
+            } catch {
+                if answers.isEmpty { throw error }
+                answers += repeatElement(SubmissionAnswer(.failure(error), at: .start), count: rest.count)
+            }
+        }
+        return answers
+    }
+
+    /// Enters the first scores, as many as the open record has room for.
+    private func submitSome(
+        _ batch: SubmissionBatch, at indices: [Int], project: String, upload: String?, _ place: ShardPlace
+    ) async throws(ServiceError) -> Positioned<[SubmissionOutcome]> {
         for index in indices where hasHeldKeys {
             await outlastHold(
                 on: LeaderboardKey(project: project, id: batch.string(batch.submissions[index].leaderboard)))
@@ -150,4 +173,8 @@ extension ShardActor {
         }
         do { return Positioned(try result.get(), at: position) } catch { throw .refused(error) }
     }
+}
+
+extension Positioned where Value == [SubmissionOutcome] {
+    fileprivate var answers: [SubmissionAnswer] { value.map { SubmissionAnswer(.success($0), at: position) } }
 }

@@ -18,8 +18,9 @@ extension ShardActor {
                 await recover(from: error)
                 continue
             }
-            if !commits.hasRecord, let damaged = damagedGeneration {
-                await reload(before: damaged)
+            if !commits.hasRecord, isReloadDue {
+                endFingerprints(nil)
+                await reload(before: damagedGeneration)
                 continue
             }
             if mayCallLog {
@@ -47,12 +48,14 @@ extension ShardActor {
         endFingerprints(nil)
     }
 
+    private var isReloadDue: Bool { damagedGeneration != nil || overflow != nil }
+
     /// Waits for a record to append. False if the shard takes no more and has appended everything.
     private func hasWork() async -> Bool {
         while !commits.hasRecord {
             if failedAppend != nil { return true }
             startCheckpointIfWanted()
-            if damagedGeneration != nil, state.isReloading { return true }
+            if isReloadDue, state.isReloading { return true }
             if state.isHandingOver { return true }
             switch state.admission {
             case .stopping, .failed: return false
@@ -122,6 +125,7 @@ extension ShardActor {
         shard.journal?.add(builder, number: encoded.number)
         committer.memory.keep(builder)
         shard.noteSealedRecord(encoded.number)
+        guard overflow == nil else { return SealedRecord(encoded: encoded, startsCheckpoint: false, fingerprint: nil) }
         // At this point, memory equals the log with this record.
         let startsCheckpoint = checkpointStart != nil
         if startsCheckpoint { beginCheckpoint(at: .start, number: encoded.number, hash: encoded.hash) }
@@ -267,7 +271,7 @@ extension ShardActor {
 
     private func endReload() {
         transition(.reloaded)
-        damagedGeneration = nil
+        (damagedGeneration, overflow) = (nil, nil)
         let waiting = reloadWaiters
         reloadWaiters = []
         for waiter in waiting { waiter.resume() }

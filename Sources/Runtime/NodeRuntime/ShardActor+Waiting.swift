@@ -100,6 +100,6 @@ extension ShardActor {
 
     /// Serves the clients that the last record had no room for.
     func servePutOff() {
-        if waiting.isPutOff { _ = step { _ in } }
+        if waiting.isPutOff, overflow == nil { _ = step { _ in } }
     }
 }

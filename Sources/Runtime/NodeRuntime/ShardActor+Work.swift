@@ -48,6 +48,7 @@ extension ShardActor: @preconcurrency WorkReceiver {
         guard missing.isEmpty else { return attempt(work, at: place, after: missing) }
         let number = work.looksAt.map { look(work, at: $0) } ?? carryOut(work)
         chargeExtraCost(of: work)
+        if let overflow { return work.finish(.failure(overflow)) }
         if !shard.holds.isEmpty { scheduleLook() }
         defer { if !parking.isEmpty { resumeParked() } }
         if mayAnswer(after: number) || !work.waitsForLog { return work.finish(.success(tail.position ?? .start)) }

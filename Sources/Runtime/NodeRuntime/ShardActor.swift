@@ -104,6 +104,8 @@ actor ShardActor {
     var reloadWaiters: [CheckedContinuation<Void, Never>] = []
     /// The newest checkpoint, if it is damaged: `run` then goes back to the one before.
     var damagedGeneration: UInt64?
+    /// The error of a step that overflowed its record. Memory still has its changes, so `run` reads the shard again.
+    var overflow: ServiceError?
 
     init(_ recovered: RecoveredShard, on eventLoop: any EventLoop, environment: ShardEnvironment) {
         id = recovered.shard.id
@@ -219,6 +221,7 @@ actor ShardActor {
             do throws(Refusal) { result = .success(try body(shard, &record)) } catch { result = .failure(error) }
             operations = first..<record.operationCount
         }
+        if let overflow { throw overflow }
         let position = try await durable(number, tracing: operations)
         do {
             return Positioned(try result!.get(), at: position)
@@ -233,8 +236,12 @@ actor ShardActor {
         shard.beginStep()
         let wasOpen = commits.hasRecord
         var builder = commits.take() ?? makeRecord()
+        let (start, wasTied) = (builder.beginStep(), tie != nil)
         body(&builder)
         if !waiting.isEmpty { waiting.serve(shard, into: &builder) }
+        if builder.hasOverflowed || overflow != nil {
+            return abandonStep(from: start, in: builder, wasOpen: wasOpen, wasTied: wasTied)
+        }
         // A refused command may depend on one that is still on its way, such as the one that made its leaderboard.
         guard !builder.isEmpty || (isShared && !useLease()) else {
             // An open record without commands is a lease. Others wait for it.

@@ -28,7 +28,7 @@ extension ServiceError {
     var endsRead: Bool { self != .noSpace && isFinal(isRepeatable: true) }
 }
 
-/// The scores of a request for one leaderboard.
+/// The scores of a request for one leaderboard. It answers only the first ones if the record has no room for all.
 ///
 /// Sendable because only its current holder accesses it: the request and then the shard.
 final class SubmissionWork: ShardWork, @unchecked Sendable {
@@ -38,8 +38,11 @@ final class SubmissionWork: ShardWork, @unchecked Sendable {
     private let batch: SubmissionBatch
     private let ended: Ended
     private var outcomes: [SubmissionOutcome] = []
+    let pipelinedCount: Int
 
-    init(_ batch: SubmissionBatch, project: String, _ ended: @escaping Ended) {
+    /// - Parameter isRest: whether earlier scores of the request have counted, so that these wait for room
+    init(_ batch: SubmissionBatch, project: String, isRest: Bool = false, _ ended: @escaping Ended) {
+        pipelinedCount = isRest ? batch.count : 0
         self.batch = batch
         self.project = project
         self.ended = ended

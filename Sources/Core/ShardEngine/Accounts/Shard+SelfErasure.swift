@@ -7,7 +7,9 @@ extension Shard {
     /// Unless the erasure is complete, the result says only whether the player had an entry, and so reveals no ban.
     func erase(
         _ user: [UInt8], fromWhole leaderboard: Leaderboard, _ kind: ErasureKind, into record: inout RecordBuilder
-    ) -> Bool {
+    ) throws(Refusal) -> Bool {
+        let notes = byteCount(toEraseNotesOf: user, in: leaderboard, &record)
+        try reserveRoom(toWithdraw: user, from: leaderboard, extra: notes, &record)
         if kind == .complete { return erase(user, fromWhole: leaderboard, into: &record) }
         let member = user.withUnsafeBytes { leaderboard.members.table.find($0) }
         let hadEntry = member.flatMap { leaderboard.allTime.slot(of: $0) } != nil

@@ -15,8 +15,8 @@ extension Shard {
     /// After this time, staged parts belong to a request that has failed.
     private static let stagingTimeout = Duration.seconds(60)
 
-    /// Takes the next step of a score with an attachment. Returns nil after staging a part: call it again in another
-    /// record. The last step enters the score and its attachment together.
+    /// Takes the next step of a score with an attachment. Returns nil after staging a part, or if it was put off: call it
+    /// again in another record. The last step enters the score and its attachment together.
     ///
     /// - Parameter upload: a random number that is the same in all steps
     ///
@@ -31,7 +31,7 @@ extension Shard {
         removeAbandonedParts(of: whole, &record)
         let outcome: SubmissionOutcome?
         do { outcome = try advance(batch, in: whole, upload: upload, &record) } catch {
-            outcome = SubmissionOutcome(status: .refused(error))
+            outcome = record.isPutOff ? nil : SubmissionOutcome(status: .refused(error))
         }
         if outcome != nil {
             removeStaged(AttachmentNote.upload(upload, of: Array(batch.text(submission.user))), of: whole, &record)
@@ -92,6 +92,7 @@ extension Shard {
             return nil
         }
 
+        try reserveRoom(for: batch, in: whole, extra: next.count, &record)
         // These references also keep the leaderboards from being folded.
         let watched = existingLeaderboards(whole, parts).map(\.members)
         for members in watched { members.attachmentStore().recipients = [] }

@@ -75,6 +75,9 @@ extension Leaderboard {
     /// Whether a season would be the oldest of those that are kept, and go at once.
     func isTooOld(_ season: Season, of window: String) -> Bool {
         guard let kept = seasonsKept(of: window) else { return false }
+        if let sorted = sortedSeasons(of: window) {
+            return sorted.closedCount >= kept && season.start < sorted.earliestClosedStart
+        }
         let ended = seasons.filter { $0.window == window && $0.isClosed }
         return ended.count >= kept && ended.allSatisfy { season.start < $0.season.start }
     }

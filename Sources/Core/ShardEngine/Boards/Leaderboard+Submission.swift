@@ -164,8 +164,8 @@ extension Leaderboard {
         members.setValue(number, of: member, dimension: dimension)
         allTime.move(member, toValue: number, ofDimension: dimension)
         let stays = form.definition.staysInSeason(form.definition.dimensions[dimension])
-        for season in seasons where !season.isClosed && !isLocked(original(of: season), dimension: dimension, at: time)
-        {
+        for season in openSlots(withEntryOf: member)
+        where !isLocked(original(of: season), dimension: dimension, at: time) {
             guard let board = season.board, let slot = board.slot(of: member) else { continue }
             // A legacy draft's past seasons are open while it is filled, though they were final when the change came.
             if isLegacyDraft, let window = form.definition.windows.first(where: { $0.name == season.window }),

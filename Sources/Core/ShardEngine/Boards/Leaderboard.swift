@@ -126,7 +126,7 @@ final class Leaderboard {
         }
         _modify {
             if isResting { _ = wake() }
-            awakeMembers?.openSeasons = nil
+            forgetCachedSeasons()
             yield &seasonSlots
         }
     }
@@ -173,6 +173,7 @@ final class Leaderboard {
 
     func restore(_ seasons: [SeasonSlot], isOrderedByTime: Bool) {
         self.seasons = seasons
+        members.seasonIndex = nil
         self.isOrderedByTime = isOrderedByTime
     }
 
@@ -191,6 +192,7 @@ final class Leaderboard {
         self.createdAt = createdAt
         isPart = key.untrashed.isPart
         isTrashed = key.isTrashed
+        forgetCachedSeasons()
     }
 
     func redefine(_ definition: LeaderboardDefinition, at time: Timestamp) {
@@ -198,18 +200,20 @@ final class Leaderboard {
         let form = LeaderboardForm(definition, limits: rules.limits)
         share(account?.shared(form) ?? form)
         updatedAt = time
-        awakeMembers?.openSeasons = nil
+        forgetCachedSeasons()
         if definition.expiry != old.expiry || definition.windows != old.windows { findNextExpiry() }
     }
 
     // MARK: Seasons
 
     func index(ofSeason id: String, window: String) -> Int? {
-        seasons.firstIndex { $0.season.id == id && $0.window == window }
+        if let sorted = sortedSeasons(of: window) { return sorted.index(ofSeason: id, in: seasonSlots) }
+        return seasons.firstIndex { $0.season.id == id && $0.window == window }
     }
 
     /// The season of a window that contains `instant`, if it was opened.
     func index(ofSeasonAt instant: Timestamp, window: String) -> Int? {
+        if let sorted = sortedSeasons(of: window) { return sorted.index(ofSeasonAt: instant, in: seasonSlots) }
         // From the latest, because most scores belong there.
         let seasons = seasons
         return seasons.indices.last { seasons[$0].window == window && seasons[$0].season.contains(instant) }
@@ -219,8 +223,30 @@ final class Leaderboard {
         let season = Season(id: operation.season, start: operation.start, end: operation.end.orNil)
         let board = Board(
             window: operation.window, season: season, closesAt: operation.closesAt, rules: rules, members: members)
-        seasons.append(
-            SeasonSlot(window: operation.window, season: season, closesAt: operation.closesAt, board: board))
+        append(SeasonSlot(window: operation.window, season: season, closesAt: operation.closesAt, board: board))
+    }
+
+    /// Precondition: the season is open.
+    func append(_ slot: SeasonSlot) {
+        let next = members.seasonIndex?.nextClosing
+        seasons.append(slot)
+        members.seasonIndex?.addLast(of: seasonSlots)
+        members.seasonIndex?.nextClosing = next.map { min($0, closing(of: slot)) }
+    }
+
+    private func forgetCachedSeasons() {
+        awakeMembers?.openSeasons = nil
+        awakeMembers?.seasonIndex?.nextClosing = nil
+    }
+
+    /// The open seasons in which a member has an entry.
+    func openSlots(withEntryOf member: UInt32) -> [SeasonSlot] {
+        let slots = seasons
+        // By index, because copying a slot would count references to its names.
+        let found = slots.indices.filter { !slots[$0].isClosed && slots[$0].board?.slot(of: member) != nil }
+        // Passing over a season takes a fraction of the time that changing one does.
+        members.seasonWork &+= found.count + slots.count / 32
+        return found.map { slots[$0] }
     }
 
     /// Precondition: the season is open.
@@ -228,6 +254,7 @@ final class Leaderboard {
         let season = Season(id: seasons[index].season.id, start: seasons[index].season.start, end: end)
         (seasons[index].season, seasons[index].closesAt) = (season, closesAt)
         seasons[index].board?.end(season, closesAt: closesAt)
+        members.seasonIndex = nil
     }
 
     func setClosing(_ closesAt: Timestamp, at index: Int) {
@@ -236,6 +263,9 @@ final class Leaderboard {
     }
 
     func closeSeason(at index: Int) {
+        if !seasons[index].isClosed {
+            members.seasonIndex?[seasons[index].window].noteClosing(ofSeasonFrom: seasons[index].season.start)
+        }
         seasons[index].isClosed = true
         seasons[index].entryCount = seasons[index].board?.count ?? 0
         seasons[index].content = seasons[index].board?.content ?? .zero
@@ -245,6 +275,7 @@ final class Leaderboard {
     func removeSeason(at index: Int) {
         members.removeAttachments(in: seasons[index].name)
         seasons.remove(at: index)
+        members.seasonIndex?.remove(index, leaving: seasonSlots)
     }
     func setChunks(_ chunks: [UInt64], holding stored: BoardSum?, at index: Int) {
         seasons[index].chunks = chunks
@@ -253,7 +284,10 @@ final class Leaderboard {
 
     /// When the next season may be sealed.
     var nextClosing: Timestamp? {
-        seasonSlots.lazy.filter { !$0.isClosed }.map { self.closing(of: $0) }.min().flatMap { $0 == .never ? nil : $0 }
+        if let known = awakeMembers?.seasonIndex?.nextClosing { return known.orNil }
+        let next = seasonSlots.lazy.filter { !$0.isClosed }.map { self.closing(of: $0) }.min() ?? .never
+        awakeMembers?.seasonIndex?.nextClosing = next
+        return next.orNil
     }
 
     /// The real time at which a season may be sealed, an entry expires, a promise is overdue or a result may settle.
@@ -269,7 +303,7 @@ final class Leaderboard {
     func time(at now: Timestamp) -> Timestamp { form.definition.time(at: now) }
 
     func openSeasonCount(of window: String) -> Int {
-        seasons.count { $0.window == window && !$0.isClosed }
+        sortedSeasons(of: window)?.openCount ?? seasons.count { $0.window == window && !$0.isClosed }
     }
 }
 

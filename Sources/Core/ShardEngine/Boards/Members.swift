@@ -39,6 +39,11 @@ final class Members {
     var renames: RenameJournal?
     /// The last result of `Leaderboard.openSeasons`, until seasons or windows change.
     var openSeasons: OpenSeasons?
+    /// Nil until a leaderboard with many seasons looks one up.
+    var seasonIndex: SeasonIndex?
+    var parts: KnownParts?
+    /// Counts the seasons that changes of dimension values have visited. Not stored.
+    var seasonWork = 0
     /// During a checkpoint: the chunks written so far, with their serials.
     var snapshot: MemberSnapshot?
 

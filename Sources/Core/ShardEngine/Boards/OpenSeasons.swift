@@ -39,9 +39,12 @@ extension Leaderboard {
             }
             let season = seasonSlots[index].season
             // Seasons overlap only if the rules of a time zone have changed. The later one counts then.
-            let isOverlapped = seasonSlots[(index + 1)...].contains {
-                $0.window == window && $0.season.start < season.end ?? .never && season.start < $0.season.end ?? .never
-            }
+            let isOverlapped =
+                sortedSeasons(of: window)?.hasOverlap != false
+                && seasonSlots[(index + 1)...].contains {
+                    $0.window == window && $0.season.start < season.end ?? .never
+                        && season.start < $0.season.end ?? .never
+                }
             if isOverlapped { return nil }
             found.times = found.times.clamped(to: season.start..<(season.end ?? .never))
             found.append(index)

@@ -64,8 +64,8 @@ extension Shard {
             try leaderboard.account?.require(
                 Holdings(storedBytes: StoredBytes.ofMember(nameByteCount: membership.user.count)))
         }
-        takeDueSnapshots(of: leaderboard, into: &record)
-        lockGroupsAtEnd(in: leaderboard, into: &record)
+        try takeDueSnapshots(of: leaderboard, into: &record)
+        try lockGroupsAtEnd(in: leaderboard, into: &record)
         carryOut(
             MembershipOperation(
                 leaderboard: leaderboard.number, user: membership.user, dimension: dimension, group: membership.group,
@@ -97,30 +97,51 @@ extension Shard {
         let changes = leaderboard.groupChanges(by: operation, of: member)
         if changes.isEmpty { return }
         let now = leaderboard.time(at: record.time)
-        let ends = leaderboard.seasons.lazy.map { leaderboard.original(of: $0) }
+        let ends = leaderboard.openSlots(withEntryOf: member).map { leaderboard.original(of: $0) }
             .filter { !$0.isClosed && $0.board?.slot(of: member) != nil && !leaderboard.isBackfill($0) }
             .compactMap(\.season.end)
         guard let end = ends.filter({ $0 <= now }).max() else { return }
         do { guard try leaderboard.accepts(operation, of: member) else { return } } catch { throw .score(error) }
-        lockGroupsAtEnd(in: leaderboard, into: &record)
+        try lockGroupsAtEnd(in: leaderboard, into: &record)
         if operation.at < end { for change in changes { try setGroup(change, leaderboard.key, into: &record) } }
     }
 
     /// Marks the seasons that are open beyond their end, so that later changes of membership leave them alone.
     ///
     /// Older logs have no marks, and so replay as they ran.
-    func lockGroupsAtEnd(in leaderboard: Leaderboard, into record: inout RecordBuilder) {
+    func lockGroupsAtEnd(in leaderboard: Leaderboard, into record: inout RecordBuilder) throws(Refusal) {
         guard usesCurrentLog, !leaderboard.form.definition.contest.groups.isEmpty else { return }
-        for slot in leaderboard.seasons where !slot.isClosed && !slot.isDraft {
-            let (key, end) = (slot.note.groupLock, slot.season.end ?? .never)
-            guard leaderboard.members.notes[key] == nil, !leaderboard.isBackfill(slot) else { continue }
-            let isNeeded = end < slot.closesAt || end <= leaderboard.time(at: record.time)
-            if isNeeded { carryOut(NoteOperation(leaderboard: leaderboard.number, key: key, value: []), into: &record) }
+        for slot in leaderboard.seasons where leaderboard.lacksGroupLock(slot, at: record.time) {
+            if record.isFull { throw record.putOff() }
+            lockGroups(of: slot, in: leaderboard, &record)
         }
+    }
+
+    /// The same for a new season and the running one. A change of membership marks the others.
+    func lockGroups(
+        afterOpening season: Season, of window: String, in leaderboard: Leaderboard, into record: inout RecordBuilder
+    ) {
+        guard usesCurrentLog, !leaderboard.form.definition.contest.groups.isEmpty else { return }
+        for instant in [leaderboard.time(at: record.time), season.start] {
+            guard let index = leaderboard.index(ofSeasonAt: instant, window: window) else { continue }
+            let slot = leaderboard.seasons[index]
+            if leaderboard.lacksGroupLock(slot, at: record.time) { lockGroups(of: slot, in: leaderboard, &record) }
+        }
+    }
+
+    private func lockGroups(of slot: Leaderboard.SeasonSlot, in leaderboard: Leaderboard, _ record: inout RecordBuilder)
+    {
+        carryOut(NoteOperation(leaderboard: leaderboard.number, key: slot.note.groupLock, value: []), into: &record)
     }
 }
 
 extension Leaderboard {
+    fileprivate func lacksGroupLock(_ slot: SeasonSlot, at now: Timestamp) -> Bool {
+        let end = slot.season.end ?? .never
+        guard !slot.isClosed, !slot.isDraft, end < slot.closesAt || end <= time(at: now) else { return false }
+        return members.notes[slot.note.groupLock] == nil && !isBackfill(slot)
+    }
+
     /// Whether a change of group comes too late for a season.
     func isLocked(_ slot: SeasonSlot, dimension: Int, at time: Timestamp) -> Bool {
         slot.season.end ?? .never <= time

@@ -90,7 +90,7 @@ extension Leaderboard {
         let name = window.name.otherSide
         let season =
             index(ofSeasonAt: score.at, window: name).map { seasons[$0].season }
-            ?? window.season(at: score.at, beside: seasons.filter { $0.window == name }.map(\.season))
+            ?? unopenedSeason(of: window, storedAs: name, at: score.at)
         return season.flatMap { score.counts(in: $0, of: window.name) ? $0 : nil }
     }
 }

@@ -76,6 +76,7 @@ extension Leaderboard {
             }
             changeNotes { $0.removeAll(withPrefix: prefix) }
         }
+        members.seasonIndex = nil
         changeNotes { for note in moved { $0[note.key] = note.value } }
     }
 }

@@ -27,6 +27,7 @@ extension Shard {
         let recount = Recount(leaderboard, draft, legacy: legacyDraft(of: leaderboard), at: record.time)
         let limit = record.operationCount + Self.stepEntryCountMax
         while fill.isRead, let user = fill.batch.first {
+            if record.isFull { return }
             guard try writeEntries(of: user, recount, fill, limit: limit, into: &record) else { return }
             fill.forget(user)
             if draft.state.isFilled { note(Note.stale(user), nil, in: leaderboard, &record) }
@@ -123,7 +124,7 @@ extension Shard {
         (fill.waiting, fill.isRead) = (end..<fill.waiting.upperBound, fill.mark == nil)
     }
 
-    /// Returns false if the record has reached `limit` operations first. The next call skips what is written.
+    /// Returns false if the record is full or has `limit` operations first. The next call skips what is written.
     private func writeEntries(
         of user: [UInt8], _ recount: Recount, _ fill: DraftFill, limit: Int, into record: inout RecordBuilder
     ) throws(Refusal) -> Bool {
@@ -133,7 +134,7 @@ extension Shard {
         for score in fill.heldScores(of: user) { tally.add(score, recount) }
         let verdict = recount.verdict(on: member, tally)
         for row in verdict.rows {
-            if record.operationCount >= limit { return false }
+            if record.operationCount >= limit || record.isFull { return false }
             if let (window, season) = row.own, leaderboard.draftIndex(of: row.ranking) == nil {
                 try addDraftSlot(season, ofOwn: window, leaderboard, &record)
             }

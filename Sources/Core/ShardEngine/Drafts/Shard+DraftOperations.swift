@@ -79,7 +79,7 @@ extension Leaderboard {
             members: members)
         // A checkpoint in progress may have an earlier slot of this name.
         slot.isRewritten = true
-        seasonSlots.append(slot)
+        append(slot)
     }
 
     fileprivate func enter(

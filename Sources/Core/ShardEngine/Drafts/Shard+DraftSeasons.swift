@@ -90,23 +90,24 @@ extension Shard {
     func layOutDraft(_ draft: Draft, of leaderboard: Leaderboard, into record: inout RecordBuilder) throws(Refusal)
         -> Bool
     {
-        discardDraftSlots(of: leaderboard, into: &record) { _ in true }
         let current = leaderboard.scoring
         var usesHistory = !draft.ownWindows.isEmpty || !current.hasSameEntries(as: draft.scoring)
         // An adopted draft is laid out only to take the entries of a legacy one.
         let copiesAll = draft.state.hasUsers || draft.state.isAdopted
-        if current != draft.scoring || copiesAll { _ = draftSlot(.allTime, of: "", in: leaderboard, &record) }
+        var copied: [(slot: Leaderboard.SeasonSlot, scoring: Scoring?)] = []
         for slot in leaderboard.seasons where !slot.isDraft && !draft.rebuiltWindows.contains(slot.window) {
             let own = leaderboard[slot.note.scoring] ?? current
             let keepsResult = leaderboard.isFinalResult(slot) && !draft.state.changesResults
             let new = keepsResult ? own : draft.scoring
             guard new != own || copiesAll, !(keepsResult && draft.state.isAdopted) else { continue }
-            if new != draft.scoring {
-                note(
-                    SeasonNote(window: slot.window.otherSide, season: slot.season.id).scoring, new, in: leaderboard,
-                    &record)
-            }
             usesHistory = usesHistory || !own.hasSameEntries(as: new)
+            copied.append((slot, new == draft.scoring ? nil : new))
+        }
+        try reserveRoom(toCopy: copied, of: leaderboard, &record)
+        discardDraftSlots(of: leaderboard, into: &record) { _ in true }
+        if current != draft.scoring || copiesAll { _ = draftSlot(.allTime, of: "", in: leaderboard, &record) }
+        for (slot, scoring) in copied {
+            if let scoring { note(slot.draftNote.scoring, scoring, in: leaderboard, &record) }
             try addDraftSlot(
                 slot.season, of: slot.window, closesAt: .never, isClosed: slot.isClosed, leaderboard, &record)
         }
@@ -115,6 +116,29 @@ extension Shard {
             try addDraftSlot(slot.season, ofOwn: window, leaderboard, &record)
         }
         return usesHistory || draft.state.isAdopted
+    }
+
+    private func reserveRoom(
+        toCopy copied: [(slot: Leaderboard.SeasonSlot, scoring: Scoring?)], of leaderboard: Leaderboard,
+        _ record: inout RecordBuilder
+    ) throws(Refusal) {
+        // The fill then stores the draft's state and a mark.
+        var count = record.measure { writer in
+            DraftOperation(leaderboard: 0, change: .store(leaderboard.replays)).write(to: &writer)
+            RedefineOperation(leaderboard: .max, definition: leaderboard.definition).write(to: &writer)
+        }
+        count += 256 + byteCount(toDiscardDraftSlotsOf: leaderboard, &record)
+        let legacy = (legacyDraft(of: leaderboard)?.seasons ?? []).map { (slot: $0, scoring: Scoring?.none) }
+        for (slot, scoring) in (copied + legacy).prefix(Draft.rankingCountMax) {
+            let open = DraftOperation.Change.open(window: slot.window.otherSide, slot.season, closesAt: .never)
+            for change in [open, .seal(slot: Int(UInt32.max))] {
+                count += record.measure { DraftOperation(leaderboard: 0, change: change).write(to: &$0) }
+            }
+            guard let scoring else { continue }
+            let operation = NoteOperation(leaderboard: 0, key: slot.draftNote.scoring.bytes, value: scoring.encoded)
+            count += record.measure { operation.write(to: &$0) }
+        }
+        try record.reserve(count)
     }
 
     /// Adds a season of one of the draft's own windows, sealed if it is over.
@@ -156,6 +180,10 @@ extension Shard {
         changeDraft(.open(window: window.otherSide, season, closesAt: closesAt), of: leaderboard, &record)
         return leaderboard.seasons.count - 1
     }
+}
+
+extension Leaderboard.SeasonSlot {
+    fileprivate var draftNote: SeasonNote { SeasonNote(window: window.otherSide, season: season.id) }
 }
 
 extension Draft {

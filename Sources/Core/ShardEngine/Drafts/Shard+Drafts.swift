@@ -33,8 +33,14 @@ extension Shard {
         if let conflict = leaderboard.conflict(with: Draft(state)), !state.isAdopted {
             throw .invalidDefinition([DefinitionProblem(field: "", code: "immutable_field", message: conflict)])
         }
-        if !state.isAdopted { try dropDraft(of: key, into: &record) }
         replays.draft = state
+        var count = record.measure { DraftOperation(leaderboard: 0, change: .store(replays)).write(to: &$0) }
+        // Other steps store the state too, and have only this much room for it.
+        guard count <= settings.records.commandByteCountMax else { throw settings.records.refusal }
+        count = 2 * count + byteCount(toNote: plan.users, under: Note.leftOut, &record)
+        try record.reserve(count)
+        if !state.isAdopted { try dropDraft(of: key, into: &record) }
+        try record.reserve(count)
         changeDraft(.store(replays), of: leaderboard, &record)
         for user in plan.users {
             note(Note.leftOut(user), ReplayedUser(user: user, time: record.time), in: leaderboard, &record)
@@ -49,8 +55,36 @@ extension Shard {
     package func dropDraft(of key: LeaderboardKey, into record: inout RecordBuilder) throws(Refusal) {
         let leaderboard = try resident(key, at: record.time)
         if leaderboard.isPlainSet { return }
+        try record.reserve(byteCount(toRemoveDraftOf: leaderboard, &record))
         deleteLegacyDraft(of: leaderboard, into: &record)
         removeDraft(of: leaderboard, into: &record)
+    }
+
+    /// What `removeDraft` logs, apart from a few short operations.
+    func byteCount(toRemoveDraftOf leaderboard: Leaderboard, _ record: inout RecordBuilder) -> Int {
+        guard let draft = leaderboard.draft else { return 0 }
+        var replays = leaderboard.replays
+        replays.draft = nil
+        let users = draft.state.isAdopted ? leaderboard.users(in: Note.leftOutUsers) : []
+        var count = 256 + byteCount(toNote: users, under: Note.cutoff, &record)
+        count += record.measure { DraftOperation(leaderboard: 0, change: .store(replays)).write(to: &$0) }
+        return count + byteCount(toDiscardDraftSlotsOf: leaderboard, &record)
+    }
+
+    func byteCount(toDiscardDraftSlotsOf leaderboard: Leaderboard, _ record: inout RecordBuilder) -> Int {
+        let operation = DraftOperation(leaderboard: 0, change: .discard(slot: leaderboard.seasons.count))
+        return leaderboard.seasons.count(where: \.isDraft) * record.measure { operation.write(to: &$0) }
+    }
+
+    private func byteCount(
+        toNote users: [[UInt8]], under key: ([UInt8]) -> NoteKey<ReplayedUser>, _ record: inout RecordBuilder
+    ) -> Int {
+        var count = 0
+        for user in users {
+            let value = ReplayedUser(user: user, time: record.time).encoded
+            count += record.measure { NoteOperation(leaderboard: 0, key: key(user).bytes, value: value).write(to: &$0) }
+        }
+        return count
     }
 
     func removeDraft(of leaderboard: Leaderboard, into record: inout RecordBuilder) {
@@ -96,6 +130,7 @@ extension Shard {
         let current = leaderboard.definition
         var new = current.merging(draft.state.rules, since: draft.state.base)
         if current.expiry.idleDays == nil, new.expiry.idleDays != nil { new.expiry.idleSince = now.day }
+        try reserveRoom(toExchange: draft, of: leaderboard, for: new, &record)
         try keepLadder(of: leaderboard, before: new, into: &record)
         keepGroupRules(of: leaderboard, before: new, into: &record)
         new.version = mark(leaderboard, into: &record).version + 1
@@ -111,6 +146,25 @@ extension Shard {
                 setEnd(end, ofSeason: slot.season.id, of: window, in: leaderboard, into: &record)
             }
         }
+    }
+
+    private func reserveRoom(
+        toExchange draft: Draft, of leaderboard: Leaderboard, for new: LeaderboardDefinition,
+        _ record: inout RecordBuilder
+    ) throws(Refusal) {
+        let current = leaderboard.definition
+        let replays = leaderboard.replays.exchanged(draft, from: current, to: new, at: record.time)
+        // The first term is for notes about leagues and groups.
+        var count = settings.records.scoreByteCountMax
+        count += record.measure { writer in
+            RedefineOperation(leaderboard: .max, definition: current).write(to: &writer)
+            DraftOperation(leaderboard: 0, change: .exchange(new, replays, metadataBytes: 0)).write(to: &writer)
+        }
+        let changed = Set(new.windows.filter { !current.windows.contains($0) }.map(\.name))
+        for slot in leaderboard.seasons where !slot.isClosed && changed.contains(slot.window) {
+            if !leaderboard.isBackfill(slot) { count += byteCount(toSetEndOf: slot.name, in: leaderboard, &record) }
+        }
+        try record.reserve(count)
     }
 
     /// Has a user's entries in the draft recomputed, after something other than a new score has changed the real ones.

@@ -26,6 +26,10 @@ extension Shard {
         let end = min(draft.nextImported + 1024, UInt32(old.table.slotCapacity))
         for member in min(draft.nextImported, end)..<end
         where old.table.contains(member) && old.withdrawn[member] == nil {
+            if record.isFull {
+                draft.nextImported = member
+                return false
+            }
             let user = old.name(of: member)
             guard user.withUnsafeBytes({ leaderboard.members.table.find($0) }) == nil else { continue }
             changeDraft(.addMember(user), of: leaderboard, &record)

@@ -78,7 +78,7 @@ extension Shard {
     private func announce(_ slot: UInt32?, in board: Board, of leaderboard: Leaderboard, _ record: inout RecordBuilder)
     {
         // One command can remove thousands of leaders in turn.
-        guard let slot, !record.isFull else { return }
+        guard let slot, record.hasSpareRoom else { return }
         let lead = FeedEvent.Lead(
             user: leaderboard.members.name(of: board.member(of: slot)), score: board.score(of: slot),
             window: board.window, season: board.isAllTime ? nil : board.season.id)

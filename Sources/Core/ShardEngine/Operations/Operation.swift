@@ -104,11 +104,17 @@ extension LogRecord {
 /// Collects the operations of the current record.
 package struct RecordBuilder: ~Copyable {
     var writer: ByteWriter
-    private let headerByteCount: Int
-    /// Seasons are closed only while the record is shorter than this. The next record closes the others.
-    static let closingByteCountMax = 256 << 10
+    let headerByteCount: Int
     package let time: Timestamp
-    private let room: RecordRoom
+    let room: RecordRoom
+    /// Whether the step's last command was refused only because this record had no room for it.
+    package internal(set) var isPutOff = false
+    /// The step's last reservation.
+    var reservedByteCount = 0
+    /// Bytes of the step that don't count towards the limit for due work.
+    var exemptByteCount = 0
+    /// The `Members.seasonWork` of its scores.
+    var seasonWork = 0
     package internal(set) var operationCount = 0
     var cause = EventCause.absent
     /// The number of the set in its last `AdoptedEntryOperation`, or 0.

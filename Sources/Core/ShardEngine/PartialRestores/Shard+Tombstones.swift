@@ -15,6 +15,11 @@ enum MemoKind: Int {
     case undeletion = -4
 }
 
+extension RecordRoom {
+    /// Maximum size of a tombstone's commitments.
+    var tombstoneByteCountMax: Int { commandByteCountMax / 2 }
+}
+
 extension Shard {
     /// How long erasures and tombstones are kept, and so the maximum age of a backup for a partial restore.
     package static let memoDayCount = 400
@@ -54,7 +59,7 @@ extension Shard {
         commitments.deletedAt = deletedAt
         commitments.bannedNames = nil
         let bytes = commitments.encoded
-        if isFull || bytes.count > settings.records.commandByteCountMax / 2 { return }
+        if isFull || bytes.count > settings.records.tombstoneByteCountMax { return }
         carryOut(NoteOperation(leaderboard: memo.number, key: Self.commitmentsNote, value: bytes), into: &record)
     }
 

@@ -23,7 +23,7 @@ extension Shard {
     @discardableResult
     func settleResults(of leaderboard: Leaderboard, into record: inout RecordBuilder) -> Int {
         let count = record.operationCount
-        for index in leaderboard.seasonsToCheck where record.byteCount < RecordBuilder.closingByteCountMax {
+        for index in leaderboard.seasonsToCheck where record.hasRoomForDueWork {
             settleUnlessReviewsAreOpen(seasonAt: index, by: .reviews, in: leaderboard, into: &record)
         }
         return record.operationCount - count

@@ -73,6 +73,7 @@ extension Shard {
         // Earlier ones belong to a deleted leaderboard with the same id.
         for var review in reviews where review.at >= leaderboard.createdAt {
             guard leaderboard.members.notes.review(review.id) == nil else { continue }
+            if record.isFull { throw record.putOff() }
             review.isLifted = review.hides && leaderboard.localMarks(of: review.user) == 0
             log(.store, review, in: leaderboard, &record)
             // These reviews hid their players with an ordinary ban.

@@ -48,7 +48,7 @@ extension Shard {
         if !command.isStriking, !command.isDryRun { try openRebuiltSeasons(for: target, in: whole, into: &record) }
         whole.lastUse = record.time
         for number in [whole.number] + parts(of: target, in: whole).map(\.number) {
-            takeDueSnapshots(of: residentLeaderboard(number), into: &record)
+            try takeDueSnapshots(of: residentLeaderboard(number), into: &record)
         }
         let rankings = rankings(affectedBy: target, of: whole)
         guard rankings.count <= AffectedRanking.countMax else {
@@ -62,6 +62,7 @@ extension Shard {
         result.subject.struckAt = command.isStriking ? record.time : nil
         if command.isDryRun { return result }
 
+        try reserveRoom(for: result, &record)
         let undone = whole.strikeResults(of: user).first { $0.subject.score.id == target.id }?.changes ?? []
         carryOut(StrikeOperation(leaderboard: whole.number, result: result), into: &record)
         if command.isStriking {
@@ -81,6 +82,19 @@ extension Shard {
         announceLeaders(since: leaders, into: &record)
         settleResults(of: whole, into: &record)
         return result
+    }
+
+    private func reserveRoom(for result: StrikeResult, _ record: inout RecordBuilder) throws(Refusal) {
+        // The player's reviews take no more than those of a score.
+        var count = settings.records.scoreByteCountMax
+        count += record.measure { StrikeOperation(leaderboard: 0, result: result).write(to: &$0) }
+        for change in result.changes {
+            let operation = RewriteOperation(
+                leaderboard: 0, season: change.season, user: result.subject.user, entry: change.after,
+                earlierTieCount: Int(UInt32.max), content: .zero)
+            count += record.measure { operation.write(to: &$0) }
+        }
+        try record.reserve(count)
     }
 
     private func requireRoom(forStrikeOf user: [UInt8], in leaderboard: Leaderboard) throws(Refusal) {

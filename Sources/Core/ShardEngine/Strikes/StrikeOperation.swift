@@ -71,6 +71,10 @@ extension Leaderboard {
         return ids.compactMap(struckScore)
     }
 
+    func struckScoreKeys(of user: [UInt8]) -> [[UInt8]] {
+        strikes(of: user).map { Note.struckScores.bytes + Array($0.score.id.utf8) }
+    }
+
     /// What each of a player's strikes changed.
     func strikeResults(of user: [UInt8]) -> [StrikeResult] {
         members.notes.values(withPrefix: Note.strikes(of: user).bytes).map { Note.value(validated: $0) }
@@ -99,7 +103,7 @@ extension Shard {
     }
 
     func eraseStrikes(of user: [UInt8], in leaderboard: Leaderboard, _ record: inout RecordBuilder) {
-        let keys = leaderboard.strikes(of: user).map { Note.struckScores.bytes + Array($0.score.id.utf8) }
+        let keys = leaderboard.struckScoreKeys(of: user)
         if !leaderboard.hasNote(startingWith: Note.struckSubmissions(of: user)), keys.isEmpty { return }
         for key in keys + [Note.strikes(of: user).bytes, Note.struckSubmissions(of: user)] {
             carryOut(NoteOperation(leaderboard: leaderboard.number, key: key, value: nil), into: &record)

@@ -17,6 +17,8 @@ extension Shard {
         if transaction.startedAt > dueAt { throw .objection(.busy) }
         let outcomes = pass(.trial, batch, in: leaderboard, &record)
         guard outcomes.allSatisfy(\.isFresh) else { return outcomes }
+        let count = byteCount(toEnter: batch, in: leaderboard, &record)
+        try record.requireCapacity(count)
         let promise = Promise(transaction: transaction, partners: [decider], batch: batch, dueAt: dueAt)
         // One that can't be read again would be half a transaction.
         guard (try? Promise.decode(promise.encoded)) != nil else { throw .objection(.busy) }
@@ -37,6 +39,8 @@ extension Shard {
         if let round = try? Round(of: leaderboard, at: leaderboard.time(at: record.time)) {
             try round.requireRoom(for: batch.users.count { round.seat(of: $0) == nil })
         }
+        // The promise has the ids of the others.
+        try reserveRoom(for: batch, in: leaderboard, extra: record.measure { $0.writeRuns(others) }, &record)
         if !others.isEmpty {
             let promise = Promise(
                 transaction: transaction, partners: others, batch: SubmissionBatch(),
@@ -59,6 +63,9 @@ extension Shard {
     ) throws(Refusal) -> [SubmissionOutcome] {
         let leaderboard = try resident(key, at: record.time)
         guard let promise = leaderboard[Note.promise(transaction)] else { return [] }
+        if isCommitted, !promise.isDecided {
+            try reserveRoom(for: promise.batch, in: leaderboard, isPromised: true, &record)
+        }
         note(Note.promise(transaction), nil, in: leaderboard, &record)
         for user in promise.batch.users { note(Note.hold(on: user), nil, in: leaderboard, &record) }
         guard isCommitted else { return [] }
@@ -84,7 +91,7 @@ extension Shard {
     func findOverdue(in leaderboard: Leaderboard, into record: inout RecordBuilder) -> Int {
         var count = 0
         for var promise in leaderboard.promises
-        where promise.dueAt <= record.time && record.byteCount < RecordBuilder.closingByteCountMax {
+        where promise.dueAt <= record.time && record.hasRoomForDueWork {
             promise.dueAt = record.time.advanced(by: Transaction.patience)
             note(Note.promise(promise.transaction), promise, in: leaderboard, &record)
             overdue.append(OverduePromise(key: leaderboard.key, promise: promise))

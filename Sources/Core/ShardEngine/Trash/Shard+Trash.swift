@@ -39,9 +39,18 @@ extension Shard {
         let deleted = DeletedLeaderboard(
             key, deletedAt: deletedAt, expiresAt: deletedAt.advanced(by: settings.trashRetention),
             entryCount: whole.allTime.visibleCount)
-        for other in displaced(by: whole) { discard(numbers.trash.numbers(of: other), into: &record) }
-        markSeasons(paidBy: whole, &record)
-        for number in partNumbers(of: whole) + [whole.number] {
+        let displaced = displaced(by: whole)
+        let discarded = displaced.flatMap { numbers.trash.numbers(of: $0) }
+        let notes = seasonMarks(paidBy: whole, forCopiesBut: displaced)
+        let moved = partNumbers(of: whole) + [whole.number]
+        var count = settings.records.tombstoneByteCountMax + 1024
+        count += discarded.count * record.measure { $0.writeVarint(UInt64(nextNumber)) }
+        count += moved.count * record.measure { TrashOperation(leaderboard: 0, prefix: deleted.prefix).write(to: &$0) }
+        for note in notes { count += record.measure { note.write(to: &$0) } }
+        try record.reserve(count)
+        discard(discarded, into: &record)
+        for note in notes { carryOut(note, into: &record) }
+        for number in moved {
             // A Redis client can create a plain set with the key of a part.
             if residentLeaderboard(number).isPlainSet {
                 discard([number], into: &record)
@@ -129,12 +138,14 @@ extension Shard {
         return whole
     }
 
-    /// Keeps earlier leaderboards with the same id from paying for these seasons again, by rewards or by a webhook.
-    private func markSeasons(paidBy whole: Leaderboard, _ record: inout RecordBuilder) {
+    /// Notes that keep earlier leaderboards with the same id from paying for these seasons again, by rewards or by a webhook.
+    private func seasonMarks(paidBy whole: Leaderboard, forCopiesBut displaced: [DeletedLeaderboard]) -> [NoteOperation]
+    {
         let played = whole.playedSeasons
-        if played.isEmpty { return }
+        if played.isEmpty { return [] }
+        var marks: [NoteOperation] = []
         let paid = played.filter { whole.hasNotes && whole.members.notes[$0.note.rewards.bytes] != nil }
-        for deleted in numbers.trash.copies(of: whole.key) {
+        for deleted in numbers.trash.copies(of: whole.key) where !displaced.contains(deleted) {
             guard let other = numbers[deleted.trashKey].map(residentLeaderboard) else { continue }
             var notes: [(key: [UInt8], value: [UInt8])] = []
             for slot in seasons(among: paid, closableBy: other) { notes.append((slot.note.paidElsewhere, [])) }
@@ -143,9 +154,10 @@ extension Shard {
                 notes.append((slot.note.identity, Array(whole.identity(of: slot).utf8)))
             }
             for (key, value) in notes where other.members.notes[key] == nil {
-                carryOut(NoteOperation(leaderboard: other.number, key: key, value: value), into: &record)
+                marks.append(NoteOperation(leaderboard: other.number, key: key, value: value))
             }
         }
+        return marks
     }
 
     /// A recent season may have been ended early, so that the other leaderboard can still open it.

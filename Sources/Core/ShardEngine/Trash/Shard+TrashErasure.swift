@@ -39,7 +39,7 @@ extension Shard {
         let live: [LeaderboardKey] = undeleted(in: walk, of: project).contains(key) ? [key] : []
         for target in numbers.trash.copies(of: key).map(\.trashKey) + live {
             guard let whole = numbers[target].map(residentLeaderboard), !whole.isPlainSet else { continue }
-            _ = erase(user, fromWhole: whole, walk.kind, into: &record)
+            _ = try erase(user, fromWhole: whole, walk.kind, into: &record)
         }
         return key
     }

@@ -52,7 +52,7 @@ extension Shard {
             return wasThere
         }
         try requireNewOperations()
-        return erase(user, fromWhole: leaderboard, kind, into: &record)
+        return try erase(user, fromWhole: leaderboard, kind, into: &record)
     }
 
     /// Precondition: the leaderboard has a definition, and its parts are in memory.

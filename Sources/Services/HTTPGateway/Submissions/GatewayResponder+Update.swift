@@ -86,6 +86,8 @@ extension GatewayResponder {
         }
         let work = SubmissionWork(batch, project: project) { result in
             switch result {
+            case .success(let answers) where answers.count < batch.count:
+                self.submit(restOf: updates, after: answers, project: project, receiver)
             case .success(let answers):
                 self.sample(batch, answers, project)
                 receiver(Progress { try self.answer(answers, to: updates) })
@@ -99,6 +101,49 @@ extension GatewayResponder {
             }
         }
         shards.enqueue(work, at: place)
+    }
+
+    /// Continues a batch that takes several records.
+    private func submit(
+        restOf updates: Updates, after done: [SubmissionAnswer], project: String,
+        _ receiver: @escaping Progress.Receiver
+    ) {
+        let batch = updates.batch
+        let rest = batch.picking(Array(done.count..<batch.count))
+        @Sendable func finish(after failure: ServiceError?) {
+            receiver(
+                .unfinished {
+                    self.sample(batch.picking(Array(done.indices)), done, project)
+                    let others = await self.answers(to: rest, project: project, after: failure)
+                    return try self.answer(done + others, to: updates)
+                })
+        }
+        guard let id = rest.onlyLeaderboard, let (shards, place) = shard(of: LeaderboardKey(project: project, id: id))
+        else { return finish(after: nil) }
+        let work = SubmissionWork(rest, project: project, isRest: true) { result in
+            switch result {
+            case .success(let more) where more.isEmpty: finish(after: nil)
+            case .success(let more) where more.count < rest.count:
+                self.submit(restOf: updates, after: done + more, project: project, receiver)
+            case .success(let more):
+                self.sample(batch, done + more, project)
+                receiver(Progress { try self.answer(done + more, to: updates) })
+            case .failure(let error): finish(after: error)
+            }
+        }
+        shards.enqueue(work, at: place)
+    }
+
+    /// Returns an error as the answer to each score, since the request's other scores have counted.
+    private func answers(to batch: SubmissionBatch, project: String, after failure: ServiceError?) async
+        -> [SubmissionAnswer]
+    {
+        do throws(ServiceError) {
+            if let failure, failure.isFinal(isRepeatable: batch.isRepeatable) { throw failure }
+            return try await submit(batch, project: project, after: failure)
+        } catch {
+            return Array(repeating: SubmissionAnswer(.failure(error), at: .start), count: batch.count)
+        }
     }
 
     func answer(_ answers: [SubmissionAnswer], to updates: Updates) throws -> Response {

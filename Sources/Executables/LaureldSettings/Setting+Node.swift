@@ -138,6 +138,9 @@ extension Setting {
         number(
             "attachment-bytes", \.attachmentBytes, (1 << 20)...(1 << 37), unit: .bytes, .node,
             "Limit for one leaderboard's attachments. Moving it to another shard takes three times as much memory."),
+        word(
+            "limits", \.limits, .node,
+            "For tests only: small shrinks log records and tables, so that a few requests reach their limits."),
         number(
             "log-segment-bytes", \.logSegmentBytes, (16 << 20)...(1 << 32), unit: .bytes, .node,
             "Size of a log segment file, a multiple of 4096. Disk space is freed a segment at a time."),

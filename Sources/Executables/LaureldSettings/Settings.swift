@@ -13,6 +13,11 @@ package struct Settings: Sendable {
     /// Without a port, it is the one that the node listens on.
     package typealias Announcement = (host: String, port: Int?)
 
+    /// The sizes of a shard's records and tables.
+    package enum Limits: String, CaseIterable, Sendable {
+        case normal, small
+    }
+
     /// When writes are acknowledged.
     package enum Durability: String, CaseIterable, Sendable {
         case durable, relaxed
@@ -62,6 +67,7 @@ package struct Settings: Sendable {
     package var stripeWebhookSecret: String?
     package var stripeURL = "https://api.stripe.com"
     package var durability = Durability.durable
+    package var limits = Limits.normal
     /// Nil: SQLite in the data directory.
     package var controlURL: String?
     /// Nil: read from a file in the data directory.

@@ -178,6 +178,7 @@ package struct DataDirectory {
         configuration.hotReads = settings.cluster.hotReads
         configuration.node = identity.node
         configuration.incarnation = incarnation
+        if settings.limits == .small { configuration.shrinkLimits() }
         return configuration
     }
 

@@ -29,6 +29,7 @@ enum Engine {
             self = .alone(log)
             return
         }
+        if context.settings.limits == .small { throw StartError("limits: small is only for a standalone node") }
         // Mistakes in the file of regions are reported before anything is opened.
         _ = try RegionsFile.region(of: context.settings.cluster)
         try context.directory.requireNoStandaloneData()
@@ -59,13 +60,15 @@ enum Engine {
                 progress: { context.console.show($0) })
         case .shared(let cluster, _, _):
             Node(
-                configuration: sharing(configuration), cluster: cluster.nodeCluster(orders), store: checkpoints,
+                configuration: sharing(configuration, context.settings), cluster: cluster.nodeCluster(orders),
+                store: checkpoints,
                 clock: SystemClock(),
                 eventLoops: MultiThreadedEventLoopGroup.singleton, limits: limits, feed: feed, logger: context.logger)
         }
     }
 
-    private func sharing(_ configuration: NodeConfiguration) -> NodeConfiguration {
+    private func sharing(_ configuration: NodeConfiguration, _ settings: Settings) -> NodeConfiguration {
+        let records = records(settings)
         var configuration = configuration
         configuration.shard.records = records
         configuration.pendingBytesMax = records.pendingByteCountMax
@@ -73,9 +76,9 @@ enum Engine {
     }
 
     /// How the space of a record is divided. Records of a shared log are shorter.
-    var records: RecordRoom {
+    func records(_ settings: Settings) -> RecordRoom {
         switch self {
-        case .alone(let log): RecordRoom(recordsOf: log)
+        case .alone(let log): settings.limits == .small ? .small : RecordRoom(recordsOf: log)
         case .shared(let cluster, _, _):
             cluster.logs.map { RecordRoom(recordsOf: $0) }.min { $0.byteCountMax < $1.byteCountMax }!
         }

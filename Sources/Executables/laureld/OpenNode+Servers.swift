@@ -21,12 +21,13 @@ extension OpenNode {
     func httpServer() -> (any Service)? {
         let (settings, console, keyPath) = (context.settings, context.console, context.directory.keyPath)
         let servedAddress = servedAddress
+        let records = engine.records(context.settings)
         var http = HTTPConfiguration()
         http.host = settings.httpHost
         http.port = settings.httpPort
         http.publicURL = settings.publicURL
-        http.bodyByteCountMax = min(settings.httpBodyBytesMax, engine.records.requestByteCountMax)
-        http.partByteCountMax = min(http.partByteCountMax, engine.records.requestByteCountMax)
+        http.bodyByteCountMax = min(settings.httpBodyBytesMax, records.requestByteCountMax)
+        http.partByteCountMax = min(http.partByteCountMax, records.requestByteCountMax)
         http.updateCountMax = settings.httpUpdatesMax
         http.connectionCountMax = settings.httpConnectionsMax
         http.idleTimeoutSeconds = Int64(settings.httpIdleSeconds)

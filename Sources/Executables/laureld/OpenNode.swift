@@ -83,7 +83,7 @@ struct OpenNode {
             case .plain: nil
             }
         prepareConnections = { try rings?.prepare($0) }
-        redis = RedisConfiguration(context.settings, engine.records, transport)
+        redis = RedisConfiguration(context.settings, engine.records(context.settings), transport)
         orders = try await control.orders(context, node: configuration.node)
         let history = try await OpenHistory(context, control, closing: &closer)
         self.history = history

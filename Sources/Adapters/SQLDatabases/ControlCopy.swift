@@ -9,8 +9,7 @@ package actor ControlCopy {
     private let path: String
     private let origin: String
     private var database: SQLiteDatabase?
-    private var pending: [ControlRecord] = []
-    /// Each process first replaces all records, because Postgres may have been restored to an earlier revision.
+    /// False while the next write must replace all records.
     private var isReplaced = false
     private var isDiscarded = false
 
@@ -31,20 +30,22 @@ package actor ControlCopy {
         }
     }
 
-    /// Takes all changes in order, from the first revision on.
-    ///
+    /// Replaces all records. Each process must do so before it adds changes.
+    package func replace(with records: [ControlRecord]) async throws(ControlError) {
+        isReplaced = false
+        try await add(records)
+    }
+
     /// A copy that can't be written would bring revoked keys back, so it is removed until the node restarts.
-    package func add(_ changes: ControlChanges) async throws(ControlError) {
-        if isDiscarded { return }
-        pending += changes.records.filter { $0.identity.kind != .member && $0.identity.kind != .token }
-        if changes.hasMore || pending.isEmpty { return }
-        defer { pending = [] }
+    package func add(_ changes: [ControlRecord]) async throws(ControlError) {
+        let records = changes.filter { $0.identity.kind != .member && $0.identity.kind != .token }
+        if isDiscarded || records.isEmpty { return }
         do throws(SQLError) {
-            try await writePending()
+            try await write(records)
         } catch {
             await remove()
             // The file of an earlier process may be damaged, or from a newer version.
-            if !isReplaced, (try? await writePending()) != nil { return }
+            if !isReplaced, (try? await write(records)) != nil { return }
             isDiscarded = true
             throw error.forCallers
         }
@@ -52,13 +53,13 @@ package actor ControlCopy {
 
     package func close() async { await database.take()?.close() }
 
-    private func writePending() async throws(SQLError) {
-        try await open().write { [pending, isReplaced, origin] (connection) throws(SQLError) in
+    private func write(_ records: [ControlRecord]) async throws(SQLError) {
+        try await open().write { [isReplaced, origin] (connection) throws(SQLError) in
             if !isReplaced {
                 for name in Self.tables.map(\.name) + ["copy_origin"] { try connection.run("DELETE FROM \(name)") }
                 try connection.run("INSERT INTO copy_origin (id) VALUES ($1)", .text(origin))
             }
-            for record in pending {
+            for record in records {
                 let stored = record.stored
                 let (table, values) = (type(of: stored).table, stored.values)
                 try connection.run("DELETE FROM \(table.name) WHERE id = $1", values[0])

@@ -23,16 +23,30 @@ extension SQLControlStore {
         try await translated { () throws(SQLError) in
             try await database.read { (connection) throws(SQLError) in
                 let newest = try connection.newestRevision()
-                guard revision < newest else { return ControlChanges(records: [], revision: revision, hasMore: false) }
+                var changes = ControlChanges(records: [], revision: revision, hasMore: false)
+                guard revision <= newest else { return changes }
+                changes.previousStamp = try connection.stamp(of: revision)
+                changes.stamp = changes.previousStamp
+                guard revision < newest else { return changes }
                 let last = try connection.lastRevision(after: revision, limit: limit) ?? newest
-                let records = try connection.records(after: revision, to: last)
-                return ControlChanges(records: records, revision: last, hasMore: last < newest)
+                changes.records = try connection.records(after: revision, to: last)
+                (changes.revision, changes.hasMore) = (last, last < newest)
+                changes.stamp = try connection.stamp(of: last)
+                return changes
             }
         }
     }
 }
 
 extension SQLConnection {
+    /// For a revision that the database has reached.
+    func stamp(of revision: Int64) throws(SQLError) -> CommitStamp {
+        let statement = "SELECT at, action, request_id FROM audit_log WHERE revision = $1"
+        guard var row = try run(statement, .integer(revision)).first else { return .start }
+        return CommitStamp(
+            at: Timestamp(milliseconds: try row.integer()), action: try row.text(), requestID: try row.text())
+    }
+
     fileprivate func newestRevision() throws(SQLError) -> Int64 {
         guard var row = try run("SELECT value FROM revision_counter WHERE id = 1").first else {
             throw .failed("the control database has no revision counter")

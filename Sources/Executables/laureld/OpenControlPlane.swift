@@ -38,8 +38,10 @@ struct OpenControlPlane {
         directory = AccessDirectory(
             store: store, logger: context.logger, monthlyRequests: Self.monthlyRequests(in: store),
             requestMarks: { [store] in try await store.meteredRequests(since: $0 - 1) },
-            didRead: { [copy = control.copy, logger = context.logger] in
-                do { try await copy?.add($0) } catch {
+            didRead: { [copy = control.copy, logger = context.logger] records, areAll in
+                do {
+                    if areAll { try await copy?.replace(with: records) } else { try await copy?.add(records) }
+                } catch {
                     logger.error("can't copy the control database, so the next start needs Postgres: \(error)")
                 }
             })

@@ -18,6 +18,8 @@ package struct ChangedRows: Sendable, Codable {
 /// How far the changes of the control database have been read.
 package struct ControlCursor: Sendable, Codable {
     package var revision: Int64
+    /// Nil in a cursor that an older version wrote.
+    package var stamp: CommitStamp?
     /// When the tables without revisions were last scanned, in milliseconds since 1970.
     package var scannedAt: Int64
     /// Hashes of the scanned rows, by table. Without them, the next scan returns all its rows.
@@ -27,19 +29,22 @@ package struct ControlCursor: Sendable, Codable {
     /// Changes when meters are read, a month is closed or a budget warning is sent.
     package var billingStamp: Int64?
 
-    package init(revision: Int64, scannedAt: Int64) {
+    package init(revision: Int64, stamp: CommitStamp?, scannedAt: Int64) {
         self.revision = revision
+        self.stamp = stamp
         self.scannedAt = scannedAt
     }
 
     private enum CodingKeys: String, CodingKey {
-        case revision, scannedAt
+        case revision, stamp, scannedAt
     }
 }
 
 package struct ControlDelta: Sendable {
     package var tables: [ChangedRows] = []
     package var cursor: ControlCursor
+    /// Set if the database doesn't have the cursor's commit. No rows can bring an earlier dump up to date then.
+    package var hasLostCommits = false
 
     package init(cursor: ControlCursor) { self.cursor = cursor }
 }

@@ -47,7 +47,8 @@ package protocol ControlStore: Sendable {
     func audit(of tenant: TenantID?, before: Int64?, limit: Int) async throws(ControlError) -> [AuditEntry]
 
     /// The records changed after a revision, in their current state, ordered by revision. The changes of one revision
-    /// stay together, so there may be more than `limit`.
+    /// stay together, so there may be more than `limit`. They continue an earlier result only if their `previousStamp`
+    /// is its `stamp`.
     func changes(after revision: Int64, limit: Int) async throws(ControlError) -> ControlChanges
 
     /// Stores when keys were last used. Earlier times than the stored ones are ignored. Creates no revision.
@@ -99,6 +100,10 @@ package struct ControlChanges: Sendable {
     package var revision: Int64
     /// Whether there are more changes.
     package var hasMore: Bool
+    /// Identifies the commit with `revision`.
+    package var stamp: CommitStamp?
+    /// Identifies the commit after which the changes begin. Nil if the database hasn't reached that revision.
+    package var previousStamp: CommitStamp?
 
     package init(records: [ControlRecord], revision: Int64, hasMore: Bool) {
         self.records = records

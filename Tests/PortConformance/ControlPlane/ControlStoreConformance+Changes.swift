@@ -64,6 +64,15 @@ extension ControlStoreConformance {
             try await store.commit(.insert(.plan(ExampleRecords.plan)))
             let changes = try await store.changes(after: 50, limit: 9)
             try expect(changes.records.isEmpty && !changes.hasMore, "\(changes)")
+            try expectEqual(changes.previousStamp, nil, "its stamp")
+        },
+        check("changes begin with the stamp that the previous ones ended with") { store in
+            try await store.commit(.insert(.plan(ExampleRecords.plan)))
+            let first = try await store.changes(after: 0, limit: 9)
+            try expectEqual(first.previousStamp, .start, "before the first commit")
+            try expect(first.stamp != nil && first.stamp != .start, "\(first)")
+            try await store.commit(.insert(.tenant(ExampleRecords.tenant)))
+            try await expectEqual(store.changes(after: 1, limit: 9).previousStamp, first.stamp, "after it")
         },
     ]
 

@@ -38,6 +38,18 @@ struct ControlTables {
     }
 
     func changes(after revision: Int64, limit: Int) -> ControlChanges {
+        var changes = records(after: revision, limit: limit)
+        (changes.previousStamp, changes.stamp) = (stamp(of: revision), stamp(of: changes.revision))
+        return changes
+    }
+
+    private func stamp(of revision: Int64) -> CommitStamp? {
+        guard revision <= self.revision else { return nil }
+        guard let entry = audit.last(where: { $0.revision == revision }) else { return .start }
+        return CommitStamp(at: entry.at, action: entry.note.action, requestID: entry.note.requestID)
+    }
+
+    private func records(after revision: Int64, limit: Int) -> ControlChanges {
         let kinds = ControlRecord.Kind.allCases
         var records = kinds.flatMap { all($0) }.filter { $0.version > revision }
         records.sort { left, right in

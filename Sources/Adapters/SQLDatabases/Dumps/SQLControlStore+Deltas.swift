@@ -14,8 +14,12 @@ extension SQLControlStore: ControlDeltaSource {
     {
         try await read { (connection) throws(SQLError) in
             let revision = try connection.onlyInteger("SELECT value FROM revision_counter WHERE id = 1")
-            let before = cursor ?? ControlCursor(revision: revision, scannedAt: now)
+            let before = cursor ?? ControlCursor(revision: revision, stamp: nil, scannedAt: now)
             var delta = ControlDelta(cursor: before)
+            let stamp = try connection.stamp(of: before.revision)
+            delta.hasLostCommits = revision < before.revision || (before.stamp ?? stamp) != stamp
+            if delta.hasLostCommits { return delta }
+            delta.cursor.stamp = stamp
             if revision != before.revision { try delta.addCommits(through: revision, connection) }
             delta.cursor.billingStamp = try connection.onlyInteger(
                 """
@@ -45,6 +49,7 @@ extension ControlDelta {
             }
         }
         cursor.revision = revision
+        cursor.stamp = try connection.stamp(of: revision)
         cursor.auditScanCount = 3
     }
 

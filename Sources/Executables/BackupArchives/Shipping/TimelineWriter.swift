@@ -40,6 +40,7 @@ struct TimelineWriter: Sendable {
         let (begun, before) = (source.now, state)
         let history = await readHistory()
         let control = await readControl(scans: isLast)
+        if control?.delta.hasLostCommits == true { throw ShippingBreak.gap("the control database has lost changes") }
         let controlReadAt = source.now
         let records = try await shipRecords()
         let request = control?.request.flatMap { $0.timeline == before.timeline ? $0 : nil }
@@ -83,15 +84,19 @@ struct TimelineWriter: Sendable {
     }
 
     private func readControl(scans: Bool) async -> ControlReading? {
-        let (source, request) = (source, progress.current.request)
+        let (source, request, installation) = (source, progress.current.request, state.installation)
         // The base's dump may have versions of rows that no scan has seen.
         let cursor = state.control.map {
-            request == nil ? $0 : ControlCursor(revision: $0.revision, scannedAt: $0.scannedAt)
+            request == nil ? $0 : ControlCursor(revision: $0.revision, stamp: $0.stamp, scannedAt: $0.scannedAt)
         }
         return await progress.attempt("reading the control database") {
             try await controlRead.poll {
                 let delta = try await source.control.delta(
                     since: cursor, at: source.now, scans: scans || request != nil)
+                // A new timeline would put the wrong database into the newest base.
+                if delta.hasLostCommits, try await source.control.creationTime() != installation.createdAt {
+                    throw BackupError.unavailable("it belongs to another installation")
+                }
                 return ControlReading(delta: delta, request: request)
             }
         }

@@ -11,6 +11,8 @@ internal import Synchronization
 /// - While the database is unavailable, known keys continue to work. Once the directory is older than `staleAfter`,
 ///   clients with an unknown key are told to try again, since the key may be new.
 /// - Expired keys are refused at once, whatever the database says.
+/// - If the database has lost commits, as after a failover, all records are read again. One that is empty or belongs to
+///   another installation counts as unavailable.
 package final class AccessDirectory: Service {
     package struct Configuration: Sendable {
         /// The time between two reads of the changes.
@@ -33,6 +35,8 @@ package final class AccessDirectory: Service {
     /// Returns, in one query, a number for each project that differs after its monthly requests have changed. Projects
     /// without one are read every time.
     package typealias RequestMarks = @Sendable (_ today: Int) async throws -> [String: Int64]
+    /// Receives records before they take effect, one call at a time: all that there are, or the changes since the last call.
+    package typealias Observer = @Sendable (_ records: [ControlRecord], _ areAll: Bool) async -> Void
 
     let clock: AccessClock
     let store: any ControlStore
@@ -42,13 +46,15 @@ package final class AccessDirectory: Service {
     let monthReads = Mutex<[ProjectID: MonthRead]>([:])
     let usedUpMonthCount = Atomic<UInt64>(0)
     let logger: Logger
-    /// Receives all changes in order, one call at a time.
-    private let didRead: @Sendable (ControlChanges) async -> Void
+    private let didRead: Observer
     private let tables = Mutex(AccessTables())
     private let changeCount = Atomic<UInt64>(0)
     /// The time of the last complete read; 0 if there was none.
     private let freshAt = Atomic<UInt64>(0)
     private let refreshing = RefreshTurn()
+    /// The last commit that was read. Nil while the tables can't be continued from one.
+    private let position = Mutex<Position?>(nil)
+    let isForeign = Atomic(false)
     /// The origins of all projects, with the generation that they are from.
     let knownOrigins = Mutex((generation: UInt64.max, origins: Set<String>()))
     /// Those by slug, with the generation that they are from.
@@ -59,7 +65,7 @@ package final class AccessDirectory: Service {
         store: any ControlStore, clock: AccessClock = .system, configuration: Configuration = Configuration(),
         logger: Logger, monthlyRequests: @escaping MonthlyRequests = { _, _ in 0 },
         requestMarks: @escaping RequestMarks = { _ in [:] },
-        didRead: @escaping @Sendable (ControlChanges) async -> Void = { _ in }
+        didRead: @escaping Observer = { _, _ in }
     ) {
         self.store = store
         self.clock = clock
@@ -99,35 +105,57 @@ package final class AccessDirectory: Service {
         // Concurrent reads could replace newer records with older ones.
         await refreshing.begin()
         defer { refreshing.end() }
-        var hasMore = true
-        while hasMore {
-            let began = clock.uptime()
-            let changes = try await store.changes(
-                after: tables.withLock { $0.revision }, limit: configuration.changeCountMax)
-            await didRead(changes)
-            enter(changes)
-            hasMore = changes.hasMore
-            if !hasMore { freshAt.store(max(1, began.nanoseconds), ordering: .relaxed) }
-        }
+        let began = clock.uptime()
+        if try await !readChanges() { try await reload() }
+        freshAt.store(max(1, began.nanoseconds), ordering: .relaxed)
     }
 
     /// Starts from a copy. The directory stays stale, and its first refresh reads all records.
-    package func preload(_ records: [ControlRecord]) {
-        enter(ControlChanges(records: records, revision: 0, hasMore: false))
+    package func preload(_ records: [ControlRecord]) { enter(records) }
+
+    /// Returns false if there is no position from which the database continues.
+    private func readChanges() async throws(ControlError) -> Bool {
+        guard let known = position.withLock({ $0 }) else { return false }
+        guard let (records, end) = try await self.records(after: known) else {
+            logger.warning(
+                "the control database has lost changes up to revision \(known.revision), as after a failover or restore; reading it again"
+            )
+            position.withLock { $0 = nil }
+            return false
+        }
+        if !records.isEmpty {
+            await didRead(records, false)
+            enter(records)
+        }
+        position.withLock { $0 = end }
+        return true
     }
 
-    private func enter(_ changes: ControlChanges) {
+    private func reload() async throws(ControlError) {
+        // Requests continue with the old tables while the new ones are built.
+        var new = tables.withLock { $0 }
+        let (records, end) = try await allRecords(replacing: new)
+        await didRead(records, true)
+        new.replace(with: records, at: clock.now())
+        tables.withLock { [new] in $0 = new }
+        position.withLock { $0 = end }
+        announce(records)
+    }
+
+    private func enter(_ records: [ControlRecord]) {
         let now = clock.now()
-        let problems = tables.withLock { tables -> [String] in
-            for record in changes.records { tables.apply(record, at: now) }
-            tables.revision = changes.revision
-            return changes.records.flatMap { record -> [String] in
-                guard case .project(let project) = record else { return [] }
-                return tables.projects[project.id]?.problems ?? []
-            }
+        tables.withLock { tables in
+            tables.forgetOldRevocations(at: now)
+            for record in records { tables.apply(record, at: now) }
         }
-        if !changes.records.isEmpty { changeCount.add(1, ordering: .releasing) }
-        for problem in problems { logger.warning("invalid settings: \(problem)") }
+        announce(records)
+    }
+
+    private func announce(_ records: [ControlRecord]) {
+        changeCount.add(1, ordering: .releasing)
+        for case .project(let changed) in records {
+            for problem in project(changed.id)?.problems ?? [] { logger.warning("invalid settings: \(problem)") }
+        }
     }
 
     // MARK: Keeping up

@@ -9,19 +9,36 @@ internal import Leaderboards
 struct AccessTables: Sendable {
     private(set) var projects: [ProjectID: ProjectAccess] = [:]
     private(set) var keys: [KeyDigest: KeyAccess] = [:]
-    /// The last change that was read; all earlier ones were read too.
-    var revision: Int64 = 0
+    /// When keys were revoked, for those of the last day. A standby may not have these revocations yet.
+    private(set) var revocations: [KeyID: Timestamp] = [:]
     let served = ServedProjects()
 
     /// The built-in plans are there from the start.
     private var plans = Dictionary(uniqueKeysWithValues: [Plan.unlimited, .free, .studio].map { ($0.id, $0) })
     private var tenants: [TenantID: Tenant] = [:]
+    private var editionCount: Int64 = 0
     private var digests: [KeyID: KeyDigest] = [:]
     /// Records of keys that were read before their project.
     private var orphans: [ProjectID: [KeyID: KeyRecord]] = [:]
     private var tenantsOfPlan: [PlanID: Set<TenantID>] = [:]
     private var projectsOfTenant: [TenantID: Set<ProjectID>] = [:]
     private var keysOfProject: [ProjectID: Set<KeyID>] = [:]
+
+    private static let revocationMemory = Duration.seconds(86_400)
+
+    /// Identifies the installation, since tenants are never removed and its first start creates this one.
+    var firstTenant: Tenant? {
+        tenants[TenantID(unchecked: "default")] ?? tenants.values.min { ($0.createdAt, $0.id) < ($1.createdAt, $1.id) }
+    }
+
+    /// Drops the tenants, projects and keys that aren't among the records. The others keep their counters.
+    mutating func replace(with records: [ControlRecord], at now: Timestamp) {
+        let kept = Set(records.map(\.identity))
+        for key in keys.values where !kept.contains(.init(.key, key.record.id.text)) { forget(key.record) }
+        projects = projects.filter { kept.contains(.init(.project, $0.key.text)) }
+        (tenants, tenantsOfPlan, projectsOfTenant, orphans) = ([:], [:], [:], [:])
+        for record in records { apply(record, at: now) }
+    }
 
     mutating func apply(_ record: ControlRecord, at now: Timestamp) {
         switch record {
@@ -37,11 +54,16 @@ struct AccessTables: Sendable {
             projectsOfTenant[project.tenant, default: []].insert(project.id)
             resolve(project, now)
         case .key(let key):
+            if let time = key.revokedAt, now < time.advanced(by: Self.revocationMemory) { revocations[key.id] = time }
             apply(key, now)
         // Only the admin API needs them, and reads them itself.
         case .member, .token, .order:
             break
         }
+    }
+
+    mutating func forgetOldRevocations(at now: Timestamp) {
+        revocations = revocations.filter { now < $0.value.advanced(by: Self.revocationMemory) }
     }
 
     private mutating func resolveProjects(of tenant: TenantID, _ now: Timestamp) {
@@ -53,8 +75,11 @@ struct AccessTables: Sendable {
     private mutating func resolve(_ project: Project, _ now: Timestamp) {
         let tenant = tenants[project.tenant]
         let state = projects[project.id]?.state ?? ProjectState(project.id, listedIn: served)
+        editionCount += 1
+        let edition = projects[project.id].flatMap { $0.project == project ? $0.edition : nil } ?? editionCount
         // An unknown plan must not remove all limits.
-        let access = ProjectAccess(project, of: tenant, on: tenant.flatMap { plans[$0.plan] } ?? .free, state: state)
+        let access = ProjectAccess(
+            project, edition: edition, of: tenant, on: tenant.flatMap { plans[$0.plan] } ?? .free, state: state)
         projects[project.id] = access
         for id in keysOfProject[project.id] ?? [] {
             guard let digest = digests[id], let key = keys[digest] else { continue }

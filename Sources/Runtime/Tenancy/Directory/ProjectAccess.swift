@@ -5,6 +5,8 @@ internal import Leaderboards
 /// The access rules of a project, computed once for each change.
 final class ProjectAccess: Sendable {
     let project: Project
+    /// Differs after each change of `project`. Its version may not, since a failover can reuse revisions.
+    let edition: Int64
     let standing: Standing
     let addresses: AddressRules
     let projectLimit: RateLimit?
@@ -35,9 +37,10 @@ final class ProjectAccess: Sendable {
         case closed
     }
 
-    init(_ project: Project, of tenant: Tenant?, on plan: Plan, state: ProjectState) {
+    init(_ project: Project, edition: Int64, of tenant: Tenant?, on plan: Plan, state: ProjectState) {
         let settings = project.settings
         self.project = project
+        self.edition = edition
         self.state = state
         standing = Self.standing(project, tenant)
         addresses = AddressRules(settings)

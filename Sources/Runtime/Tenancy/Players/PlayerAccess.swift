@@ -10,7 +10,7 @@ final class PlayerAccess: Sendable {
     let basis: Basis
 
     struct Basis: Hashable, Sendable {
-        /// The version of the project's record.
+        /// The edition of the project's record.
         var version: Int64
         /// The version of the tenant's key set, if the key is from there.
         var keySet: UInt64?

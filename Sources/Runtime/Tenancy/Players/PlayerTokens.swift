@@ -42,7 +42,7 @@ package final class PlayerTokens: Sendable {
 
     /// Whether the keys and settings that verified a player are still current.
     func isCurrent(_ player: PlayerAccess, _ project: ProjectAccess) -> Bool {
-        player.basis.version == project.project.version
+        player.basis.version == project.edition
             && player.basis.keySet == player.basis.keySetURL.flatMap(keySets.version(of:))
     }
 
@@ -106,7 +106,7 @@ package final class PlayerTokens: Sendable {
         let rules = try project.issuers.rules(for: claims)
         let user = try rules.user(of: claims, in: project)
         let expiry = try rules.expiry(of: claims, at: now, serverNames: serverNames)
-        let basis = try checkSignature(of: token, rules, version: project.project.version)
+        let basis = try checkSignature(of: token, rules, version: project.edition)
         return Identity(
             user: user, expiry: expiry, leaderboards: claims.lb, hasOwnToken: rules.namespace == nil, basis: basis)
     }

@@ -1,0 +1,72 @@
+internal import ControlPlane
+internal import Leaderboards
+internal import Logging
+internal import Synchronization
+
+// Reading a database that may not be the one that was read before.
+extension AccessDirectory {
+    /// A commit of the database.
+    struct Position: Sendable {
+        var revision: Int64 = 0
+        var stamp: CommitStamp? = .start
+    }
+
+    /// The changes up to the newest commit. Nil if the database doesn't have the commit at `start`.
+    func records(after start: Position) async throws(ControlError) -> (records: [ControlRecord], end: Position)? {
+        var (records, position) = ([ControlRecord](), start)
+        while true {
+            let changes = try await store.changes(after: position.revision, limit: configuration.changeCountMax)
+            guard changes.previousStamp == position.stamp else { return nil }
+            records += changes.records
+            position = Position(revision: changes.revision, stamp: changes.stamp)
+            if !changes.hasMore { return (records, position) }
+        }
+    }
+
+    /// Throws unless the database is that of the installation whose records `known` has.
+    func allRecords(replacing known: AccessTables) async throws(ControlError) -> (
+        records: [ControlRecord], end: Position
+    ) {
+        let first = known.firstTenant
+        // Saves reading all of a foreign database at each poll.
+        if let first { try checkInstallation(first, is: try await store.tenant(first.id)) }
+        guard let (stored, end) = try await self.records(after: Position()) else {
+            throw .unavailable("the control database lost changes while it was read")
+        }
+        var records = stored
+        if let first {
+            var found: Tenant?
+            for case .tenant(let tenant) in records where tenant.id == first.id { found = tenant }
+            try checkInstallation(first, is: found)
+        }
+        isForeign.store(false, ordering: .relaxed)
+        for index in records.indices {
+            guard case .key(let key) = records[index], key.revokedAt == nil, let time = known.revocations[key.id]
+            else { continue }
+            records[index] = .key(try await revokeAgain(key, asOf: time))
+        }
+        return (records, end)
+    }
+
+    private func checkInstallation(_ known: Tenant, is stored: Tenant?) throws(ControlError) {
+        if stored?.createdAt == known.createdAt { return }
+        let reason = "the control database is empty or belongs to another installation"
+        if !isForeign.exchange(true, ordering: .relaxed) {
+            logger.error("\(reason); this node keeps the keys that it knows")
+        }
+        throw .unavailable(reason)
+    }
+
+    /// A key that this node has refused must not work again because the database has lost its revocation.
+    private func revokeAgain(_ key: KeyRecord, asOf time: Timestamp) async throws(ControlError) -> KeyRecord {
+        var key = key
+        key.revokedAt = time
+        let note = AuditNote(
+            actor: "laureld", action: "key.revoke", target: key.id.text,
+            tenant: try await store.project(key.project)?.tenant,
+            detail: "'\(key.name)', again: the database had lost the revocation")
+        key.version = try await store.commit([.replace(.key(key))], note, at: clock.now())
+        logger.warning("the control database had lost the revocation of key \(key.id.text), which is revoked again")
+        return key
+    }
+}

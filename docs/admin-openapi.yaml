@@ -1719,7 +1719,7 @@ components:
         expires_at: {$ref: "#/components/schemas/OptionalTime"}
     Token:
       type: object
-      required: [id, member, name, hint, status, created_at, expires_at, revoked_at, replaced_by, version]
+      required: [id, member, name, hint, status, created_at, expires_at, revoked_at, replaced_by, version, created_by, sponsors]
       properties:
         id: {$ref: "#/components/schemas/ID"}
         member: {$ref: "#/components/schemas/ID"}
@@ -1731,6 +1731,8 @@ components:
         revoked_at: {$ref: "#/components/schemas/OptionalTime"}
         replaced_by: {type: [string, "null"]}
         version: {$ref: "#/components/schemas/Version"}
+        created_by: {type: [string, "null"], description: "The caller who created or rotated the token: `operator` or `member mem_…`. Null if unknown."}
+        sponsors: {type: array, items: {$ref: "#/components/schemas/ID"}, description: "The other members who may know the secret. The token is revoked when one of them could no longer create it."}
     FreshToken:
       allOf:
         - {$ref: "#/components/schemas/Token"}

@@ -50,6 +50,23 @@ class PublicDashboard(SecureTest):
         for path in ("/sign-in", "/p/default"):
             self.assertEqual(outside.get(path).headers["cross-origin-opener-policy"], "same-origin")
 
+    def test_a_browser_confirms_a_link_before_it_replaces_the_session(self) -> None:
+        self.publish()
+        author = Visitor(self.port)
+        author.headers = {"Authorization": f"Bearer {self.token}"}
+        for headers in ({"Sec-Fetch-Site": "cross-site"}, {"Sec-Fetch-Site": "none"}, {"User-Agent": "Mozilla/5.0"}):
+            browser, link = Visitor(self.ports["admin"]), author.post("/enter").text
+            browser.post("/sign-in", token=self.operator)
+            browser.headers = headers
+            page = browser.get(link)
+            self.assertEqual((page.status, "set-cookie" in page.headers, "owner@example.com" in page.text), (200, False, True))
+            browser.headers = {"Sec-Fetch-Site": "cross-site"}
+            self.assertEqual(browser.submit(link).status, 403)
+            self.assertIn("the operator", browser.get("/account").text)
+            browser.headers = {"Sec-Fetch-Site": "same-origin"}
+            self.assertEqual([browser.submit(link).status for _ in range(2)], [303, 403])
+            self.assertIn("Signed in as <bdi>owner@example.com", browser.get("/account").text)
+
     def test_only_a_trusted_proxy_names_the_client(self) -> None:
         def fail(address: str) -> int:
             visitor = Visitor(port)

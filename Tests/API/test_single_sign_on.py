@@ -207,6 +207,7 @@ class Linking(StandInTest):
         self.assertIn(f'href="{page}"', refusal.text)
         self.visitor.headers["Sec-Fetch-Site"] = "cross-site"
         self.assertEqual(self.visitor.get(start).headers["location"], page)
+        self.assertEqual(self.visitor.get("/sso").headers["location"], "/sign-in?next=%2F")
         self.invite(tenant=self.ask("POST", "/admin/v1/tenants", {"name": "Rival"})["id"])
         self.assert_refused(self.sign_in(), "invitation")
         self.assert_admitted(self.sign_in(start=start))

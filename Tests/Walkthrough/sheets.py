@@ -171,6 +171,9 @@ def main() -> None:
         day.play()
         day.visit_other_pages()
         page.goto(server.link)
+        sheets.take("sign-in-link")
+        page.get_by_role("button", name="Sign in").click()
+        page.wait_for_url(lambda url: "/enter" not in url)
         sheets.take("first-visit")
         fill(server, page, dashboard)
         for name, url in [*linked(page, dashboard), *unlinked(server, dashboard).items()]:

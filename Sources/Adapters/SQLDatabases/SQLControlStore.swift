@@ -36,6 +36,7 @@ package final class SQLControlStore: ControlStore {
         try await Self.pepperMigrator.migrate(database)
         try await SubscriptionSchema.migrator.migrate(database)
         try await TenantSchema.migrator.migrate(database)
+        try await SponsorSchema.migrator.migrate(database)
     }
 
     package func close() async { await database.close() }

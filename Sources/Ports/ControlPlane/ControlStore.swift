@@ -39,6 +39,8 @@ package protocol ControlStore: Sendable {
     func members(of tenant: TenantID, after id: MemberID?, limit: Int) async throws(ControlError) -> [Member]
     func keys(of project: ProjectID, after id: KeyID?, limit: Int) async throws(ControlError) -> [KeyRecord]
     func tokens(of member: MemberID, after id: TokenID?, limit: Int) async throws(ControlError) -> [TokenRecord]
+    /// A tenant's valid tokens that have sponsors, in the byte order of their ids.
+    func sponsoredTokens(in tenant: TenantID, at now: Timestamp) async throws(ControlError) -> [TokenRecord]
     func plans() async throws(ControlError) -> [Plan]
     /// A cluster's orders that aren't lifted, in the byte order of their ids.
     func orders(of cluster: String) async throws(ControlError) -> [ClusterOrder]

@@ -68,14 +68,14 @@ package struct DashboardResponder: Sendable {
         if let route = OpenRoute.match(path, isChange: isChange) { return try await route.respond(to: visit) }
         var visit = visit
         if isChange { try await visit.readForm() }
-        guard let (administrator, session) = try await visit.authenticate() else {
+        guard let (call, session) = try await visit.authenticate() else {
             let next = (isChange ? request.previousPath : request.head.path) ?? "/"
             return .redirect(to: "/sign-in?next=\(Form.encoded(next))\(isChange ? "&form=lost" : "")")
         }
         let state = PageState(
-            administrator: administrator, query: visit.query, form: visit.form, now: settings.now(),
+            administrator: call.administrator, query: visit.query, form: visit.form, now: settings.now(),
             publicURL: settings.address(), session: session)
-        var context = RequestContext(visit: visit, state: state)
+        var context = RequestContext(visit: visit, call: call, state: state)
         return try await context.respond(to: path, isChange: isChange)
     }
 

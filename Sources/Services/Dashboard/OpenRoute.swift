@@ -24,7 +24,7 @@ struct OpenRoute: Sendable {
         OpenRoute("/sso", get: SingleSignOn.start),
         OpenRoute(SingleSignOn.callbackPath, get: SingleSignOn.finish),
         OpenRoute("/enter", get: SignInLink.follow),
-        OpenRoute("/enter", post: SignInLink.create),
+        OpenRoute("/enter", post: SignInLink.submit),
         OpenRoute("/stripe/webhook", post: StripeWebhook.receive, readsForm: false),
     ]
 

@@ -14,6 +14,7 @@ import UseCases
 /// One request of a signed-in user, with access to the services. Pages get it to load data and handle forms.
 struct RequestContext: RequestScoped, Sendable {
     let visit: Visit
+    let call: AdminCall
     var state: PageState
 
     var dashboard: DashboardResponder { visit.dashboard }
@@ -23,7 +24,6 @@ struct RequestContext: RequestScoped, Sendable {
     var actions: LeaderboardActions { dashboard.actions }
     var service: any LeaderboardService { dashboard.service }
     var history: (any DashboardResponder.History)? { dashboard.history }
-    var call: AdminCall { AdminCall(state.administrator) }
     var principal: Principal { Principal(call, in: project) }
     /// The leaderboard in the path.
     var key: LeaderboardKey { key(id) }

@@ -30,6 +30,11 @@ struct Sessions: Sendable {
         seal.seal(token, for: "link", until: now.advanced(by: lifetime).milliseconds)
     }
 
+    /// Doesn't use the link up. Nil if it is too old.
+    func token(inLink link: String, at now: Timestamp) -> String? {
+        seal.token(in: link, for: "link", at: now.milliseconds)
+    }
+
     /// Nil if the link is too old, or was used before.
     func token(ofLink link: String, at now: Timestamp) -> String? {
         seal.tokenOnce(in: link, for: "link", at: now.milliseconds)

@@ -12,11 +12,11 @@ extension Visit {
     var client: Visitor { Visitor(address: address?.description ?? "", userAgent: request.headers[.userAgent] ?? "") }
 
     /// Nil if nobody is signed in.
-    func authenticate() async throws -> (Administrator, AccountSession?)? {
-        if let session = try await accountSession() { return (session.administrator, session) }
+    func authenticate() async throws -> (AdminCall, AccountSession?)? {
+        if let session = try await accountSession() { return (AdminCall(session.administrator), session) }
         guard let token = cookie().flatMap({ dashboard.sessions.token(of: $0, at: settings.now()) }) else { return nil }
-        let owner = try await owner(ofToken: token)
-        return owner.map { ($0, nil) }
+        let call = try await caller(withToken: token)
+        return call.map { ($0, nil) }
     }
 
     func accountSession() async throws -> AccountSession? {
@@ -24,9 +24,9 @@ extension Visit {
         return try await accounts.session(accountCookie)
     }
 
-    func owner(ofToken token: String) async throws -> Administrator? {
-        let owner = try await admin.owner(ofToken: token, operator: dashboard.operatorToken)
-        return owner == .operator && !settings.admitsOperator ? nil : owner
+    func caller(withToken token: String) async throws -> AdminCall? {
+        let call = try await admin.authenticate(token, operator: dashboard.operatorToken)
+        return call?.administrator == .operator && !settings.admitsOperator ? nil : call
     }
 
     /// Starts the session, or asks for the second factor first.

@@ -221,6 +221,12 @@ import Testing
     }
 }
 
+extension Administration {
+    fileprivate func owner(of token: MemberToken) async throws -> Administrator? {
+        try await authenticate(token)?.administrator
+    }
+}
+
 extension AdminCall {
     fileprivate var memberID: MemberID? {
         if case .member(let id, _, _) = administrator { id } else { nil }

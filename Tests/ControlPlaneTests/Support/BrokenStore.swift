@@ -75,6 +75,10 @@ struct BrokenStore: ControlStore {
         try await store.tokens(of: member, after: id, limit: limit)
     }
 
+    func sponsoredTokens(in tenant: TenantID, at now: Timestamp) async throws(ControlError) -> [TokenRecord] {
+        try await store.sponsoredTokens(in: tenant, at: now)
+    }
+
     func plans() async throws(ControlError) -> [Plan] { try await store.plans() }
 
     func order(_ id: OrderID) async throws(ControlError) -> ClusterOrder? { try await store.order(id) }

@@ -32,7 +32,10 @@ class Visitor:
         self.origin = "/".join(link.split("/")[:3])
         self.problems: list[str] = []
         context = browser.new_context()
-        context.new_page().goto(link)
+        page = context.new_page()
+        page.goto(link)
+        page.get_by_role("button", name="Sign in").click()
+        page.wait_for_url(lambda url: "/enter" not in url)
         self.cookies: Any = context.storage_state()
         context.close()
 

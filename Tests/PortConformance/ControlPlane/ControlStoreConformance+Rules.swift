@@ -67,6 +67,19 @@ extension ControlStoreConformance {
                 try await store.commit(.replace(.key(other)))
             }
         },
+        check("a tenant's sponsored tokens are listed while they are valid") { store in
+            for record in ExampleRecords.smallest { try await store.commit(.insert(record)) }
+            let (tenant, end) = (ExampleRecords.tenant.id, Timestamp(seconds: 60))
+            var token = ExampleRecords.token("tok_b")
+            token.creator = "member mem_x"
+            token.sponsors = [MemberID(unchecked: "mem_x"), MemberID(unchecked: "mem_y")]
+            token.expiresAt = end
+            token.version = try await store.commit(.insert(.token(token)))
+            try await expectEqual(store.sponsoredTokens(in: tenant, at: token.createdAt), [token], "before its end")
+            try await expectEqual(store.sponsoredTokens(in: tenant, at: end), [], "at its end")
+            try await expectEqual(
+                store.sponsoredTokens(in: TenantID(unchecked: "x"), at: token.createdAt), [], "of another tenant")
+        },
         check("two tokens can't have one digest, and one is found by it") { store in
             try await store.commit(ExampleRecords.smallest.map(ControlWrite.insert), note, at: now)
             var other = ExampleRecords.token("tok_b")

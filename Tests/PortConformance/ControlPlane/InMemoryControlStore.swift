@@ -112,6 +112,14 @@ extension InMemoryControlStore {
         try with { page($0.tokens, after: id?.text, limit) { $0.member == member } }
     }
 
+    package func sponsoredTokens(in tenant: TenantID, at now: Timestamp) async throws(ControlError) -> [TokenRecord] {
+        try with { tables in
+            page(tables.tokens, after: nil, .max) {
+                tables.members[$0.member.text]?.tenant == tenant && !$0.sponsors.isEmpty && $0.isValid(at: now)
+            }
+        }
+    }
+
     package func plans() async throws(ControlError) -> [Plan] {
         try with { page($0.plans, after: nil, .max) { _ in true } }
     }

@@ -33,7 +33,7 @@ extension UserAccount: StoredRecord {
 extension Ticket {
     static let columns = [
         "id", "kind", "digest", "email", "created_at", "expires_at", "used_at", "tenant", "role", "studio", "plan",
-        "inviter", "mailed", "address", "user_agent",
+        "inviter", "mailed", "address", "user_agent", "sponsors",
     ]
 
     var values: [SQLValue] {
@@ -41,7 +41,7 @@ extension Ticket {
             .text(id.text), .text(kind.rawValue), .text(digest), .text(email), .integer(createdAt.milliseconds),
             .integer(expiresAt.milliseconds), .integer(usedAt.milliseconds), SQLValue(tenant?.text),
             SQLValue(role?.rawValue), SQLValue(studio), SQLValue(plan?.text), SQLValue(inviter?.text),
-            SQLValue(isMailed), .text(address), .text(userAgent),
+            SQLValue(isMailed), .text(address), .text(userAgent), SQLValue(members: sponsors),
         ]
     }
 
@@ -60,5 +60,6 @@ extension Ticket {
         isMailed = try row.flag()
         address = try row.text()
         userAgent = try row.text()
+        sponsors = try row.members()
     }
 }

@@ -90,7 +90,7 @@ extension SQLControlStore: AccountStore {
 extension SQLConnection {
     /// Excludes other commits until the transaction ends, and returns the current revision.
     @discardableResult
-    fileprivate func lockRevision() throws(SQLError) -> Int64 {
+    func lockRevision() throws(SQLError) -> Int64 {
         let rows = try run("UPDATE revision_counter SET value = value WHERE id = 1 RETURNING value")
         guard var row = rows.first else { throw .failed("the control database has no revision counter") }
         return try row.integer()

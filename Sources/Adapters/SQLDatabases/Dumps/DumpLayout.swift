@@ -45,7 +45,8 @@ struct DumpTable: Sendable {
             "id project name digest hint #scopes leaderboards rate #created_at #expires_at #revoked_at replaced_by #revision"
         ),
         DumpTable(
-            "member_tokens", "id member name digest hint #created_at #expires_at #revoked_at replaced_by #revision"),
+            "member_tokens",
+            "id member name digest hint #created_at #expires_at #revoked_at replaced_by #revision creator sponsors"),
         DumpTable(
             "accounts",
             "id email #created_at #verified password_hash second_factor recovery_codes issuer subject #revision"),

@@ -6,13 +6,14 @@ extension TokenRecord: StoredRecord {
         "member_tokens",
         [
             "id", "member", "name", "digest", "hint", "created_at", "expires_at", "revoked_at", "replaced_by",
+            "creator", "sponsors",
         ])
 
     var values: [SQLValue] {
         [
             .text(id.text), .text(member.text), .text(name), .text(digest.hexadecimal), .text(hint),
             .integer(createdAt.milliseconds), SQLValue(expiresAt?.milliseconds), SQLValue(revokedAt?.milliseconds),
-            SQLValue(replacedBy?.text),
+            SQLValue(replacedBy?.text), SQLValue(creator), SQLValue(members: sponsors),
         ]
     }
 
@@ -31,5 +32,18 @@ extension TokenRecord: StoredRecord {
         self.init(
             id: id, member: member, name: name, digest: digest, hint: hint, createdAt: createdAt, expiresAt: expiresAt,
             revokedAt: revokedAt, replacedBy: replacedBy)
+        creator = try row.optionalText()
+        sponsors = try row.members()
+    }
+}
+
+// A list of members is stored as their ids with spaces between them.
+extension SQLValue {
+    init(members: [MemberID]) { self = .text(members.map(\.text).joined(separator: " ")) }
+}
+
+extension SQLRow {
+    mutating func members() throws(SQLError) -> [MemberID] {
+        (try optionalText() ?? "").split(separator: " ").map { MemberID(unchecked: String($0)) }
     }
 }

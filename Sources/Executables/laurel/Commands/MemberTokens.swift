@@ -7,9 +7,10 @@ struct MemberTokens: AsyncParsableCommand {
         commandName: "token", abstract: "Tokens of members: list, create, show, rotate, revoke.",
         subcommands: [List.self, Create.self, Show.self, Rotate.self, Revoke.self])
 
-    static let columns: [JSONColumn] = ["id", "name", "hint", "status", "created_at", "expires_at"]
+    static let columns: [JSONColumn] = ["id", "name", "hint", "status", "created_at", "expires_at", "created_by"]
     static let fields: [JSONColumn] = [
-        "id", "member", "name", "hint", "status", "created_at", "expires_at", "revoked_at", "replaced_by", "version",
+        "id", "member", "name", "hint", "status", "created_at", "expires_at", "revoked_at", "replaced_by", "created_by",
+        "sponsors", "version",
     ]
 
     struct List: AsyncParsableCommand {

@@ -20,6 +20,8 @@ package struct Ticket: Hashable, Sendable {
     package var plan: PlanID?
     /// Nil for the operator.
     package var inviter: MemberID?
+    /// The sponsors of the token that the inviter used.
+    package var sponsors: [MemberID] = []
     /// Whether only the mailbox has received the code, so that using it verifies the address.
     package var isMailed = false
     /// The client that signed in.

@@ -14,6 +14,10 @@ package struct TokenRecord: Hashable, Sendable {
     package var revokedAt: Timestamp?
     /// The token that replaces this one.
     package var replacedBy: TokenID?
+    /// The caller who created or rotated it, named as in the audit log. Nil if that isn't known.
+    package var creator: String?
+    /// The other members who may know the secret, in the order of their ids.
+    package var sponsors: [MemberID] = []
     package var version: Int64 = 0
 
     package init(

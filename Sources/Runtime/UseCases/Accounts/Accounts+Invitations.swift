@@ -48,7 +48,8 @@ extension Accounts {
         try call.administrator.check(.manage, in: id)
         let email = try normalized(email: email)
         let tenant = try await administration.tenant(id, call)
-        _ = try await admission(of: email, as: role, to: tenant, by: call.administrator)
+        let member = try await admission(of: email, as: role, to: tenant, by: call.administrator)
+        if member.writes.isEmpty { try checkGivingAccount(to: member.record, call) }
         for previous in try await tickets(.email(email, .invitation)) where previous.tenant == id {
             try call.administrator.check(previous.rightToManage, in: id)
         }
@@ -60,6 +61,7 @@ extension Accounts {
         return try await issue(.invitation, to: email, .invitation(to: tenant.name, as: role), note) {
             ($0.tenant, $0.studio, $0.role) = (id, tenant.name, role)
             if case .member(let inviter, _, _) = call.administrator { $0.inviter = inviter }
+            $0.sponsors = call.token?.sponsors ?? []
         }
     }
 
@@ -83,6 +85,19 @@ extension Accounts {
         let note = administration.note(call, "member.uninvite", target, tenant: ticket.tenant, detail: detail)
         try await commit([.consume(id)], note)
         return ticket
+    }
+
+    /// For a member who has only tokens. A password neither expires nor has sponsors, so it must not get around either.
+    private func checkGivingAccount(to member: Member, _ call: AdminCall) throws {
+        // Without mail the caller sees the link, and could set the password of a member who is promoted later.
+        if !sendsMail, !call.isFrom(member.id), !call.administrator.may(.own, in: member.tenant) {
+            throw AdminProblem(.forbidden, "Without a mail server, only an owner can invite an existing member.")
+        }
+        guard let token = call.token, token.member == member.id else { return }
+        if token.expiresAt != nil || (!sendsMail && !token.sponsors.isEmpty) {
+            throw AdminProblem(
+                .forbidden, "An account would outlast your token. Ask another owner or the operator to invite you.")
+        }
     }
 
     private func checked(studio name: String) throws -> String {

@@ -96,9 +96,14 @@ extension Accounts {
         return .none(tenant)
     }
 
-    /// An invitation is only as good as its sender's current rights.
+    /// An invitation is only as good as the current rights of its sender, and of the sponsors of the sender's token.
     private func inviter(of ticket: Ticket) async throws -> Administrator {
         guard let id = ticket.inviter else { return .operator }
+        for sponsor in ticket.sponsors { _ = try await grantor(sponsor, of: ticket) }
+        return try await grantor(id, of: ticket)
+    }
+
+    private func grantor(_ id: MemberID, of ticket: Ticket) async throws -> Administrator {
         let member = try await administration.reading { try await administration.store.member(id) }
         guard let member, !member.isRemoved, member.administrator.may(ticket.rightToManage, in: member.tenant) else {
             throw AdminProblem(.forbidden, "The sender can no longer grant this role. Ask for a new invitation.")

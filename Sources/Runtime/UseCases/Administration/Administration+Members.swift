@@ -39,14 +39,18 @@ extension Administration {
 
     package func setRole(of id: MemberID, to role: Member.Role, _ call: AdminCall) async throws -> Member {
         try await changeMember(id, call) { member, tenant, existing in
-            try member.withRole(role, in: tenant, existing: existing, by: call.administrator)
+            try member.withRole(
+                role, in: tenant, existing: existing,
+                sponsored: try await store.sponsoredTokens(in: tenant.id, at: clock()),
+                by: call.administrator, at: clock())
         }
     }
 
     package func removeMember(_ id: MemberID, _ call: AdminCall) async throws -> Member {
         try await changeMember(id, call) { member, tenant, existing in
             try member.removed(
-                from: tenant, existing: existing, tokens: try await allTokens(of: id), by: call.administrator,
+                from: tenant, existing: existing, tokens: try await allTokens(of: id),
+                sponsored: try await store.sponsoredTokens(in: tenant.id, at: clock()), by: call.administrator,
                 at: clock())
         }
     }

@@ -28,32 +28,37 @@ extension Member {
     }
 
     func withRole(
-        _ role: Role, in tenant: Tenant, existing: [Member], by administrator: Administrator
+        _ role: Role, in tenant: Tenant, existing: [Member], sponsored: [TokenRecord], by administrator: Administrator,
+        at now: Timestamp
     ) throws(AdminProblem) -> Change<Member> {
         try administrator.check(isOwner || role == .owner ? .own : .manage, in: self.tenant)
         try checkNotRemoved()
         guard role != self.role else { return .none(self) }
         var member = self
         member.role = role
+        let ending = Sponsorships(members: existing, tokens: sponsored).tokensEnding(when: id, becomes: role).map(
+            \.token)
         return Change(
-            "member.set_role", member, of: self.tenant, writes: try writes(member, in: tenant, existing: existing),
-            detail: "\(email): \(self.role.rawValue) → \(role.rawValue)")
+            "member.set_role", member, of: self.tenant,
+            writes: try writes(member, in: tenant, existing: existing) + ending.revocations(at: now),
+            detail: "\(email): \(self.role.rawValue) → \(role.rawValue)" + ending.auditDetail)
     }
 
     /// - Parameter tokens: the member's tokens. They are revoked, so that none is valid if the member returns.
     func removed(
-        from tenant: Tenant, existing: [Member], tokens: [TokenRecord], by administrator: Administrator,
-        at now: Timestamp
+        from tenant: Tenant, existing: [Member], tokens: [TokenRecord], sponsored: [TokenRecord],
+        by administrator: Administrator, at now: Timestamp
     ) throws(AdminProblem) -> Change<Member> {
         try administrator.check(isOwner ? .own : .manage, in: self.tenant)
         guard !isRemoved else { return .none(self) }
         var member = self
         member.isRemoved = true
+        let ending = Sponsorships(members: existing, tokens: sponsored).tokensEnding(when: id, becomes: nil).map(
+            \.token)
         return Change(
             "member.remove", member, of: self.tenant,
-            writes: try writes(member, in: tenant, existing: existing)
-                + tokens.filter { $0.isValid(at: now) }.map { .replace(.token($0.ended(at: now))) },
-            detail: email)
+            writes: try writes(member, in: tenant, existing: existing) + (tokens + ending).revocations(at: now),
+            detail: email + ending.auditDetail)
     }
 
     private var isOwner: Bool { role == .owner && !isRemoved }
@@ -69,4 +74,12 @@ extension Member {
         // leave.
         return [.replace(.member(new)), .replace(.tenant(tenant))]
     }
+}
+
+extension [TokenRecord] {
+    fileprivate func revocations(at now: Timestamp) -> [ControlWrite] {
+        filter { $0.isValid(at: now) }.map { .replace(.token($0.ended(at: now))) }
+    }
+
+    fileprivate var auditDetail: String { isEmpty ? "" : ", which revokes " + map(\.id.text).joined(separator: ", ") }
 }

@@ -21,7 +21,8 @@ struct TokenMaterial {
 }
 
 /// A token gives all rights of its member. So the right to make a token for a member is the same as the right to give
-/// somebody the member's role. Members may read, rotate and revoke their own tokens, but not create more.
+/// somebody the member's role. Members may read, rotate and revoke their own tokens, but not create more. No token
+/// gets its holder one that expires later, and `Sponsorships` has the rule for tokens that others create.
 extension TokenRecord {
     /// How many valid tokens a member may have, not counting replaced ones.
     static let countMax = 20
@@ -29,19 +30,24 @@ extension TokenRecord {
     /// - Parameter existing: all tokens of the member
     static func create(
         _ new: NewToken, _ material: TokenMaterial, for member: Member, of tenant: Tenant, existing: [TokenRecord],
-        by administrator: Administrator, at now: Timestamp
+        _ call: AdminCall, at now: Timestamp
     ) throws(AdminProblem) -> Change<TokenRecord> {
-        try administrator.check(member.rightToManage, in: tenant.id)
+        try call.administrator.check(member.rightToManage, in: tenant.id)
         try tenant.checkNotDeleted()
         try member.checkNotRemoved()
         try checkFuture(new.expiresAt, after: now)
+        let limit = call.expiryLimit(for: member.id)
+        if let limit, let wanted = new.expiresAt, wanted > limit {
+            throw AdminProblem(
+                invalid: "expires_at",
+                "Your new token can't outlast the one that you are using, which expires at \(limit).")
+        }
         let count = existing.count { $0.isValid(at: now) && $0.replacedBy == nil }
         guard count < countMax else {
             throw AdminProblem(.tooManyTokens, "\(member.email) has \(count) valid tokens: revoke one first.")
         }
-        let record = TokenRecord(
-            id: material.id, member: member.id, name: new.name, digest: material.digest, hint: material.token.hint,
-            createdAt: now, expiresAt: new.expiresAt)
+        let record = try TokenRecord(
+            material, named: new.name, for: member, until: new.expiresAt ?? limit, call, at: now)
         // Replacing the member makes one of two simultaneous requests fail. So two of them can't both take the last
         // place, and no token is made while the member is removed.
         return Change(
@@ -50,17 +56,16 @@ extension TokenRecord {
     }
 
     /// Makes a new token with the same name. This one stays valid for `overlapSeconds`. If it expires, the new one has
-    /// the same lifetime.
+    /// the same lifetime, or the same expiry if its holder rotates it.
     func rotated(
-        to material: TokenMaterial, overlapSeconds: Int64, of member: Member, by administrator: Administrator,
-        at now: Timestamp
+        to material: TokenMaterial, overlapSeconds: Int64, of member: Member, _ call: AdminCall, at now: Timestamp
     ) throws(AdminProblem) -> Change<TokenRecord> {
-        try administrator.checkTokens(of: member)
+        try call.administrator.checkTokens(of: member)
         try member.checkNotRemoved()
         try checkValid(at: now)
-        let record = TokenRecord(
-            id: material.id, member: self.member, name: name, digest: material.digest, hint: material.token.hint,
-            createdAt: now, expiresAt: successorExpiry(at: now))
+        let limits = [call.isFrom(member.id) ? expiresAt : successorExpiry(at: now), call.expiryLimit(for: member.id)]
+        let record = try TokenRecord(
+            material, named: name, for: member, until: limits.compactMap(\.self).min(), call, at: now)
         let old = replaced(by: material.id, overlapSeconds: overlapSeconds, at: now)
         var change = Change(
             "token.rotate", record, of: member.tenant, writes: [.insert(.token(record)), .replace(.token(old))],
@@ -86,6 +91,17 @@ extension TokenRecord {
         var record = self
         record.revokedAt = now
         return record
+    }
+
+    private init(
+        _ material: TokenMaterial, named name: String, for member: Member, until expiry: Timestamp?, _ call: AdminCall,
+        at now: Timestamp
+    ) throws(AdminProblem) {
+        self.init(
+            id: material.id, member: member.id, name: name, digest: material.digest, hint: material.token.hint,
+            createdAt: now, expiresAt: expiry)
+        creator = call.administrator.text
+        sponsors = try call.sponsors(ofTokenFor: member.id)
     }
 
     private func checkValid(at now: Timestamp) throws(AdminProblem) {

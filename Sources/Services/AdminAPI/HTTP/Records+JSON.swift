@@ -68,6 +68,7 @@ extension TokenRecord {
             "id": .string(id.text), "member": .string(member.text), "name": .string(name), "hint": .string(hint),
             "status": .string(status(at: now)), "created_at": .time(createdAt), "expires_at": .time(expiresAt),
             "revoked_at": .time(revokedAt), "replaced_by": .optional(replacedBy?.text), "version": .integer(version),
+            "created_by": .optional(creator), "sponsors": .array(sponsors.map { .string($0.text) }),
         ]
     }
 }

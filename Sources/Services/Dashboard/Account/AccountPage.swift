@@ -11,6 +11,7 @@ struct AccountPage: DashboardPage {
     var studios: [Tenant] = []
     var sessions: [Ticket] = []
     var tokens: [TokenRecord] = []
+    var origins: [String: String] = [:]
 
     static let path = "/account"
 
@@ -19,6 +20,7 @@ struct AccountPage: DashboardPage {
         var page = Self(state: context.state, sendsMail: accounts.sendsMail)
         if case .member(let id, _, _) = context.state.administrator {
             page.tokens = try await context.validTokens(of: id)
+            page.origins = await context.origins(of: page.tokens)
         }
         if let session = context.state.session {
             page.studios = try await accounts.tenants(of: session)
@@ -60,7 +62,7 @@ struct AccountPage: DashboardPage {
             """
             <header class="field"><div class="wide"><h1 class="say">Your <strong>account</strong></h1>
             <p class="also">Signed in as <bdi>\(state.email ?? "the operator")</bdi>.</p></div></header>
-            <div class="wide page">\(sections)\(isOperator ? nil : tokenList(tokens, to: Self.path))</div>\(confirmation)
+            <div class="wide page">\(sections)\(isOperator ? nil : tokenList(tokens, origins: origins, to: Self.path))</div>\(confirmation)
             """)
     }
 

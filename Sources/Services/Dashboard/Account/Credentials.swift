@@ -19,6 +19,11 @@ extension RequestContext {
         }.items
     }
 
+    /// The names of the tokens' creators and sponsors.
+    func origins(of tokens: [TokenRecord]) async -> [String: String] {
+        await names(of: tokens.compactMap(\.creator) + tokens.flatMap(\.sponsors).map(\.text))
+    }
+
     /// Revokes the token that the form names.
     func revokeToken() async throws {
         guard let id = form["token"].flatMap({ TokenID($0) }) else { throw AdminProblem.notFound }
@@ -53,13 +58,18 @@ extension View {
         return credentialList("Sessions", ("Device", "Signed in", "Last active"), rows, all)
     }
 
-    func tokenList(_ tokens: [TokenRecord], to address: String) -> HTML {
+    func tokenList(_ tokens: [TokenRecord], origins: [String: String], to address: String) -> HTML {
         let rows: [HTML] = tokens.map { token in
-            """
-            <tr><th scope="row"><strong><bdi>\(token.name)</bdi></strong><small>\(token.hint)</small></th>\
-            <td class="extra">\(Words.whenPast(token.createdAt, now))</td><td data-label="Expires">\(token.expiresAt.map(Words.date) ?? "never")</td>\
-            <td class="act"><a class="quiet" href="#revoke-\(token.id.text)">Revoke<span class="unseen"> \(token.name)</span></a></td></tr>
-            """
+            let creator = token.creator.map { origins[$0] ?? ($0 == "operator" ? "the operator" : $0) }
+            let sponsors = token.sponsors.map { origins[$0.text] ?? $0.text }.joined(separator: ", ")
+            let origin: HTML? = creator.map { "<small>Created by <bdi>\($0)</bdi></small>" }
+            let dependence: HTML? =
+                sponsors.isEmpty ? nil : "<small>Depends on the rights of <bdi>\(sponsors)</bdi></small>"
+            return """
+                <tr><th scope="row"><strong><bdi>\(token.name)</bdi></strong><small>\(token.hint)</small>\(origin)\(dependence)</th>\
+                <td class="extra">\(Words.whenPast(token.createdAt, now))</td><td data-label="Expires">\(token.expiresAt.map(Words.date) ?? "never")</td>\
+                <td class="act"><a class="quiet" href="#revoke-\(token.id.text)">Revoke<span class="unseen"> \(token.name)</span></a></td></tr>
+                """
         }
         let dialogs: [HTML] = tokens.map { token in
             dialog(

@@ -11,6 +11,7 @@ struct MemberPage: DashboardPage {
     let account: UserAccount?
     let sessions: [Ticket]
     let tokens: [TokenRecord]
+    let origins: [String: String]
     var recovery: IssuedLink?
 
     static func load(_ context: RequestContext) async throws -> any View { try await read(context) }
@@ -21,7 +22,10 @@ struct MemberPage: DashboardPage {
         let tokens = try await context.validTokens(of: member.id)
         let account = try await accounts.account(of: member.id, call)
         let sessions = try await accounts.sessions(of: member.id, call)
-        return Self(state: context.state, member: member, account: account, sessions: sessions, tokens: tokens)
+        let origins = await context.origins(of: tokens)
+        return Self(
+            state: context.state, member: member, account: account, sessions: sessions, tokens: tokens, origins: origins
+        )
     }
 
     static func submit(_ context: RequestContext) async throws -> Response {
@@ -53,7 +57,7 @@ struct MemberPage: DashboardPage {
             <p class="also"><bdi>\(member.email)</bdi> has the \(member.role.rawValue) role. \(status)</p></div></header>
             <div class="wide page">\(recovery.flatMap { shown($0) })
             \(account == nil ? nil : sessionList(sessions, to: address, endAll: "End all sessions"))
-            \(tokenList(tokens, to: address))\(recoveryForm(to: address))
+            \(tokenList(tokens, origins: origins, to: address))\(recoveryForm(to: address))
             <p><a href="\(home)/members">All members</a></p></div>\(credentialToast)
             """)
     }

@@ -12,10 +12,14 @@ struct MembersPage: DashboardPage {
     let listing: AdminPage<Member>
     let sendsMail: Bool
     var invitations: [Ticket] = []
+    var sponsorships: Sponsorships?
+    /// The token that the user signed in with.
+    var ownToken: TokenID?
     /// A token or a link that was just created. The response itself shows it, since nothing stores it for a redirect.
     var fresh: HTML?
 
     private static let memberCountMax = 100
+    private static let namedTokenCountMax = 10
     private static let tokenName = "dashboard"
 
     /// The members of the project's tenant. With `after`, the rest of the list.
@@ -30,6 +34,8 @@ struct MembersPage: DashboardPage {
         var page = Self(state: context.state, after: after, listing: listing, sendsMail: accounts.sendsMail)
         if context.may(.manage) {
             page.invitations = try await accounts.invitations(of: context.project.tenant, context.call)
+            page.sponsorships = try await context.admin.sponsorships(in: context.project.tenant, context.call)
+            page.ownToken = context.call.token?.id
         }
         return page
     }
@@ -129,8 +135,15 @@ struct MembersPage: DashboardPage {
         let name: HTML = "<bdi>\(member.email)</bdi>"
         let isOwn = member.email == state.email
         let warning: HTML? = isOwn ? "<p>This is you. You can’t take back a role that you give up.</p>" : nil
+        let losses: [HTML] = roles.filter { $0 != member.role }.compactMap { role in
+            endingTokens(when: member, becomes: role).map { "<p>The \(role.rawValue) role ends \($0).</p>" }
+        }
+        let sponsored: HTML? = endingTokens(when: member, becomes: nil).map {
+            "<p>This also ends \($0). Create replacements first.</p>"
+        }
         let role = dialog(
-            "role", on: field, to: address, "What may \(name) do?", "\(choice(among: roles, member.role))\(warning)",
+            "role", on: field, to: address, "What may \(name) do?",
+            "\(choice(among: roles, member.role))\(losses)\(warning)",
             "Change the role")
         let token = dialog(
             "token", on: field, to: address, "Make a token for \(name)?",
@@ -141,9 +154,21 @@ struct MembersPage: DashboardPage {
             "Make a token")
         let removal = dialog(
             "remove", on: field, to: address, "Remove \(name)?",
-            "<p>\(isOwn ? "This is you. You are" : "They are") signed out at once, and all \(isOwn ? "your" : "their") tokens end. Keys stay valid.</p>",
+            "<p>\(isOwn ? "This is you. You are" : "They are") signed out at once, and all \(isOwn ? "your" : "their") tokens end. Keys, and members whom \(isOwn ? "you" : "they") added, stay.</p>\(sponsored)",
             "Remove the member", kind: "danger first")
         return "\(role)\(token)\(removal)"
+    }
+
+    /// Nil if the change ends no sponsored token.
+    private func endingTokens(when member: Member, becomes role: Member.Role?) -> HTML? {
+        let ending = sponsorships?.tokensEnding(when: member.id, becomes: role) ?? []
+        if ending.isEmpty { return nil }
+        let named = ending.prefix(Self.namedTokenCountMax).map { "“\($0.token.name)” of \($0.holder.email)" }
+        let more = ending.count > named.count ? " and \(ending.count - named.count) more" : ""
+        let own: HTML? =
+            ending.contains { $0.token.id == ownToken } ? ". <strong>You are signed in with one of them</strong>" : nil
+        return
+            "\(Words.count(ending.count, "token")) that one member created for another: <bdi>\(named.joined(separator: ", "))</bdi>\(more)\(own)"
     }
 
     // MARK: Changing
@@ -176,9 +201,11 @@ struct MembersPage: DashboardPage {
             throw AdminProblem(.invalidFields, "Choose when the token expires.")
         }
         let new = NewToken(name: tokenName, expiresAt: days.map { context.now.advanced(by: .seconds($0 * 86400)) })
-        let token = try await context.admin.createToken(new, for: member.id, context.call).token
+        let fresh = try await context.admin.createToken(new, for: member.id, context.call)
+        let expiry = fresh.record.expiresAt.map { " It expires on \(Words.date($0))." } ?? ""
         var page = try await read(context)
-        page.fresh = page.shownOnce(token.text, "The token of <bdi>\(member.email)</bdi>", "Copy it now.")
+        page.fresh = page.shownOnce(
+            fresh.token.text, "The token of <bdi>\(member.email)</bdi>", "Copy it now.\(expiry)")
         return .page(page.render(), status: 201)
     }
 

@@ -27,7 +27,7 @@ enum SignInPage {
         let form = visit.form
         if form.has("token") {
             let token = form["token"]?.split(whereSeparator: \.isWhitespace).joined() ?? ""
-            guard try await visit.owner(ofToken: token) != nil else {
+            guard try await visit.caller(withToken: token) != nil else {
                 throw AdminProblem(.forbidden, "This token isn’t valid. It may have been replaced or revoked.")
             }
             return try await visit.welcome(token: token)

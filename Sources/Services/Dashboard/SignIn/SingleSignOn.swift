@@ -24,8 +24,10 @@ enum SingleSignOn {
     static func start(_ visit: Visit) async throws -> Response {
         guard let provider = visit.settings.singleSignOn else { throw AdminProblem.notFound }
         let invitation = visit.query["invitation"]
-        // The provider may not ask anything, so a link on another site could accept an invitation unnoticed.
-        if invitation != nil, visit.request.headers[.secFetchSite] ?? "same-origin" != "same-origin" {
+        // The provider may not ask anything, so a link on another site could replace the session or accept an
+        // invitation unnoticed. A bookmark may start a plain sign-in.
+        let site = visit.request.headers[.secFetchSite] ?? "same-origin"
+        if site != "same-origin", site != "none" || invitation != nil {
             return .redirect(to: origin(visit.query))
         }
         let secret = base64URL(visit.settings.random(32))

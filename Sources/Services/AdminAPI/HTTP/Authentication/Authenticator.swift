@@ -25,12 +25,14 @@ final class Authenticator: Sendable {
         guard let sent = try sentToken(request) else {
             throw AdminProblem(.missingToken, "Send a token as Authorization: Bearer.")
         }
-        guard let administrator = try await administration.owner(ofToken: sent, operator: token) else {
+        guard var call = try await administration.authenticate(sent, operator: token) else {
             try noteFailure(context)
             throw AdminProblem(
                 .invalidToken, "It is neither this node's operator token nor a valid token of a member.")
         }
-        return AdminCall(administrator, requestID: context.requestID, version: try version(request))
+        call.requestID = context.requestID
+        call.version = try version(request)
+        return call
     }
 
     /// Throws if the address has sent too many wrong tokens.

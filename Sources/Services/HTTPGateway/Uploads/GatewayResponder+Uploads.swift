@@ -24,7 +24,7 @@ extension GatewayResponder {
     func bulk(_ inquiry: Inquiry, _ query: Query) async throws -> Response {
         let name = try idempotencyKey(inquiry.request.headers)
         try inspect(idempotencyKey: name, of: inquiry)
-        let firstLine = try query.integer(.fromLine, in: 1...Int.max) ?? 1
+        let firstLine = try query.integer(.fromLine, in: UploadReader.firstLines) ?? 1
         try check(inquiry.request, types: ["application/x-ndjson", "text/csv"])
         let options = try tableOptions(inquiry.request, query)
         if inquiry.access.caller.mustSign {

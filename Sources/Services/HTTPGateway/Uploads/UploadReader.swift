@@ -8,6 +8,9 @@ import Sheets
 ///
 /// A "line" is one submission in any layout: in an array, the elements are numbered.
 struct UploadReader {
+    /// The numbers that the first line may have. No upload is long enough to count from one of them to `Int.max`.
+    static let firstLines = 1...9_000_000_000_000_000_000
+
     private let lineByteCountMax: Int
     private let partLineCountMax: Int
     private let partByteCountMax: Int

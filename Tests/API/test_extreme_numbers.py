@@ -1,0 +1,27 @@
+"""Numbers at the ends of their types are refused or handled, and never stop the node."""
+
+import contextlib
+import http.client
+import json
+
+from restartable import NodeTest
+from stage import PATIENCE, Document
+
+NDJSON = "application/x-ndjson"
+
+
+class Uploads(NodeTest):
+    def upload(self, first_line: int, body: str, accept: str) -> Document:
+        """Returns the last line of the response."""
+        with contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.node.port, timeout=PATIENCE)) as client:
+            headers = {"X-Api-Key": self.node.key, "Content-Type": NDJSON, "Accept": accept}
+            client.request("POST", f"/v1/scores/bulk?from_line={first_line}", body, headers)
+            return dict(json.loads(client.getresponse().read().splitlines()[-1]))
+
+    def test_the_first_line_leaves_room_for_the_lines_that_follow(self) -> None:
+        self.create("lines")
+        body, highest = '{"leaderboard":"lines","user":"ann","score":1}\nx\n', 9 * 10**18
+        for accept in ("application/json", NDJSON):
+            self.assertEqual([error["line"] for error in self.upload(highest, body, accept)["errors"]], [highest + 1])
+            for line in (2**63 - 1, highest + 1):
+                self.assertEqual(self.upload(line, body, accept)["code"], "invalid_parameter")

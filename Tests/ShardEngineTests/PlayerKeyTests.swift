@@ -15,6 +15,8 @@ struct PlayerKeyTests {
 
         var ofProject: [String: Receipt] = [:]
         var ofPlayers: [[String]: Receipt] = [:]
+        /// The project's keys that a player has taken, and that the server can take over.
+        private var shared: Set<String> = []
         private var totals: [String: Int64] = [:]
 
         /// Nil if the key was used for another score.
@@ -25,11 +27,14 @@ struct PlayerKeyTests {
             for case let known? in [ofProject[key], own] where known.user == user && known.points == points {
                 return (known.total, true)
             }
-            if own != nil { return nil }
+            if own != nil, isFromPlayer || !shared.contains(key) { return nil }
             let total = totals[user, default: 0] + points
             totals[user] = total
             if isFromPlayer { ofPlayers[[user, key]] = (user, points, total) }
-            if ofProject[key] == nil, !isFromPlayer || user.first != "_" { ofProject[key] = (user, points, total) }
+            if !isFromPlayer || ofProject[key] == nil && user.first != "_" {
+                ofProject[key] = (user, points, total)
+                if isFromPlayer { shared.insert(key) } else { shared.remove(key) }
+            }
             return (total, false)
         }
     }
@@ -74,6 +79,42 @@ struct PlayerKeyTests {
             try #require(try receipt(Array(key.utf8), harness) == twin.ofProject[key].map { .integer($0.total) })
         }
         #expect(try harness.replayed().stateHash() == harness.stateHash())
+    }
+
+    /// The state of `Shard.fingerprint` before the score, which a player can compute.
+    private func fingerprintBeforeScore(of user: String) -> UInt64 {
+        [Examples.key.id, user, "", ""].reduce(0x9E37_79B9_7F4A_7C15) { state, text in
+            let word = state ^ Array(text.utf8).withUnsafeBytes { checksum(ofBuffer: $0) }
+            let (high, low) = word.multipliedFullWidth(by: 0xA076_1D64_78BD_642F)
+            return high ^ low ^ word
+        }
+    }
+
+    @Test("A forged fingerprint doesn't pass for the score of somebody else", arguments: [false, true], [0, 100])
+    func forged(isFromPlayer: Bool, earlierCount: Int) throws {
+        let harness = Examples.harness(Self.sum)
+        for number in 0..<earlierCount { _ = try send(1, of: "bob", key: "b\(number)", isFromPlayer: false, harness) }
+        let points = Int64(bitPattern: 7 ^ fingerprintBeforeScore(of: "ann") ^ fingerprintBeforeScore(of: "eve"))
+        let fingerprints = [("ann", 7), ("eve", points)].map { user, points in
+            let batch = SubmissionBatch([Entrant(user: user, score: [.integer(points)])])
+            return batch.bytes.withUnsafeBytes { harness.shard.fingerprint(of: batch.submissions[0], in: $0) }
+        }
+        try #require(fingerprints[0] == fingerprints[1])
+        _ = try send(points, of: "eve", key: "k", isFromPlayer: true, harness)
+        for isRetry in [false, true] {
+            let outcome = try send(7, of: "ann", key: "k", isFromPlayer: isFromPlayer, harness)
+            #expect(outcome.score.value(0) == .integer(7) && outcome.isReplay == isRetry)
+        }
+    }
+
+    @Test("A player's score doesn't make the server's forgotten key look remembered")
+    func forgotten() throws {
+        let harness = Examples.harness(Self.sum)
+        _ = try send(1, of: "eve", key: "k", isFromPlayer: true, harness)
+        let verdicts = try [Array("k".utf8), PlayerScope.key("k".utf8, of: "eve".utf8)].map {
+            try harness.shard.mayRepeat($0, sentAgo: .seconds(2 * 86_400), to: Examples.key, now: harness.now)
+        }
+        #expect(verdicts == [false, true])
     }
 
     @Test("A key that a player shares with the server is stored once")

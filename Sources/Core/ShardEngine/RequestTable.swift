@@ -38,6 +38,10 @@ struct RequestTable: ~Copyable {
     private var table = SlotTable()
     /// Number of outcomes that were replaced by a later one with the same key.
     private var voidCount = 0
+    /// The place of the newest outcome.
+    private var lastPlace: Place?
+    /// For the slots of keys that a player shares with the project, that player. Not stored: `add` finds it out.
+    private var sharers: [UInt32: UInt64] = [:]
     /// A Bloom filter, sized for the few keys that stay here when the archive takes over.
     private var filter = InlineArray<32, UInt64>(repeating: 0)
 
@@ -71,6 +75,11 @@ struct RequestTable: ~Copyable {
         guard let slot = slot(of: key, hash: Self.hash(key)) else { return nil }
         let answer = record(at: places[Int(slot)]).answer
         return now < answer.time.advanced(by: horizon) ? answer : nil
+    }
+
+    /// The `KeyDigests.player` of the player whose score has a key of the project. 0 if it is an API key's.
+    func player(sharing key: [UInt8]) -> UInt64 {
+        slot(of: key, hash: Self.hash(key)).flatMap { sharers[$0] } ?? 0
     }
 
     /// No outcome from after this time was forgotten.
@@ -179,6 +188,10 @@ struct RequestTable: ~Copyable {
         let place = Place(block: firstBlock + blocks.count - 1, offset: offset)
         if Int(slot) == places.count { places.append(place) } else { places[Int(slot)] = place }
         record(at: place).write(answer, key, slot, time)
+        if let lastPlace, let player = record(at: lastPlace).player(sharingWith: record(at: place)) {
+            sharers[slot] = player
+        }
+        lastPlace = place
         while !table.insert(slot, hash: hash) {
             let slots = table.slots(inSegmentOf: hash)
             var hashes: [UInt64] = []
@@ -191,6 +204,7 @@ struct RequestTable: ~Copyable {
     private mutating func release(_ slot: UInt32, hash: UInt64) {
         table.remove(slot, hash: hash)
         freeSlots.append(slot)
+        sharers[slot] = nil
         count -= 1
     }
 
@@ -309,6 +323,18 @@ private struct Record {
 
     var answer: RequestTable.Answer {
         RequestTable.Answer(fingerprint: fingerprint, leaderboard: leaderboard, outcome: Array(outcome), time: time)
+    }
+
+    /// A shared key is stored twice in a row, with the same answer: first with the player's scope, and then without.
+    func player(sharingWith next: Record) -> UInt64? {
+        guard fingerprint == next.fingerprint, keyByteCount == next.keyByteCount + PlayerScope.separatorIndex + 1,
+            answer == next.answer, let projectEnd = key.firstIndex(of: 0)
+        else { return nil }
+        let scoped = UnsafeRawBufferPointer(rebasing: key[(projectEnd + 1)...])
+        guard PlayerScope.isScoped(scoped),
+            next.key.elementsEqual(Array(key[...projectEnd]) + scoped[(PlayerScope.separatorIndex + 1)...])
+        else { return nil }
+        return RequestDigester.player(of: scoped)
     }
 
     func write(_ answer: RequestTable.Answer, _ key: [UInt8], _ slot: UInt32, _ time: Timestamp) {

@@ -8,6 +8,8 @@ struct KnownRequest {
     /// The leaderboard that took the score. For an archived key, nil unless it is the one that was asked.
     let leaderboard: UInt32?
     let outcome: [UInt8]
+    /// The `KeyDigests.player` of the player who shares the key with the project, or 0.
+    let player: UInt64
     /// The windows that the outcome refers to. Nil for those of the current definition.
     var windows: [String]?
 }
@@ -19,11 +21,15 @@ extension Shard {
         -> SubmissionOutcome
     {
         let leaderboard = try resident(key, at: now)
-        // After a replay, the draft is the one that took the score.
-        guard let known = try knownRequest(requestKey, in: leaderboard, at: now),
-            [leaderboard.number, numbers[key.draft]].contains(known.leaderboard), let outcome = try outcome(of: known)
+        guard let known = try knownRequest(requestKey, in: leaderboard, at: now), took(known, leaderboard),
+            let outcome = try outcome(of: known)
         else { throw .objection(.unknownReceipt) }
         return outcome
+    }
+
+    /// Whether the score went to this leaderboard. After a replay, its draft is the one that took it.
+    func took(_ known: KnownRequest, _ leaderboard: Leaderboard) -> Bool {
+        [leaderboard.number, numbers[leaderboard.key.draft]].contains(known.leaderboard)
     }
 
     private func knownRequest(_ key: [UInt8], in leaderboard: Leaderboard, at now: Timestamp) throws(Refusal)
@@ -42,14 +48,14 @@ extension Shard {
             KnownRequest(
                 fingerprint: $0.fingerprint, time: $0.time,
                 leaderboard: leaderboard.isSame(as: $0.origin) ? leaderboard.number : nil, outcome: $0.outcome,
-                windows: $0.origin.windows)
+                player: $0.player, windows: $0.origin.windows)
         }
-        guard archived?.leaderboard == nil, requests.count > 0,
-            let answer = requests.answer(to: requestName(key, project: leaderboard.key.project), at: now)
-        else { return archived }
+        guard archived?.leaderboard == nil, requests.count > 0 else { return archived }
+        let name = requestName(key, project: leaderboard.key.project)
+        guard let answer = requests.answer(to: name, at: now) else { return archived }
         return KnownRequest(
-            fingerprint: answer.fingerprint, time: answer.time, leaderboard: answer.leaderboard, outcome: answer.outcome
-        )
+            fingerprint: answer.fingerprint, time: answer.time, leaderboard: answer.leaderboard,
+            outcome: answer.outcome, player: requests.player(sharing: name))
     }
 
     /// False also if that isn't known without reading from disk.
@@ -86,7 +92,10 @@ extension Shard {
     ) throws(Refusal) -> Bool {
         let leaderboard = try resident(key, at: now)
         guard isOverriding || leaderboard.form.isTournament || leaderboard.form.hasSums else { return true }
-        let sent = try knownRequest(requestKey, in: leaderboard, at: now)?.time ?? now.advanced(by: .zero - age)
+        var known = try knownRequest(requestKey, in: leaderboard, at: now)
+        // A player may have sent the server's key after the server's own score was forgotten.
+        if known?.player != 0, !PlayerScope.isScoped(requestKey) { known = nil }
+        let sent = known?.time ?? now.advanced(by: .zero - age)
         // The margin is for the request's way here, and for the submission that follows this question.
         let earliest = sent.advanced(by: .seconds(-2))
         let incompleteUntil = archive.projects[key.project]?.incompleteUntil ?? now

@@ -63,12 +63,19 @@ struct RequestDigester: ~Copyable {
         let start = PlayerScope.separatorIndex + 1
         guard key.count >= start, key[start - 1] == separator else { return KeyDigests(sent: digest(of: key)) }
         let sent = digest(of: UnsafeRawBufferPointer(rebasing: key[start...]))
-        // The scope is a digest already, so its bits only need to be spread.
-        let scope = ContentHasher.hash(of: UnsafeRawBufferPointer(rebasing: key[..<(start - 1)]))
+        let scope = Self.hash(ofScope: key)
         let group = ChainHash(low: sent.group.low ^ scope.low, high: sent.group.high ^ scope.high)
         return KeyDigests(
             sent: sent, scoped: RequestDigest(group: group, element: sent.element, isScoped: true),
             player: max(scope.high, 1))
+    }
+
+    /// The same as `KeyDigests.player`, for a key that begins with a player's scope.
+    static func player(of key: UnsafeRawBufferPointer) -> UInt64 { max(hash(ofScope: key).high, 1) }
+
+    /// The scope is a digest already, so its bits only need to be spread.
+    private static func hash(ofScope key: UnsafeRawBufferPointer) -> ContentHash {
+        ContentHasher.hash(of: UnsafeRawBufferPointer(rebasing: key[..<PlayerScope.separatorIndex]))
     }
 
     mutating func digest(of key: UnsafeRawBufferPointer) -> RequestDigest {

@@ -99,7 +99,9 @@ extension Shard {
             found = try found.filter { $0.player == digests.player } + receipts(of: scoped, in: archived)
         }
         if found.isEmpty { return nil }
-        found = found.filter { now < $0.time.advanced(by: settings.requestHorizon) }.sorted { $0.time < $1.time }
+        found = found.filter { now < $0.time.advanced(by: settings.requestHorizon) }
+        // Within a millisecond, the server's receipt is the later one: a player shares only unused keys.
+        found.sort { ($0.time, $1.player) < ($1.time, $0.player) }
         // A partial restore has rolled these scores back, so they count when they are sent again.
         let absences = leaderboard.absences
         found.removeAll { absences.include($0.time) && leaderboard.isSame(as: $0.origin) }

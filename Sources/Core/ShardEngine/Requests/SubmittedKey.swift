@@ -31,9 +31,11 @@ extension Shard {
         if mayBeKnown, passage.isChecked {
             // Older nodes remember a player's keys among the project's, so a retry may be known in either form.
             let other = usesCurrentLog ? sent : own
-            if isFromPlayer { key.use = try use(of: other, key.fingerprint, in: leaderboard, at: now, &earlier) }
+            if isFromPlayer {
+                key.use = try use(of: other, by: user, key.fingerprint, in: leaderboard, at: now, &earlier)
+            }
             if key.use != .retry {
-                key.use = try use(of: key.logged, key.fingerprint, in: leaderboard, at: now, &earlier)
+                key.use = try use(of: key.logged, by: user, key.fingerprint, in: leaderboard, at: now, &earlier)
             }
         }
         if let scoped, key.use == .first, usesCurrentLog, PlayerScope.sharesWithServer(user),
@@ -45,10 +47,19 @@ extension Shard {
     }
 
     private func use(
-        of key: UnsafeRawBufferPointer, _ fingerprint: UInt64, in leaderboard: Leaderboard, at now: Timestamp,
+        of key: UnsafeRawBufferPointer, by user: UnsafeRawBufferPointer, _ fingerprint: UInt64,
+        in leaderboard: Leaderboard, at now: Timestamp,
         _ earlier: inout SubmissionOutcome
     ) throws(Refusal) -> SubmittedKey.Use {
         guard let known = try knownRequest(key, in: leaderboard, at: now) else { return .first }
+        if known.player != 0, !PlayerScope.isScoped(key) {
+            // A player shares a key only so that their score can be resent. Any other score finds the key unused. The player
+            // and the leaderboard are compared as well, because a fingerprint can be forged.
+            let player = PlayerScope.key([], of: user).withUnsafeBytes { RequestDigester.player(of: $0) }
+            guard known.fingerprint == fingerprint, known.player == player, took(known, leaderboard) else {
+                return .first
+            }
+        }
         guard known.fingerprint == fingerprint else { return .reuse }
         guard let outcome = try outcome(of: known) else { return .first }
         earlier = outcome

@@ -21,6 +21,10 @@ package enum PlayerScope {
         }
     }
 
+    package static func isScoped(_ key: some Collection<UInt8>) -> Bool {
+        key.dropFirst(separatorIndex).first == separator
+    }
+
     package static let separator: UInt8 = 0x20
     /// Where a stored key has its space.
     package static let separatorIndex = 16

@@ -22,12 +22,16 @@ package struct AtomicSubmission {
 
     package static let countMax = 100
     package static let leaderboardCountMax = 16
+    /// Begins a key that replaces another. Clients' keys have no control characters, and those of signatures begin with 1.
+    private static let replacementMark: UInt8 = 2
 
-    private let batch: SubmissionBatch
+    private var batch: SubmissionBatch
     private let service: any LeaderboardService
     private let clock: any NodeClock
     private var shares: [Share]
     private var answers: [Int: SubmissionAnswer] = [:]
+    /// Set if an attempt finds that some scores are remembered and others aren't.
+    private var isPartlyRepeated = false
 
     /// Precondition: the batch isn't empty, and has no user twice for one leaderboard.
     package init(_ batch: SubmissionBatch, project: String, to service: any LeaderboardService, clock: any NodeClock) {
@@ -42,6 +46,42 @@ package struct AtomicSubmission {
 
     /// Returns an answer for each submission.
     package mutating func run() async throws(Failure) -> [SubmissionAnswer] {
+        while true {
+            do throws(Failure) {
+                try await attemptWithDecider()
+                return batch.submissions.indices.compactMap { answers[$0] }
+            } catch {
+                guard isPartlyRepeated, try await avoidKeysOfPlayers() else { throw error }
+            }
+        }
+    }
+
+    /// A player may have sent their own score first, with the key that the server gives it. That must not stop the
+    /// server's transaction, so such scores get keys that no client can send. Returns false if the server itself used a key.
+    private mutating func avoidKeysOfPlayers() async throws(Failure) -> Bool {
+        if batch.isFromPlayer { return false }
+        var hasChanged = false
+        for share in shares {
+            for index in share.indices {
+                guard case .success(let outcome)? = answers[index]?.outcome, outcome.isReplay else { continue }
+                let key = Array(batch.text(batch.submissions[index].requestKey))
+                let scoped = PlayerScope.key(key, of: batch.text(batch.submissions[index].user))
+                do throws(ServiceError) {
+                    _ = try await service.answer(ReceiptQuestion(share.key, requestKey: scoped))
+                } catch {
+                    if error == .refused(.objection(.unknownReceipt)) { return false }
+                    throw Failure(error: error, index: index)
+                }
+                let replacement = batch.append([Self.replacementMark] + key)
+                batch.submissions[index].requestKey = replacement
+                hasChanged = true
+            }
+        }
+        return hasChanged
+    }
+
+    /// Attempts again if a tournament has to come last.
+    private mutating func attemptWithDecider() async throws(Failure) {
         do throws(Failure) {
             try await attempt()
         } catch {
@@ -51,10 +91,10 @@ package struct AtomicSubmission {
             shares.append(shares.remove(at: tournament))
             try await attempt()
         }
-        return batch.submissions.indices.compactMap { answers[$0] }
     }
 
     private mutating func attempt() async throws(Failure) {
+        (answers, isPartlyRepeated) = ([:], false)
         let transaction = Transaction(startedAt: clock.now(), number: clock.randomNumber())
         let (others, decider) = (Array(shares.dropLast()), shares[shares.count - 1])
         // Whether the request was carried out before. The first leaderboard tells.
@@ -95,12 +135,15 @@ package struct AtomicSubmission {
         do throws(ServiceError) { answer = try await service.apply(request) } catch {
             throw Failure(error: error, index: share.indices[0])
         }
+        take(answer, for: share)
         let isRepeated = expected ?? answer.value.contains(where: \.isReplay)
         for (index, outcome) in zip(share.indices, answer.value) {
             if let refusal = outcome.refusal { throw Failure(error: .refused(refusal), index: index) }
-            if outcome.isReplay != isRepeated { throw Failure(error: .refused(.requestKeyReused), index: index) }
+            guard outcome.isReplay == isRepeated else {
+                isPartlyRepeated = true
+                throw Failure(error: .refused(.requestKeyReused), index: index)
+            }
         }
-        take(answer, for: share)
         return isRepeated
     }
 

@@ -40,6 +40,14 @@ import Testing
         #expect(isSame(merged, try read(example.result)))
     }
 
+    @Test("A patch with as many members as a request can hold adds and removes them all", .timeLimit(.minutes(1)))
+    func mergingManyMembers() {
+        let names = (0..<100_000).map { "k\($0)" }
+        let full = JSONValue.object(names.map { JSONValue.Member($0, .string("x")) })
+        #expect(JSONValue.object([]).merged(with: full) == full)
+        #expect(full.merged(with: .object(names.map { JSONValue.Member($0, .null) })) == .object([]))
+    }
+
     /// In an object the order of members doesn't matter.
     private func isSame(_ value: JSONValue, _ other: JSONValue) -> Bool {
         guard case .object(let members) = value, case .object(let others) = other else { return value == other }

@@ -66,19 +66,22 @@ extension JSONValue {
     /// Applies a merge patch (RFC 7396): members replace those of the same name, null removes them.
     package func merged(with patch: JSONValue) -> JSONValue {
         guard case .object(let changes) = patch else { return patch }
-        var members: [Member] = []
+        var members: [Member?] = []
         if case .object(let own) = self { members = own }
+        // A patch may have 100,000 members, so searching for each would take minutes.
+        var places: [String: Int] = [:]
+        for case (let index, let member?) in members.enumerated().reversed() { places[member.name] = index }
         for change in changes {
-            let index = members.firstIndex { $0.name == change.name }
-            switch (change.value, index) {
-            case (.null, let index?): members.remove(at: index)
-            case (.null, nil): break
-            case (let value, let index?): members[index].value = members[index].value.merged(with: value)
-            case (let value, nil):
-                members.append(Member(change.name, JSONValue.null.merged(with: value)))
+            if change.value == .null {
+                if let index = places.removeValue(forKey: change.name) { members[index] = nil }
+            } else if let index = places[change.name], let old = members[index] {
+                members[index] = Member(old.name, old.value.merged(with: change.value))
+            } else {
+                places[change.name] = members.count
+                members.append(Member(change.name, JSONValue.null.merged(with: change.value)))
             }
         }
-        return .object(members)
+        return .object(members.compactMap { $0 })
     }
 }
 

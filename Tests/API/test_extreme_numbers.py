@@ -25,3 +25,12 @@ class Uploads(NodeTest):
             self.assertEqual([error["line"] for error in self.upload(highest, body, accept)["errors"]], [highest + 1])
             for line in (2**63 - 1, highest + 1):
                 self.assertEqual(self.upload(line, body, accept)["code"], "invalid_parameter")
+
+
+class Cursors(NodeTest):
+    def test_a_list_goes_on_after_the_longest_name(self) -> None:
+        for escaped_byte in ("%1Ae8", "%1Ae9"):
+            self.assertNotIn("code", self.node.ask("PUT", f"/v1/hidden/{escaped_byte * 255}"))
+        first = self.node.ask("GET", "/v1/hidden?limit=1")
+        second = self.node.ask("GET", f"/v1/hidden?limit=1&cursor={first['next']}")
+        self.assertEqual([first.get("users"), second.get("users")], [["\x1ae8" * 255], ["\x1ae9" * 255]], second)

@@ -29,6 +29,9 @@ struct Cursor {
 /// list's name. Texts follow a byte with their length, numbers are 8 bytes big-endian. Keys of sorted sets may be
 /// longer than 255 bytes: their kind has two bytes for the length, big-endian.
 extension Cursor {
+    /// Enough for a user's name in which every byte is escaped.
+    private static let textByteCountMax = 2048
+
     func encoded(for list: String) -> String {
         var bytes: [UInt8] = []
         bytes.reserveCapacity(64)
@@ -49,7 +52,9 @@ extension Cursor {
 
     init(_ text: String, for list: String) throws(Problem) {
         let wrong = Problem(.invalidCursor, at: "cursor", "The cursor doesn't belong to this list.")
-        guard text.utf8.count <= 1024, let bytes = bytes(ofBase64URL: text), bytes.count > 8 else { throw wrong }
+        guard text.utf8.count <= Self.textByteCountMax, let bytes = bytes(ofBase64URL: text), bytes.count > 8 else {
+            throw wrong
+        }
         let content = Array(bytes.dropLast(8))
         let checksum = bytes.withUnsafeBytes { $0.loadUnaligned(fromByteOffset: content.count, as: UInt64.self) }
         guard checksum == Cursor.checksum(content, list) else { throw wrong }

@@ -82,7 +82,7 @@ import Testing
         #expect(throws: Problem.self) { try Cursor(cursor.encoded(for: "list"), for: "other") }
         // A client that computes the checksum can forge any cursor, and none may do harm.
         let far = try Cursor(Cursor(.backward(offset: Int.max)).encoded(for: "l"), for: "l")
-        #expect(far.place == .backward(offset: .max))
+        #expect(far.place == .backward(offset: Int(UInt32.max)))
         let id = try Cursor(Cursor(.after("career")).encoded(for: "l"), for: "l")
         #expect(id.place == .after("career"))
     }

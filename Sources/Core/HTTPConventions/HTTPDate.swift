@@ -47,7 +47,7 @@ package struct HTTPDate {
 extension HTTPDate {
     /// The time that `Retry-After` names, in seconds or as a date.
     package static func time(retryAfter text: String, at now: Timestamp) -> Timestamp? {
-        if let seconds = Int64(text), 0...1_000_000 ~= seconds { return now.advanced(by: .seconds(seconds)) }
+        if let seconds = ClientNumber.integer(text, in: 0...1_000_000) { return now.advanced(by: .seconds(seconds)) }
         return time(text)
     }
 }

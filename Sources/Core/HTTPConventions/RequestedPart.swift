@@ -1,3 +1,5 @@
+import Leaderboards
+
 /// The part of a document that `Range` asks for (RFC 9110, 14.2). Safari plays a film only if it gets it in parts.
 package enum RequestedPart: Hashable, Sendable {
     /// Also for several parts at once and other units than bytes, which a server may leave aside.
@@ -31,6 +33,7 @@ package enum RequestedPart: Hashable, Sendable {
     /// Nil if it isn't a number, and a number if there is one.
     private static func number(_ text: Substring) -> Int?? {
         if text.isEmpty { return .some(nil) }
-        return text.utf8.allSatisfy { $0 &- UInt8(ascii: "0") <= 9 } ? .some(Int(text) ?? .max) : nil
+        return text.utf8.allSatisfy { $0 &- UInt8(ascii: "0") <= 9 }
+            ? .some(ClientNumber.integer(text, in: ClientNumber.safeCounts) ?? ClientNumber.safeCounts.upperBound) : nil
     }
 }

@@ -1,19 +1,23 @@
+import Leaderboards
+
 /// The fields of a query or of a form (application/x-www-form-urlencoded).
 package struct Form: Sendable {
-    private var fields: [(name: String, value: String)] = []
+    /// The first value of each name. Pages look up hundreds of names in a form that may have 30,000 fields.
+    private var fields: [String: String] = [:]
 
     package init() {}
 
     package init(_ text: some StringProtocol) {
         for part in text.split(separator: "&") {
             let pair = part.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
-            fields.append((Self.decoded(pair[0]), pair.count > 1 ? Self.decoded(pair[1]) : ""))
+            let name = Self.decoded(pair[0])
+            if fields[name] == nil { fields[name] = pair.count > 1 ? Self.decoded(pair[1]) : "" }
         }
     }
 
     /// The first field of a name. Nil if it is missing or empty.
     package subscript(name: String) -> String? {
-        fields.first { $0.name == name }.flatMap { $0.value.isEmpty ? nil : $0.value }
+        fields[name].flatMap { $0.isEmpty ? nil : $0 }
     }
 
     /// The same without white space at its ends. Nil if nothing else is in it.
@@ -23,10 +27,10 @@ package struct Form: Sendable {
     }
 
     /// Whether the name occurs, even without a value.
-    package func has(_ name: String) -> Bool { fields.contains { $0.name == name } }
+    package func has(_ name: String) -> Bool { fields[name] != nil }
 
     package func integer(_ name: String, in range: ClosedRange<Int>) -> Int? {
-        self[name].flatMap { Int($0) }.flatMap { range.contains($0) ? $0 : nil }
+        ClientNumber.integer(self[name], in: range)
     }
 
     package static func decoded(_ text: some StringProtocol) -> String {

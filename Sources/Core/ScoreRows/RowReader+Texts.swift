@@ -38,7 +38,7 @@ extension RowReader {
         if user.text.hasPrefix("#"), Self.formulaErrors.contains(user.text) { return "error" }
         guard user.text.utf8.first?.isDigit == true, user.text.utf8.contains(UInt8(ascii: "+")) else { return nil }
         // Spreadsheets show up to 11 digits in full.
-        return Double(user.text.replacing(",", with: ".")) ?? 0 >= 1e11 ? "rounded number" : nil
+        return ClientNumber.decimal(user.text.replacing(",", with: "."), in: 1e11...) != nil ? "rounded number" : nil
     }
 
     func metadata(_ row: [Cell], _ map: ColumnMap) throws(ImportProblem) -> String? {

@@ -60,7 +60,9 @@ package struct EventPlace: Hashable, Comparable, Sendable, CustomStringConvertib
     }
 
     package init?(_ text: String) {
-        let parts = text.split(separator: "-", omittingEmptySubsequences: false).map { Int64($0) }
+        let parts = text.split(separator: "-", omittingEmptySubsequences: false).map {
+            ClientNumber.opaque($0, as: Int64.self)
+        }
         guard parts.count == 2, let turn = parts[0], let number = parts[1] else { return nil }
         self.init(turn: turn, number: number)
     }

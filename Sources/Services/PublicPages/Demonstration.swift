@@ -124,7 +124,9 @@ package struct Demonstration: Sendable {
         let text = file.text
         for line in text.split(whereSeparator: \.isNewline).dropFirst() {
             let cells = line.split(separator: ",")
-            guard cells.count == 5, let wins = Double(cells[4]) else { continue }
+            guard cells.count == 5, let wins = ClientNumber.decimal(cells[4], in: ClientNumber.finiteDecimals) else {
+                continue
+            }
             if seasons.last?.name != cells[0] { seasons.append((cells[0], [])) }
             seasons[seasons.count - 1].rows.append((String(cells[2]), wins))
         }

@@ -98,8 +98,7 @@ final class HTTPMessenger: Messenger {
                 HTTPDate.time(retryAfter: $0, at: clock.now())
             }
             if response.headers["X-RateLimit-Remaining"].first == "0",
-                let seconds = response.headers["X-RateLimit-Reset-After"].first.flatMap({ Double($0) }),
-                (0...3600).contains(seconds)
+                let seconds = ClientNumber.decimal(response.headers["X-RateLimit-Reset-After"].first, in: 0.0...3600.0)
             {
                 answer.limitResetsAt = clock.now().advanced(by: .milliseconds(Int(seconds * 1000) + 1))
             }

@@ -15,7 +15,7 @@ enum NumberFormat: Equatable {
         try XMLReader.read(styles) { event in
             if case .end("cellXfs", _) = event { throw XMLReader.Stop() }
             guard case .start(let name, let attributes) = event else { return }
-            let id = attributes["numFmtId"].flatMap { Int($0) } ?? 0
+            let id = ClientNumber.opaque(attributes["numFmtId"], as: Int.self) ?? 0
             switch name {
             case "numFmt": custom[id] = NumberFormat(code: attributes["formatCode"] ?? "")
             case "cellXfs": isInCellStyles = true
@@ -66,10 +66,13 @@ enum NumberFormat: Equatable {
 
     /// - Parameter epoch: the workbook's day 0, in days since 1970
     func cell(_ text: String, epoch: Int) -> Cell {
-        if case .padded(let width) = self, text.utf8.count < min(width, 16), UInt64(text) != nil {
+        if case .padded(let width) = self, text.utf8.count < min(width, 16),
+            ClientNumber.opaque(text, as: UInt64.self) != nil
+        {
             return .text(Self.pad(text, to: width))
         }
-        guard self == .date || self == .duration, let days = Double(text), abs(days) < 2_900_000 else {
+        guard self == .date || self == .duration, let days = ClientNumber.decimal(text, in: -2_900_000.0..<2_900_000.0)
+        else {
             return .serial(text, epoch: epoch)
         }
         let milliseconds = Int64((days * 86_400_000).rounded())

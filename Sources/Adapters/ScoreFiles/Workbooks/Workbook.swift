@@ -1,3 +1,4 @@
+import Leaderboards
 import ScoreRows
 
 /// One sheet of an .xlsx file: the named one, or the only visible one with scores. Formulas have the values that were saved
@@ -59,9 +60,9 @@ struct Workbook: ScoreSource {
             switch event {
             case .start("c", let attributes):
                 column = attributes["r"].flatMap(Self.column) ?? column + 1
-                (type, style) = (attributes["t"] ?? "n", attributes["s"].flatMap { Int($0) } ?? 0)
+                (type, style) = (attributes["t"] ?? "n", ClientNumber.opaque(attributes["s"], as: Int.self) ?? 0)
             case .start("row", let attributes):
-                number = max(number + 1, Int(attributes["r"].flatMap { Int32($0) } ?? 0))
+                number = max(number + 1, ClientNumber.integer(attributes["r"], in: 0...Int(Int32.max)) ?? 0)
             case .end("row", _):
                 try body(number, row)
                 (row, column, byteCount) = ([], -1, 0)

@@ -1,3 +1,4 @@
+import Leaderboards
 import ScoreRows
 
 /// What the sheets of a workbook share, and where they are. Relationship files give the path of each part.
@@ -40,7 +41,8 @@ struct WorkbookParts {
         case "b": return .text(text == "1" ? "TRUE" : "FALSE")
         case "e": return .error(text)
         case "s":
-            guard let index = Int(text), let shared = strings[index] else { throw damaged }
+            guard let index = ClientNumber.integer(text, in: ClientNumber.safeCounts), let shared = strings[index]
+            else { throw damaged }
             return .text(shared)
         default: return .text(text)
         }

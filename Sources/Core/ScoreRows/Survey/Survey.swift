@@ -34,7 +34,7 @@ struct Survey {
         for index in map.scores {
             let (point, comma) = addScore(row[cell: index], in: index, of: board)
             guard index == map.scores[0] else { continue }
-            let rank = row.text(at: map.rank).flatMap { Int($0) }
+            let rank = ClientNumber.opaque(row.text(at: map.rank), as: Int.self)
             let label = rank == nil ? Totals.Label(of: user) : nil
             if label != nil { hasLabel = true }
             if let score = point ?? comma { totals.point.add(score, label) }
@@ -59,7 +59,8 @@ struct Survey {
 
     /// The label of a row that sums up others. A row with a rank is a player's.
     func summary(_ row: [Cell], _ map: ColumnMap) -> Totals.Label? {
-        guard let label = Totals.Label(of: row[cell: map.user].text), row.text(at: map.rank).flatMap({ Int($0) }) == nil
+        guard let label = Totals.Label(of: row[cell: map.user].text),
+            ClientNumber.opaque(row.text(at: map.rank), as: Int.self) == nil
         else { return nil }
         let cell = row[cell: map.scores[0]]
         let isSummary = [(DecimalMark.point, totals.point), (.comma, totals.comma)].contains { mark, totals in

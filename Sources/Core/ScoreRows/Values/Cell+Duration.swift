@@ -10,7 +10,9 @@ extension Cell {
         else { return nil }
         let compact = text.lowercased().filter { !$0.isWhitespace }
         if compact.hasSuffix("ms") {
-            return Int64(compact.dropLast(2)).map { unit.value(.integer($0), from: .milliseconds) }
+            return ClientNumber.opaque(compact.dropLast(2), as: Int64.self).map {
+                unit.value(.integer($0), from: .milliseconds)
+            }
         }
         let clock = compact.contains(":") ? compact : Self.clock(ofPrimes: compact) ?? Self.clock(ofUnits: compact)
         return clock.flatMap((unit == .seconds ? Notation.Format.seconds : .milliseconds).value)
@@ -34,10 +36,11 @@ extension Cell {
         for (number, unit) in zip(numbers, units) {
             let whole = number.prefix(while: \.isNumber)
             fraction = number[whole.endIndex...]
-            guard let size = secondsPerUnit[unit], size < previous, let count = Int32(whole),
+            guard let size = secondsPerUnit[unit], size < previous,
+                let count = ClientNumber.integer(whole, in: 0...Int(Int32.max)),
                 fraction.isEmpty || size == 1
             else { return nil }
-            (seconds, previous) = (seconds + Int(count) * size, size)
+            (seconds, previous) = (seconds + count * size, size)
         }
         // 1,234s may have a separator of thousands.
         if numbers.count == 1, fraction.first == ",", fraction.count == 4 { return nil }
@@ -50,7 +53,8 @@ extension DurationUnit {
         if unit == self { return value }
         // Scaled as text, because 1.001 * 1000 isn't 1001.
         let scaled =
-            Double("\(value.double)e\(self == .seconds ? -3 : 3)") ?? value.double * (self == .seconds ? 0.001 : 1000)
+            ClientNumber.decimal("\(value.double)e\(self == .seconds ? -3 : 3)", in: ClientNumber.finiteDecimals)
+            ?? value.double * (self == .seconds ? 0.001 : 1000)
         return Int64(exactly: scaled).map { .integer($0) } ?? .decimal(scaled)
     }
 }

@@ -9,7 +9,9 @@ extension Cell {
         switch self {
         case .date, .error: nil
         case .number(let text), .serial(let text, _): Column.Value(plain: text)
-        case .text(let text): Int64(text).map { .integer($0) } ?? mark.plain(text).flatMap { Column.Value(plain: $0) }
+        case .text(let text):
+            ClientNumber.opaque(text, as: Int64.self).map { .integer($0) }
+                ?? mark.plain(text).flatMap { Column.Value(plain: $0) }
         }
     }
 }
@@ -51,7 +53,7 @@ extension Column.Value {
         }
         if let exact {
             self.init(exact)
-        } else if let value = Double(text),
+        } else if let value = ClientNumber.decimal(text, in: ClientNumber.scores),
             text.utf8.allSatisfy((value.isFinite ? "+-.0123456789eE" : "+-inftyINFTY").utf8.contains)
         {
             self = .decimal(value)

@@ -15,13 +15,13 @@ struct WrittenTime {
     func read(_ cell: Cell, _ order: DateOrder) -> Timestamp? {
         if case .date(_, let local) = cell { return zone.timestamp(ofLocal: CivilTime(local)) }
         if let time = Timestamp(rfc3339: cell.text) { return time }
-        if case .serial(let text, let epoch) = cell, let days = Double(text), 10_000..<100_000 ~= days {
+        if case .serial(let text, let epoch) = cell, let days = ClientNumber.decimal(text, in: 10_000.0..<100_000.0) {
             return zone.timestamp(
                 ofLocal: CivilTime(Timestamp(milliseconds: Int64(((days + Double(epoch)) * 86_400_000).rounded()))))
         }
         if let time = compact(cell.text) { return time }
         // Seconds or milliseconds since 1970, from 1973 on.
-        if let number = Double(cell.text), 1e8..<1e13 ~= number {
+        if let number = ClientNumber.decimal(cell.text, in: 1e8..<1e13) {
             return Timestamp(milliseconds: Int64((number < 1e11 ? number * 1000 : number).rounded()))
         }
         let text = cell.text.lowercased()
@@ -29,7 +29,7 @@ struct WrittenTime {
         guard text.contains(":"), let match = text.firstMatch(of: clock) else {
             return date(text[...], order).map { zone.timestamp(ofLocal: CivilTime($0)) }
         }
-        func number(_ digits: Substring?) -> Int { digits.flatMap { Int($0) } ?? 0 }
+        func number(_ digits: Substring?) -> Int { ClientNumber.integer(digits, in: 0...999) ?? 0 }
         let hour = match.5.map { number(match.1) % 12 + ($0 == "pm" ? 12 : 0) } ?? number(match.1)
         guard let day = date(text[..<match.range.lowerBound], order),
             let minute = TimeOfDay(hour: hour, minute: number(match.2)), number(match.3) < 60
@@ -44,7 +44,7 @@ struct WrittenTime {
     /// `202603041930`, with or without seconds. As Unix time, it would be in 1976.
     private func compact(_ text: String) -> Timestamp? {
         guard text.utf8.count == 12 || text.utf8.count == 14, text.hasPrefix("19") || text.hasPrefix("20"),
-            let clock = Int((text + "00").dropFirst(8).prefix(6)), clock >= 0, clock % 100 < 60,
+            let clock = ClientNumber.integer((text + "00").dropFirst(8).prefix(6), in: 0...999_999), clock % 100 < 60,
             let day = date(text.prefix(8), .dayFirst),
             let minute = TimeOfDay(hour: clock / 10_000, minute: clock / 100 % 100)
         else { return nil }
@@ -58,7 +58,9 @@ struct WrittenTime {
         guard words.count == 3 else { return nil }
         let named = words.map { word in Self.months.firstIndex { word.count >= 3 && $0.hasPrefix(word) }.map { $0 + 1 }
         }
-        let numbers = words.map { Int(["st", "nd", "rd", "th"].contains($0.suffix(2)) ? $0.dropLast(2) : $0) }
+        let numbers = words.map {
+            ClientNumber.integer(["st", "nd", "rd", "th"].contains($0.suffix(2)) ? $0.dropLast(2) : $0, in: 0...9999)
+        }
         let isMonthFirst = named[0] != nil || named[1] == nil && order == .monthFirst
         let places = numbers[0] ?? 0 > 31 ? (0, 1, 2) : isMonthFirst ? (2, 0, 1) : (2, 1, 0)
         guard let year = numbers[places.0], 1000...9999 ~= year, let month = named[places.1] ?? numbers[places.1],

@@ -86,7 +86,8 @@ extension Exchange {
 
     /// The number in the path.
     func number(_ name: String, below bound: Int) throws -> Int {
-        guard let text = path[name], let number = Int(text), (0..<bound).contains(number), String(number) == text else {
+        guard let text = path[name], let number = ClientNumber.integer(text, in: 0...bound - 1), String(number) == text
+        else {
             throw AdminProblem(.invalidPath, "Expected a number from 0 to \(bound - 1).")
         }
         return number
@@ -144,7 +145,7 @@ extension Exchange {
 
     var revision: Int64? {
         get throws {
-            try cursor { text in Int64(text).flatMap { $0 > 0 ? $0 : nil } }
+            try cursor { text in ClientNumber.opaque(text, as: Int64.self).flatMap { $0 > 0 ? $0 : nil } }
         }
     }
 
@@ -158,7 +159,7 @@ extension Exchange {
 
     func integer(_ parameter: AdminParameter, in range: ClosedRange<Int>) throws -> Int? {
         guard let text = query[parameter.rawValue] else { return nil }
-        guard let number = Int(text), range.contains(number) else {
+        guard let number = ClientNumber.integer(text, in: range) else {
             throw AdminProblem(
                 .invalidParameter, at: parameter.rawValue, "\(range.lowerBound) to \(range.upperBound) is allowed.")
         }

@@ -40,13 +40,13 @@ extension FieldFormat<Int> {
     static var count: Self {
         Self(
             attributes: " inputmode=\"numeric\"", text: { String($0) },
-            parse: { try require(Int($0), "Enter a whole number.") })
+            parse: { try require(ClientNumber.integer($0, in: ClientNumber.safeIntegers), "Enter a whole number.") })
     }
 
     /// Millionths, as a percentage.
     static var percent: Self {
         Self(attributes: " inputmode=\"decimal\"", text: { Words.plain(.decimal(Double($0) / 10_000)) }) { text in
-            let share = Double(text).flatMap { Int(exactly: ($0 * 10_000).rounded()) }
+            let share = ClientNumber.decimal(text, in: -1e9...1e9).map { Int(($0 * 10_000).rounded()) }
             return try require(share, "Enter a number, such as 10 or 0.5.")
         }
     }
@@ -71,8 +71,8 @@ extension FieldFormat<Int> {
         var (rest, total) = (text.lowercased().filter { $0 != " " }[...], 0)
         for unit in units {
             guard let end = rest.firstIndex(of: unit.sign) else { continue }
-            guard let number = UInt32(rest[..<end]) else { return nil }
-            total += Int(number) * unit.seconds
+            guard let number = ClientNumber.integer(rest[..<end], in: 0...Int(UInt32.max)) else { return nil }
+            total += number * unit.seconds
             rest = rest[end...].dropFirst()
         }
         return rest.isEmpty || rest == "0" ? total : nil
@@ -95,8 +95,12 @@ extension FieldFormat<Column.Value> {
                 if column.type == .decimal { return .decimal(duration.double) }
                 if case .integer = duration { return duration }
             }
-            if column.type == .integer, let number = Int64(text) { return .integer(number) }
-            if column.type == .decimal, let number = Double(text), number.isFinite { return .decimal(number) }
+            if column.type == .integer, let number = ClientNumber.opaque(text, as: Int64.self) {
+                return .integer(number)
+            }
+            if column.type == .decimal, let number = ClientNumber.decimal(text, in: ClientNumber.finiteDecimals) {
+                return .decimal(number)
+            }
             if let second = formatter.unitsPerSecond, let example = formatter.exactDuration(.decimal(65 * second)) {
                 throw AdminProblem(.invalidFields, "“\(text)” isn’t a time such as \(example).")
             }

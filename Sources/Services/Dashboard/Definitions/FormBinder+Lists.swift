@@ -1,3 +1,4 @@
+import Leaderboards
 import PageParts
 
 /// Lists whose rows are added, removed and moved without a script: each button submits the form with the field `edit`.
@@ -49,7 +50,7 @@ extension FormBinder {
 
     private func submittedKeys<Row>(of list: List<Row>) -> [Int]? {
         guard let words = submitted(list.field)?.split(separator: ",") else { return nil }
-        let keys = words.compactMap { UInt16($0) }.map(Int.init)
+        let keys = words.compactMap { ClientNumber.integer($0, in: 0...65_535) }
         if Set(keys).count == words.count, keys.count <= list.countMax { return keys }
         fail(list.field, "This list couldn’t be read. Check its rows and try again.")
         return nil

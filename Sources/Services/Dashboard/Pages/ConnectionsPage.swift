@@ -158,7 +158,7 @@ struct ConnectionsPage: DashboardPage {
 
     /// Reloading the page that shows a new key sends its form again.
     private static func refuseRepetition(_ context: RequestContext, ofKey name: String) async throws {
-        guard let shown = context.form.integer("shown", in: 0...Int.max) else { return }
+        guard let shown = context.form.integer("shown", in: ClientNumber.safeCounts) else { return }
         let keys = try await validKeys(context).map(\.record)
         if keys.contains(where: { $0.name == name && $0.createdAt.milliseconds >= shown }) {
             throw AdminProblem(.exists, "You have just made this key. If you didn’t copy it, replace it.")

@@ -66,7 +66,7 @@ extension ContestPage {
             name: old.name,
             schedule: .fixed(from: try context.form.time("from"), until: try context.form.time("until")),
             timeZone: old.timeZone, grace: old.grace, keepingSnapshots: old.snapshotsKept)
-        let version = context.form["version"].flatMap { UInt32($0) }
+        let version = ClientNumber.opaque(context.form["version"], as: UInt32.self)
         do {
             try await context.actions.change(
                 context.id, from: current, to: definition, ifVersion: version, by: context.principal)

@@ -46,7 +46,7 @@ struct ImportPage: DashboardPage {
         var file = await reader.read(upload.bytes, ImportOptions(upload.form, zone: zone ?? .utc), for: board)
         file.removeUntimelyRows(for: board.definition, at: context.now)
         if zone == nil { file.problem = "Enter a time zone such as Europe/Oslo." }
-        let attempt = upload.form.integer("attempt", in: 0...Int.max) ?? Int(context.now.milliseconds)
+        let attempt = upload.form.integer("attempt", in: ClientNumber.safeCounts) ?? Int(context.now.milliseconds)
         var preview = ImportPreview(state: context.state, board: board, upload: upload, file: file, attempt: attempt)
         guard preview.isReady, let confirmed = upload.form["confirm"] else { return preview.response }
         guard confirmed == preview.fingerprint else {

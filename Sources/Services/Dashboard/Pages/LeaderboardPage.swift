@@ -27,7 +27,8 @@ struct LeaderboardPage: DashboardPage {
         guard let summary = try await context.summary(description, at: board) else { throw AdminProblem.notFound }
         var wanted: String?
         var request = PageRequest.from(
-            offset: (context.query.integer("from", in: 1...Int(UInt32.max)) ?? 1) - 1, limit: rowCount)
+            offset: (context.query.integer("from", in: 1...ClientNumber.rowOffsets.upperBound) ?? 1) - 1,
+            limit: rowCount)
         if let (text, name) = try? context.player(context.query) {
             (wanted, request) = (text, .around(user: name, radius: rowCount / 2))
         }

@@ -188,7 +188,10 @@ struct PlayerPage: DashboardPage {
             let score =
                 details.text("score", decimals: decimals[event.leaderboard] ?? 0, formatter(ofBoard: event.leaderboard))
                 ?? ""
-            let rank = details.text("rank").map { Words.ordinal(Int($0.filter(\.isNumber)) ?? 0) } ?? ""
+            let rank =
+                details.text("rank").map {
+                    Words.ordinal(ClientNumber.opaque($0.filter(\.isNumber), as: Int.self) ?? 0)
+                } ?? ""
             return """
                 <tr><td><time datetime="\(event.at.description)">\(Words.whenShort(event.at, now))</time></td><td>\(boardLabel(event.leaderboard))</td>\
                 <td>\(event.type.inWords)\(details.of("season"))</td><td class="num">\(score)</td><td class="num extra">\(rank)</td></tr>

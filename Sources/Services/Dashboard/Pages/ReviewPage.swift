@@ -130,7 +130,9 @@ struct ReviewPage: DashboardPage {
     }
 
     private static func evidence(_ context: RequestContext, for review: Review) async throws -> Evidence? {
-        guard review.finding.rule.kind != .pace, let score = Double(review.finding.score) else { return nil }
+        guard review.finding.rule.kind != .pace,
+            let score = ClientNumber.decimal(review.finding.score, in: ClientNumber.scores)
+        else { return nil }
         let events = try await context.history?.latest(of: review.key.project, user: review.finding.user, limit: 100)
         let own = (events ?? []).filter {
             $0.leaderboard == review.key.id && $0.type.isScore && $0.at != review.finding.at

@@ -131,7 +131,7 @@ struct RulesPage: DashboardPage {
         let old = BoardRules(of: definition)
         let new = try BoardRules(context.form, for: definition)
         // Undoing takes any version; what somebody has looked at must still be what changes.
-        let version = context.form["version"].flatMap { UInt32($0) } ?? definition.version
+        let version = ClientNumber.opaque(context.form["version"], as: UInt32.self) ?? definition.version
         try await context.actions.change(
             context.id, from: definition, to: new.applied(to: definition), ifVersion: version, by: context.principal)
         let was = old.fields.map { "\($0.name)=\(Form.encoded($0.value))" }.joined(separator: "&")

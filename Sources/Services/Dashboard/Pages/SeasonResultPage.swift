@@ -26,7 +26,7 @@ struct SeasonResultPage: DashboardPage {
         }
         let board = BoardSelector(window: window, season: context.query["season"] ?? context.form["season"]).filtered(
             by: context.query)
-        let offset = context.query.integer("offset", in: 0...Int(UInt32.max)) ?? 0
+        let offset = context.query.integer("offset", in: ClientNumber.rowOffsets) ?? 0
         let showsWinners = board.value == nil && context.query["show"] == "winners"
         let result =
             if showsWinners {

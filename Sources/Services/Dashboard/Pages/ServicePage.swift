@@ -20,7 +20,7 @@ struct ServicePage: DashboardPage {
     static func load(_ context: RequestContext) async throws -> any View {
         guard context.isOperator else { throw AdminProblem(.forbidden, "Only an operator may see the service.") }
         let report = try await ServiceReport.load(context)
-        let before = context.query["before"].flatMap { Int64($0) }
+        let before = ClientNumber.opaque(context.query["before"], as: Int64.self)
         let audit = try await context.admin.audit(of: nil, before: before, limit: serviceRowCount + 1, context.call)
         let changes = AdminPage(audit.items, limit: serviceRowCount) { String($0.revision) }
         let names = await context.names(of: changes.items.flatMap { [$0.note.actor, $0.note.target] })
@@ -171,7 +171,7 @@ struct ServicePage: DashboardPage {
     }
 
     static func submit(_ context: RequestContext) async throws -> Response {
-        guard context.isOperator, let node = context.form["node"].flatMap({ UInt64($0) }),
+        guard context.isOperator, let node = ClientNumber.opaque(context.form["node"], as: UInt64.self),
             let action = context.form["do"],
             ["drain", "resume"].contains(action)
         else { throw AdminProblem.notFound }

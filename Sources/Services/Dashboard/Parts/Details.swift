@@ -37,8 +37,8 @@ struct Details {
 
     /// A number as JSON has it, as people read it.
     static func number(_ json: String, _ formatter: ValueFormatter) -> String {
-        if let number = Int64(json) { return formatter.text(.integer(number)) }
-        return Double(json).map { formatter.text(.decimal($0)) } ?? json
+        if let number = ClientNumber.opaque(json, as: Int64.self) { return formatter.text(.integer(number)) }
+        return ClientNumber.decimal(json, in: ClientNumber.scores).map { formatter.text(.decimal($0)) } ?? json
     }
 
     /// Who was first at the end of a season.

@@ -51,5 +51,5 @@ extension View {
 }
 
 extension RequestScoped {
-    fileprivate var groupOffset: Int { query.integer("groups", in: 0...Int(UInt32.max)) ?? 0 }
+    fileprivate var groupOffset: Int { query.integer("groups", in: ClientNumber.rowOffsets) ?? 0 }
 }

@@ -1,4 +1,5 @@
 import JSON
+import Leaderboards
 import PageParts
 
 /// The form for one identity provider, in that provider's own terms.
@@ -70,7 +71,9 @@ struct LoginProvider: Sendable {
         var members = fields.map { field -> JSONValue.Member in
             guard let text = form.trimmed("login_" + field.name) else { return JSONValue.Member(field.name, .null) }
             var value = JSONValue.string(text)
-            if field.name == "app_id", let number = Int64(text) { value = .integer(number) }
+            if field.name == "app_id", let number = ClientNumber.opaque(text, as: Int64.self) {
+                value = .integer(number)
+            }
             if field.name == "audiences" {
                 value = .strings(text.split { $0 == "," || $0.isWhitespace }.map { String($0) })
             }

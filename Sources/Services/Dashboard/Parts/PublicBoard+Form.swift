@@ -11,7 +11,7 @@ extension PublicBoard {
         self.init(slug: form.trimmed("slug") ?? "", leaderboard: leaderboard)
         (title, window) = (form.trimmed("title"), form["window"])
         dimension = form["dimension"].map { "\($0):\(form["value"] ?? "")" }
-        rows = form.trimmed("rows").map { Int($0) ?? 0 } ?? rows
+        rows = form.trimmed("rows").map { ClientNumber.integer($0, in: Self.rowsAccepted) ?? 0 } ?? rows
         (colour, accent) = (form["colour"], form["accent"])
     }
 

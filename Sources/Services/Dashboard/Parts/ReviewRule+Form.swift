@@ -17,12 +17,14 @@ extension ReviewRule {
         for kind in Kind.allCases {
             guard let text = form.trimmed(kind.rawValue) else { continue }
             let duration = kind == .beyond ? definition.notations[0]?.format?.value(ofDuration: text) : nil
-            guard let number = duration?.double ?? Double(text), kind.allows(number) else {
+            guard let number = duration?.double ?? ClientNumber.decimal(text, in: ClientNumber.finiteDecimals),
+                kind.allows(number)
+            else {
                 throw WrongField(name: kind.rawValue, words: "“\(text)” isn’t \(kind.allowedNumbers).")
             }
             var rule = ReviewRule(kind, number, form[kind.hidingField] == nil ? .note : .hide)
             if kind == .pace, let text = form.trimmed(secondsField) {
-                guard let seconds = Int(text), (1...secondsMax).contains(seconds) else {
+                guard let seconds = ClientNumber.integer(text, in: 1...secondsMax) else {
                     throw WrongField(
                         name: secondsField, words: "“\(text)” isn’t a number from 1 to \(Words.number(secondsMax)).")
                 }

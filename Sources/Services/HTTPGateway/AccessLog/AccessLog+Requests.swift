@@ -43,7 +43,7 @@ extension RequestNotes {
         if let arrived {
             note { $0.bytesIn = arrived.readableBytes }
         } else if let length = request.headers.value(of: .contentLength) {
-            note { $0.bytesIn = Int(length) ?? 0 }
+            note { $0.bytesIn = ClientNumber.integer(length, in: ClientNumber.safeCounts) ?? 0 }
         } else if request.method != .get, request.method != .head {
             request = request.with(CountedBody(base: request.body, exchange: self))
         }

@@ -60,9 +60,9 @@ extension GatewayResponder {
     {
         var board = try query.board()
         (board.dimension, board.value) = (query[.by], group)
-        let first = min(try query.integer(.fromRank, in: 1...Int.max) ?? 1, Int(UInt32.max))
+        let offset = try query.rowOffset() ?? 0
         return GroupQuestion(
-            key, board, offset: first - 1, limit: try query.integer(.limit, in: 1...Self.limitMax) ?? Self.limitDefault)
+            key, board, offset: offset, limit: try query.integer(.limit, in: 1...Self.limitMax) ?? Self.limitDefault)
     }
 }
 

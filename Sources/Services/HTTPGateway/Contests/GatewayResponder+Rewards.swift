@@ -31,7 +31,7 @@ extension GatewayResponder {
             guard case .forward(let place) = cursor.place else {
                 throw Problem(.invalidCursor, at: "cursor", "The cursor doesn't belong to this list.")
             }
-            (offset, board.season) = (min(place, Int(UInt32.max)), cursor.season)
+            (offset, board.season) = (place, cursor.season)
         }
         let limit = try query.integer(.limit, in: 1...Self.limitMax) ?? 100
         return (try RewardQuestion(key, board, user: query.user(), offset: offset, limit: limit), list)

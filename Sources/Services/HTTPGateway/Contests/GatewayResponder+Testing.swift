@@ -44,7 +44,7 @@ extension GatewayResponder {
         filling.playerCount = try query.integer(.players, in: 1...Filling.countMax) ?? filling.playerCount
         let lowest = try query.integer(.scoreMin, in: -bound...bound) ?? 0
         filling.scores = lowest...(try query.integer(.scoreMax, in: lowest...bound) ?? lowest + 10_000)
-        filling.seed = try query.integer(.seed, in: 0...Int.max).map(UInt64.init) ?? filling.seed
+        filling.seed = try query.seed() ?? filling.seed
         let filled = try await actions.fill(match.leaderboardID(), with: filling, by: inquiry.principal)
         return answer(at: filled.position) {
             $0.member("players", filled.value.enteredCount)

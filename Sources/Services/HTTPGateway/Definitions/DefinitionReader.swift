@@ -141,10 +141,9 @@ extension DefinitionReader {
         let schedule = schedule(&fields, at: path)
         refuse(fields, at: path)
         guard let name, let schedule else { return nil }
-        // Keeps a huge grace from overflowing as a duration. It stays out of range.
         return WindowDefinition(
             name: name, schedule: schedule, timeZone: timeZone,
-            grace: .seconds(max(-1, min(grace, 1_000_000_000))), keepingSnapshots: snapshots)
+            grace: .seconds(grace), keepingSnapshots: snapshots)
     }
 
     /// `every`, `cron`, or `from` and `until`.
@@ -253,9 +252,11 @@ extension DefinitionReader {
         }
     }
 
+    /// The range of each field lies within 32 bits, and is checked by `LeaderboardDefinition.problems`. Until then, a number
+    /// beyond them must not overflow anything.
     mutating func integer(_ value: JSONValue?, at field: String) -> Int? {
         switch number(value, at: field) {
-        case .integer(let integer): return Int(integer)
+        case .integer(let integer): return Int(Int32(clamping: integer))
         case .decimal:
             problem(field, .wrongType, "Expected a whole number.")
             return nil

@@ -123,7 +123,8 @@ extension GatewayResponder {
         var options = try query.readOptions()
         if options.ageMax == nil { options.ageMax = Self.liveAge }
         let limit = try query.integer(.limit, in: 1...Self.liveRowCountMax) ?? Self.limitDefault
-        let rows = rows(from: (try query.integer(.fromRank, in: 1...Int.max) ?? 1) - 1, limit)
+        let offset = try query.rowOffset() ?? 0
+        let rows = offset..<offset + limit
         let list = listName(key, board, query)
         let (reader, service) = (options, service)
         return LiveSource(

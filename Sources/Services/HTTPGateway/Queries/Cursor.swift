@@ -1,5 +1,6 @@
 import Cryptography
 import HTTPConventions
+import Leaderboards
 
 /// The place where the next page of a list begins. Clients return it without looking inside.
 ///
@@ -60,8 +61,8 @@ extension Cursor {
         guard checksum == Cursor.checksum(content, list) else { throw wrong }
         var reader = CursorReader(bytes: content)
         switch reader.byte() {
-        case 1: place = .forward(offset: reader.number())
-        case 2: place = .backward(offset: reader.number())
+        case 1: place = .forward(offset: reader.rowOffset())
+        case 2: place = .backward(offset: reader.rowOffset())
         case 3: place = .after(reader.text())
         case 4: place = .after(reader.text(byteCount: Int(reader.byte()) << 8 | Int(reader.byte())))
         default: throw wrong
@@ -92,10 +93,11 @@ private struct CursorReader {
         return bytes[offset - 1]
     }
 
-    mutating func number() -> Int {
+    /// The checksum has no secret, so a client can write any number.
+    mutating func rowOffset() -> Int {
         var number: UInt64 = 0
         for _ in 0..<8 { number = number << 8 | UInt64(byte()) }
-        return Int(number >> 1)
+        return min(Int(number >> 1), ClientNumber.rowOffsets.upperBound)
     }
 
     mutating func text() -> String { text(byteCount: Int(byte())) }

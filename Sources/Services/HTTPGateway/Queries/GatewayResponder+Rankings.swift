@@ -48,7 +48,7 @@ extension GatewayResponder {
         let limit = try query.pageLimit()
         let list = listName(key, selector, query)
         let cursor = try query[.cursor].map { text throws(Problem) in try Cursor(text, for: list) }
-        let rows = try rows(cursor, fromRank: query.integer(.fromRank, in: 1...Int.max), limit)
+        let rows = try rows(cursor, from: query.rowOffset(), limit)
         if let season = cursor?.season { selector.season = season }
         let board = selector
         var page = PageQuestion(key, board, .from(offset: rows.lowerBound, limit: rows.count), options)
@@ -141,23 +141,16 @@ extension GatewayResponder {
     }
 
     /// The requested 0-based places.
-    private func rows(_ cursor: Cursor?, fromRank: Int?, _ limit: Int) throws(Problem) -> Range<Int> {
-        guard let cursor else {
-            return rows(from: (fromRank ?? 1) - 1, limit)
-        }
-        guard fromRank == nil else {
+    private func rows(_ cursor: Cursor?, from start: Int?, _ limit: Int) throws(Problem) -> Range<Int> {
+        guard let cursor else { return (start ?? 0)..<(start ?? 0) + limit }
+        guard start == nil else {
             throw Problem(.invalidParameter, at: "from_rank", "Give either cursor or from_rank, not both.")
         }
         switch cursor.place {
-        case .forward(let offset): return rows(from: offset, limit)
+        case .forward(let offset): return offset..<offset + limit
         case .backward(let offset): return max(0, offset - limit)..<offset
         case .after: throw Problem(.invalidCursor, at: "cursor", "The cursor doesn't belong to this list.")
         }
-    }
-
-    /// A client may send a number so large that the sum would overflow.
-    func rows(from offset: Int, _ limit: Int) -> Range<Int> {
-        offset..<(offset > Int.max - limit ? Int.max : offset + limit)
     }
 
     func listName(_ key: LeaderboardKey, _ board: BoardSelector, _ query: Query) -> String {
@@ -179,7 +172,7 @@ extension GatewayResponder {
     /// The query without its leave to be old, unless this node's copy has reached `at_least`. A copy never goes back.
     func reachingPosition(_ query: Query, of key: LeaderboardKey) async throws -> Query {
         guard let text = query[.atLeast] else { return query }
-        guard let wanted = UInt64(text).map({ LogPosition($0) }) else {
+        guard let wanted = ClientNumber.opaque(text, as: UInt64.self).map({ LogPosition($0) }) else {
             throw Problem(.invalidParameter, at: "at_least", "It must be the position of an earlier answer.")
         }
         let options = try query.readOptions()

@@ -54,7 +54,7 @@ extension GatewayResponder {
         let key = try inquiry.key(match)
         let list = try listName(key, query.board(), query) + "\n\(query[.scoreMin] ?? "")\n\(query[.scoreMax] ?? "")"
         let cursor = try query[.cursor].map { text throws(Problem) in try Cursor(text, for: list) }
-        let offset = if case .forward(let offset)? = cursor?.place { max(offset, 0) } else { 0 }
+        let offset = if case .forward(let offset)? = cursor?.place { offset } else { 0 }
         let options = try query.readOptions()
         let search = try RangeSearch(
             from: query.bound(.scoreMin), through: query.bound(.scoreMax), offset: offset,

@@ -100,9 +100,9 @@ extension GatewayResponder {
         }
         if let text = query[.cursor] {
             guard case .after(let place) = try Cursor(text, for: list).place, let space = place.firstIndex(of: " "),
-                let at = Int64(place[..<space]), !place.utf8.contains(0)
+                let at = ClientNumber.integer(place[..<space], in: ClientNumber.safeIntegers), !place.utf8.contains(0)
             else { throw Problem(.invalidCursor, at: "cursor", "The cursor doesn't belong to this list.") }
-            wanted.after = (Timestamp(milliseconds: at), String(place[place.index(after: space)...]))
+            wanted.after = (Timestamp(milliseconds: Int64(at)), String(place[place.index(after: space)...]))
         }
         let found = try await reviewQueue.reviews(wanted)
         let page = found.prefix(limit)

@@ -102,7 +102,7 @@ struct Query {
 extension Query {
     func integer(_ parameter: Parameter, in range: ClosedRange<Int>) throws(Problem) -> Int? {
         guard let text = self[parameter] else { return nil }
-        guard let number = Int(text), range.contains(number), text.utf8.first != UInt8(ascii: "+") else {
+        guard let number = ClientNumber.integer(text, in: range), text.utf8.first != UInt8(ascii: "+") else {
             throw Problem(
                 .invalidParameter, at: parameter.rawValue,
                 range.upperBound == .max
@@ -111,6 +111,14 @@ extension Query {
         }
         return number
     }
+
+    /// The place of `from_rank`, counted from 0. Any rank is allowed, and those beyond all rankings mean the same.
+    func rowOffset() throws(Problem) -> Int? {
+        try integer(.fromRank, in: 1...Int.max).map { min($0 - 1, ClientNumber.rowOffsets.upperBound) }
+    }
+
+    /// Any number that isn't negative: a generator only mixes its bits.
+    func seed() throws(Problem) -> UInt64? { try integer(.seed, in: 0...Int.max).map { UInt64($0) } }
 
     func required(_ parameter: Parameter) throws(Problem) -> String {
         guard let text = self[parameter] else {

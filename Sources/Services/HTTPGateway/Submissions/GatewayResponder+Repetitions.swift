@@ -34,7 +34,7 @@ extension GatewayResponder {
 
     func idempotencyAge(_ headers: HTTPFields) throws(Problem) -> UInt32? {
         guard let text = headers.value(of: .idempotencyAge) else { return nil }
-        guard let seconds = UInt32(text) else {
+        guard let seconds = ClientNumber.integer(text, in: 0...UInt32.max) else {
             throw Problem(.invalidHeader, at: "Idempotency-Age", "An age is a whole number of seconds, 0 or more.")
         }
         return seconds

@@ -2,6 +2,7 @@ import Gzip
 import HTTPConventions
 import HTTPTypes
 import Hummingbird
+import Leaderboards
 import NIOCore
 
 /// Bodies that are packed with gzip, in both directions.
@@ -40,7 +41,10 @@ func acceptsGzip(_ header: String) -> Bool {
     for element in header.split(separator: ",") {
         let parts = element.split(separator: ";").map { $0.filter { $0 != " " && $0 != "\t" }.lowercased() }
         guard let name = parts.first else { continue }
-        let weight = parts.dropFirst().first { $0.hasPrefix("q=") }.map { Double($0.dropFirst(2)) ?? 0 } ?? 1
+        let weight =
+            parts.dropFirst().first { $0.hasPrefix("q=") }.map {
+                ClientNumber.decimal($0.dropFirst(2), in: ClientNumber.finiteDecimals) ?? 0
+            } ?? 1
         if name == "gzip" || name == "x-gzip" { return weight > 0 }
         if name == "*" { any = weight > 0 }
     }

@@ -2,6 +2,7 @@ import ControlPlane
 import HTTPConventions
 import HTTPTypes
 import Hummingbird
+import Leaderboards
 import Logging
 import Synchronization
 import UseCases
@@ -58,7 +59,8 @@ final class Authenticator: Sendable {
     private func version(_ request: Request) throws -> Int64? {
         guard let header = request.headers[.ifMatch], header != "*" else { return nil }
         let digits = header.dropFirst().dropLast()
-        guard header.hasPrefix("\""), header.hasSuffix("\""), let version = Int64(digits), String(version) == digits
+        guard header.hasPrefix("\""), header.hasSuffix("\""), let version = ClientNumber.opaque(digits, as: Int64.self),
+            String(version) == digits
         else {
             throw AdminProblem(.invalidHeader, at: "If-Match", "It must be an ETag as it was received, such as \"17\".")
         }

@@ -100,8 +100,8 @@ extension AdminRoute {
 /// The place in a list of deliveries that its cursor names.
 private func deliveryPlace(_ text: String) -> (queuedAt: Timestamp, event: String)? {
     let parts = text.split(separator: "-", maxSplits: 1).map(String.init)
-    guard parts.count == 2, let at = Int64(parts[0]) else { return nil }
-    return (Timestamp(milliseconds: at), parts[1])
+    guard parts.count == 2, let at = ClientNumber.integer(parts[0], in: ClientNumber.safeCounts) else { return nil }
+    return (Timestamp(milliseconds: Int64(at)), parts[1])
 }
 
 extension AdminAnswer {

@@ -109,10 +109,10 @@ extension Exchange {
     /// The shard in the path.
     var shard: ShardID {
         get throws {
-            guard let text = path["shard"], let number = UInt16(text) else {
+            guard let number = ClientNumber.integer(path["shard"], in: 0...65_535) else {
                 throw AdminProblem(.invalidPath, "Expected the number of a shard.")
             }
-            return try administration.shard(Int(number), call)
+            return try administration.shard(number, call)
         }
     }
 
@@ -126,7 +126,7 @@ extension Exchange {
     var position: LogPosition? {
         get throws {
             guard let text = query[AdminParameter.position.rawValue] else { return nil }
-            guard let position = UInt64(text) else {
+            guard let position = ClientNumber.opaque(text, as: UInt64.self) else {
                 throw AdminProblem(.invalidParameter, at: "position", "Expected a position of the log.")
             }
             return LogPosition(position)

@@ -28,8 +28,10 @@ struct HTTP2SessionTests {
     }
 
     /// `POST https://x/`
+    private static let head = [0x83, 0x87, 0x84, 0x01, 0x01, UInt8(ascii: "x")]
+
     private func open(_ id: Int) -> HTTP2Stream? {
-        send(.headers, on: id, [0x83, 0x87, 0x84, 0x01, 0x01, UInt8(ascii: "x")])
+        send(.headers, on: id, Self.head)
         return session.nextChanged()
     }
 
@@ -42,7 +44,7 @@ struct HTTP2SessionTests {
             send(.reset, on: id, [0, 0, 0, 8])
             #expect(session.nextChanged()?.isClosed == true)
         }
-        #expect(open(1001) == nil)
+        #expect(open(1001) == nil && session.isCrowded)
         session.release(streams[7])
         let next = try #require(open(1003))
         #expect(next.slot == 7 && !next.isClosed && next.input.readableBytes == 0)
@@ -56,11 +58,30 @@ struct HTTP2SessionTests {
         #expect(stream.isClosed || session.isOver)
     }
 
+    @Test("Requests that are reset before anybody has seen them take no slots from others")
+    func unseen() throws {
+        for id in stride(from: 1, to: 4 * HTTP2Session.slotCountMax, by: 2) {
+            send(.headers, on: id, Self.head)
+            send(.reset, on: id, [0, 0, 0, 8])
+        }
+        #expect(try #require(open(1001)).isClosed == false)
+        #expect(!session.isCrowded)
+    }
+
     @Test("Resets and pings are allowed again after 30 seconds")
     func periods() {
-        var (limits, notices) = (FrameLimits(), HTTP2Session.Notices())
-        (notices.resetCount, notices.pingCount) = (200, 1)
-        let verdicts = [0, 30, 60, 90, 119].map { limits.admit(notices, at: .uptimeNanoseconds(0) + .seconds($0)) }
+        var limits = FrameLimits()
+        let verdicts = [0, 30, 60, 90, 119].map { limits.admit(1000, at: .uptimeNanoseconds(0) + .seconds($0)) }
+        #expect(verdicts == [true, true, true, true, false])
+    }
+
+    @Test("A response pays for two frames, but not in advance")
+    func responses() {
+        var limits = FrameLimits()
+        let verdicts = [1, 0, 1000, 2, 3].map { count in
+            defer { limits.noteResponse() }
+            return limits.admit(count, at: .uptimeNanoseconds(0))
+        }
         #expect(verdicts == [true, true, true, true, false])
     }
 }

@@ -3,8 +3,9 @@ internal import NIOCore
 
 /// The functions that libnghttp2 calls. They only change streams and note that they did.
 extension HTTP2Session {
-    /// The protocol's initial window, which the server doesn't change.
-    private static let windowByteCount = 65_535
+    /// A head over the limit is still read to its end, to be answered. Beyond this size its stream is reset instead, which
+    /// stops the validation of fields: one byte can stand for a field of 4 KiB.
+    private static let validatedByteCountMax = 128 << 10
 
     /// Never changed after it is made, like `callbacks`.
     nonisolated(unsafe) static let options: OpaquePointer? = {
@@ -12,6 +13,8 @@ extension HTTP2Session {
         unsafe nghttp2_option_new(&options)
         unsafe nghttp2_option_set_no_auto_window_update(options, 1)
         unsafe nghttp2_option_set_no_closed_streams(options, 1)
+        // The library would also count viewers who leave. `FrameLimits` takes its place.
+        unsafe nghttp2_option_set_stream_reset_rate_limit(options, 1 << 32, 1 << 32)
         // HTTP/1 clients may send spaces around a value, too.
         unsafe nghttp2_option_set_no_rfc9113_leading_and_trailing_ws_validation(options, 1)
         return unsafe options
@@ -35,7 +38,7 @@ extension HTTP2Session {
             return 0
         }
         unsafe nghttp2_session_callbacks_set_on_invalid_frame_recv_callback(all) { _, _, _, user in
-            unsafe session(user).notices.faultCount += 1
+            unsafe session(user).overheadCount += 1
             return 0
         }
         unsafe nghttp2_session_callbacks_set_on_frame_send_callback(all) { _, frame, user in
@@ -70,7 +73,7 @@ extension HTTP2Session {
         let id = unsafe frame.hd.stream_id
         receiving = unsafe frame.cat == NGHTTP2_HCAT_REQUEST ? open(id) : stream(id)
         guard let receiving else {
-            notices.faultCount += 1
+            overheadCount += 1
             unsafe nghttp2_submit_rst_stream(handle, 0, id, NGHTTP2_REFUSED_STREAM.rawValue)
             return NGHTTP2_ERR_TEMPORAL_CALLBACK_FAILURE.rawValue
         }
@@ -80,12 +83,15 @@ extension HTTP2Session {
     private func addField(_ name: UnsafeRawBufferPointer, _ value: UnsafeRawBufferPointer) -> Int32 {
         guard let receiving else { return 0 }
         receiving.fieldByteCount += name.count + value.count + 32
-        guard receiving.fieldByteCount <= fieldByteCountMax else {
-            terminate(.protocolError)
+        guard receiving.fieldByteCount <= max(fieldByteCountMax, Self.validatedByteCountMax) else {
+            overheadCount += 1
+            reset(receiving, .enhanceYourCalm)
             return NGHTTP2_ERR_TEMPORAL_CALLBACK_FAILURE.rawValue
         }
         // Trailers are ignored.
-        if !receiving.isAnnounced { unsafe receiving.fields.append(name, value) }
+        guard !receiving.isAnnounced else { return 0 }
+        receiving.isHeadTooLarge = receiving.fieldByteCount > fieldByteCountMax
+        if unsafe !receiving.isHeadTooLarge || name.spells(":method") { unsafe receiving.fields.append(name, value) }
         return 0
     }
 
@@ -109,22 +115,12 @@ extension HTTP2Session {
             guard let stream = stream(frame.stream_id) else { return }
             if type == NGHTTP2_HEADERS { stream.isAnnounced = true }
             stream.isInputComplete = frame.has(NGHTTP2_FLAG_END_STREAM)
-            if frame.length == 0, !stream.isInputComplete { notices.faultCount += 1 }
+            if frame.length == 0, !stream.isInputComplete { overheadCount += 1 }
             noteChange(of: stream)
-        case NGHTTP2_RST_STREAM: notices.resetCount += 1
-        case NGHTTP2_PING where !frame.has(NGHTTP2_FLAG_ACK): notices.pingCount += 1
-        case NGHTTP2_PING where isAwaitingPing:
-            isAwaitingPing = false
-            let last = unsafe nghttp2_session_get_last_proc_stream_id(handle)
-            unsafe nghttp2_submit_goaway(handle, 0, last, Reason.noError.rawValue, nil, 0)
+        case NGHTTP2_PING where frame.has(NGHTTP2_FLAG_ACK) && retirement == .awaitingPing: finishRetiring()
+        case NGHTTP2_RST_STREAM, NGHTTP2_PING, NGHTTP2_SETTINGS: overheadCount += 1
         default: break
         }
-    }
-
-    /// A ping that was submitted together with the notice would overtake it.
-    private func sentShutdownNotice() {
-        isAwaitingPing = true
-        unsafe nghttp2_submit_ping(handle, 0, nil)
     }
 
     private func closed(_ id: Int32) {

@@ -8,19 +8,8 @@ package import NIOCore
 /// The session never calls its user. After `receive` and `send`, the user asks `nextChanged` for streams to look at.
 /// Invariant: a stream that `nextChanged` has returned stays with the same request until it is released.
 @safe package final class HTTP2Session {
-    /// Frames that make work without being requests. The user limits their rates.
-    package struct Notices: Equatable {
-        package var pingCount = 0
-        package var resetCount = 0
-        /// Invalid frames, refused streams and empty DATA frames.
-        package var faultCount = 0
-
-        package init() {}
-    }
-
     package enum Reason: UInt32 {
         case noError = 0
-        case protocolError = 1
         case cancel = 8
         case enhanceYourCalm = 11
     }
@@ -28,19 +17,21 @@ package import NIOCore
     package static let streamCountMax = 100
     /// A request may still be running after its stream was reset. Streams beyond this number are refused.
     package static let slotCountMax = 2 * streamCountMax
+    /// The protocol's initial window, which the server doesn't change.
+    static let windowByteCount = 65_535
 
     private(set) var handle: OpaquePointer?
     let fieldByteCountMax: Int
-    private var streams: [HTTP2Stream] = []
+    private(set) var streams: [HTTP2Stream] = []
     private var freeSlots: [Int] = []
     private var changedSlots: Deque<Int> = []
     private var pairs: [nghttp2_nv] = unsafe []
     /// The stream whose fields are arriving.
     var receiving: HTTP2Stream?
-    var notices = Notices()
-    /// The first GOAWAY was sent, and the second wasn't.
-    var isAwaitingPing = false
-    private var isBroken = false
+    /// The result of the current `receive`.
+    var overheadCount = 0
+    var retirement = Retirement.notBegun
+    var isBroken = false
 
     package init(fieldByteCountMax: Int) {
         self.fieldByteCountMax = fieldByteCountMax
@@ -58,14 +49,15 @@ package import NIOCore
 
     // MARK: The connection
 
-    package func receive(_ bytes: ByteBuffer) -> Notices {
-        notices = Notices()
-        if isBroken { return notices }
+    /// Returns the number of frames for `FrameLimits`: pings, settings, resets, and invalid, refused or empty frames.
+    package func receive(_ bytes: ByteBuffer) -> Int {
+        overheadCount = 0
+        if isBroken { return 0 }
         let result = unsafe bytes.withUnsafeReadableBytes {
             unsafe nghttp2_session_mem_recv(handle, $0.baseAddress?.assumingMemoryBound(to: UInt8.self), $0.count)
         }
         if result < 0 { end() }
-        return notices
+        return overheadCount
     }
 
     /// Appends frames until `output` has `byteCount` bytes. Returns whether there may be more.
@@ -83,26 +75,8 @@ package import NIOCore
 
     package var hasOutput: Bool { unsafe !isBroken && nghttp2_session_want_write(handle) != 0 }
 
-    /// The connection has nothing left to do, and must be closed.
-    package var isOver: Bool { unsafe isBroken || nghttp2_session_want_read(handle) == 0 && !hasOutput }
-
-    /// Tells the client to send no more requests. Those that it sends before it learns this are still served: the last
-    /// stream is named only after a ping has returned (RFC 9113, 6.8).
-    package func shutDown() {
-        guard !isBroken else { return }
-        unsafe nghttp2_submit_shutdown_notice(handle)
-    }
-
-    /// Sends GOAWAY, and abandons all requests.
-    package func terminate(_ reason: Reason) {
-        if !isBroken { unsafe nghttp2_session_terminate_session(handle, reason.rawValue) }
-    }
-
-    /// Closes all streams, and sends nothing more.
-    package func end() {
-        isBroken = true
-        for stream in streams where stream.isAnnounced { close(stream) }
-    }
+    /// So many requests still run after their streams were reset that new ones may soon be refused.
+    package var isCrowded: Bool { streams.count - freeSlots.count > Self.slotCountMax - Self.streamCountMax / 2 }
 
     // MARK: Streams
 
@@ -111,7 +85,9 @@ package import NIOCore
         while let slot = changedSlots.popFirst() {
             let stream = streams[slot]
             stream.isChanged = false
-            if stream.isAnnounced { return stream }
+            guard stream.isAnnounced else { continue }
+            stream.isSeen = true
+            return stream
         }
         return nil
     }
@@ -180,7 +156,7 @@ package import NIOCore
     func close(_ stream: HTTP2Stream) {
         stream.isClosed = true
         if receiving === stream { receiving = nil }
-        if stream.isAnnounced { noteChange(of: stream) } else { release(stream) }
+        if stream.isSeen { noteChange(of: stream) } else { release(stream) }
     }
 
     func noteChange(of stream: HTTP2Stream) {

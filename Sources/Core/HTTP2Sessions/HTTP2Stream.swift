@@ -5,14 +5,18 @@ package final class HTTP2Stream {
     /// The object's index in its session, from 0 and without gaps.
     package let slot: Int
     var id: Int32 = 0
-    /// The session's user has been told of it, and must release it.
+    /// Its head is complete.
     var isAnnounced = false
+    /// The session's user has got it, and must release it.
+    var isSeen = false
     var isChanged = false
     /// The size of head and trailers, as RFC 9113, 6.5.2 counts it.
     var fieldByteCount = 0
 
     /// The request's fields, with lower-case names and the pseudo-fields first.
     package internal(set) var fields = FieldList()
+    /// The head is over the limit, and `fields` is incomplete. It does have the method.
+    package internal(set) var isHeadTooLarge = false
     /// The part of the request's body that has arrived and wasn't taken: at most one flow-control window.
     package internal(set) var input = ByteBuffer()
     package internal(set) var isInputComplete = false
@@ -30,7 +34,7 @@ package final class HTTP2Stream {
         fields.removeAll()
         input.recycle()
         output.recycle()
-        fieldByteCount = 0
+        (fieldByteCount, isHeadTooLarge, isSeen) = (0, false, false)
         (isAnnounced, isInputComplete, isOutputComplete, isClosed) = (false, false, false, false)
     }
 }

@@ -70,7 +70,7 @@ package final class Watcher: Sendable {
     }
 
     /// Ends the connection after what is left to be sent. The client comes back soon, unless the node stops.
-    func leave() {
+    package func leave() {
         change { state in
             if !state.isEnding, !state.isStopping { state.comment = LiveEvent.retry(after: .seconds(1)) }
             state.isEnding = true

@@ -32,6 +32,15 @@ extension GatewayResponder {
         return (headers, writer.buffer)
     }
 
+    /// The answer to an HTTP/2 request whose fields weren't kept.
+    func refusalOfLargeHead() -> Response {
+        let requestID = requestIDs.next()
+        let detail = "The path, query and headers may have at most \(configuration.headerByteCountMax) bytes together."
+        var response = answer(Problem(.headersTooLarge, detail), requestID)
+        response.complete(requestID)
+        return response
+    }
+
     /// A whole JSON document.
     func answer(_ writer: borrowing JSONWriter, status: HTTPResponse.Status = .ok, headers: HTTPFields = [:])
         -> Response

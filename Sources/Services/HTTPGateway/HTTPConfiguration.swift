@@ -27,7 +27,8 @@ package struct HTTPConfiguration: Sendable {
     package var partByteCountMax = 1 << 20
     /// The longest path with its query, in bytes. Default 8 KiB. Longer ones get a 414.
     package var targetByteCountMax = 8 << 10
-    /// All header fields of a request together, in bytes. Default 16 KiB. Beyond it the connection is closed.
+    /// All header fields of a request together, in bytes. Default 16 KiB. Beyond it HTTP/1 closes the connection, and
+    /// HTTP/2 responds with 431.
     package var headerByteCountMax = 16 << 10
     /// How long a connection may be silent, in seconds, before it is closed. Default 75. A proxy in front must close
     /// first, or it may send a request just as the connection ends. nginx and AWS's load balancers close after 60 s.

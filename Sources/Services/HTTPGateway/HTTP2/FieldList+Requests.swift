@@ -15,6 +15,14 @@ extension FieldList {
         return head
     }
 
+    var isHEAD: Bool {
+        var isFound = false
+        visit { name, value in
+            if name.equals(":method") { isFound = value.equals("HEAD") }
+        }
+        return isFound
+    }
+
     var expectsContinue: Bool {
         var isFound = false
         visit { name, value in

@@ -21,6 +21,8 @@ final class HTTP2Handler: ChannelDuplexHandler, OutboxSender, @unchecked Sendabl
     private let outbox: Outbox
     private var context: ChannelHandlerContext?
     private var frameLimits = FrameLimits()
+    /// For frames that follow the retirement. No request can cause many of those.
+    private var lastFrameLimits = FrameLimits()
     /// By the slots of their streams.
     private var requests: [HTTP2Request?] = []
     /// When a request last ended, or the connection began.
@@ -33,14 +35,19 @@ final class HTTP2Handler: ChannelDuplexHandler, OutboxSender, @unchecked Sendabl
     /// Nil while the socket takes output.
     private var blockedSince: NIODeadline?
     private var isReadPutOff = false
+    /// When to look at the connection's window; never while the client has left some of it.
+    private var windowCheck = NIODeadline.distantFuture
+    /// When new requests are ignored, even if the client hasn't confirmed that it was told to leave.
+    private var retiring = NIODeadline.distantFuture
     /// When the connection closes, whether or not its requests have ended.
     private var closing = NIODeadline.distantFuture
     private var idleTimer: Scheduled<Void>?
     /// For deadlines that come before the idle timer's.
     private var alarm: (deadline: NIODeadline, task: Scheduled<Void>)?
 
-    /// How long requests may take after the client was told to leave.
+    /// How long a client that was told to leave may send requests, and how long they may take if the node stops.
     private static let grace = TimeAmount.seconds(5)
+    private static let windowPatience = TimeAmount.seconds(1)
     private static let writtenByteCountMax = 32 << 10
     private static let keptByteCount = 8 << 10
 
@@ -70,11 +77,19 @@ final class HTTP2Handler: ChannelDuplexHandler, OutboxSender, @unchecked Sendabl
     }
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
-        let notices = session.receive(unwrapInboundIn(data))
-        guard notices == .init() || frameLimits.admit(notices, at: eventLoop.now) else {
-            return close(.enhanceYourCalm)
+        let wasRetired = session.isRetired
+        let overheadCount = session.receive(unwrapInboundIn(data))
+        if overheadCount > 0, wasRetired {
+            guard lastFrameLimits.admit(overheadCount, at: eventLoop.now) else { return close(.enhanceYourCalm) }
+        } else if overheadCount > 0, !frameLimits.admit(overheadCount, at: eventLoop.now) {
+            retire()
         }
+        if windowCheck != .distantFuture, !session.isWindowUsedUp { windowCheck = .distantFuture }
         proceed()
+        if session.isCrowded {
+            retire()
+            sendSoon()
+        }
     }
 
     /// A client that doesn't read can't make the session queue more frames.
@@ -119,6 +134,7 @@ final class HTTP2Handler: ChannelDuplexHandler, OutboxSender, @unchecked Sendabl
 
     /// Sends `head` with the date.
     func respond(on stream: HTTP2Stream, body: UnsafeRawBufferPointer, isComplete: Bool) {
+        if !stream.isClosed { frameLimits.noteResponse() }
         head.write("Date", exchanges.date)
         session.respond(on: stream, head, body: body, isComplete: isComplete)
         head.removeAll()
@@ -145,6 +161,10 @@ final class HTTP2Handler: ChannelDuplexHandler, OutboxSender, @unchecked Sendabl
             if output.capacity <= Self.keptByteCount { output.clear() } else { output = ByteBuffer() }
         }
         isSending = false
+        if windowCheck == .distantFuture, session.isWindowUsedUp {
+            windowCheck = eventLoop.now + Self.windowPatience
+            wake(at: windowCheck)
+        }
         proceed()
     }
 
@@ -175,16 +195,32 @@ final class HTTP2Handler: ChannelDuplexHandler, OutboxSender, @unchecked Sendabl
         let now = eventLoop.now
         var next = min(closing, blockedSince.map { $0 + clients.limits.stall } ?? .distantFuture)
         guard now < next else { return close() }
+        if now >= retiring { session.finishRetiring() } else { next = min(next, retiring) }
+        if now >= windowCheck { relieveWindow(at: now) }
         for case let request? in requests { next = min(next, request.checkDeadlines(at: now)) }
-        wake(at: next)
+        wake(at: min(next, windowCheck))
         sendSoon()
+    }
+
+    /// First sends new requests to another connection, which harms nobody, and then frees the window for accepted ones.
+    private func relieveWindow(at now: NIODeadline) {
+        windowCheck = now + Self.windowPatience
+        if session.isRetired { session.cancelLargestWindowHolder() } else if session.hasStarvedStream { retire() }
+    }
+
+    /// Has the client continue on another connection. Accepted requests and live boards take as long as they need.
+    private func retire() {
+        guard retiring == .distantFuture else { return }
+        retiring = eventLoop.now + Self.grace
+        wake(at: retiring)
+        session.beginRetiring()
     }
 
     private func shutDown() {
         guard closing == .distantFuture else { return }
         closing = eventLoop.now + Self.grace
         wake(at: closing)
-        session.shutDown()
+        retire()
         sendSoon()
     }
 

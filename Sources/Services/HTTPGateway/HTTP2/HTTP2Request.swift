@@ -2,6 +2,7 @@ import HTTP2Sessions
 import HTTPTypes
 import HummingbirdCore
 import NIOCore
+import Watching
 
 /// The request on one HTTP/2 stream. One that arrives whole goes to an `Exchange`, like a plain HTTP/1 request, and
 /// needs no task. Uploads, documents and streamed responses get one.
@@ -28,10 +29,12 @@ final class HTTP2Request: ExchangeOwner, @unchecked Sendable {
     /// When gathering began, or the last output was written.
     private var since = NIODeadline.distantPast
     private var hasTask = false
-    /// Nil unless a task reads the body.
+    /// Nil unless the body is read or discarded while it arrives.
     private var body: HTTP2Body?
     /// The task's write, until its bytes are sent.
     private var written: EventLoopPromise<Void>?
+    /// Of a live board, whose task would otherwise notice the stream's end only at its next write.
+    private var watcher: Watcher?
 
     /// Many clients send head and body in separate packets. A request that takes longer or is larger starts without
     /// its body, so that it can be refused early.
@@ -77,6 +80,7 @@ final class HTTP2Request: ExchangeOwner, @unchecked Sendable {
     private func end() {
         body.take()?.close()
         written.take()?.fail(ChannelError.ioOnClosedChannel)
+        watcher.take()?.leave()
         // The slot stays in use, so resetting streams doesn't let a client start unlimited work.
         if phase == .working { return }
         phase = hasTask ? .retired : .unused
@@ -86,6 +90,7 @@ final class HTTP2Request: ExchangeOwner, @unchecked Sendable {
     // MARK: Starting
 
     private func gather() {
+        if stream.isHeadTooLarge { return refuseHead() }
         if stream.isInputComplete { return startWhole() }
         if phase == .unused, stream.fields.expectsContinue {
             connection.session.inform(stream, .continue)
@@ -95,6 +100,13 @@ final class HTTP2Request: ExchangeOwner, @unchecked Sendable {
         guard phase == .unused else { return }
         (phase, since) = (.gathering, connection.eventLoop.now)
         connection.wake(at: since + Self.gathering)
+    }
+
+    private func refuseHead() {
+        // Discards what the client still sends.
+        body = HTTP2Body(stream, on: connection)
+        let response = connection.clients.responder.gateway.refusalOfLargeHead()
+        send(stream.fields.isHEAD ? response.withoutBody : response, tag: 0)
     }
 
     private func startWhole() {
@@ -135,7 +147,9 @@ final class HTTP2Request: ExchangeOwner, @unchecked Sendable {
             bytes.withUnsafeReadableBytes { connection.respond(on: stream, body: $0, isComplete: true) }
             wrote(isLast: true)
         case .stream(let write): startStreaming(write)
-        case .live(let events): startStreaming { try await events.write(to: &$0) }
+        case .live(let events):
+            watcher = events.watcher
+            startStreaming { try await events.write(to: &$0) }
         }
     }
 

@@ -20,6 +20,7 @@ package enum ProblemCode: String, CaseIterable, ErrorCode {
     case methodNotAllowed = "method_not_allowed"
     case bodyTooLarge = "body_too_large"
     case pathTooLong = "uri_too_long"
+    case headersTooLarge = "headers_too_large"
     case unsupportedMediaType = "unsupported_media_type"
     case invalidEncoding = "invalid_encoding"
     case slowBody = "slow_body"
@@ -146,6 +147,7 @@ extension ProblemCode {
         case .preconditionFailed: 412
         case .bodyTooLarge: 413
         case .pathTooLong: 414
+        case .headersTooLarge: 431
         case .unsupportedMediaType: 415
         case .unknownField, .buildRefused, .missingField, .duplicateField, .wrongType, .numberOutOfRange, .invalidName,
             .invalidTime, .nameBlocked,
@@ -195,6 +197,7 @@ extension ProblemCode {
         case .methodNotAllowed: "The path does not support this method"
         case .bodyTooLarge: "The body is too large"
         case .pathTooLong: "The path and query are too long"
+        case .headersTooLarge: "The headers are too large"
         case .unsupportedMediaType: "The content type is not supported"
         case .invalidEncoding: "The body can't be unpacked"
         case .slowBody: "The body arrives too slowly"

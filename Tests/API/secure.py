@@ -23,15 +23,26 @@ class Frame(NamedTuple):
     def encoded(self) -> bytes:
         return len(self.payload).to_bytes(3) + struct.pack(">BBI", self.kind, self.flags, self.stream) + self.payload
 
+    def split(self) -> list["Frame"]:
+        """A head of any size, in frames that the server accepts."""
+        first, *rest = (self.payload[start:start + 16384] for start in range(0, len(self.payload), 16384))
+        frames = [Frame(HEADERS, self.flags & END_STREAM, self.stream, first), *(Frame(CONTINUATION, 0, self.stream, part) for part in rest)]
+        return [*frames[:-1], frames[-1]._replace(flags=frames[-1].flags | END_HEADERS)]
+
     @property
     def error(self) -> int:
         return int.from_bytes(self.payload[4:8] if self.kind == GOAWAY else self.payload)
 
 
 def literal(text: str) -> bytes:
-    """An HPACK string of up to 16 KiB."""
-    high, low = divmod(len(text) - 127, 128)
-    return bytes([len(text)] if high < 0 else [127, 128 | low, high]) + text.encode()
+    """An HPACK string."""
+    if len(text) < 127:
+        return bytes([len(text)]) + text.encode()
+    length, rest = [127], len(text) - 127
+    while rest >= 128:
+        length.append(128 | rest % 128)
+        rest //= 128
+    return bytes([*length, rest]) + text.encode()
 
 
 class FrameClient:

@@ -6,6 +6,7 @@ import re
 import select
 import socket
 import ssl
+from collections.abc import Callable
 from pathlib import Path
 
 import secure as h2
@@ -16,6 +17,11 @@ from stage import PATIENCE, Document, run
 
 UPDATE, TOP = "/v1/scores/update", "/v1/leaderboards/race/top"
 SCORE = b'{"leaderboard":"race","user":"ann","score":1}'
+PINGING = Frame(PING, 0, 0, bytes(8))
+
+
+def cancel(stream: int) -> Frame:
+    return Frame(RESET, 0, stream, h2.CANCEL.to_bytes(4))
 
 
 class Clients(SecureTest):
@@ -140,22 +146,101 @@ class Limits(SecureTest):
         self.assertEqual(json.loads(client.body())["rank"], 1)
         self.assertEqual(self.totals(), {"ann": 1})
 
-    def test_streams_heads_resets_and_pings_are_limited(self) -> None:
+    def test_streams_are_limited(self) -> None:
         self.serve()
         client = self.client()
         client.send(*(client.head(stream, f"POST {UPDATE}") for stream in range(1, 203, 2)))
         self.assertEqual(client.until(RESET), Frame(RESET, 0, 201, h2.REFUSED_STREAM.to_bytes(4)))
-        block = client.head(1, f"GET {TOP}", a="a" * 9000, b="b" * 9000).payload
-        resets = [frame for n in range(1, 403, 2) for frame in (client.head(n, f"GET {TOP}"), Frame(RESET, 0, n, h2.CANCEL.to_bytes(4)))]
-        for frames, error in (
-            ([Frame(HEADERS, END_STREAM, 1, block[:9000]), Frame(h2.CONTINUATION, h2.END_HEADERS, 1, block[9000:])], h2.PROTOCOL_ERROR),
-            (resets, h2.ENHANCE_YOUR_CALM), ([Frame(PING, 0, 0, bytes(8))] * 4, h2.ENHANCE_YOUR_CALM),
-            ([client.head(1, f"POST {UPDATE}")] + [Frame(DATA, 0, 1)] * 201, h2.ENHANCE_YOUR_CALM),
-        ):
-            client = self.client()
-            client.send(*frames)
-            self.assertEqual(client.until(GOAWAY).error, error)
-            self.assertRaises((EOFError, ConnectionError), client.until)
+
+    def test_an_oversized_head_affects_only_its_stream(self) -> None:
+        self.serve()
+        client = self.client()
+        for head in (client.head(1, f"GET {TOP}?{'x' * 65_000}"), client.head(3, f"POST {UPDATE}", cookie="c" * 17_000),
+                     client.head(5, f"GET {TOP}", **{f"x{n}": "" for n in range(600)})):
+            client.send(*head.split(), *([] if head.flags & END_STREAM else [Frame(DATA, END_STREAM, head.stream, SCORE)]))
+            problem = json.loads(client.body())
+            self.assertEqual((problem["status"], problem["code"]), (431, "headers_too_large"))
+        client.send(*client.head(7, f"HEAD {TOP}", cookie="c" * 17_000)._replace(flags=END_STREAM).split())
+        self.assertTrue(client.until(HEADERS).flags & END_STREAM)
+        # A field enters the compression table, and then each byte repeats it.
+        head = client.head(9, f"GET {TOP}")
+        client.send(head._replace(payload=head.payload + b"\x40" + h2.literal("x") + h2.literal("x" * 4000) + b"\xbe" * 10_000))
+        self.assertEqual(client.until(RESET, GOAWAY), Frame(RESET, 0, 9, h2.ENHANCE_YOUR_CALM.to_bytes(4)))
+        client.send(client.head(11, f"GET {TOP}"))
+        self.assertEqual(json.loads(client.body())["entries"], [])
+
+    def test_answered_requests_may_bring_a_ping_and_a_reset(self) -> None:
+        self.serve()
+        client = self.client(window=0)
+        for first in range(1, 2400, 100):
+            streams = range(first, first + 100, 2)
+            client.send(*(frame for n in streams for frame in (client.head(n, f"GET {TOP}"), PINGING)))
+            self.assertEqual({client.until(HEADERS, GOAWAY).kind for _ in streams}, {HEADERS})
+            client.send(*(cancel(n) for n in streams))
+
+    def test_a_flood_retires_the_connection_and_then_ends_it(self) -> None:
+        self.serve()
+        floods: dict[str, Callable[[int], list[Frame]]] = {
+            "resets": lambda n: [client.head(n, f"GET {TOP}"), cancel(n)],
+            "malformed": lambda n: [client.head(n, f"GET {TOP}", upgrade="x"), cancel(n)],
+            "pings": lambda _: [PINGING], "settings": lambda _: [Frame(h2.SETTINGS, 0, 0)], "empty": lambda _: [Frame(DATA, 0, 3)],
+        }
+
+        def flood(name: str, first: int) -> Frame:
+            """In parts, because the library ends a connection that has 1000 acknowledgements waiting."""
+            for start in range(first, first + 4000, 200):
+                client.send(*(frame for n in range(start, start + 200, 2) for frame in floods[name](n)), Frame(PING, 0, 0, b"progress"))
+                while (frame := client.until(PING, GOAWAY)).kind == PING and frame.payload != b"progress":
+                    pass
+                if frame.kind == GOAWAY:
+                    return frame
+            self.fail("the flood was accepted")
+
+        for name in floods:
+            with self.subTest(name):
+                client = self.client()
+                client.send(client.head(1, f"POST {UPDATE}"), client.head(3, f"POST {UPDATE}"))
+                self.assertEqual(flood(name, 5).payload, b"\x7f\xff\xff\xff" + bytes(4))
+                while (ping := client.until(PING)).flags & h2.ACK:
+                    pass
+                client.send(ping._replace(flags=h2.ACK))
+                self.assertEqual(client.until(GOAWAY).error, h2.NO_ERROR)
+                client.send(Frame(DATA, END_STREAM, 1, SCORE))
+                self.assertEqual(json.loads(client.body())["rank"], 1)
+                self.assertEqual(flood(name, 10_001).error, h2.ENHANCE_YOUR_CALM)
+                self.assertRaises((EOFError, ConnectionError), client.until)
+
+    def test_a_client_that_ignores_the_notice_gets_no_more_streams(self) -> None:
+        self.serve()
+        client = self.client()
+        client.send(client.head(1, "GET /v1/leaderboards/race/live"))
+        client.send(*(frame for n in range(3, 2103, 2) for frame in (client.head(n, f"GET {TOP}"), cancel(n))))
+        self.assertEqual([client.until(GOAWAY).payload for _ in range(2)], [last.to_bytes(4) + bytes(4) for last in (2**31 - 1, 2101)])
+        self.curl(UPDATE, "--json", SCORE.decode())
+        while b"ann" not in client.until(DATA).payload:
+            pass
+
+    def test_an_endless_head_ends_the_connection(self) -> None:
+        self.serve()
+        client = self.client()
+        client.send(client.head(1, f"GET {TOP}")._replace(flags=0), *[Frame(h2.CONTINUATION, 0, 1)] * 9)
+        self.assertRaises((EOFError, ConnectionError), client.until)
+
+    def test_a_stalled_reader_loses_the_connections_window(self) -> None:
+        self.serve()
+        lines = "".join(f'{{"leaderboard":"race","user":"{n:0100}","score":{n}}}\n' for n in range(700))
+        self.curl("/v1/scores/bulk", "-H", "Content-Type: application/x-ndjson", "--data-binary", lines)
+        client = self.client()
+        client.send(client.head(1, f"GET {TOP}?limit=700"))
+        held = 0
+        while held < 65535:
+            held += len(client.until(DATA).payload)
+        client.send(client.head(3, f"GET {TOP}?limit=1"))
+        client.until(GOAWAY)
+        client.send(client.until(PING)._replace(flags=h2.ACK))
+        self.assertEqual(client.until(RESET), cancel(1))
+        client.send(Frame(h2.WINDOW_UPDATE, 0, 0, held.to_bytes(4)))
+        self.assertEqual(len(json.loads(client.body())["entries"]), 1)
 
     def test_a_refused_body_is_read_only_up_to_a_limit(self) -> None:
         self.serve()

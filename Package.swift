@@ -231,7 +231,7 @@ let package = Package(
             path: "Sources/Ports/Feeds", swiftSettings: shared),
 
         .target(
-            name: "Telemetry", dependencies: ["Randomness", "Signals"], path: "Sources/Ports/Telemetry",
+            name: "Telemetry", dependencies: ["CThreads", "Randomness", "Signals"], path: "Sources/Ports/Telemetry",
             swiftSettings: shared),
 
         .target(name: "DirectSockets", path: "Sources/Ports/DirectSockets", swiftSettings: shared),
@@ -390,7 +390,7 @@ let package = Package(
             name: "Tenancy",
             dependencies: [
                 "Admission", "ControlPlane", "Cryptography", "JSON", "Leaderboards", "NameRules", "ShardModel",
-                lifecycle,
+                "Telemetry", lifecycle,
                 logging, nioCore,
             ],
             path: "Sources/Runtime/Tenancy", swiftSettings: shared),
@@ -484,7 +484,8 @@ let package = Package(
                 "Admission", "Analytics", "Charges", "CommitLogs", "ControlPlane", "Cryptography", "Documentation",
                 "EventDocuments", "Feeds", "Gzip", "HTTPConnections", "HTTPConventions", "Invoices", "JSON",
                 "Leaderboards", "LogRecords", "NodeCalls", "ObjectStores", "PageParts", "Placement", "Regions",
-                "ShardModel", "Sheets", "Signals", "Tenancy", "UseCases", hummingbird, lifecycle, logging, nioCore, tls,
+                "ShardModel", "Sheets", "Signals", "Telemetry", "Tenancy", "UseCases", hummingbird, lifecycle, logging,
+                nioCore, tls,
                 .product(name: "HTTPTypes", package: "swift-http-types"),
                 .product(name: "HummingbirdCore", package: "hummingbird"),
             ],
@@ -504,7 +505,7 @@ let package = Package(
                 "Feeds", "HTTPConventions", "Invoices", "JSON", "Leaderboards", "NodeCalls", "OpenIDConnect",
                 "PageParts", "Placement",
                 "QRCodes", "ScoreImports", "ScoreRows", "ShardModel", "Sheets", "TaskGroups", "Tenancy", "UseCases",
-                logging,
+                "Telemetry", logging,
                 nioCore,
                 .product(name: "HTTPTypes", package: "swift-http-types"),
                 .product(name: "HummingbirdCore", package: "hummingbird"),

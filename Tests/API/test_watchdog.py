@@ -23,8 +23,8 @@ class Watchdog(ConfiguredTest):
         self.held = self.folder / "held"
 
     def start_watched(self) -> None:
-        self.start("stuck-seconds=2", LD_PRELOAD=str(self.folder / "hold.so"), NOTIFY_SOCKET=str(self.folder / "notify"),
-                   WATCHDOG_USEC="60000000")
+        self.start("stuck-seconds=2", "http-body-rate-min=0", LD_PRELOAD=str(self.folder / "hold.so"),
+                   NOTIFY_SOCKET=str(self.folder / "notify"), WATCHDOG_USEC="60000000")
         self.assertEqual(self.manager.recv(99), b"READY=1")
         self.expect_pings(1)
 
@@ -56,8 +56,13 @@ class Watchdog(ConfiguredTest):
 
     def test_a_blocked_event_loop(self) -> None:
         self.start_watched()
+        upload = self.connect()
+        upload.request("POST", "/v1/scores/bulk", None, {
+            "X-Api-Key": self.key, "Content-Type": "application/x-ndjson", "Content-Length": "9", "Expect": "100-continue"})
+        self.assertEqual(upload.sock.recv(12), b"HTTP/1.1 100")
         (self.folder / "block-loop").touch()
         self.expect_alarm(r"event loop \d+ \(shards: ", "NIOPosix.Select")
+        self.assertIn('route="POST /v1/scores/bulk" project="default"', self.node.line("request route"))
         # A probe that needs the blocked loop gets no response.
         with contextlib.suppress(TimeoutError):
             probe = self.connect()

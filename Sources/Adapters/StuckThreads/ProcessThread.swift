@@ -34,8 +34,8 @@ struct ProcessThread {
         return task == 0 ? nil : task
     }
 
-    /// A line for each frame, innermost first. Nil if the thread doesn't respond.
-    func stack() -> [String]? {
+    /// A line for each frame, innermost first, and lines about the requests in flight. Nil if the thread doesn't respond.
+    func sample() -> (stack: [String], requests: [String])? {
         var task: UInt = 0
         var frames = [UInt](repeating: 0, count: Int(Self.frameCountMax))
         let count = laurel_thread_sample(id, 2000, &task, &frames, Self.frameCountMax)
@@ -43,6 +43,7 @@ struct ProcessThread {
         var lines = [UnsafeMutablePointer<CChar>?](repeating: nil, count: Int(count))
         laurel_describe_frames(frames, count, &lines)
         defer { for line in lines { free(line) } }
-        return lines.map { line in line.map { String(cString: $0) } ?? "?" }
+        let requests = String(cString: laurel_sampled_requests()).split(separator: "\n").map { String($0) }
+        return (lines.map { line in line.map { String(cString: $0) } ?? "?" }, requests)
     }
 }

@@ -60,11 +60,13 @@ package final class Watchdog: Sendable {
     }
 
     private func report(_ name: String, _ thread: ProcessThread) {
+        let sample = thread.sample()
+        let requests = sample?.requests.map { "\n  \($0)" }.joined() ?? ""
         let stack =
-            thread.stack()?.enumerated().map { "\n  #\($0) \($1)" }.joined()
+            sample?.stack.enumerated().map { "\n  #\($0) \($1)" }.joined()
             ?? " no stack, because the thread doesn't respond to signals"
         let seconds = limit.components.seconds
         logger.critical(
-            "\(name) has been stuck for \(seconds) s in thread \(thread.id), state \(thread.state):\(stack)")
+            "\(name) has been stuck for \(seconds) s in thread \(thread.id), state \(thread.state):\(stack)\(requests)")
     }
 }

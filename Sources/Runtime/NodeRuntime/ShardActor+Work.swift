@@ -2,6 +2,7 @@ internal import Leaderboards
 import NIOCore
 import NodeCalls
 import ShardEngine
+internal import Telemetry
 
 // Work is called without a task (docs/decisions/0009): `enqueue`, then the project's turn (`arrive`), then `attempt`.
 // The conformance checks at run time that its caller is on the event loop. `assumeIsolated` would allocate twice.
@@ -44,9 +45,11 @@ extension ShardActor: @preconcurrency WorkReceiver {
         }
         if !parking.isEmpty, work.endsHoldersWait, let holder = work.holder { dropParked(of: holder) }
         if !shard.holds.isEmpty, isBarred(work) { return park(.work(work, place)) }
+        StepInFlight.begin(project: work.project)
         let missing = work.missing(in: shard)
-        guard missing.isEmpty else { return attempt(work, at: place, after: missing) }
-        let number = work.looksAt.map { look(work, at: $0) } ?? carryOut(work)
+        let number = missing.isEmpty ? work.looksAt.map { look(work, at: $0) } ?? carryOut(work) : nil
+        StepInFlight.end()
+        guard let number else { return attempt(work, at: place, after: missing) }
         chargeExtraCost(of: work)
         if let overflow { return work.finish(.failure(overflow)) }
         if !shard.holds.isEmpty { scheduleLook() }

@@ -1,6 +1,7 @@
 import HTTPConventions
 import HTTPTypes
 import HummingbirdCore
+import Telemetry
 import UseCases
 
 /// A path that needs no session. If `post` throws, `get` shows the page again with the reason.
@@ -43,6 +44,7 @@ struct OpenRoute: Sendable {
     }
 
     func respond(to visit: Visit) async throws -> Response {
+        RequestInFlight.current?.set(route: "dashboard \(visit.isChange ? "POST" : "GET") \(path)")
         guard let handler = visit.isChange ? post : get else { throw AdminProblem.notFound }
         guard visit.isChange, readsForm else { return try await handler(visit) }
         var visit = visit

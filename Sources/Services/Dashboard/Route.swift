@@ -5,6 +5,7 @@ import HummingbirdCore
 import NodeCalls
 import PageParts
 import ShardModel
+import Telemetry
 import UseCases
 
 /// A page that needs a session, and the path to which its forms are posted. `*` matches any one segment.
@@ -80,6 +81,7 @@ struct Route: Sendable {
 
     struct Match {
         let page: any Resource.Type
+        var pattern = ""
         var id = ""
         var acceptsForm = true
     }
@@ -91,7 +93,8 @@ struct Route: Sendable {
                 pattern.elementsEqual(path, by: { $0 == "*" || $0 == $1 })
             else { continue }
             let id = zip(pattern, path).first { $0.0 == "*" }?.1
-            return Match(page: route.page, id: id ?? "", acceptsForm: form != nil)
+            return Match(
+                page: route.page, pattern: pattern.map { "/\($0)" }.joined(), id: id ?? "", acceptsForm: form != nil)
         }
         return form == nil ? nil : match(path, form: nil, in: routes)
     }
@@ -102,6 +105,8 @@ extension RequestContext {
     private static let openReviewCountMax = 100
 
     mutating func respond(to path: [String], isChange: Bool) async throws -> Response {
+        let inFlight = RequestInFlight.current
+        inFlight?.set("administrator", id: state.administrator.text)
         if case .member(let id, _, _) = state.administrator {
             state.email = try await admin.member(id, call).email
         }
@@ -120,9 +125,14 @@ extension RequestContext {
             guard path[0] == "p", path.count > 1, let id = ProjectID(path[1]) else { throw AdminProblem.notFound }
             guard let found = try await project(id, seenBy: call) else { return try await switchOffer(for: id) }
             state.project = found
+            inFlight?.set(project: found.id.text)
             match = Route.match(path.dropFirst(2), form: isChange ? form : nil)
         }
         state.id = match?.id ?? ""
+        if let match {
+            let parent = state.project == nil ? "" : "/p/{project}"
+            inFlight?.set(route: "dashboard \(isChange ? "POST" : "GET") \(parent)\(match.pattern)")
+        }
         return try await isChange ? submit(match) : show(match)
     }
 

@@ -1,6 +1,7 @@
 import Admission
 package import Hummingbird
 import NIOCore
+import Telemetry
 import Tenancy
 
 /// Facts about a request that aren't in the request itself.
@@ -22,6 +23,7 @@ package struct GatewayContext: InitializableFromSource, Sendable {
     /// When the short path began the request; nil if it didn't, or without an access log.
     var startTime: NIODeadline?
     var handover: Handover?
+    var inFlight: RequestInFlight?
 
     package init(source: ApplicationRequestContextSource) { self.init(peer: source.channel.remoteAddress) }
 

@@ -7,6 +7,7 @@ import Leaderboards
 import Logging
 import NIOCore
 import NodeCalls
+import Telemetry
 import Tenancy
 
 /// Reads a request, calls the node and writes the answer.
@@ -68,9 +69,11 @@ final class GatewayResponder: Sendable {
             case .match(let match):
                 context.exchange?.note { $0.route = match.route }
                 context.watch?.route = match.route
+                context.inFlight?.set(route: match.route.label)
                 guard let scope = match.route.scope else { return begin(match, query, context, requestID, receiver) }
                 try begin(request, context, requestID, match, scope, query, receiver)
             case .notFound:
+                context.inFlight?.set(route: "a public page or document")
                 // The same for everyone. Its headers say how long it may be cached.
                 if var document = try documents.answer(to: request, at: path, context.exchange) {
                     document.requestID = requestID
@@ -151,6 +154,7 @@ final class GatewayResponder: Sendable {
     private func answer(
         _ inquiry: Inquiry, _ match: Route.Match, _ query: Substring, _ receiver: @escaping Progress.Receiver
     ) {
+        inquiry.context.inFlight?.identify(inquiry.access.caller)
         if let exchange = inquiry.context.exchange {
             let caller = inquiry.access.caller
             exchange.note { ($0.project, $0.keyID) = (caller.project.text, caller.key?.text) }

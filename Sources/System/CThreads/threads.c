@@ -1,5 +1,6 @@
 #define _GNU_SOURCE
 #include "CThreads.h"
+#include "internal.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -12,9 +13,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
-
-// Part of Swift's runtime ABI. It reads a thread-local variable.
-extern __attribute__((swiftcall)) void *swift_task_getCurrent(void);
 
 int laurel_thread_id(void) { return gettid(); }
 
@@ -59,6 +57,7 @@ static struct {
     void *task, *frames[FRAMES_MAX];
     bool wants_frames;
     int count;
+    laurel_report requests;
 } sample;
 
 static void respond(int number) {
@@ -67,9 +66,15 @@ static void respond(int number) {
     if (!atomic_compare_exchange_strong(&asked, &id, WRITING)) return;
     sample.task = swift_task_getCurrent();
     sample.count = sample.wants_frames ? backtrace(sample.frames, FRAMES_MAX) : 0;
+    if (sample.wants_frames) {
+        sample.requests.count = 0;
+        laurel_report_requests(&sample.requests);
+    }
     asked = NOBODY;
     errno = error;
 }
+
+const char *laurel_sampled_requests(void) { return sample.requests.bytes; }
 
 static void prepare(void) {
     // The first call loads the unwinder, which a signal handler must not do.

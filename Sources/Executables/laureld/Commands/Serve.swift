@@ -6,6 +6,7 @@ import Logging
 import NodeCalls
 import NodeStorage
 import ServiceLifecycle
+import StuckThreads
 import UnixSignals
 
 /// `laureld` itself: a node that serves.
@@ -27,6 +28,7 @@ struct Serve: ParsableCommand {
         var logger = telemetry.logger
         logger.logLevel = settings.logLevel
         logger[metadataKey: "node"] = "\(settings.nodeName)"
+        CrashReport.install(label: logger.label, node: "\(settings.nodeName)")
         // Found before anything is created.
         let obstacles = ListeningAddress.obstacles(to: settings.listeningAddresses)
         guard obstacles.isEmpty else { throw StartError(obstacles.joined(separator: "\n")) }

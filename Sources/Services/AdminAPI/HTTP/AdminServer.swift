@@ -1,4 +1,5 @@
 package import Admission
+import ControlPlane
 import Documentation
 import HTTPConnections
 import HTTPConventions
@@ -7,6 +8,7 @@ package import Hummingbird
 import HummingbirdCore
 package import Logging
 package import NIOCore
+import Telemetry
 package import UseCases
 
 /// The admin API as a service, ready to run.
@@ -45,6 +47,7 @@ func makeAdminRouter(
     let router = Router(context: AdminContext.self)
     var publicURL = configuration.publicURL ?? ""
     while publicURL.last == "/" { publicURL.removeLast() }
+    router.add(middleware: InFlightMiddleware())
     router.add(middleware: ProblemMiddleware(documentation: "\(publicURL)/docs/admin-api", logger: logger))
     router.add(middleware: ClientMiddleware(configuration: configuration))
     // The wildcard doesn't match `/docs/` itself.
@@ -56,7 +59,14 @@ func makeAdminRouter(
     let routes = configuration.servesAPI ? AdminRoute.all : []
     for route in routes {
         router.on(RouterPath(route.template), method: route.method) { request, context in
+            let inFlight = RequestInFlight.current
+            inFlight?.set(route: "\(route.method.rawValue) \(route.template)")
             let call = try await authenticator.call(request, context)
+            inFlight?.set("administrator", id: call.administrator.text)
+            // Somebody may have pasted a key in the project's place.
+            if let id = context.parameters.get("project"), ProjectID(id) != nil, !id.hasPrefix("lrl_") {
+                inFlight?.set(project: id)
+            }
             let exchange = try await Exchange(
                 request, context, route: route, call: call, administration: administration,
                 bodyByteCountMax: configuration.bodyByteCountMax)

@@ -3,6 +3,7 @@ import NIOCore
 import NodeCalls
 import ShardEngine
 import ShardModel
+import Telemetry
 
 /// The part of an exchange that runs on its shard's event loop.
 extension Exchange: ShardWork {
@@ -14,6 +15,7 @@ extension Exchange: ShardWork {
     func touches(_ isMeant: (LeaderboardKey) -> Bool) -> Bool { isMeant(key) }
 
     func missing(in shard: Shard) -> [MissingPiece] {
+        inFlight.touch()
         if kind == .score { return shard.missing(for: score.batch, project: key.project) }
         read.now = SystemClock().now()
         return shard.missing(for: key, read.board, now: read.now)
@@ -38,6 +40,7 @@ extension Exchange: ShardWork {
 
 extension Exchange: Deliverable {
     func deliver() {
+        inFlight.touch()
         guard case .some = failure, let error = failure.take() else {
             return kind == .score ? scoreDidRun() : readDidRun()
         }

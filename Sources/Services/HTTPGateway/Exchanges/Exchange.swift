@@ -41,6 +41,7 @@ final class Exchange: @unchecked Sendable {
     let eventLoop: any EventLoop
     let hasCrossOrigin: Bool
     let names: NameDirectory
+    let inFlight = RequestInFlight()
     private let shards: (any SortedSetService)?
     private let routing: (any ShardRouting)?
     private let general: ExchangePool.GeneralPath
@@ -92,16 +93,19 @@ final class Exchange: @unchecked Sendable {
 
     func start(from peer: IPAddress?, _ knownKey: KnownKey?, for owner: any ExchangeOwner) {
         (self.owner, self.peer, self.knownKey) = (owner, peer, knownKey)
+        inFlight.begin("HTTP")
         guard !request.isUnusual, request.target.count <= gateway.configuration.targetByteCountMax,
             let target = ShortTarget(request), let credential
         else { return handOver() }
         kind = target.kind
+        inFlight.set(route: kind.route.label)
         beginMeasuring()
         // The spans of a traced request follow its task.
         guard watch?.context == nil, kind == .score ? parseScore() : parseRead(target) else { return handOver() }
         let verdict = judge(credential)
         if case .unverified = verdict { return handOver() }
         guard case .admitted(let admitted, let figures) = verdict else { return handOver(.judged(verdict)) }
+        inFlight.identify(admitted)
         if kind == .score, !takesScore(of: admitted) { return handOver(.judged(verdict)) }
         guard let caller = gateway.gatekeeper.resolved(admitted, isReading: kind != .score) else {
             return kind == .score ? accountCheck.start(for: self, admitted, figures) : handOver(.judged(verdict))
@@ -120,6 +124,7 @@ final class Exchange: @unchecked Sendable {
     }
 
     func reset() {
+        inFlight.end()
         request.removeAll()
         json.removeAll(keepingAtMost: 16 << 10)
         if kind != .score { read.trim() }
@@ -199,7 +204,7 @@ final class Exchange: @unchecked Sendable {
     func handOver(_ handover: Handover? = nil) {
         var context = GatewayContext(address: peer)
         (context.knownKey, context.watch, context.startTime, context.handover) = (knownKey, watch, startTime, handover)
-        context.body = ByteBuffer(bytes: request.body)
+        (context.body, context.inFlight) = (ByteBuffer(bytes: request.body), inFlight)
         let whole = Request(request, body: context.body)
         general(whole, context) { progress in
             if self.eventLoop.inEventLoop { return self.end(after: progress) }
@@ -210,7 +215,8 @@ final class Exchange: @unchecked Sendable {
     private func end(after progress: Progress) {
         if case .answered(let response) = progress { return end(with: response) }
         actor.run {
-            try await progress.end()
+            self.inFlight.adoptTask()
+            return try await progress.end()
         } then: { result in
             do {
                 self.end(with: try result.get())

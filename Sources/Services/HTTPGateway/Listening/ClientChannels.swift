@@ -7,6 +7,7 @@ import NIOHTTP1
 import NIOHTTPTypesHTTP1
 import NIOSSL
 import NodeCalls
+import Telemetry
 
 /// Builds the pipelines of clients' connections, each part only when it is needed: TLS, then HTTP/2 or HTTP/1.1 as
 /// negotiated (ALPN), and for HTTP/1.1 the parser at the first request that isn't plain.
@@ -93,8 +94,24 @@ final class ClientChannels: Sendable {
 
     /// Throws if the HTTP/1 parser refuses the body.
     func response(to request: Request, _ context: GatewayContext) async throws(HTTPParserError) -> Response {
+        var context = context
+        let inFlight = RequestInFlight()
+        inFlight.begin("HTTP")
+        inFlight.adoptTask()
+        context.inFlight = inFlight
+        var isStreamed = false
+        // A live board may keep the context.
+        defer { if !isStreamed { inFlight.end() } }
         do {
-            return try await Progress.answer { responder.begin(request, context, $0) }
+            var response = try await Progress.answer { responder.begin(request, context, $0) }
+            guard case .stream(let write) = response.body else { return response }
+            isStreamed = true
+            response.body = .stream { writer in
+                inFlight.adoptTask()
+                defer { inFlight.end() }
+                try await write(&writer)
+            }
+            return response
         } catch {
             if let error = error as? HTTPParserError { throw error }
             // Usually the client has left.

@@ -19,6 +19,7 @@ struct Route: Hashable, @unchecked Sendable {
         let method: HTTPRequest.Method
         let template: String
         let parameters: [Parameter]
+        var label = UnsafeRawBufferPointer(start: nil, count: 0)
         var scope: Scopes?
         var namesLeaderboard = false
         var playerView = PlayerView.always
@@ -64,6 +65,10 @@ struct Route: Hashable, @unchecked Sendable {
     private init(_ declaration: Declaration) {
         let pointer = UnsafeMutablePointer<Declaration>.allocate(capacity: 1)
         pointer.initialize(to: declaration)
+        let text = "\(declaration.method.rawValue) \(declaration.template)".utf8
+        let label = UnsafeMutableRawBufferPointer.allocate(byteCount: text.count, alignment: 1)
+        label.copyBytes(from: text)
+        pointer.pointee.label = UnsafeRawBufferPointer(label)
         self.declaration = UnsafePointer(pointer)
     }
 
@@ -71,6 +76,8 @@ struct Route: Hashable, @unchecked Sendable {
     var number: Int { declaration.pointee.number }
     var method: HTTPRequest.Method { declaration.pointee.method }
     var template: String { declaration.pointee.template }
+    /// The method and the template.
+    var label: UnsafeRawBufferPointer { declaration.pointee.label }
     var parameters: [Parameter] { declaration.pointee.parameters }
     /// The scope that the key needs; nil if no key is needed.
     var scope: Scopes? { declaration.pointee.scope }

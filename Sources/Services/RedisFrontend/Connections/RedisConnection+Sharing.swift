@@ -2,6 +2,7 @@ internal import DirectSockets
 internal import ControlPlane
 internal import NIOCore
 internal import RESP
+internal import Telemetry
 internal import Tenancy
 
 // The commonest reads of a busy event loop go from the socket straight into a `SharedRun`, and their replies straight
@@ -20,6 +21,9 @@ extension RedisConnection: DirectReader {
         else { return false }
         progressTimeout.noteProgress()
         isBusy = true
+        beginFlight()
+        var named = NamedCommands()
+        for command in request.commands { named.name(command, command.memberCommandName, in: inFlight) }
         sharedRuns.add(request, about: subject, of: self)
         return true
     }
@@ -48,5 +52,19 @@ extension RedisConnection: DirectReader {
         if isAtRest, socket?.send(replies) == true { return }
         output.writeBytes(replies)
         resume()
+    }
+}
+
+extension PipelineCommand {
+    /// For a command about one member.
+    fileprivate var memberCommandName: UnsafeRawBufferPointer {
+        let name: StaticString =
+            switch kind {
+            case .add: "zadd"
+            case .increment: "zincrby"
+            case .score: "zscore"
+            default: isReversed ? "zrevrank" : "zrank"
+            }
+        return UnsafeRawBufferPointer(start: name.utf8Start, count: name.utf8CodeUnitCount)
     }
 }

@@ -6,6 +6,7 @@ internal import NIOCore
 internal import NIOExtras
 import NodeCalls
 internal import RESP
+internal import Telemetry
 internal import Tenancy
 
 /// A client's connection: parses commands, has them run, and sends the replies in order.
@@ -32,9 +33,10 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
     private var isInOutbox = false
     private(set) var parser: CommandParser
     var session: ClientSession
-    private let batch = CommandBatch()
+    let batch = CommandBatch()
+    let inFlight = RequestInFlight()
     /// Index of the batch's next command, and whether there is one.
-    private var next = 0
+    private(set) var next = 0
     private var isBatchLeft = false
     /// The rate limits allow the batch's commands up to this index. The others get `refusal`.
     private var allowedCount = 0
@@ -51,7 +53,7 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
     var output = ByteBuffer()
     private(set) var context: ChannelHandlerContext?
     /// A run or a task is in progress.
-    var isBusy = false
+    var isBusy = false { didSet { if !isBusy { inFlight.end() } } }
     private(set) var isInTask = false
     var listening: Listening?
     /// The run continues once the client has read enough replies.
@@ -309,6 +311,8 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
             parser.limits.isAuthenticated = session.pass != nil
         }
         keyCache.refresh()
+        beginFlight()
+        defer { if !isBusy { inFlight.end() } }
         if isAtTransaction, startTransactions() { return }
         run.begin(
             project: session.pass?.caller.project.text ?? "", version: session.version,
@@ -319,7 +323,7 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
         var readCount = 0
         batch.withContents { bytes, contents in
             // Read once for many commands: the session is large, and each access to a computed property copies it.
-            var rights = directRights
+            var (rights, named) = (directRights, NamedCommands())
             while next < count {
                 if next >= allowedCount {
                     session.transaction.fail()
@@ -331,6 +335,7 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
                     rights.allow(command),
                     run.add(command, at: next, key: UnsafeRawBufferPointer(rebasing: bytes[key.range]), keyCache)
                 {
+                    named.name(command, bytes[contents[next][0]], in: inFlight)
                     if !command.isDirectWrite { readCount += 1 }
                     next += 1
                     continue
@@ -372,6 +377,7 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
 
     /// Returns how to run a command that can't be part of a run; nil if it's done or added to the run.
     private func take(_ arguments: Arguments) -> ClientSession.Routed? {
+        name(arguments)
         let routed = session.route(arguments)
         if session.ageMax == nil { run.disallowStaleReads() }
         switch routed {
@@ -404,16 +410,10 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
         if !isBatchLeft { batch.removeAll(keepingCapacity: true) }
     }
 
-    /// Whether the next command is MULTI, or the EXEC of an open transaction, on a standalone node.
-    private var isAtTransaction: Bool {
-        let arguments = batch.contents[next]
-        guard arguments.count == 1, shared.forwarder == nil else { return false }
-        return TransactionReader.says(session.transaction.isOpen ? "exec" : "multi", arguments, in: batch.bytes)
-    }
-
     /// False if the session must take the next command.
     private func startTransactions() -> Bool {
         guard next < allowedCount, session.transaction.isPlain, let caller = session.pass?.caller else { return false }
+        inFlight.add(command: "multi")
         let transactions = transactions
         let isTaken =
             session.transaction.isOpen
@@ -466,6 +466,7 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
         // The task frees the commands of a large transaction, not the event loop.
         self.session.transaction.end()
         let isStarted = shared.background.run { [self] in
+            inFlight.adoptTask()
             var session = session
             let replies = if let arguments { await session.runSlowly(arguments) } else { ByteBuffer() }
             await session.settleScripts()

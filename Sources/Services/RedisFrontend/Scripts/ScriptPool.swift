@@ -1,6 +1,7 @@
 internal import NIOCore
 internal import NIOPosix
 internal import Synchronization
+internal import Telemetry
 
 /// Threads for scripts. A project gets only some of them, and its other scripts wait in a queue of its own.
 final class ScriptPool: Sendable {
@@ -35,7 +36,9 @@ final class ScriptPool: Sendable {
         }
         guard let next else { return }
         threads.submit { [self] _ in
+            StepInFlight.begin(project: project)
             next()
+            StepInFlight.end()
             advance(project) { $0.runningCount -= 1 }
         }
     }

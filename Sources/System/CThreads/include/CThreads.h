@@ -3,6 +3,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "CRequests.h"
+
 typedef struct {
     int id;
     /// As in proc(5): R runs or waits for a processor, S sleeps, D waits in the kernel, t is held by a debugger.
@@ -20,6 +22,9 @@ int laurel_threads(laurel_thread *threads, int capacity);
 /// Interrupts a thread to learn the address of its Swift task (0 for none) and, unless `capacity` is 0, its stack.
 /// Returns the number of frames, or -1 if the thread hasn't responded in time. For one caller at a time.
 int laurel_thread_sample(int id, int milliseconds, uintptr_t *task, uintptr_t *frames, int capacity);
+
+/// Lines about the requests that were in flight at the last sample with a stack.
+const char *laurel_sampled_requests(void);
 
 /// Describes each address of code by file, offset and function. The caller frees the lines, which may be null.
 void laurel_describe_frames(const uintptr_t *frames, int count, char **lines);

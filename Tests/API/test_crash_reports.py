@@ -90,6 +90,7 @@ class Reports(CrashTest):
                   "Content-Type: multipart/form-data; boundary=x", missing=999)
         # These wait for the disk.
         (self.folder / "hold-disk").touch()
+        self.redis(command("EVAL", "return redis.call('set', KEYS[1], ARGV[1])", "1", "lrl_key", "lrl_argument"))
         self.post("http", UPDATE, score("short"), key)
         self.post("http", UPDATE, score(player), f"Authorization: Bearer {token(player)}", "Laurel-Project: default")
         self.post("http", UPDATE, f'{{"updates":[{score("general")}]}}', key)
@@ -98,9 +99,8 @@ class Reports(CrashTest):
         self.redis(command("zincrby", "race", "1", "single"))
         self.redis(command("ZINCRBY", "race", "1", "piped"), command("lrl_password"), command("zcount", "race", "0", "1"),
                    command("zincrby", "race", "1", "piped"))
-        self.redis(command("EVAL", "return redis.call('zincrby', KEYS[1], 1, 'scripted')", "1", "race", "lrl_argument"))
         self.redis()
-        eventually(lambda: len(self.ask("GET", "/v1/leaderboards/race/top?relaxed=true")["entries"]) == 8)
+        eventually(lambda: len(self.ask("GET", "/v1/leaderboards/race/top?relaxed=true")["entries"]) == 7)
         self.assertCountEqual(self.requests_at_death(), [
             'route="POST /admin/v1/projects/{project}/keys" project="default" administrator="operator"',
             'route="POST /admin/v1/projects/{project}/keys" administrator="operator"',

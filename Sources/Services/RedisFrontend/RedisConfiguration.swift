@@ -47,3 +47,11 @@ package struct RedisConfiguration: Sendable {
     /// The size of a long crossing's parts.
     var partByteCount: Int { min(transactionByteCountMax / 2, 256 << 10) }
 }
+
+/// Sizes that have no setting.
+extension RedisConnection {
+    /// The largest buffer for replies that is reused. Multiplied by thousands of connections.
+    static let keptByteCount = 1 << 12
+    /// Maximum number of bytes collected before a write to the socket.
+    static let outputByteCountMax = 1 << 16
+}

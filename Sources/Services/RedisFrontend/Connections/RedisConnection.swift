@@ -218,9 +218,6 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
         if output.capacity <= Self.keptByteCount { output.clear() } else { output = ByteBuffer() }
     }
 
-    /// Multiplied by thousands of connections.
-    private static let keptByteCount = 1 << 12
-
     /// Starts the timeout if the client owes something.
     private func watch() {
         guard context != nil else { return }
@@ -455,9 +452,6 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
             resume()
         }
     }
-
-    /// Maximum number of bytes collected before a write to the socket.
-    private static let outputByteCountMax = 1 << 16
 
     /// - Parameter arguments: nil only to publish the messages of scripts
     private func startTask(_ arguments: Arguments?) {

@@ -26,7 +26,8 @@ class Frame(NamedTuple):
     def split(self) -> list["Frame"]:
         """A head of any size, in frames that the server accepts."""
         first, *rest = (self.payload[start:start + 16384] for start in range(0, len(self.payload), 16384))
-        frames = [Frame(HEADERS, self.flags & END_STREAM, self.stream, first), *(Frame(CONTINUATION, 0, self.stream, part) for part in rest)]
+        frames = [Frame(HEADERS, self.flags & END_STREAM, self.stream, first)]
+        frames += (Frame(CONTINUATION, 0, self.stream, part) for part in rest)
         return [*frames[:-1], frames[-1]._replace(flags=frames[-1].flags | END_HEADERS)]
 
     @property

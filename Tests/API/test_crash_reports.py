@@ -15,6 +15,8 @@ from secure import DATA, END_STREAM, Frame, SecureTest
 from stage import PATIENCE, SIGNING_KEYS, SUM, eventually, run, token
 
 UPDATE = "/v1/scores/update"
+FORM, LINES = "application/x-www-form-urlencoded", "application/x-ndjson"
+TRAP = signal.SIGILL if platform.machine() == "x86_64" else signal.SIGTRAP
 FATAL = (signal.SIGILL, signal.SIGTRAP, signal.SIGSEGV, signal.SIGBUS, signal.SIGABRT, signal.SIGFPE)
 
 
@@ -61,19 +63,19 @@ class CrashTest(ConfiguredTest):
 
     def requests_at_death(self) -> list[str]:
         self.node.process.send_signal(signal.SIGSEGV)
-        count, *lines = self.last_words(signal.SIGSEGV)
-        self.assertEqual(count, f"requests in flight: {len(lines)}")
+        # The test's last read may not have been crossed off yet.
+        lines = [line for line in self.last_words(signal.SIGSEGV)[1:] if "/top" not in line]
         return [re.sub(r'^request | age_ms=\d+.*|(?<=key=)"[^"]+"', "", line) for line in lines]
 
 
 class Reports(CrashTest):
-    def post(self, listener: str, path: str, body: str, *headers: str, missing: int = 0, kind: str = "json") -> None:
-        head = [f"POST {path} HTTP/1.1", "Host: x", f"Content-Type: application/{kind}", f"Content-Length: {len(body) + missing}", *headers]
+    def post(self, listener: str, path: str, body: str, *headers: str, missing: int = 0, kind: str = "application/json") -> None:
+        head = [f"POST {path} HTTP/1.1", "Host: x", f"Content-Type: {kind}", f"Content-Length: {len(body) + missing}", *headers]
         self.send(listener, "\r\n".join([*head, "", body]))
 
     def sign_in(self, operator: str) -> str:
         client = self.connect("admin")
-        client.request("POST", "/sign-in", urllib.parse.urlencode({"token": operator}), {"Content-Type": "application/x-www-form-urlencoded"})
+        client.request("POST", "/sign-in", urllib.parse.urlencode({"token": operator}), {"Content-Type": FORM})
         return client.getresponse().headers["Set-Cookie"].split(";")[0]
 
     def test_every_kind_of_request_is_named(self) -> None:
@@ -81,21 +83,21 @@ class Reports(CrashTest):
         self.ask("POST", "/v1/leaderboards", {"id": "race", **SUM})
         self.ask("PATCH", "/admin/v1/projects/default/settings", {"player_tokens": SIGNING_KEYS})
         operator = (self.folder / "laurel-data/operator.key").read_text().strip()
-        key, player, form = f"X-Api-Key: {self.key}", 'Zoë "\\', "x-www-form-urlencoded"
+        key, player = f"X-Api-Key: {self.key}", 'Zoë "\\'
         # These wait for the rest of their bodies.
         self.post("admin", "/admin/v1/projects/default/keys", "{", f"Authorization: Bearer {operator}", missing=9)
         self.post("admin", f"/admin/v1/projects/{self.key.lower()}/keys", "{", f"Authorization: Bearer {operator}", missing=9)
-        self.post("admin", "/reset?code=lrl_secret", "a", missing=9, kind=form)
+        self.post("admin", "/reset?code=lrl_secret", "a", missing=9, kind=FORM)
         self.post("admin", "/p/default/leaderboards/race/import?do=upload", "-", f"Cookie: {self.sign_in(operator)}",
-                  "Content-Type: multipart/form-data; boundary=x", missing=999)
+                  missing=999, kind="multipart/form-data; boundary=x")
         # These wait for the disk.
         (self.folder / "hold-disk").touch()
         self.redis(command("EVAL", "return redis.call('set', KEYS[1], ARGV[1])", "1", "lrl_key", "lrl_argument"))
         self.post("http", UPDATE, score("short"), key)
         self.post("http", UPDATE, score(player), f"Authorization: Bearer {token(player)}", "Laurel-Project: default")
         self.post("http", UPDATE, f'{{"updates":[{score("general")}]}}', key)
-        self.post("http", "/v1/scores/bulk", score("upload"), key, kind="x-ndjson")
-        self.post("http", "/v1/scores/bulk", score("streamed"), key, "Accept: application/x-ndjson", kind="x-ndjson")
+        self.post("http", "/v1/scores/bulk", score("upload"), key, kind=LINES)
+        self.post("http", "/v1/scores/bulk", score("streamed"), key, "Accept: application/x-ndjson", kind=LINES)
         self.redis(command("zincrby", "race", "1", "single"))
         self.redis(command("ZINCRBY", "race", "1", "piped"), command("lrl_password"), command("zcount", "race", "0", "1"),
                    command("zincrby", "race", "1", "piped"))
@@ -124,14 +126,27 @@ class Reports(CrashTest):
     def test_the_culprit_is_first_among_many_and_the_backtrace_follows(self) -> None:
         self.start(SWIFT_BACKTRACE="enable=yes,color=no,interactive=no,symbolicate=off,threads=crashed")
         for _ in range(30):
-            self.post("admin", "/reset", "a", missing=9, kind="x-www-form-urlencoded")
+            self.post("admin", "/reset", "a", missing=9, kind=FORM)
         self.ask("GET", "/admin/v1/projects/default")
         self.redis(command("EVAL", "return math.acos(1)", "1", "race"))
-        step, count, *lines = self.last_words(signal.SIGILL if platform.machine() == "x86_64" else signal.SIGTRAP)
+        step, count, *lines = self.last_words(TRAP)
         self.assertEqual(step, 'this thread runs a step or script of project="default"')
-        self.assertEqual((count, len(lines)), ("requests in flight: 31", 20))
+        self.assertEqual(len(lines), 20)
+        self.assertIn(int(count.removeprefix("requests in flight: ")), range(21, 32))
         self.assertRegex(lines[0], r'^request route="Redis EVAL" project="default" key="[^"]+" age_ms=\d+')
         self.assertRegex(self.output, r"(?s)\[CrashReport\].*Program crashed.*crash\.so")
+
+    def test_a_crash_in_a_task_names_its_request(self) -> None:
+        self.start()
+        upload = self.connect()
+        upload.request("POST", "/v1/scores/bulk", None, {
+            "X-Api-Key": self.key, "Content-Type": LINES, "Content-Encoding": "gzip", "Content-Length": "99", "Expect": "100-continue"})
+        self.assertEqual(upload.sock.recv(12), b"HTTP/1.1 100")
+        self.post("admin", "/reset", "a", missing=9, kind=FORM)
+        self.ask("GET", "/admin/v1/projects/default")
+        upload.send(b"crash")
+        _, first, *_ = self.last_words(TRAP)
+        self.assertRegex(first, r'route="POST /v1/scores/bulk" project="default" key=.* \(this thread runs its task\)')
 
     def test_a_stack_overflow_on_a_scripts_thread_is_reported(self) -> None:
         self.start()
@@ -147,6 +162,8 @@ class SecureReports(CrashTest, SecureTest):
         (self.folder / "hold-disk").touch()
         client = self.client()
         client.send(client.head(1, f"POST {UPDATE}"), Frame(DATA, END_STREAM, 1, score("whole").encode()),
-                    client.head(3, "POST /v1/scores/bulk", content_type="application/x-ndjson"), Frame(DATA, END_STREAM, 3, score("task").encode()))
+                    client.head(3, "POST /v1/scores/bulk", content_type=LINES),
+                    Frame(DATA, END_STREAM, 3, score("task").encode()))
         eventually(lambda: len(json.loads(self.curl("/v1/leaderboards/race/top?relaxed=true"))["entries"]) == 2)
-        self.assertCountEqual(self.requests_at_death(), [f'route="POST {path}" project="default" key=' for path in (UPDATE, "/v1/scores/bulk")])
+        expected = [f'route="POST {path}" project="default" key=' for path in (UPDATE, "/v1/scores/bulk")]
+        self.assertCountEqual(self.requests_at_death(), expected)

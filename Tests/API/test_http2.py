@@ -194,7 +194,7 @@ class Limits(SecureTest):
                     pass
                 if frame.kind == GOAWAY:
                     return frame
-            self.fail("the flood was accepted")
+            raise AssertionError("the flood was accepted")
 
         for name in floods:
             with self.subTest(name):

@@ -1,11 +1,11 @@
 """A node behind nghttpx, which carries all players on one HTTP/2 connection. Nothing that one does may end another's requests."""
 
 import contextlib
-import http.client
 import json
 import shutil
 import socket
 import subprocess
+from http.client import HTTPConnection
 
 from ports import free_port
 from secure import SecureTest
@@ -28,8 +28,8 @@ class SharedConnection(SecureTest):
         self.assertEqual(self.viewer.status, 200)
         self.writer = self.request("POST", UPDATE, SCORE[:9], {"Content-Length": str(len(SCORE))})
 
-    def request(self, method: str, path: str, body: bytes | None = None, headers: dict[str, str] | None = None) -> http.client.HTTPConnection:
-        client = self.enterContext(contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.port, timeout=PATIENCE)))
+    def request(self, method: str, path: str, body: bytes | None = None, headers: dict[str, str] | None = None) -> HTTPConnection:
+        client = self.enterContext(contextlib.closing(HTTPConnection("127.0.0.1", self.port, timeout=PATIENCE)))
         client.request(method, path, body, {"X-Api-Key": self.key, "Content-Type": "application/json", **(headers or {})})
         return client
 

@@ -36,7 +36,9 @@ static void report_time(laurel_report *line) {
     while (day >= year_days(year)) day -= year_days(year++);
     const int month_days[] = {31, year_days(year) - 337, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31};
     while (day >= month_days[month]) day -= month_days[month++];
-    const int64_t parts[] = {year, month + 1, day + 1, second / 3600, second / 60 % 60, second % 60, labs(utc_offset) / 3600, labs(utc_offset) / 60 % 60};
+    const int64_t parts[] = {
+        year, month + 1, day + 1, second / 3600, second / 60 % 60, second % 60, labs(utc_offset) / 3600, labs(utc_offset) / 60 % 60,
+    };
     const char *const endings[] = {"-", "-", "T", ":", ":", utc_offset < 0 ? "-" : "+", "", " "};
     for (int index = 0; index < 8; index++) {
         laurel_report_number(line, parts[index], 2);
@@ -113,7 +115,9 @@ void laurel_report_crashes(const char *prefix, long utc_offset_seconds) {
     for (int number = 1; number < NSIG; number++) {
         if (!names[number] || sigaction(number, NULL, &previous[number]) != 0) continue;
         // Swift's handler needs its own mask, and catches faults while it reads memory.
-        struct sigaction action = {.sa_sigaction = handle, .sa_mask = previous[number].sa_mask, .sa_flags = SA_SIGINFO | SA_ONSTACK | SA_NODEFER};
+        struct sigaction action = {
+            .sa_sigaction = handle, .sa_mask = previous[number].sa_mask, .sa_flags = SA_SIGINFO | SA_ONSTACK | SA_NODEFER,
+        };
         sigaction(number, &action, NULL);
     }
 }

@@ -3,6 +3,7 @@
 import contextlib
 import functools
 import hashlib
+import itertools
 import random
 import select
 import tempfile
@@ -108,6 +109,40 @@ class Scripts(Nodes):
                 self.assertEqual([replies[1], replies[-1][2]], [None, None])
         count, drawn, left = clients[0].pipeline([["GET", "count"], ["SMEMBERS", "drawn"], ["SMEMBERS", "hat"]])
         self.assertEqual((count, len(drawn), sorted(drawn + left)), ("15", 6, sorted(members)))
+
+    def test_scripts_write_to_sets_with_metadata_and_stopped_ones_keep_it(self) -> None:
+        key = self.make_project("skins")
+        client, http = self.connect(key), self.enterContext(contextlib.closing(Client(self.servers.ports[0], key)))
+        http.ask("PUT /v1/adoptions/week", {})
+        others = [f"other{number}" for number in range(8)]
+
+        def entries(name: str) -> dict[str, Any]:
+            page = http.ask(f"GET /v1/leaderboards/{name}/top?metadata=true")
+            return {entry["user"]: (entry["score"], entry.get("metadata")) for entry in page["entries"]}
+
+        for name in ("week", "plain"):
+            client.ask("ZADD", name, "0", "ann")
+            http.ask("POST /v1/scores/update", {"leaderboard": name, "user": "guest", "score": 1, "metadata": {"skin": "red"}})
+            add = "redis.call('ZINCRBY', KEYS[1], 1, 'ann') "
+            wreck = add + "redis.call('ZADD', KEYS[1], 9, 'guest') redis.call('ZREM', KEYS[1], 'guest') redis.call('DEL', KEYS[1]) "
+            # On the event loop, on a thread and across shards, each alone and in a transaction.
+            ways = list(itertools.product([("", [name]), (SLOW, [name]), ("", [name, *others])], [False, True]))
+            for (pause, keys), is_queued in ways:
+                stopped, kept = evaluate(wreck + pause + STOP, keys), evaluate(add + pause, keys)
+                replies = [client.pipeline([["MULTI"], each, ["EXEC"]] if is_queued else [each])[-1] for each in (stopped, kept)]
+                self.assertIn("memory limit", repr(replies[0]))
+                self.assertEqual(replies[1], [None] if is_queued else None)
+            for form in ["ZADD k 7 guest", "ZINCRBY k 1 guest", "ZPOPMIN k", "ZMPOP 1 k MAX COUNT 2", "ZREMRANGEBYRANK k 0 0", "UNLINK k",
+                         "ZREMRANGEBYSCORE k 0 1", "ZREMRANGEBYLEX k - +", "ZUNIONSTORE k 2 k k", "ZINTERSTORE k 1 k", "ZDIFFSTORE k 1 t",
+                         "ZRANGESTORE k k 1 1", "RENAME k t", "COPY k t", "SET k 1", "PEXPIREAT k 1", "EXPIRE k 1", "SUNIONSTORE k t"]:
+                keys = [name, f"{{{name}}}other"]
+                words = [dict(zip("kt", keys)).get(word, word) for word in form.split()]
+                self.expect_error(client.ask(*evaluate("redis.call(unpack(ARGV))" + STOP, keys, *words)), "memory limit")
+        expected = {"ann": (len(ways), None), "guest": (1, {"skin": "red"})}
+        self.assertEqual([entries("week"), entries("plain")], [expected] * 2)
+        self.servers.kill()
+        http = self.enterContext(contextlib.closing(Client(self.servers.ports[0], key)))
+        self.assertEqual([entries("week"), entries("plain")], [expected] * 2)
 
     def test_undeclared_keys_are_loaded_from_disk(self) -> None:
         key = self.make_project("cold~redis")

@@ -5,6 +5,7 @@ import RESP
 import Randomness
 import Scripting
 import ShardEngine
+import ShardModel
 import Testing
 
 @testable import RedisFrontend
@@ -15,7 +16,9 @@ struct ScriptRollbackTests {
     private static let forms = """
         ZADD k n n n n|ZADD k n n|ZINCRBY k n n|ZREM k n|ZPOPMIN k n|ZREMRANGEBYRANK k 0 n|ZUNIONSTORE k 2 k k|DEL k|\
         RENAME k k|COPY k k REPLACE|EXPIRE k n|PERSIST k|SET k n EX 2|INCR k|HSET k n n|HDEL k n|SADD k n n|SPOP k|\
-        ZADD k n string.rep('m',20000)
+        ZADD k n string.rep('m',20000)|ZADD k GT INCR n n|ZPOPMAX k|ZMPOP 2 k k MAX COUNT n|UNLINK k|\
+        ZREMRANGEBYSCORE k n n|ZREMRANGEBYLEX k - +|ZRANGESTORE k k 0 n|ZINTERSTORE k 2 k k|ZDIFFSTORE k 2 k k|\
+        RENAMENX k k|PEXPIREAT k 1|MSET k n k n|SUNIONSTORE k k
         """.split(separator: "|")
 
     private static func call(_ chance: inout SplitMix64) -> String {
@@ -27,15 +30,50 @@ struct ScriptRollbackTests {
         return "redis.pcall(\(words.joined(separator: ",")))\n"
     }
 
-    @Test("A stopped script leaves no trace, and the log of the others gives the same shard", arguments: 0..<8)
+    /// Does what the HTTP API can do to sorted sets, and returns the number of scores that were accepted with metadata.
+    private static func useHTTP(on shard: Shard, _ chance: inout SplitMix64, _ record: inout RecordBuilder) throws
+        -> Int
+    {
+        func user() -> [UInt8] { Array("\(Int.random(in: 0..<5, using: &chance))".utf8) }
+        if shard.areNodesCurrent {
+            let adoption = SetAdoption(pattern: "key*", rules: [ReviewRule(.beyond, 6, .hide)])
+            try shard.adopt(adoption, in: project, into: &record)
+            let key = LeaderboardKey(project: project, id: "key\(Int.random(in: 0..<5, using: &chance))")
+            try shard.setHidden(.random(using: &chance), key, user: user(), into: &record)
+        }
+        try shard.setBanned(.random(using: &chance), project: project, user: user(), isTold: true, into: &record)
+        var (batch, outcomes) = (SubmissionBatch(), [SubmissionOutcome]())
+        for number in 0..<5 {
+            var submission = Submission()
+            submission.leaderboard = batch.append("key\(number)".utf8)
+            submission.user = batch.append(user())
+            submission.score = Score([.decimal([-0.0, 1, 2.5, 9].randomElement(using: &chance)!)])
+            submission.metadata = batch.append(#"{"skin":\#(chance.next() % 1000)}"#.utf8)
+            batch.submissions.append(submission)
+        }
+        shard.submit(batch, project: project, outcomes: &outcomes, into: &record)
+        return outcomes.count { $0.isAccepted }
+    }
+
+    private static let project = "p~redis"
+
+    /// - Parameter seed: from 8 on, the sets have metadata and bans. From 16 on, they have the marks of older releases.
+    @Test("A stopped script leaves no trace, and the log of the others gives the same shard", arguments: 0..<20)
     func rollback(seed: Int) throws {
-        var chance = SplitMix64(seed: UInt64(seed))
+        var (chance, metadataCount) = (SplitMix64(seed: UInt64(seed)), 0)
         let (owner, follower) = (Shard(id: ShardID(0)), Shard(id: ShardID(0)))
+        owner.areNodesCurrent = seed < 16
+        defer { #expect((metadataCount > 20) == (seed >= 8)) }
         for second in 0..<Int64(100) {
+            if seed >= 8 {
+                var record = owner.makeRecord(at: Timestamp(seconds: 1_800_000_000 + second))
+                metadataCount += try Self.useHTTP(on: owner, &chance, &record)
+                if !record.isEmpty { try record.payload.withUnsafeBytes { try follower.apply(payload: $0) } }
+            }
             let stops = Bool.random(using: &chance)
             let source = (0..<6).map { _ in Self.call(&chance) }.joined() + (stops ? "string.rep('x', 2^27)" : "")
             let call = try ScriptCall(
-                Script(source: Array(source.utf8)), Arguments([Argument("0".utf8)])[0...], project: "p~redis",
+                Script(source: Array(source.utf8)), Arguments([Argument("0".utf8)])[0...], project: Self.project,
                 grant: ScriptGrant(scopes: .all))
             var record = owner.makeRecord(at: Timestamp(seconds: 1_800_000_000 + second))
             var runner = CommandRunner(

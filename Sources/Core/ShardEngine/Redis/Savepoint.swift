@@ -49,13 +49,12 @@ final class Savepoint {
     }
 
     func willChange(_ member: UnsafeRawBufferPointer, in set: Leaderboard) {
-        let view = SortedSet(leaderboard: set)
-        let (name, bits) = (Array(member), view.score(of: member).map(view.bits(of:)))
+        let (name, entry) = (Array(member), SavedEntry(of: member, in: set))
         willMarkChanged(set)
         inverses.append { [shard] in
             name.withUnsafeBytes { name in
-                if let bits {
-                    _ = shard.enter(name, bits: bits, into: set)
+                if let entry {
+                    entry.restore(as: name, in: set, of: shard)
                 } else {
                     _ = shard.apply(RemovalOperation(leaderboard: set.number, user: name))
                 }
@@ -103,11 +102,36 @@ final class Savepoint {
     }
 }
 
+/// All that a plain set stores for a member. Its bans and reviews belong to the key, and it has no times, dimensions or
+/// attachments.
+private struct SavedEntry {
+    private let score: Score
+    /// From a submission over HTTP. Redis commands drop it when they change the score.
+    private let metadata: [UInt8]?
+    /// Releases without overlays marked a banned player in the set itself.
+    private let isMarked: Bool
+
+    init?(of member: UnsafeRawBufferPointer, in set: Leaderboard) {
+        let board = set.allTime
+        guard let slot = set.members.table.find(member).flatMap(board.slot(of:)) else { return nil }
+        (score, metadata, isMarked) = (board.score(of: slot), board.metadata(of: slot), set.members.isHidden(slot))
+    }
+
+    func restore(as name: UnsafeRawBufferPointer, in set: Leaderboard, of shard: Shard) {
+        _ = shard.enter(name, bits: score[0], into: set)
+        if isMarked { _ = set.hide(true, because: .project, name) }
+        metadata?.withUnsafeBytes { metadata in
+            let content = Board.Content(score: score, at: shard.time, metadata: metadata)
+            _ = set.allTime.enter(set.members.member(named: name), content, values: [])
+            shard.changed(set)
+        }
+    }
+}
+
 extension Shard {
-    /// False for a leaderboard with a definition, and for a plain set whose entries got metadata over HTTP.
+    /// False for a leaderboard with a definition.
     package func canRollBack(_ key: LeaderboardKey, at now: Timestamp) -> Bool {
-        guard let set = sortedSet(key, at: now) else { return true }
-        return set.isPlain && set.leaderboard.allTime.entriesArePlain
+        sortedSet(key, at: now)?.isPlain ?? true
     }
 
     /// Runs `body`, and rolls back its changes unless it returns true. Calls can be nested.

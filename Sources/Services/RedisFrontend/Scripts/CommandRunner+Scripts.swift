@@ -98,6 +98,7 @@ extension CommandRunner {
 }
 
 extension CommandError {
+    /// Programs match the text, so it stays although metadata alone stops no script.
     fileprivate static let scriptChangesLeaderboard = CommandError(
         "ERR a script can't change a leaderboard with a definition or with metadata, so it changed nothing")
 

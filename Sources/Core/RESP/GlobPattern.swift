@@ -1,10 +1,10 @@
 /// A pattern of KEYS, SCAN or ZSCAN: `*`, `?`, `[a-z]`, `[^a]` and `\`, as Redis defines them.
 ///
 /// Every element except `*` matches exactly one byte. So after a mismatch only the last `*` has to be extended, never
-/// an earlier one. The cost of a match depends on the text's length and not on the pattern's: a pattern can have a
-/// megabyte, and a scan matches it with thousands of names.
+/// an earlier one. That still repeats the elements after the star for each byte of the text, so a pattern with many of
+/// them gets an `Automaton`. Either way a byte costs at most 65 steps, although a pattern can have a megabyte.
 package struct GlobPattern: Equatable, Sendable {
-    private enum Element: Equatable {
+    enum Element: Equatable, Sendable {
         case anyText
         case anyByte
         case byte(UInt8)
@@ -15,13 +15,16 @@ package struct GlobPattern: Equatable, Sendable {
     /// Without adjacent stars, and cut off after `byteCountMax`.
     private var elements: [Element] = []
     private var sets: [ByteSet] = []
+    private var automaton: Automaton?
     /// Length of the shortest text that can match.
     private var byteCountMin = 0
     /// A lone `*`: apart from the empty pattern, the only one that matches the empty text.
     package let matchesEverything: Bool
 
-    /// Keys, members and all other texts are shorter.
-    private static let byteCountMax = 4096
+    /// Only members and fields can be longer.
+    package static let byteCountMax = 4096
+    /// The most elements after a star that are matched by trying again.
+    private static let retriedCountMax = 16
 
     package init(_ pattern: ArraySlice<UInt8>) {
         matchesEverything = pattern.count == 1 && pattern.first == star
@@ -41,7 +44,15 @@ package struct GlobPattern: Equatable, Sendable {
             default: elements.append(.byte(first))
             }
         }
+        let runs = elements.drop { $0 != .anyText }.split(separator: .anyText)
+        if runs.contains(where: { $0.count > Self.retriedCountMax }) { automaton = Automaton(elements, sets: sets) }
     }
+
+    /// About how many times slower matching can be than reading the text.
+    package var costPerByte: Int { automaton?.wordCount ?? 1 }
+
+    /// Whether `matches` is right for a text of this length. A pattern that was cut off can only rule out shorter texts.
+    package func decides(textOf byteCount: Int) -> Bool { min(byteCount, byteCountMin) <= Self.byteCountMax }
 
     /// Reads a set after its `[`. An unclosed set ends with the pattern.
     private static func popSet(from rest: inout ArraySlice<UInt8>) -> ByteSet {
@@ -65,6 +76,7 @@ package struct GlobPattern: Equatable, Sendable {
         if matchesEverything { return true }
         if text.isEmpty { return elements.isEmpty }
         guard byteCountMin <= text.count else { return false }
+        if let automaton { return automaton.matches(text) }
         var position = 0
         var index = text.startIndex
         /// The position after the last `*`, and where its match in the text ends so far.
@@ -99,7 +111,7 @@ package struct GlobPattern: Equatable, Sendable {
 
 /// A set of bytes in the order of C's `char`, which is signed where Redis usually runs: bytes from 0x80 on sort below
 /// the others.
-private struct ByteSet: Equatable {
+struct ByteSet: Equatable {
     /// One bit for each byte from 0x80 on.
     private var negative: UInt128 = 0
     /// One bit for each byte below 0x80.

@@ -64,6 +64,28 @@ struct GlobPatternTests {
         }
     }
 
+    @Test("Long runs after a star match like the others", arguments: 1...10 as ClosedRange<UInt64>)
+    func longRuns(seed: UInt64) {
+        var (random, matchCount) = (SplitMix64(seed: seed), 0)
+        for _ in 0..<60 {
+            var text = (0..<Int.random(in: 20...200, using: &random)).map { _ in
+                "aab".utf8.randomElement(using: &random)!
+            }
+            var pattern = text.map { Bool.random(using: &random) ? $0 : UInt8(ascii: "?") }
+            for _ in 0..<2 { pattern.insert(UInt8(ascii: "*"), at: .random(in: 0...pattern.count, using: &random)) }
+            if Bool.random(using: &random) {
+                text.insert(UInt8(ascii: "b"), at: .random(in: 0...text.count, using: &random))
+            }
+            let isMatch = triesEverything(pattern[...], text[...])
+            let withSets = pattern.flatMap { $0 == UInt8(ascii: "a") ? Array("[^b-z]".utf8) : [$0] }
+            for form in [pattern, withSets] {
+                #expect(GlobPattern(form[...]).matches(text[...]) == isMatch, "pattern \(form), text \(text)")
+            }
+            if isMatch { matchCount += 1 }
+        }
+        #expect((10..<55).contains(matchCount))
+    }
+
     private func triesEverything(_ pattern: Argument, _ text: Argument) -> Bool {
         guard let first = pattern.first else { return text.isEmpty }
         let rest = pattern.dropFirst()

@@ -1,3 +1,4 @@
+import ShardEngine
 import Testing
 
 /// No reply is longer than configured.
@@ -16,6 +17,24 @@ struct ReplyLimitTests {
         #expect(shard.replies("ZADD s 1 a 2 b 3 c") == ":3")
         shard.replyByteCountMax = 2 * 64
         #expect(shard.replies(command, "ZCARD s") == "\(refusal) :3")
+    }
+
+    @Test("More draws than the maximum are refused, not cut short")
+    func manyDraws() {
+        let shard = ShardOfCommands()
+        #expect(shard.replies("ZADD s 1 a", "ZRANDMEMBER s -2") == ":1 *2 $1 a $1 a")
+        #expect(
+            shard.replies("ZRANDMEMBER s -1048577").hasPrefix("-ERR the reply would have more than 1048576 entries"))
+    }
+
+    @Test("A DEL of more sorted sets than a record can list deletes none")
+    func manySets() {
+        var settings = ShardSettings()
+        settings.records = RecordRoom(byteCountMax: 4096)
+        let (shard, keys) = (ShardOfCommands(settings: settings), (0..<1500).map { "k\($0)" })
+        for key in keys { #expect(shard.replies("ZADD \(key) 1 a") == ":1") }
+        #expect(shard.replies("DEL " + keys.joined(separator: " ")).hasPrefix("-ERR one command can change at most"))
+        #expect(shard.replies("DEL " + keys.prefix(600).joined(separator: " ")) == ":600")
     }
 
     @Test("A scan returns fewer entries at a time than the client asks for")

@@ -7,10 +7,12 @@ import ShardEngine
 
 /// A shard, a clock and a client.
 final class ShardOfCommands {
-    let shard = Shard(id: ShardID(0))
+    let shard: Shard
     var now = Timestamp(seconds: 1_800_000_000)
     var replyByteCountMax = 1 << 28
     private(set) var recordCount = 0
+
+    init(settings: ShardSettings = ShardSettings()) { shard = Shard(id: ShardID(0), settings: settings) }
 
     func create(_ id: String) {
         var record = shard.makeRecord(at: now)

@@ -12,6 +12,8 @@ package struct RedisConfiguration: Sendable {
     static let defaultArgumentByteCountMax = 1 << 20
     /// Approximate maximum size of a reply in bytes: replies with more than 1/64 as many entries are refused.
     package var replyByteCountMax = 256 << 20
+    /// The same for all replies of a transaction together, if that differs.
+    var transactionReplyByteCountMax: Int?
     /// Timeout for a client that owes its API key, the rest of a command, or the reading of its replies.
     package var patienceSeconds = 60
     /// About how long reading pauses for a client that exceeded its rate limit. Zero: no pause.
@@ -43,6 +45,10 @@ package struct RedisConfiguration: Sendable {
     let broker = Broker()
 
     package init() {}
+
+    var replyAllowance: ReplyAllowance {
+        ReplyAllowance(byteCountMax: transactionReplyByteCountMax ?? replyByteCountMax)
+    }
 
     /// The size of a long crossing's parts.
     var partByteCount: Int { min(transactionByteCountMax / 2, 256 << 10) }

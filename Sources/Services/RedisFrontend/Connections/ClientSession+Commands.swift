@@ -9,8 +9,8 @@ extension ClientSession {
         case "command|count": answer { $0.integer(CommandDefinition.all.count) }
         case "command|info":
             if arguments.count == 2 { return describe(CommandDefinition.all) }
-            describe(arguments[2...].map { CommandDefinition.called($0) })
-        case "command|docs": document(arguments)
+            describe(try Self.definitions(named: arguments[2...]))
+        case "command|docs": try document(arguments)
         case "command|list": try listCommands(arguments)
         case "command|getkeys":
             let keys = try Self.keys(of: arguments)
@@ -41,9 +41,18 @@ extension ClientSession {
         }
     }
 
-    private mutating func document(_ arguments: Arguments) {
+    /// Several times the number of commands. A description is hundreds of times as long as a name.
+    private static let describedCountMax = 1024
+
+    private static func definitions(named names: ArgumentList) throws(CommandError) -> [CommandDefinition?] {
+        guard names.count <= describedCountMax else { throw .replyTooLarge(entryCountMax: describedCountMax) }
+        return names.map { CommandDefinition.called($0) }
+    }
+
+    private mutating func document(_ arguments: Arguments) throws(CommandError) {
         let definitions =
-            arguments.count == 2 ? CommandDefinition.all : arguments[2...].compactMap { CommandDefinition.called($0) }
+            arguments.count == 2
+            ? CommandDefinition.all : try Self.definitions(named: arguments[2...]).compactMap { $0 }
         answer { $0.document(definitions) }
     }
 

@@ -152,8 +152,7 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
 
     func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
         switch event {
-        case is ChannelShouldQuiesceEvent: end()
-        case ChannelEvent.inputClosed: end()
+        case is ChannelShouldQuiesceEvent, ChannelEvent.inputClosed: end()
         default: context.fireUserInboundEventTriggered(event)
         }
     }
@@ -221,9 +220,7 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
     /// Starts the timeout if the client owes something.
     private func watch() {
         guard context != nil else { return }
-        let owes =
-            !isAuthenticated || !isWritable
-            || (!isBusy && (isEnding || parser.pendingByteCount > 0))
+        let owes = !isAuthenticated || !isWritable || (!isBusy && (isEnding || parser.pendingByteCount > 0))
         progressTimeout.watch(owes: owes, seconds: shared.configuration.patienceSeconds, on: eventLoop) { [self] in
             if progressTimeout.isOver { self.context?.close(promise: nil) } else { watch() }
         }
@@ -244,7 +241,13 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
     private func work() {
         isWorking = true
         defer { isWorking = false }
-        while !isBusy, !isEnding, isWritable, context != nil {
+        while !isBusy, !isEnding, isWritable, let context {
+            if output.readableBytes >= ShardPart.roundByteCount {
+                isBusy = true  // A write can change writability, whose handler would start this loop again.
+                write(context)
+                isBusy = false
+                continue
+            }
             if isBatchLeft {
                 if isCharged { takeCommands() } else { charge(batch.count - next) }
                 continue
@@ -276,9 +279,7 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
     func allow(_ charge: CommandCharge) {
         (allowedCount, isCharged) = (next + charge.count, true)
         guard let denial = charge.denial else { return }
-        var writer = ReplyWriter(version: session.version)
-        writer.error(CommandError(denial))
-        refusal = writer.buffer
+        refusal = ByteBuffer(CommandError(denial))
         if case .rateLimited = denial { pauseReading() }
     }
 
@@ -343,6 +344,7 @@ final class RedisConnection: ChannelDuplexHandler, OutboxSender, @unchecked Send
                 // A command that must run alone is routed again after the current run.
                 if alone == nil || run.isEmpty { next += 1 } else { session.readCount = routedReadCount }
                 if alone != nil || session.isClosing { break }
+                if output.readableBytes + run.answeredByteCount >= ShardPart.roundByteCount { break }
                 rights = directRights
             }
         }

@@ -149,7 +149,7 @@ extension ClientSession {
     private mutating func run(
         _ steps: [[QueuedCommand]], unlessChanged watched: [LeaderboardKey: SetFingerprint], _ project: String
     ) async -> ((inout ReplyWriter) -> Void)? {
-        var watched = watched
+        var (watched, allowance) = (watched, context.configuration.replyAllowance)
         for step in steps {
             let commands = step.compactMap(\.prepared)
             var replies: ArraySlice<ByteBuffer> = []
@@ -167,9 +167,16 @@ extension ClientSession {
             }
             for command in step {
                 switch command {
-                case .data: add(replies.removeFirst())
+                case .data(let command): add(allowance.admit(replies.removeFirst(), to: command))
                 case .wrong(let error): answer { $0.error(error) }
-                case .session(let arguments): await runQueued(arguments)
+                case .session(let arguments):
+                    let start = self.replies.writerIndex
+                    await runQueued(arguments)
+                    // It counts as a write, because it may have had an effect, as SELECT has.
+                    let count = self.replies.writerIndex - start
+                    guard let error = allowance.refusal(ofByteCount: count, isWrite: true) else { continue }
+                    self.replies.moveWriterIndex(to: start)
+                    answer { $0.error(error) }
                 }
             }
         }

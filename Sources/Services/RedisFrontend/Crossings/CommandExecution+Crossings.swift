@@ -28,7 +28,8 @@ extension CommandExecution {
                 replies: ReplyWriter(version: version),
                 replyByteCountMax: configuration.replyByteCountMax)
             runner.holder = step.holder
-            var visit = CrossingVisit(step: step, commands: commands, runner: runner)
+            var visit = CrossingVisit(
+                step: step, commands: commands, runner: runner, allowance: configuration.replyAllowance)
             return visit.carryOut(&record)
         }
         (work.holder, work.endsHoldersWait) = (step.holder, step.action == .release)
@@ -90,6 +91,7 @@ private struct CrossingVisit {
     let step: CrossingStep
     let commands: [PreparedCommand]
     var runner: CommandRunner
+    let allowance: ReplyAllowance
     var answer = CrossingAnswer()
 
     /// Enough to tell numbers, nothing, errors and entries from each other.
@@ -210,7 +212,7 @@ private struct CrossingVisit {
     {
         if !mayStop, numbers.contains(where: { $0 != nil }) { try requireNewOperations() }
         var replies: [ByteBuffer] = []
-        var replyByteCount = 0
+        var (replyByteCount, allowance) = (0, allowance)
         var done: [LeaderboardKey: [(number: CrossingStep.Number, reply: [UInt8])]] = [:]
         for (command, number) in zip(commands, numbers) {
             let key = command.keys[0]
@@ -222,12 +224,16 @@ private struct CrossingVisit {
                 replies.append(ByteBuffer(bytes: reply))
                 continue
             }
-            let reply = shard.withCause(crossing: step.crossing, step: number, on: command.keys, &record) { record in
-                runner.reply(to: command.command, &record)
+            let reply = allowance.reply(to: command) {
+                let reply = shard.withCause(crossing: step.crossing, step: number, on: command.keys, &record) {
+                    record in
+                    runner.reply(to: command.command, &record)
+                }
+                if let number { done[key, default: []].append((number, Self.kept(reply))) }
+                return reply
             }
             replies.append(reply)
             replyByteCount += reply.readableBytes
-            if let number { done[key, default: []].append((number, Self.kept(reply))) }
         }
         for (key, steps) in done.sorted(by: { $0.key < $1.key }) {
             shard.noteSteps(steps, of: step.crossing, at: key, seed: runner.seed, into: &record)

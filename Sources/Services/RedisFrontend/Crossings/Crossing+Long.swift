@@ -78,7 +78,6 @@ extension Crossing {
     /// Runs each batch in its shard, and returns their replies.
     func runInParts(_ batches: [[Numbered]]) async throws(ServiceError) -> [[ByteBuffer]] {
         var replies = [[ByteBuffer]](repeating: [], count: batches.count)
-        var allowance = ReplyAllowance(byteCountMax: courier.configuration.replyByteCountMax)
         while true {
             let open = batches.indices.filter { replies[$0].count < batches[$0].count }.prefix(Self.concurrentPartCount)
             if open.isEmpty { return replies }

@@ -19,6 +19,7 @@ final class Crossing {
     var isLong = false
     var terms = CrossingTerms()
     var holds: CrossingHolds
+    var allowance: ReplyAllowance
     private let earlier: CrossingHolds?
     private var markedKeys: Set<LeaderboardKey> = []
     private var hasMetAnother = false
@@ -45,6 +46,7 @@ final class Crossing {
         plan = CrossingPlan(commands) { places[$0]! }
         hasIntent = id != nil || plan.needsIntent
         terms.isScripted = earlier != nil
+        allowance = courier.configuration.replyAllowance
         self.earlier = earlier
         self.version = version
         self.courier = courier
@@ -214,12 +216,16 @@ final class Crossing {
             if replies[index].isErrorReply, let number = footprint(number(index), at: key) {
                 _ = try await ask(.skip(number), of: key)
             }
+            replies[index] = allowance.admit(replies[index], to: plan.pieces[index])
         case .together(let all):
             let batches = all.map { $0.filter(isLeft) }.filter { !$0.isEmpty }
             let numbered = batches.map { batch in batch.map { (plan.pieces[$0], number($0)) } }
             let answers = isLong ? try await runInParts(numbered) : try await run(numbered, isLast: isLast)
             for (batch, found) in zip(batches, answers) {
-                for (index, reply) in zip(batch, found) { replies[index] = reply }
+                for (index, reply) in zip(batch, found) {
+                    // Parts are admitted as they arrive.
+                    replies[index] = isLong ? reply : allowance.admit(reply, to: plan.pieces[index])
+                }
             }
         }
     }

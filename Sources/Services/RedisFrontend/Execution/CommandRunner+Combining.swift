@@ -1,13 +1,14 @@
 internal import Leaderboards
 internal import RESP
 internal import ShardEngine
+internal import ShardModel
 
 // Unions, intersections and differences of sets.
 extension CommandRunner {
     mutating func combine(_ combination: Combination) throws(CommandError) {
         let options = try self.options(of: combination)
         let result = try combined(combination.keys, combination.algebra(options))
-        try requireReplyRoom(entries: result.count)
+        try requireReplyRoom(for: result)
         write(result, withScores: options.withScores)
     }
 
@@ -33,19 +34,34 @@ extension CommandRunner {
         return try combination.options.get()
     }
 
+    /// How much a command may read again, however small its keys are.
+    private static var repeatedByteCountMin: Int { 16 << 20 }
+
     /// Throws if a key has a string or a hash.
     func combined(
         _ names: ArgumentList, _ algebra: SetAlgebra, into target: LeaderboardKey? = nil, countsOnly: Bool = false
     ) throws(CommandError)
         -> [ScoredMember]
     {
-        var sources: [MemberSource] = []
-        for name in names {
-            guard let source = shard.source(key(name), at: now) else { throw .wrongType }
-            if !countsOnly, case .sortedSet(let set) = source, !set.hasOnlyDoubles { throw .noDouble }
-            sources.append(source)
-        }
         let keys = names.map { key($0) }
+        var sources: [MemberSource] = []
+        var seen: Set<LeaderboardKey> = []
+        var (distinctByteCount, repeatedByteCount) = (0, 0)
+        for key in keys {
+            guard let source = shard.source(key, at: now) else { throw .wrongType }
+            sources.append(source)
+            guard seen.insert(key).inserted else {
+                repeatedByteCount += source.byteCount
+                continue
+            }
+            distinctByteCount += source.byteCount
+            if !countsOnly, case .sortedSet(let set) = source, !set.hasOnlyDoubles { throw .noDouble }
+        }
+        // Each mention of a key is a pass over its members, and can't be skipped because sums depend on their order.
+        let repeatedByteCountMax = max(Self.repeatedByteCountMin, 8 * distinctByteCount)
+        guard repeatedByteCount <= repeatedByteCountMax else {
+            throw CommandError(Refusal.limitReached(what: "bytes of repeated source keys", limit: repeatedByteCountMax))
+        }
         return shard.hidingMembers(of: keys, except: target, at: now) {
             algebra.result(of: sources, counts: sourceCounts.isEmpty ? nil : keys.map { sourceCounts[$0] ?? 0 })
         }

@@ -29,14 +29,19 @@ extension CommandRunner {
     }
 
     private mutating func delete(_ names: ArgumentList, _ record: inout RecordBuilder) throws(CommandError) {
-        var byteCount = 0
+        var (byteCount, setCount) = (0, 0)
         for name in names {
             guard let item = item(name) else { continue }
             try item.requirePlain()
-            if case .value = item { byteCount += key(name).id.utf8.count + 12 }
+            if case .value = item { byteCount += key(name).id.utf8.count + 12 } else { setCount += 1 }
             if case .sortedSet(let set) = item, set.isAdopted { byteCount += project.utf8.count + name.count + 12 }
         }
         try requireRoom(forMembersOf: byteCount, count: 0)
+        // A sorted set takes only a tag and its number, so it may use what is left of the record beyond the command's share.
+        let room = shard.settings.records
+        guard record.byteCount + byteCount + 6 * setCount <= room.byteCountMax / 16 * 15 else {
+            throw .tooMuchAtOnce(room.commandByteCountMax)
+        }
         var count = 0
         for name in names {
             guard let item = item(name) else { continue }

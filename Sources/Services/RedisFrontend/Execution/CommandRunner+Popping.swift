@@ -48,6 +48,7 @@ extension CommandRunner {
         try requireReplyRoom(entries: wanted)
         let places = side == .min ? 0..<wanted : (set.count - wanted)..<set.count
         let found = set.members(places, descending: side == .max)
+        try requireReplyRoom(for: found)
         try remove(places, from: set, &record)
         return found
     }
@@ -62,26 +63,31 @@ extension CommandRunner {
     mutating func randomMembers(_ name: Argument, _ count: Int, withScores: Bool) throws(CommandError) {
         // Unlike a sorted set, a leaderboard exists without visible entries.
         guard let set = set(name), set.count > 0, count != 0 else { return reply.arrayHeader(0) }
-        try requireReplyRoom(entries: count < 0 ? min(-count, Self.drawnMax) : min(count, set.count))
+        guard count >= -Self.drawnMax else {
+            throw .replyTooLarge(entryCountMax: min(Self.drawnMax, replyEntryCountMax))
+        }
+        try requireReplyRoom(entries: count < 0 ? -count : min(count, set.count))
         var places: [Int]
         if count < 0 {
             // With repetitions.
-            places = (0..<min(-count, Self.drawnMax)).map { _ in Int.random(in: 0..<set.count) }
+            places = (0 ..< -count).map { _ in Int.random(in: 0..<set.count) }
         } else if count >= set.count {
             places = Array(0..<set.count)
         } else {
             places = Self.sample(count, of: set.count)
         }
         var (drawn, byteCount) = ([ScoredMember](), 0)
+        // Many draws from a small set share its entries.
+        let all = places.count >= set.count ? set.members(0..<set.count) : nil
         for place in places {
-            drawn += set.members(place..<(place + 1))
+            drawn.append(all?[place] ?? set.members(place..<(place + 1))[0])
             byteCount += drawn[drawn.count - 1].member.count
             try requireReplyRoom(bytes: byteCount)
         }
         write(drawn, withScores: withScores)
     }
 
-    /// Maximum number of draws with repetition: the reply could exceed the memory.
+    /// Maximum number of draws with repetition, whose cost no stored data limits.
     private static var drawnMax: Int { 1 << 20 }
 
     /// Distinct numbers below `bound`, by Floyd's algorithm.
@@ -100,20 +106,19 @@ extension CommandRunner {
         _ name: Argument, _ cursor: UInt64, _ options: Result<ScanOptions, CommandError>
     ) throws(CommandError) {
         var found: [ScoredMember] = []
-        var next: UInt32?
+        var next: UInt32 = 0
         if let set = set(name) {
-            let options = try options.get()
-            // COUNT is a hint: a scan may always return less.
-            let countMax = min(options.count, replyEntryCountMax)
-            next = set.scan(from: UInt32(clamping: cursor), countMax: countMax) { member, score in
-                if options.pattern?.matches(Array(member)[...]) ?? true {
+            var page = ScanPage(try options.get(), countMax: replyEntryCountMax, byteCountMax: replyByteCountMax)
+            next = try page.fill(from: cursor) { page, cursor, count in
+                set.scan(from: cursor, countMax: count) { member, score in
+                    guard page.takes(member) else { return }
                     found.append(
                         ScoredMember(member: Array(member), score: score, integer: set.longInteger(score, of: member)))
                 }
             }
         }
         reply.arrayHeader(2)
-        reply.bulk(String(next ?? 0))
+        reply.bulk(String(next))
         reply.arrayHeader(found.count * 2)
         for entry in found {
             reply.bulk(entry.member)

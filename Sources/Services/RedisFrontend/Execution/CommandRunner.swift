@@ -73,6 +73,13 @@ struct CommandRunner {
         guard count <= replyEntryCountMax else { throw .replyTooLarge(entryCountMax: replyEntryCountMax) }
     }
 
+    /// Members of ordinary length count as entries, and longer ones by their bytes too.
+    func requireReplyRoom(for entries: [ScoredMember]) throws(CommandError) {
+        try requireReplyRoom(entries: entries.count)
+        let lengths = entries.lazy.map(\.member.count).filter { $0 > LeaderboardDefinition.userByteCountMax }
+        try requireReplyRoom(bytes: lengths.reduce(0, +))
+    }
+
     mutating func runOrThrow(
         _ command: DataCommand, _ record: inout RecordBuilder
     ) throws(CommandError) {

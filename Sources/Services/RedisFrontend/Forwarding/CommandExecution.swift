@@ -48,7 +48,7 @@ struct CommandExecution: Sendable {
         _ commands: [Result<PreparedCommand, CommandError>],
         unlessChanged watched: [LeaderboardKey: SetFingerprint], project: String, version: ProtocolVersion
     ) async throws(ServiceError) -> CommandReplies? {
-        let replyByteCountMax = configuration.replyByteCountMax
+        let (replyByteCountMax, allowance) = (configuration.replyByteCountMax, configuration.replyAllowance)
         let prepared = commands.compactMap { try? $0.get() }
         var keys = Set(prepared.flatMap(\.keys) + watched.keys).sorted()
         if keys.isEmpty { return nil }
@@ -63,9 +63,9 @@ struct CommandExecution: Sendable {
                     shard, at: now, project: project, seed: seed, replies: ReplyWriter(version: version),
                     replyByteCountMax: replyByteCountMax)
                 guard mayRepeat, prepared.allSatisfy(runner.canRollBack) else {
-                    return .replies(runner.replies(to: commands, &record))
+                    return .replies(runner.replies(to: commands, within: allowance, &record))
                 }
-                return runner.attempt(commands, &record)
+                return runner.attempt(commands, within: allowance, &record)
             }.result(from: service)
             switch outcome {
             case .replies(let replies): return CommandReplies(replies)
@@ -82,7 +82,7 @@ struct CommandExecution: Sendable {
     ) async throws(ServiceError) -> CommandReplies? {
         let scripts = SlowScripts(
             commands.compactMap { try? $0.get() }, unlessChanged: watched, version: version,
-            replyByteCountMax: configuration.replyByteCountMax, service)
+            replyByteCountMax: configuration.replyByteCountMax, allowance: configuration.replyAllowance, service)
         let result = await withCheckedContinuation { continuation in
             scripts.start { continuation.resume(returning: $0) }
         }
@@ -109,23 +109,26 @@ private enum StepOutcome: Sendable {
 extension CommandRunner {
     /// Rolls all commands back if a script needs more time, or a key that must be loaded or waited for.
     fileprivate mutating func attempt(
-        _ commands: [Result<PreparedCommand, CommandError>], _ record: inout RecordBuilder
+        _ commands: [Result<PreparedCommand, CommandError>], within allowance: ReplyAllowance,
+        _ record: inout RecordBuilder
     ) -> StepOutcome {
         var all: [ByteBuffer] = []
         scriptTimeMax = ScriptTimer.loopLimit
         shard.withSavepoint(of: project, &record) { record in
-            all = replies(to: commands, &record)
+            all = replies(to: commands, within: allowance, &record)
             return missingKey == nil && !hasSlowScript
         }
         return hasSlowScript ? .tooSlow : missingKey.map { .needs($0) } ?? .replies(all)
     }
 
     fileprivate mutating func replies(
-        to commands: [Result<PreparedCommand, CommandError>], _ record: inout RecordBuilder
+        to commands: [Result<PreparedCommand, CommandError>], within allowance: ReplyAllowance,
+        _ record: inout RecordBuilder
     ) -> [ByteBuffer] {
-        commands.map { command in
+        var allowance = allowance
+        return commands.map { command in
             switch command {
-            case .success(let command): return reply(to: command.command, &record)
+            case .success(let command): return allowance.reply(to: command) { reply(to: command.command, &record) }
             case .failure(let error):
                 reply.buffer = ByteBuffer()
                 reply.error(error)

@@ -19,6 +19,8 @@ package struct RedisPeerService: PeerHandler {
 
     static func bounded(_ configuration: RedisConfiguration) -> RedisConfiguration {
         var configuration = configuration
+        configuration.transactionReplyByteCountMax =
+            configuration.transactionReplyByteCountMax ?? configuration.replyByteCountMax
         configuration.replyByteCountMax = min(configuration.replyByteCountMax, replyByteCountMax)
         return configuration
     }

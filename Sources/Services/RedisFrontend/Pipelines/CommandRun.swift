@@ -29,6 +29,8 @@ final class CommandRun: Deliverable, @unchecked Sendable {
     private var joint = JointRun()
     private var mayJoin = false
     private var jointErrorCount = 0
+    /// The size of the session's replies that wait for their turn among the commands.
+    private(set) var answeredByteCount = 0
     /// For each part, the tour that takes it to its shards. Empty if the run has no tours.
     private var tours: [Tour?] = []
     /// Has lent the tours, and all parts but the first.
@@ -56,6 +58,7 @@ final class CommandRun: Deliverable, @unchecked Sendable {
         self.project = project
         self.version = version
         self.ageMax = ageMax
+        answeredByteCount = 0
         mayJoin =
             batch.count >= JointRun.commandCountMin && ageMax == nil && forwarder?.routing.areNodesCurrent == true
             && batch.bytes.count <= ForwardedCommands.byteCountMax
@@ -144,6 +147,7 @@ final class CommandRun: Deliverable, @unchecked Sendable {
     func add(answer: ByteBuffer) {
         if !values.isEmpty { distributeValues(among: nil) }
         if mayJoin { distributeJointRun() }
+        answeredByteCount += answer.readableBytes
         add(to: current).add(answer: answer)
     }
 

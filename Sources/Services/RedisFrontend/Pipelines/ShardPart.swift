@@ -45,7 +45,7 @@ final class ShardPart: ShardWork, @unchecked Sendable {
 
     /// Replies of more than this are sent before further commands run.
     static let roundByteCount = 1 << 20
-    private let replyByteCountMax: Int
+    let replyByteCountMax: Int
     let forwarder: CommandForwarder?
 
     init(

@@ -62,8 +62,8 @@ final class ScriptCrossing {
         }
         let held = holds
         async let _ = held.renew()
-        var replies: [ByteBuffer] = []
-        for command in commands { replies.append(try await reply(to: command, held)) }
+        var (replies, allowance) = ([ByteBuffer](), context.configuration.replyAllowance)
+        for command in commands { replies.append(allowance.admit(try await reply(to: command, held), to: command)) }
         do throws(CommandError) { try await commit(held) } catch { throw .refused(error) }
         return replies
     }
@@ -107,8 +107,10 @@ final class ScriptCrossing {
         guard !plan.hasPiecesAcross, command.name != .spop else {
             throw .refused(.needsOneShard("runs \(command.name.rawValue.uppercased()) without a common {tag} in KEYS"))
         }
-        var parts: [ByteBuffer] = []
-        for piece in plan.pieces { parts.append(try await tryOut(piece: piece, version, holds)) }
+        var (parts, allowance) = ([ByteBuffer](), context.configuration.replyAllowance)
+        for piece in plan.pieces {
+            parts.append(allowance.admit(try await tryOut(piece: piece, version, holds), to: piece))
+        }
         return plan.replies(of: parts, version: version, byteCountMax: context.configuration.replyByteCountMax)[0]
     }
 

@@ -18,15 +18,17 @@ struct SlowScripts: Sendable {
     let watched: Crossing.Watched
     let version: ProtocolVersion
     let replyByteCountMax: Int
+    private let allowance: ReplyAllowance
     let service: any SortedSetService
     private let deadline = ContinuousClock.now + patience
 
     init(
         _ commands: [PreparedCommand], unlessChanged watched: Crossing.Watched = [:], version: ProtocolVersion,
-        replyByteCountMax: Int, _ service: any SortedSetService
+        replyByteCountMax: Int, allowance: ReplyAllowance? = nil, _ service: any SortedSetService
     ) {
         (self.commands, self.watched, self.version) = (commands, watched, version)
         (self.replyByteCountMax, self.service) = (replyByteCountMax, service)
+        self.allowance = allowance ?? ReplyAllowance(byteCountMax: replyByteCountMax)
     }
 
     /// - Parameter ended: gets a reply for each command, or nil if a watched key has changed
@@ -38,7 +40,8 @@ struct SlowScripts: Sendable {
         for attempt in 0..<Self.attemptCountMax where .now < deadline {
             // Writes that were tried separately may exceed a limit together, which only an eager draft can report.
             let (draft, timer) = (ScriptDraft(for: self, isEager: attempt > 0), ScriptTimer())
-            let replies = commands.map { reply(to: $0, draft, timer) }
+            var allowance = allowance
+            let replies = commands.map { command in allowance.reply(to: command) { reply(to: command, draft, timer) } }
             switch draft.commit() {
             case nil: return .success(replies)
             case .watchedKeyChanged: return .success(nil)

@@ -55,18 +55,6 @@ extension RedisConnection {
     }
 }
 
-/// Bounds the total size of a large transaction's replies.
-struct ReplyAllowance {
-    let byteCountMax: Int
-    private(set) var byteCount = 0
-
-    /// Returns the reply, or an error for a read beyond the limit.
-    mutating func admit(_ reply: ByteBuffer, to command: PreparedCommand) -> ByteBuffer {
-        byteCount += reply.readableBytes
-        return byteCount <= byteCountMax || command.isWrite ? reply : ByteBuffer(.replyTooLong(byteCountMax))
-    }
-}
-
 extension ZAdd {
     /// The client's event loop parses a whole ZADD at once.
     fileprivate static let byteCountMax = 16 << 20

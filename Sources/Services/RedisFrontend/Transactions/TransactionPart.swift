@@ -11,6 +11,8 @@ final class TransactionPart: JointPart, @unchecked Sendable {
     var run: TransactionRun?
     /// Whether the run has several transactions. Blocked clients would have to be served between them.
     var isMerged = false
+    /// Whether it is the run's only part, which needs no round.
+    var isAlone = false
     var trimmedKeys: [LeaderboardKey] = []
     var scannedKeys: [LeaderboardKey] = []
     private(set) var failure: ServiceError?
@@ -18,6 +20,8 @@ final class TransactionPart: JointPart, @unchecked Sendable {
     /// Other projects wait for a round, so it scans no larger key.
     private static let scannedCountMax = 1024
     private static let scannedByteCountMax = 64 << 10
+    /// Only long members reach it. A round has no `ReplyAllowance`.
+    private static let scannedSetByteCountMax = 1 << 20
 
     init(_ commands: ShardPart) { self.commands = commands }
 
@@ -40,7 +44,10 @@ final class TransactionPart: JointPart, @unchecked Sendable {
     func canRun(on shard: Shard, hasBlockedClients: Bool) -> Bool {
         if isMerged, hasBlockedClients { return false }
         for key in scannedKeys {
-            if let set = shard.sortedSet(key, at: shard.time), set.count > Self.scannedCountMax { return false }
+            if let set = shard.sortedSet(key, at: shard.time) {
+                if set.count > Self.scannedCountMax { return false }
+                if set.hasUnusualMembers, set.byteCount > Self.scannedSetByteCountMax { return false }
+            }
             if let value = shard.value(key, at: shard.time), value.byteCount > Self.scannedByteCountMax {
                 return false
             }
@@ -52,7 +59,15 @@ final class TransactionPart: JointPart, @unchecked Sendable {
     func run(_ step: ShardStep, into record: inout RecordBuilder) {
         // Only a part that runs alone gets here with blocked clients.
         if isMerged, step.hasBlockedClients { return }
+        if isAlone, mayExceedReplyLimit(on: step.shard) { return }
         commands.run(ShardStep(shard: step.shard, seed: step.seed, waiting: nil), into: &record)
+    }
+
+    /// The session then runs the transaction, within a `ReplyAllowance`. Two replies are bounded by their own limits.
+    private func mayExceedReplyLimit(on shard: Shard) -> Bool {
+        guard scannedKeys.count > 2 else { return false }
+        let byteCount = scannedKeys.reduce(0) { $0 + (KeyItem($1, in: shard, at: shard.time)?.byteCount ?? 0) }
+        return byteCount > commands.replyByteCountMax
     }
 
     func finish(_ result: Result<LogPosition, ServiceError>) {

@@ -124,6 +124,7 @@ final class TransactionRun: JointWork, Deliverable, @unchecked Sendable {
         for index in 0..<partCount {
             let part = parts[index]
             (part.run, part.isMerged, part.commands.keepsEnds) = (self, lengths.count > 1, !isWhole)
+            part.isAlone = partCount == 1
         }
         guard partCount == 1 else { return service.enqueue(self) }
         let part = parts[0]

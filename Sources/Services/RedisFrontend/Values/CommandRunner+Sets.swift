@@ -28,7 +28,7 @@ extension CommandRunner {
         case .sscan: try scan(arguments, .set)
         case .sinter, .sunion, .sdiff:
             let members = try combined(name, arguments[1...])
-            try requireReplyRoom(entries: members.count)
+            try requireReplyRoom(for: members)
             writeSet(members.map { ValueField($0.member) })
         case .sinterstore, .sunionstore, .sdiffstore:
             let members = try combined(name, arguments[2...])

@@ -125,6 +125,8 @@ extension CommandRunner {
         try requireReplyRoom(entries: value.count)
         try requireReplyRoom(bytes: value.byteCount)
         let fields = value.fields
+        // The size of a large value is only an estimate.
+        if value.isLarge { try requireReplyRoom(bytes: fields.byteCount) }
         guard value.kind == .set, let numbers = fields.asSmallIntegers else { return fields }
         return zip(numbers, fields).sorted { $0.0 < $1.0 }.map(\.1)
     }
@@ -139,8 +141,10 @@ extension CommandRunner {
         }
         try requireReplyRoom(entries: abs(count))
         var (drawn, seen, byteCount) = ([ValueField](), Set<[UInt8]>(), 0)
+        // Many draws from a small value share its fields.
+        let all = -count >= value.count ? value.fields : []
         while drawn.count < abs(count) {
-            let field = value.randomField(using: &chance)
+            let field = all.randomElement(using: &chance) ?? value.randomField(using: &chance)
             guard count < 0 || seen.insert(field.name).inserted else { continue }
             byteCount += field.byteCount
             try requireReplyRoom(bytes: byteCount)
@@ -152,15 +156,19 @@ extension CommandRunner {
     /// `HSCAN` and `SSCAN key cursor [MATCH pattern] [COUNT count]`
     mutating func scan(_ arguments: Arguments, _ kind: ValueKind) throws(CommandError) {
         guard let cursor = arguments[2].cursor else { throw .invalidCursor }
-        var (found, next) = ([ValueField](), UInt32?.none)
+        var (found, next) = ([ValueField](), UInt32(0))
         if let value = try value(arguments[1], kind) {
             let options = try ScanOptions(arguments, from: 3, takesType: false)
-            next = value.scan(from: UInt32(clamping: cursor), countMax: min(options.count, replyEntryCountMax)) {
-                if options.pattern?.matches(Array($0)[...]) ?? true { found.append(ValueField(Array($0), Array($1))) }
+            var page = ScanPage(options, countMax: replyEntryCountMax, byteCountMax: replyByteCountMax)
+            next = try page.fill(from: cursor) { page, cursor, count in
+                value.scan(from: cursor, countMax: count) { name, bytes in
+                    guard page.takes(name, valueByteCount: bytes.count) else { return }
+                    found.append(ValueField(Array(name), Array(bytes)))
+                }
             }
         }
         reply.arrayHeader(2)
-        reply.bulk(String(next ?? 0))
+        reply.bulk(String(next))
         reply.arrayHeader(found.count * (kind == .hash ? 2 : 1))
         for field in found { reply.write(field, withValue: kind == .hash) }
     }

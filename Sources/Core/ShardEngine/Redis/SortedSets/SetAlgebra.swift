@@ -26,6 +26,15 @@ package enum MemberSource {
         }
     }
 
+    /// About its memory.
+    package var byteCount: Int {
+        switch self {
+        case .sortedSet(let set): set.byteCount
+        case .set(let set): set.byteCount
+        case .nothing: 0
+        }
+    }
+
     func forEach(_ body: (UnsafeRawBufferPointer, Double) -> Void) {
         switch self {
         case .sortedSet(let set): set.forEach(0..<Int.max, body)
@@ -94,9 +103,11 @@ package struct SetAlgebra: Hashable, Sendable {
 
     private func selection(from terms: [Term]) -> [ScoredMember] {
         var result: [ScoredMember] = []
+        let (others, excluded) = lookups(for: terms)
         terms[0].source.forEach { member, score in
             var entry = ScoredMember(member: Array(member), score: (score * terms[0].weight).orZero)
-            for (source, weight) in terms.dropFirst() {
+            if excluded.contains(entry.member) { return }
+            for (source, weight) in others {
                 let other = source.score(of: entry.member)
                 guard (other == nil) == (operation == .difference) else { return }
                 // As in Redis, NaN makes the whole sum 0 here, not just one term.
@@ -105,6 +116,22 @@ package struct SetAlgebra: Hashable, Sendable {
             result.append(entry)
         }
         return result
+    }
+
+    /// The terms in which each member of the first is looked up. A difference with many terms merges the smaller ones into
+    /// `excluded`, or its time would be the product of their number and the size of the first.
+    private func lookups(for terms: [Term]) -> (others: ArraySlice<Term>, excluded: Set<[UInt8]>) {
+        guard operation == .difference, terms.count > 8 else { return (terms.dropFirst(), []) }
+        var (others, excluded) = (ArraySlice<Term>(), Set<[UInt8]>())
+        let firstByteCount = terms[0].source.byteCount
+        for term in terms.dropFirst() {
+            if term.source.byteCount >= firstByteCount {
+                others.append(term)
+            } else {
+                term.source.forEach { member, _ in excluded.insert(Array(member)) }
+            }
+        }
+        return (others, excluded)
     }
 
     private func combined(_ left: Double, _ right: Double) -> Double {

@@ -23,7 +23,7 @@ enum ParsedNumbers {
                 let line = (continuesList ? ", " : "") + String(decoding: bytes.drop { $0 == 32 }, as: UTF8.self)
                 continuesList = bytes.last == UInt8(ascii: ",")
                 guard ["Int(", "Int8(", "16(", "32(", "64(", "Double(", ".max"].contains(where: line.mentions),
-                    !(exceptions + ["radix: 16"]).contains(where: line.mentions),
+                    !(exceptions + ["radix: 16", ".random(in:"]).contains(where: line.mentions),
                     line.contains(parser) || line.contains(unwrapped) || line.contains(openRange)
                 else { continue }
                 problems.append("\(path):\(index + 1): read the number with ClientNumber, in a range that leaves room")

@@ -92,9 +92,11 @@ class RedisClient:
         return self.pipeline([list(command)])[0]
 
     def pipeline(self, commands: list[list[str]]) -> list[Any]:
-        text = "".join(f"*{len(words)}\r\n" + "".join(f"${len(word.encode())}\r\n{word}\r\n" for word in words) for words in commands)
+        """A lone surrogate stands for a byte that isn't UTF-8."""
+        encoded = [[word.encode(errors="surrogateescape") for word in words] for words in commands]
+        data = b"".join(b"*%d\r\n" % len(words) + b"".join(b"$%d\r\n%s\r\n" % (len(word), word) for word in words) for words in encoded)
         try:
-            self.socket.sendall(text.encode())
+            self.socket.sendall(data)
             return [self.read() for _ in commands]
         except OSError as error:
             raise NoResponseError(f"No reply ({error!r}) to {commands!s:.1000}") from None

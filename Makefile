@@ -9,7 +9,7 @@ sdk_packages := libmono-system-net-http4.0-cil mono-mcs node-typescript python3-
 test_packages := $(packages) btrfs-progs chromium-headless-shell e2fsprogs fonts-noto-core gcc gzip iproute2 libhiredis-dev mount \
 	libnss-wrapper nftables nginx-light openssl pgbouncer poppler-utils postgresql prometheus python3 python3-hiredis python3-pip python3-redis \
 	python3-jsonschema python3-openpyxl redis-server redis-tools strace systemd time util-linux $(sdk_packages) \
-	golang-github-mna-redisc-dev golang-go nghttp2-client node-redis zxing-cpp-tools python3-aiosmtpd python3-django-oauth-toolkit
+	golang-github-mna-redisc-dev golang-go nghttp2-client nghttp2-proxy node-redis zxing-cpp-tools python3-aiosmtpd python3-django-oauth-toolkit
 deploy_packages := iproute2 lintian mmdebstrap nginx-light openssl postgresql procps prometheus python3-yaml systemd-container util-linux
 
 # Also affects the code that Swift generates: without AVX2, counting and comparing in a tree's nodes takes twice as long.
@@ -36,7 +36,7 @@ POWER_CUTS ?= 5
 # In a variable, because make's functions split their arguments at commas.
 further_faults := --fault pause-owner:rounds=20 --fault stop-owner:seconds=2,rounds=10 --fault cut-log:rounds=2 \
 	--fault restart-log:rounds=5 --fault fill
-# How long the fuzzer runs on each parser, in seconds.
+# How long a fuzzer runs, in seconds. `make fuzz` takes that long for each parser.
 SECONDS ?= 600
 FUZZ_BUILD ?= debug
 PARSERS ?= resp $(notdir $(wildcard Tests/Fuzzing/Seeds/*))
@@ -54,7 +54,7 @@ dashboard = $(if $(LAUREL_ADMIN)$(LAUREL_CONFIG)$(findstring --admin,$(ARGS))$(f
 .PHONY: bench-all bench-tenfold bench-cluster gossip-curves load torture tree package install image chart test-deploy test-godot sdks reference
 .PHONY: torture-analytics torture-webhooks torture-cluster drill fuzz walkthrough sheets clean quick test-tools test-build
 .PHONY: test-long test-large-writes costs twin twin-cluster bench-launch backup-tools bench-backup bench-names bench-tls bench-device bench-filter bench-follow dead-disks
-.PHONY: bench-neighbours
+.PHONY: bench-neighbours fuzz-node fuzz-lua
 
 help: ## List these targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-18s  %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -395,6 +395,16 @@ fuzz: ## Feed random bytes to each parser of untrusted input (SECONDS=600 PARSER
 		FUZZ_TARGET=$$parser SWIFT_BACKTRACE=enable=no $(FUZZ_BUILD)/laurel-fuzz corpus/$$parser $$inputs \
 			-artifact_prefix=$$parser- -timeout=20 -max_total_time=$(SECONDS) -print_final_stats=1; \
 	done
+
+fuzz-node: ## Fuzz a whole node with sequences of valid, extreme requests (SECONDS=600 ARGS="--seed 7 --keep-going")
+	.ci/install $(packages) python3 python3-yaml
+	$(build) $(release) --product laureld
+	.ci/strip .build-release/release/laureld $(bin)
+	TMPDIR=$${TMPDIR:-/dev/shm} PYTHONPATH=Tests/API:Tests/SDKs:cluster /usr/bin/python3 -B -m fuzzer --seconds $(SECONDS) $(ARGS)
+
+fuzz-lua: ## Fuzz the C code of the Lua sandbox (SECONDS=600)
+	.ci/install $(packages) python3
+	/usr/bin/python3 -B Tests/Fuzzing/Lua/fuzz.py --seconds $(SECONDS) $(ARGS)
 
 clean: ## Remove all build products; data stays
 	rm -rf .build .build-release .build-check .build-clients .build-fuzz .build-nats .build-peers .build-python \

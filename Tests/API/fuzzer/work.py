@@ -1,0 +1,46 @@
+"""Decides whether a step's work is out of proportion to what it receives, returns and logs.
+
+The unit is the CPU time of a plain batch on the same node, so that the verdict doesn't depend on the machine's speed.
+"""
+
+from dataclasses import dataclass
+
+from fuzzer.game import Game, Outcome
+from fuzzer.steps import JSON, Call, Pipeline, Step
+
+BATCH = [{"leaderboard": "a", "user": f"player-{index}", "score": index} for index in range(1000)]
+# Any step may take as long as this many batches.
+FREE_UNITS = 100
+# Beyond that, a byte may cost this many times what it costs in a batch.
+BYTE_FACTOR = 20
+# A request may also make one pass over the game's data, as ZUNIONSTORE or an erasure must. A pass for each of its scores is a fault.
+PASS_FACTOR = 4
+
+
+@dataclass
+class Work:
+    outcome: Outcome
+    seconds: float
+    request_count: int = 1
+
+    @staticmethod
+    def of(game: Game, step: Step) -> "Work":
+        before = game.target.loop_seconds()
+        outcome = game.play(step)
+        return Work(outcome, game.target.loop_seconds() - before, step.command_count() if isinstance(step, Pipeline) else 1)
+
+    @property
+    def byte_count(self) -> int:
+        return self.outcome.sent_bytes + self.outcome.received_bytes
+
+
+def unit(game: Game) -> Work:
+    game.play(Call("createLeaderboard", "key", content_type=JSON, body={"id": "a", "columns": [{"operator": "sum"}]}))
+    batches = [Work.of(game, Call("submitScores", "key", content_type=JSON, body={"updates": BATCH})) for _ in range(9)]
+    assert all(batch.outcome.has_succeeded for batch in batches)
+    return sorted(batches, key=lambda batch: batch.seconds)[4]
+
+
+def is_excessive(work: Work, batch: Work, logged_bytes: int = 0, stored_bytes: int = 0) -> bool:
+    allowed_bytes = BYTE_FACTOR * (work.byte_count + logged_bytes) + PASS_FACTOR * work.request_count * stored_bytes
+    return work.seconds > batch.seconds * (FREE_UNITS + allowed_bytes / batch.byte_count)

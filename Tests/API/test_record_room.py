@@ -10,7 +10,8 @@ from stage import PATIENCE, PROGRAMS, Document
 
 RUNS: Document = {
     "columns": [{"name": "points", "operator": "sum"}],
-    "windows": [{"name": f"{every}-{number}".ljust(60, "w"), "every": every} for number, every in enumerate(["day", "week", "month", "year"] * 2)],
+    "windows": [{"name": f"{every}-{number}".ljust(60, "w"), "every": every}
+                for number, every in enumerate(["day", "week", "month", "year"] * 2)],
     "dimensions": [{"name": name, "of": "run"} for name in "abcd"],
 }
 
@@ -42,7 +43,7 @@ class RoomTest(ConfiguredTest):
         self.node.process.terminate()
         self.assertEqual(self.node.process.wait(PATIENCE), 0)
         self.assertEqual([line for line in iter(lambda: self.node.lines.get(timeout=PATIENCE), "") if "overflowed" in line], [])
-        command = [PROGRAMS / "laureld", "verify", *(f"--set={each}" for each in (*settings, "log-segment-bytes=16777216"))]
+        command = [str(PROGRAMS / "laureld"), "verify", *(f"--set={each}" for each in (*settings, "log-segment-bytes=16777216"))]
         verified = subprocess.run(command, cwd=self.folder, capture_output=True, text=True, timeout=PATIENCE, check=False)
         self.assertEqual(verified.returncode, 0, verified.stdout + verified.stderr)
 

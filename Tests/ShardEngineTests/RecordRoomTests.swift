@@ -68,7 +68,7 @@ struct RecordRoomTests {
         #expect(try harness.replayed().stateHash() == harness.shard.stateHash())
     }
 
-    @Test("A batch is spread over records that leave room for other requests", arguments: [nil, "upload"])
+    @Test("A batch is spread over records that leave room for other requests", arguments: [String?.none, "upload"])
     func batch(upload: String?) throws {
         let harness = harness()
         let outcomes = try submit((1...30).map { run(of: user($0), $0, line: $0) }, upload: upload, to: harness)
@@ -90,7 +90,8 @@ struct RecordRoomTests {
         #expect(try #require(harness.payloads.last).count + room.scoreByteCountMax < room.closingByteCountMax)
     }
 
-    @Test("A score that has many seasons to close first is put off, and counts once", arguments: [nil, "upload"])
+    @Test(
+        "A score that has many seasons to close first is put off, and counts once", arguments: [String?.none, "upload"])
     func closings(upload: String?) throws {
         let harness = harness()
         try submit((1...FeedEvent.End.firstCountMax).map { run(of: user($0)) }, to: harness)

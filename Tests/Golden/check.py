@@ -11,6 +11,7 @@ import argparse
 import shutil
 import tempfile
 from collections.abc import Iterable
+from concurrent.futures import ThreadPoolExecutor
 from datetime import UTC, datetime
 from pathlib import Path
 
@@ -24,6 +25,8 @@ HOUR = 3600.0
 CHANGED = ("tie-last", "all leaderboards", "projects/default/limits")
 """What titles of questions have whose answers another score changes."""
 CHANGED_BY_SHIPPED = ("what game-key opens", "what new-key opens", "projects/race/limits")
+ORIGINAL = "original"
+"""The folder with a copy of the old data that no node opens."""
 SECRETS = ("pepper", "admin.key", "operator.key")
 WRITE = submit({"leaderboard": "tie-last", "user": "new", "score": 1000}, title="a new score")
 READ = http("GET /v1/leaderboards/tie-last/rank/new", "its rank")
@@ -41,16 +44,23 @@ class Comparison:
         """Asks a node, and keeps where it answers otherwise."""
         player = Player(node, names)
         for old, new in zip(steps, player.play(steps), strict=True):
-            self.found += differences(old, new, spans)
+            self.found.extend(differences(old, new, spans))
         return player.names
 
     def kept(self) -> None:
-        self.after_crash()
-        self.after_stop()
-        self.restored()
-        self.continue_backup()
-        if LAST_DAY in self.recording.chapters:
-            self.continue_history()
+        """In two threads, because a node that has just started mostly waits for its history."""
+        self.recording.unpack(STOPPED, self.folder / ORIGINAL)
+        with ThreadPoolExecutor(1) as pool:
+            continuous = pool.submit(self.continuous_backups)
+            self.after_crash()
+            self.after_stop()
+            self.restored()
+            self.continue_backup()
+            if LAST_DAY in self.recording.chapters:
+                self.continue_history()
+            continuous.result()
+
+    def continuous_backups(self) -> None:
         if self.recording.has_continuous_backups:
             self.restore_continuous()
             self.continue_timeline()
@@ -62,7 +72,7 @@ class Comparison:
         command: list[str | Path] = [self.programs.laurel, "restore", backup, "--to-directory", data, *options]
         self.programs.run(command, NEXT_DAY.begin + 2 * HOUR, **environment)
         for secret in secrets:
-            shutil.copy(self.folder / STOPPED / secret, data / secret)
+            shutil.copy(self.folder / ORIGINAL / STOPPED / secret, data / secret)
         return data
 
     def after_crash(self) -> None:
@@ -129,7 +139,7 @@ class Comparison:
         data, steps = self.recording.unpack(STOPPED, self.folder / LAST_DAY.name), self.recording.read(LAST_DAY)
         with Node(self.programs, data, LAST_DAY.begin) as node:
             for old, new in zip(steps, Player(node, self.recording.names).play(steps), strict=True):
-                self.found += differences(old, new, None if old.get("state") else SPANS)
+                self.found.extend(differences(old, new, None if old.get("state") else SPANS))
 
     def ask_and_go_on(self, data: Path, questions: list[Step]) -> None:
         names = self.recording.names

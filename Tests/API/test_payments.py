@@ -13,6 +13,7 @@ from stage import PATIENCE, PROGRAMS, Document, eventually, run
 from stripe_contract import violations
 from stripe_stand_in import WEBHOOK_SECRET, Exchange, RefusalError, StripeStandIn
 from subscribers import OWNER, PAGE, SUBSCRIPTION, SubscriberTest
+from test_altered_secrets import altered
 
 
 class WithoutStripe(SubscriberTest):
@@ -105,6 +106,7 @@ class Subscriptions(StripeTest):
         event, sign = self.stripe.events[0], self.stripe.sign
         for signature in ("", "t=1", "t=x,v1=zz", sign(event, "another"), sign(event + b" "), sign(event, age=400), sign(event)[:-2]):
             self.assertEqual(self.stripe.deliver(event, self.webhook, signature), 400, signature)
+        self.assertEqual({self.stripe.deliver(event, self.webhook, each) for each in altered(sign(event))}, {400})
         self.assertEqual(self.stripe.deliver(event, self.webhook, sign(event).replace(",", f",v1={'0' * 64},")), 204)
         others = [b"{", b"{}", b'{"data":{"object":{"customer":"cus_other"}}}', b" " * (2**20 + 1)]
         self.assertEqual([self.stripe.deliver(body, self.webhook) for body in others], [400, 204, 204, 413])

@@ -61,6 +61,15 @@ struct KeyDigestTests {
         #expect(digest.hexadecimal == "17d6d26e31770adc7bf36c6b835ceb9c6040d877976a09f0bd2d532f395767b1")
     }
 
+    @Test func `Digests that differ in one byte aren't equal`() throws {
+        let digest = pepper.digest(of: "a key")
+        for index in digest.bytes.indices {
+            var bytes = digest.bytes
+            bytes[index] ^= 1
+            #expect(try #require(KeyDigest(bytes: bytes)) != digest, "byte \(index)")
+        }
+    }
+
     @Test func `A digest reads back from hexadecimal, and from its bytes`() throws {
         let digest = pepper.digest(of: "")
         #expect(KeyDigest(hexadecimal: digest.hexadecimal) == digest)

@@ -11,21 +11,6 @@ struct CryptographyTests {
         return stride(from: 0, to: digits.count, by: 2).map { UInt8(digits[$0] << 4 | digits[$0 + 1]) }
     }
 
-    @Test("A digest equals no bytes that differ from it in one place")
-    func comparisonWithBytes() {
-        let digest = SHA256.digest(of: "abc".utf8)
-        var equalCount = 0
-        for index in 0..<SHA256.byteCount {
-            var bytes = digest.bytes
-            for value in UInt8.min...UInt8.max where value != digest.bytes[index] {
-                bytes[index] = value
-                if digest == bytes { equalCount += 1 }
-            }
-        }
-        #expect(equalCount == 0)
-        #expect(digest == digest.bytes)
-    }
-
     @Test(
         "SHA-256 (FIPS 180-4)",
         arguments: [
@@ -54,10 +39,10 @@ struct CryptographyTests {
                     hash.update(rest.prefix(count).lazy.map { $0 })
                 }
                 rest = rest.dropFirst(count)
-                #expect(hash.digest == SHA256.digest(of: text.prefix(text.count - rest.count)))
+                #expect(hash.digest.bytes == SHA256.digest(of: text.prefix(text.count - rest.count)).bytes)
             }
         }
-        #expect(SHA256.digest(of: text) != SHA256.digest(of: text.dropLast()))
+        #expect(SHA256.digest(of: text).bytes != SHA256.digest(of: text.dropLast()).bytes)
     }
 
     @Test(
@@ -73,8 +58,7 @@ struct CryptographyTests {
             ),
         ])
     func hmac(key: [UInt8], text: String, code: String) {
-        #expect(HMAC.code(of: text.utf8, key: key) == hex(code))
-        #expect(!(HMAC.code(of: text.utf8, key: key) == hex(code).dropLast()))
+        #expect(HMAC.code(of: text.utf8, key: key).bytes == hex(code))
     }
 
     @Test("AES-256-GCM (test case 16 of its designers)")

@@ -25,7 +25,8 @@ extension Stripe {
             throw PaymentError.invalidWebhook("The Stripe-Signature header is missing or malformed.")
         }
         let expected = HMAC.code(of: Array("\(seconds).".utf8) + body, key: webhookSecret.utf8)
-        guard values("v1=").compactMap({ [UInt8](hexadecimal: $0.utf8) }).contains(where: { expected == $0 }) else {
+        let codes = values("v1=").compactMap { [UInt8](hexadecimal: $0.utf8) }
+        guard codes.contains(where: { expected.verifies($0) }) else {
             throw PaymentError.invalidWebhook("The signature doesn't match stripe-webhook-secret.")
         }
         guard seconds >= now.milliseconds / 1000 - Self.toleranceSeconds else {

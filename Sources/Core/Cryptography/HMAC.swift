@@ -17,20 +17,20 @@ package struct HMAC: Sendable {
     package mutating func update(_ bytes: some Collection<UInt8>) { inner.update(bytes) }
 
     /// The code of all bytes until now.
-    package var code: SHA256.Digest {
+    package var code: MAC {
         var outer = outer
         unsafe inner.digest.withUnsafeBytes { unsafe outer.update($0) }
-        return outer.digest
+        return MAC(outer.digest)
     }
 
     /// The code of all bytes until now and these.
-    package func code(appending bytes: UnsafeRawBufferPointer) -> SHA256.Digest {
+    package func code(appending bytes: UnsafeRawBufferPointer) -> MAC {
         var copy = self
         unsafe copy.update(bytes)
         return copy.code
     }
 
-    package static func code(of bytes: some Collection<UInt8>, key: some Collection<UInt8>) -> SHA256.Digest {
+    package static func code(of bytes: some Collection<UInt8>, key: some Collection<UInt8>) -> MAC {
         var hmac = HMAC(key: key)
         hmac.update(bytes)
         return hmac.code

@@ -39,14 +39,14 @@ package struct SHA256: Sendable {
         return hash.digest
     }
 
-    /// 32 bytes. Comparing two takes the same time wherever they differ.
-    package struct Digest: Hashable, Sendable {
+    /// 32 bytes. It isn't `Equatable`: compare `bytes` if they are public, and use `MAC` otherwise.
+    package struct Digest: Sendable {
         private var words: (UInt64, UInt64, UInt64, UInt64) = (0, 0, 0, 0)
 
         fileprivate init() {}
 
         /// Nil unless there are 32 bytes.
-        package init?(bytes: UnsafeRawBufferPointer) {
+        init?(bytes: UnsafeRawBufferPointer) {
             guard bytes.count == byteCount else { return nil }
             words = unsafe bytes.loadUnaligned(as: (UInt64, UInt64, UInt64, UInt64).self)
         }
@@ -56,17 +56,5 @@ package struct SHA256: Sendable {
         package func withUnsafeBytes<Result>(_ body: (UnsafeRawBufferPointer) -> Result) -> Result {
             unsafe Swift.withUnsafeBytes(of: words, body)
         }
-
-        package static func == (one: Digest, other: Digest) -> Bool {
-            let (a, b) = (one.words, other.words)
-            return (a.0 ^ b.0) | (a.1 ^ b.1) | (a.2 ^ b.2) | (a.3 ^ b.3) == 0
-        }
-
-        /// Whether the digest has these bytes.
-        package static func == (digest: Digest, bytes: [UInt8]) -> Bool {
-            unsafe bytes.withUnsafeBytes { unsafe Digest(bytes: $0) } == digest
-        }
-
-        package func hash(into hasher: inout Hasher) { hasher.combine(words.0) }
     }
 }

@@ -1,4 +1,5 @@
 import Admission
+import Cryptography
 import Leaderboards
 import Tenancy
 
@@ -20,7 +21,9 @@ struct IDToken: Decodable {
         guard aud.names.contains(client.id), azp.map({ $0 == client.id }) ?? (aud.names.count == 1) else {
             throw .provider("the ID token is for another client (aud, azp)")
         }
-        guard nonce == attempt.nonce else { throw .provider("the ID token is for another sign-in (nonce)") }
+        guard MAC.secret(attempt.nonce, matches: nonce) else {
+            throw .provider("the ID token is for another sign-in (nonce)")
+        }
         let now = Double(time.milliseconds) / 1000
         guard now - Self.leewaySeconds < exp, max(iat, nbf ?? iat) <= now + Self.leewaySeconds else {
             throw .provider("the ID token has expired or isn't valid yet: check the clocks")

@@ -81,7 +81,9 @@ package final class RelyingParty: Sendable {
 
     private func code(in query: Form, of attempt: SignOnAttempt) throws(SignOnFailure) -> String {
         // `iss` is from RFC 9207.
-        guard query["state"] == attempt.state, query["iss"] ?? client.issuer.text == client.issuer.text else {
+        guard MAC.secret(attempt.state, matches: query["state"] ?? ""),
+            query["iss"] ?? client.issuer.text == client.issuer.text
+        else {
             throw .refused("This isn’t the sign-in that this browser started last. Try again.")
         }
         switch (query["error"], query["code"]) {

@@ -14,18 +14,6 @@ extension UnsafeRawBufferPointer {
 
     func equals(_ other: UnsafeRawBufferPointer) -> Bool { count == other.count && hasPrefix(other) }
     func equals(_ text: String) -> Bool { text.withBytes { equals($0) } }
-
-    /// Takes the same time wherever the bytes differ.
-    func equals(secret other: UnsafeRawBufferPointer) -> Bool {
-        guard count == other.count else { return false }
-        var difference: UInt64 = 0
-        for word in 0..<count / 8 {
-            let own = loadUnaligned(fromByteOffset: word &* 8, as: UInt64.self)
-            difference |= own ^ other.loadUnaligned(fromByteOffset: word &* 8, as: UInt64.self)
-        }
-        for index in count / 8 * 8..<count { difference |= UInt64(self[index] ^ other[index]) }
-        return difference == 0
-    }
 }
 
 extension String {

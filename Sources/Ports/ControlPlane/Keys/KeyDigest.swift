@@ -3,13 +3,13 @@ internal import Cryptography
 /// Stored instead of a key: its HMAC-SHA256 with the server's pepper. So a stolen database alone isn't enough to test
 /// guesses.
 package struct KeyDigest: Hashable, Sendable {
-    private let digest: SHA256.Digest
+    private let code: MAC
 
-    fileprivate init(_ digest: SHA256.Digest) { self.digest = digest }
+    fileprivate init(_ code: MAC) { self.code = code }
 
     package init?(bytes: UnsafeRawBufferPointer) {
-        guard let digest = SHA256.Digest(bytes: bytes) else { return nil }
-        self.init(digest)
+        guard let code = MAC(bytes: bytes) else { return nil }
+        self.init(code)
     }
 
     package init?(bytes: [UInt8]) {
@@ -24,8 +24,14 @@ package struct KeyDigest: Hashable, Sendable {
     }
 
     /// 32 of them.
-    package var bytes: [UInt8] { digest.bytes }
+    package var bytes: [UInt8] { code.bytes }
     package var hexadecimal: String { bytes.hexadecimal }
+
+    package static func == (one: KeyDigest, other: KeyDigest) -> Bool { one.code.verifies(other.code) }
+
+    package func hash(into hasher: inout Hasher) {
+        hasher.combine(code.withUnsafeBytes { $0.loadUnaligned(as: UInt64.self) })
+    }
 }
 
 /// The service's secret for all digests. Must be the same on all nodes of a cluster.
@@ -50,7 +56,7 @@ package struct KeyPepper: Sendable {
 
     package func digest(of key: UnsafeRawBufferPointer) -> KeyDigest {
         // Such a key is no secret, and installed games must keep working if the pepper is lost.
-        if key.starts(with: APIKey.publishablePrefix.utf8) { return KeyDigest(SHA256.digest(of: key)) }
+        if key.starts(with: APIKey.publishablePrefix.utf8) { return KeyDigest(MAC(SHA256.digest(of: key))) }
         return KeyDigest(begun.code(appending: key))
     }
 }

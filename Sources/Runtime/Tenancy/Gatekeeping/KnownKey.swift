@@ -1,4 +1,5 @@
 internal import ControlPlane
+internal import Cryptography
 internal import Synchronization
 
 /// What the last request of a connection looked up. Most requests repeat it, and then need neither a digest nor the
@@ -15,7 +16,7 @@ package final class KnownKey: Sendable {
         var project: ProjectAccess?
 
         mutating func digest(of text: UnsafeRawBufferPointer, with pepper: @autoclosure () -> KeyPepper) -> KeyDigest {
-            if let digest, credential.withUnsafeBytes({ text.equals(secret: $0) }) { return digest }
+            if let digest, credential.withUnsafeBytes({ MAC.secret($0, matches: text) }) { return digest }
             let new = pepper().digest(of: text)
             credential.removeAll(keepingCapacity: true)
             credential.append(contentsOf: text)

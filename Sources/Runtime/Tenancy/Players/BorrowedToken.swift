@@ -9,7 +9,7 @@ struct BorrowedToken {
     let claims: BorrowedClaims
     /// The first two parts as they were sent.
     let signed: UnsafeRawBufferPointer
-    let code: SHA256.Digest
+    let code: MAC
     private let keyID: JSONString?
 
     private static let codeLetterCount = 43
@@ -20,7 +20,7 @@ struct BorrowedToken {
         let end = text.count - codeLetterCount - 1
         guard end > 0, text.count <= PlayerToken.byteCountMax, text[end] == UInt8(ascii: "."),
             let dot = text.part(0..<end).offset(of: UInt8(ascii: ".")),
-            let code = withBytes(ofBase64URL: text.part(end + 1..<text.count), { SHA256.Digest(bytes: $0) })
+            let code = withBytes(ofBase64URL: text.part(end + 1..<text.count), { MAC(bytes: $0) })
         else { return nil }
         return withBytes(ofBase64URL: text.part(0..<dot)) { header in
             withBytes(ofBase64URL: text.part(dot + 1..<end)) { claims in

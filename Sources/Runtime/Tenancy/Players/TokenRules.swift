@@ -56,7 +56,7 @@ final class TokenRules: Sendable {
         var triedCount = 0
         for key in keys
         where triedCount < Self.keyCountMax && isCandidate(key, for: .hs256, isNamed: { token.hasKeyID($0) }) {
-            if key.secret?.code(appending: token.signed) == token.code { return true }
+            if key.secret?.code(appending: token.signed).verifies(token.code) == true { return true }
             triedCount += 1
         }
         return false

@@ -51,7 +51,7 @@ enum VerifyingKey: Sendable {
     func verifies(_ token: SignedToken, with algorithm: PlayerTokens.Algorithm) -> Bool {
         switch (self, algorithm) {
         case (.secret(let secret), .hs256):
-            return token.signed.withUnsafeBytes { secret.code(appending: $0) } == token.signature
+            return token.signed.withUnsafeBytes { secret.code(appending: $0) }.verifies(token.signature)
         case (.publicKey(let key), .es256): return key.verifies(token.signature, of: token.signed)
         case (.rsa(let key), .rs256): return key.verifies(token.signature, of: token.signed)
         default: return false

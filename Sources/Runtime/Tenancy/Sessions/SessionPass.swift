@@ -67,14 +67,14 @@ struct SessionSigner: Sendable {
         return withBytes(ofBase64URL: text.part(kind.rawValue.utf8.count..<text.count)) { signed in
             guard signed.count > SHA256.byteCount else { return nil }
             let content = signed.part(0..<signed.count - SHA256.byteCount)
-            guard code(of: content, kind) == SHA256.Digest(bytes: signed.part(content.count..<signed.count)),
+            guard code(of: content, kind).verifies(signed.part(content.count..<signed.count)),
                 let pass = try? SessionPass(content)
             else { return nil }
             return body(pass)
         }
     }
 
-    private func code(of content: UnsafeRawBufferPointer, _ kind: SessionPass.Kind) -> SHA256.Digest {
+    private func code(of content: UnsafeRawBufferPointer, _ kind: SessionPass.Kind) -> MAC {
         var hmac = keyed
         kind.rawValue.withBytes { hmac.update($0) }
         return hmac.code(appending: content)

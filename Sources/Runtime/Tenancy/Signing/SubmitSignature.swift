@@ -52,12 +52,11 @@ struct SubmitSignature {
         self.code = code
     }
 
-    /// Compares in constant time.
     func signs(_ body: UnsafeRawBufferPointer, with secret: String) -> Bool {
         var expected = HMAC(key: secret.utf8)
         expected.update("\(time).\(nonce).".utf8)
         expected.update(body)
-        return expected.code == code
+        return expected.code.verifies(code)
     }
 
     func isCurrent(at now: Timestamp) -> Bool {

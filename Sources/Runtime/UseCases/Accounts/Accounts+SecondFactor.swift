@@ -74,7 +74,8 @@ extension Accounts {
         else { throw AdminProblem(.invalidToken, "The sign-in has expired. Start again.") }
         let invitation = try await pendingInvitation(ofChallenge: challenge)
         // Recovery codes are too long to guess, so they also work during a lockout.
-        if let index = account.recoveryCodes.firstIndex(of: account.digest(ofRecoveryCode: code)) {
+        let sent = account.digest(ofRecoveryCode: code)
+        if let index = account.recoveryCodes.firstIndex(where: { MAC.secret($0, matches: sent) }) {
             account.recoveryCodes.remove(at: index)
             // Joining saves the account itself.
             let writes: [AccountWrite] = [.consume(ticket.id)] + (invitation == nil ? [.save(account)] : [])

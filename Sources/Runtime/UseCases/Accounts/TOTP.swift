@@ -1,4 +1,5 @@
 import ControlPlane
+import Cryptography
 import Leaderboards
 
 /// Time-based one-time passwords (RFC 6238) with six digits and steps of 30 seconds.
@@ -14,10 +15,12 @@ struct TOTP {
 
     /// The step of a code, allowing for one step of clock drift. Nil if the code is wrong.
     func step(of code: String, at now: Timestamp) -> Int64? {
-        guard code.utf8.count == 6, code.allSatisfy(\.isNumber), let number = Int(code) else { return nil }
         let current = now.milliseconds / 30_000
-        return (current - 1...current + 1).first { self.code(at: $0) == number }
+        return (current - 1...current + 1).first { MAC.secret(digits(at: $0), matches: code) }
     }
+
+    /// With leading zeros.
+    private func digits(at step: Int64) -> String { String(String(1_000_000 + code(at: step)).dropFirst()) }
 
     func code(at step: Int64) -> Int {
         let counter = (0..<8).reversed().map { UInt8(truncatingIfNeeded: step >> ($0 * 8)) }

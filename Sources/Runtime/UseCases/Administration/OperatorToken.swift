@@ -4,7 +4,6 @@ import Cryptography
 /// The secret of the service's operator: like an API key, with the prefix `lrl_operator_`.
 package struct OperatorToken: Sendable {
     package let text: String
-    private let digest: SHA256.Digest
 
     package static let prefix = "lrl_operator_"
 
@@ -22,13 +21,9 @@ package struct OperatorToken: Sendable {
         self.init(unchecked: Self.prefix + key.text.dropFirst(APIKey.prefix(of: .live).count))
     }
 
-    private init(unchecked text: String) {
-        self.text = text
-        digest = SHA256.digest(of: text.utf8)
-    }
+    private init(unchecked text: String) { self.text = text }
 
-    /// Takes the same time for every text.
-    func matches(_ sent: String) -> Bool { SHA256.digest(of: sent.utf8) == digest }
+    func matches(_ sent: String) -> Bool { MAC.secret(text, matches: sent) }
 }
 
 extension OperatorToken: CustomStringConvertible {

@@ -87,6 +87,7 @@ let package = Package(
             name: "CUring", path: "Sources/System/CUring", linkerSettings: [.linkedLibrary("uring")]),
         .target(name: "CThreads", path: "Sources/System/CThreads", linkerSettings: [.linkedLibrary("z")]),
         .target(name: "CCurl", path: "Sources/System/CCurl", linkerSettings: [.linkedLibrary("curl")]),
+        .target(name: "CCommit", path: "Sources/System/CCommit"),
         .target(name: "CIntrinsics", path: "Sources/System/CIntrinsics"),
         .target(
             name: "CLua", path: "Sources/System/CLua",
@@ -313,7 +314,7 @@ let package = Package(
 
         // The process itself: its standard streams, its memory, the text files that people give it.
         .target(
-            name: "HostProcess", dependencies: ["Leaderboards"], path: "Sources/Adapters/HostProcess",
+            name: "HostProcess", dependencies: ["CCommit", "Leaderboards"], path: "Sources/Adapters/HostProcess",
             swiftSettings: shared),
 
         .target(

@@ -3,7 +3,7 @@
 scratch=$PWD/.build-package
 # What is installed below a prefix: bin, lib and share.
 tree=$scratch/tree
-version=$("$scratch/release/laureld" --version)
+version=$("$scratch/release/laureld" --version | cut -d ' ' -f 1)
 SOURCE_DATE_EPOCH=${SOURCE_DATE_EPOCH:-$(deploy/package/date)}
 export SOURCE_DATE_EPOCH
 umask 022

@@ -32,7 +32,7 @@ def output(*command: str | Path) -> str:
 
 
 def compiled() -> list[Component]:
-    version = output(SCRATCH / "release/laureld", "--version")
+    version = output(SCRATCH / "release/laureld", "--version").split()[0]
     target = json.loads(output("swiftc", "-print-target-info"))
     swift = re.findall(r"version (\S+)", target["compilerVersion"])[0]
     licence = Path(target["paths"]["runtimeResourcePath"], "../../share/swift/LICENSE.txt")

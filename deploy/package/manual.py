@@ -54,7 +54,7 @@ def write(folder: Path, version: str, name: str, command: Help, rest: list[str])
 
 
 def main(program: str, folder: Path) -> None:
-    version = subprocess.check_output([program, "--version"], text=True).strip()
+    version = subprocess.check_output([program, "--version"], text=True).split()[0]
     root = json.loads(subprocess.check_output([program, "--experimental-dump-help"]))["command"]
     index = [".SH COMMANDS"]
     for command in commands_of(root):

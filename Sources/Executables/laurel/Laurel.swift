@@ -14,7 +14,7 @@ struct Laurel: AsyncParsableCommand {
             Exit codes: 0 done, 1 refused, 2 wrong usage, 3 not found, 4 conflict, 5 unreachable or unavailable, \
             6 problems found, 7 done, but the result could not be written.
             """,
-        version: "0.2.0",
+        version: Release.description,
         subcommands: [
             Tenants.self, Projects.self, Members.self, Invitations.self,
             Keys.self, Plans.self, Limits.self, Settings.self, Filter.self,

@@ -4,6 +4,7 @@ import BackupTools
 import CheckpointStores
 import Clustering
 import CommitLogs
+import HostProcess
 import LaureldSettings
 import LogRecords
 import NIOPosix
@@ -105,7 +106,7 @@ enum Engine {
             cluster: context.settings.cluster.name, node: context.directory.nodeNumber)
         return StoredOrigin(
             store: checkpoints, logs: logs, shardCount: context.directory.shardCount,
-            laurel: Laureld.configuration.version, source: source, dump: control.dumper,
+            laurel: Release.version, source: source, dump: control.dumper,
             aid: aid)
     }
 

@@ -16,7 +16,7 @@ struct Laureld: ParsableCommand {
             requests in ./laurel-data/admin.key. laureld serve --help lists the flags, laureld settings all settings. Each setting can be \
             a flag (--set key=value), a variable (LAUREL_HTTP for http) or a line in a file (--config).
             """,
-        version: "0.2.0",
+        version: Release.description,
         subcommands: [Serve.self, ShowSettings.self, Verify.self, Backup.self, Restore.self, Refill.self],
         defaultSubcommand: Serve.self)
 

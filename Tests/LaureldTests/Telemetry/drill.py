@@ -141,7 +141,7 @@ class Drill:
     def half_upgrade(self) -> None:
         """The other version is this program with another number."""
         program, other = self.stage.programs / "laureld", self.stage.directory / "newer"
-        version = subprocess.check_output([program, "--version"]).strip()
+        version = subprocess.check_output([program, "--version"]).split()[0]
         other.write_bytes(program.read_bytes().replace(version + b"\0", b"9" + version[1:] + b"\0"))
         other.chmod(0o755)
         for node in ("node-3", "node-2", "node-1"):

@@ -2,6 +2,7 @@ import ArgumentParser
 import Clustering
 import CommitLogs
 import Gossip
+import HostProcess
 import JetStreamLog
 import LaureldSettings
 import NIOCore
@@ -72,7 +73,7 @@ struct OpenCluster {
         let description = try NodeDescription(
             endpoint: own, services: services, weight: cluster.weight, zone: Zone(cluster.zone),
             pools: [Pool(cluster.pool)],
-            version: LogRevision.version(ofRelease: Laureld.configuration.version))
+            version: LogRevision.version(ofRelease: Release.version))
         var seeds: [Endpoint] = []
         for seed in cluster.seeds { seeds += await names.resolve(seed) }
         return UDPGossipConfiguration(

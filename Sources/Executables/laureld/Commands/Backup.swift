@@ -25,7 +25,7 @@ struct Backup: ParsableCommand {
                 try await OfflineBackup.take(
                     settings, to: BackupDirectory(backup), isFull: full, withoutControl: withoutControl,
                     withoutHistory: withoutHistory,
-                    version: Laureld.configuration.version, say: Console().say, closing: &$0)
+                    version: Release.version, say: Console().say, closing: &$0)
             }
         }
     }

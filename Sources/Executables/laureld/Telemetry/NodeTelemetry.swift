@@ -22,7 +22,7 @@ struct NodeTelemetry {
     init(_ settings: Settings) {
         address = settings.telemetry
         var resource = [
-            Attribute("service.name", "laurel"), Attribute("service.version", Laureld.configuration.version),
+            Attribute("service.name", "laurel"), Attribute("service.version", Release.version),
             Attribute("service.instance.id", "\(settings.nodeName)"),
         ]
         if let cluster = settings.cluster.name { resource.append(Attribute("service.namespace", cluster)) }
@@ -87,7 +87,7 @@ struct NodeTelemetry {
             ($0, Double($1.tv_sec) + Double($1.tv_usec) / 1e6)
         }
         let versions = [
-            Attribute("version", Laureld.configuration.version), Attribute("tzdata", Laureld.timeZones.version),
+            Attribute("version", Release.version), Attribute("tzdata", Laureld.timeZones.version),
         ]
         return [
             MetricFamily(.info, [MetricFamily.Point(1, versions)]),

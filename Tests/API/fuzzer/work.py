@@ -4,6 +4,7 @@ The unit is the CPU time of a plain batch on the same node, so that the verdict 
 """
 
 from dataclasses import dataclass
+from itertools import pairwise
 
 from fuzzer.game import Game, Outcome
 from fuzzer.steps import JSON, Call, Pipeline, Step
@@ -13,7 +14,7 @@ BATCH = [{"leaderboard": "a", "user": f"player-{index}", "score": index} for ind
 FREE_UNITS = 100
 # Beyond that, a byte may cost this many times what it costs in a batch.
 BYTE_FACTOR = 20
-# A request may also make one pass over the game's data, as ZUNIONSTORE or an erasure must. A pass for each of its scores is a fault.
+# A request may also make one pass over the game's data, as ZUNIONSTORE or an erasure must.
 PASS_FACTOR = 4
 
 
@@ -21,17 +22,26 @@ PASS_FACTOR = 4
 class Work:
     outcome: Outcome
     seconds: float
-    request_count: int = 1
+    pass_count: int = 1
 
     @staticmethod
     def of(game: Game, step: Step) -> "Work":
         before = game.target.loop_seconds()
         outcome = game.play(step)
-        return Work(outcome, game.target.loop_seconds() - before, step.command_count() if isinstance(step, Pipeline) else 1)
+        return Work(outcome, game.target.loop_seconds() - before, pass_count(step))
 
     @property
     def byte_count(self) -> int:
         return self.outcome.sent_bytes + self.outcome.received_bytes
+
+
+def pass_count(step: Step) -> int:
+    """One for each Redis command. A score that changes a player's dimension moves their entry in every open season, and gets one too."""
+    if isinstance(step, Pipeline):
+        return step.command_count()
+    body = step.body if isinstance(step, Call) else None
+    scores = body.get("updates", []) if isinstance(body, dict) else body or []
+    return 1 + sum(new.get("user") == old.get("user") and new.get("dimensions") != old.get("dimensions") for old, new in pairwise(scores))
 
 
 def unit(game: Game) -> Work:
@@ -42,5 +52,5 @@ def unit(game: Game) -> Work:
 
 
 def is_excessive(work: Work, batch: Work, logged_bytes: int = 0, stored_bytes: int = 0) -> bool:
-    allowed_bytes = BYTE_FACTOR * (work.byte_count + logged_bytes) + PASS_FACTOR * work.request_count * stored_bytes
+    allowed_bytes = BYTE_FACTOR * (work.byte_count + logged_bytes) + PASS_FACTOR * work.pass_count * stored_bytes
     return work.seconds > batch.seconds * (FREE_UNITS + allowed_bytes / batch.byte_count)

@@ -12,7 +12,7 @@ from pathlib import Path
 
 from configured import ConfiguredTest
 from secure import DATA, END_STREAM, Frame, SecureTest
-from stage import PATIENCE, SIGNING_KEYS, SUM, eventually, run, token
+from stage import BACKTRACES, PATIENCE, SIGNING_KEYS, SUM, eventually, run, token
 
 UPDATE = "/v1/scores/update"
 FORM, LINES = "application/x-www-form-urlencoded", "application/x-ndjson"
@@ -124,7 +124,7 @@ class Reports(CrashTest):
             self.assertTrue(before <= time <= datetime.datetime.now(datetime.UTC), time)
 
     def test_the_culprit_is_first_among_many_and_the_backtrace_follows(self) -> None:
-        self.start(SWIFT_BACKTRACE="enable=yes,color=no,interactive=no,symbolicate=off,threads=crashed")
+        self.start(**BACKTRACES)
         for _ in range(30):
             self.post("admin", "/reset", "a", missing=9, kind=FORM)
         self.ask("GET", "/admin/v1/projects/default")

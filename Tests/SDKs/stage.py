@@ -8,6 +8,7 @@ import json
 import os
 import queue
 import re
+import shutil
 import subprocess
 import tempfile
 import threading
@@ -26,6 +27,9 @@ PATIENCE = int(os.environ.get("SDK_PATIENCE", "120"))
 SECRET = "a-secret-of-at-least-32-characters"
 SIGNING_KEYS = {"keys": [{"id": "k", "algorithm": "HS256", "material": base64.b64encode(SECRET.encode()).decode()}]}
 SUM = {"columns": [{"type": "integer", "operator": "sum"}]}
+BACKTRACER = Path(shutil.which("swift") or "/usr/bin/swift").resolve().parents[1] / "libexec/swift/linux/swift-backtrace"
+# The environment of a node that writes a backtrace when it crashes, which takes some seconds.
+BACKTRACES = {"SWIFT_BACKTRACE": f"enable=yes,color=no,interactive=no,threads=crashed,symbolicate=fast,swift-backtrace={BACKTRACER}"}
 # Mono takes the encoding of its console from it.
 os.environ["LC_ALL"] = "C.UTF-8"
 # Node parses that file at every start, which triples the cost of hundreds of short runs.

@@ -8,13 +8,13 @@ import tempfile
 import time
 from pathlib import Path
 
-from stage import PROGRAMS, REPOSITORY
+from stage import BACKTRACES, PROGRAMS, REPOSITORY
 
 from fuzzer.campaign import Campaign
 from fuzzer.playback import finding_of, shortened
 from fuzzer.probes import Probes
 from fuzzer.steps import Script
-from fuzzer.target import BACKTRACES, SMALL, FindingError
+from fuzzer.target import SMALL, FindingError
 
 FINDINGS = REPOSITORY / ".build-fuzz/node"
 

@@ -7,6 +7,7 @@ import signal
 from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 
+from stage import BACKTRACES
 from sweep.clients import RedisClient
 from sweep.redis_syntax import commands
 
@@ -17,7 +18,7 @@ from fuzzer.pipelines import Pipelines
 from fuzzer.playback import dead_end, finding_of
 from fuzzer.probes import Probes
 from fuzzer.steps import Call, Script, Step
-from fuzzer.target import BACKTRACES, Target
+from fuzzer.target import Target
 
 REPAIRS_MAX = 12
 KEPT_STEPS_MAX = 60

@@ -3,7 +3,6 @@
 import contextlib
 import os
 import re
-import shutil
 import signal
 import subprocess
 import tempfile
@@ -16,9 +15,6 @@ from sweep.clients import HTTPClient, NoResponseError
 SETTINGS = ["http=127.0.0.1:0", "admin=127.0.0.1:0", "redis=127.0.0.1:0", "shards=2", "webhook-allow=127.0.0.1",
             "attachment-bytes=1048576", "memory-bytes-max=67108864", "redis-reply-bytes-max=16777216", "redis-patience-seconds=3600"]
 SMALL = "limits=small"
-BACKTRACER = Path(shutil.which("swift") or "").resolve().parents[1] / "libexec/swift/linux/swift-backtrace"
-# The environment of a node that writes a backtrace when it crashes, which takes some seconds.
-BACKTRACES = {"SWIFT_BACKTRACE": f"enable=yes,color=no,interactive=no,threads=crashed,symbolicate=fast,swift-backtrace={BACKTRACER}"}
 
 
 class FindingError(Exception):

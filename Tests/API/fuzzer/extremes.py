@@ -12,8 +12,9 @@ from typing import Any
 from described.description import parts, properties
 from stage import Document
 
+# Most arithmetic is on 64 bits, so those bounds are listed more often.
 INTEGERS = [0, 1, -1, *(sign * 2**bits + step for bits in (8, 16, 31, 32, 53, 62, 63) for sign in (1, -1) for step in (-2, -1, 0, 1)),
-            2**63 - 1, 2**63 - 1, 2**63 - 1, -(2**63), 2**64 - 1]
+            *[2**63 - 1, 2**63 - 1, -(2**63), 2**64 - 1] * 6]
 FRACTIONS = [0.5, -0.0, 0.1, 1e-9, 5e-324, 1e18, 1e19, 1e300, 1.7976931348623157e308, -1.7976931348623157e308]
 TIMES = ["0001-01-01T00:00:00Z", "1969-12-31T23:59:59.999Z", "1970-01-01T00:00:00Z", "2038-01-19T03:14:08Z", "2106-02-07T06:28:16Z",
          "2262-04-11T23:47:17Z", "9999-12-31T23:59:59Z", "9999-12-31T23:59:59-23:59", "0001-01-01T00:00:00+23:59"]
@@ -64,14 +65,16 @@ class Extremes:
         return self.happens(0.8 if self.temper.is_maximal else self.temper.oddness / 4)
 
     def is_given(self, name: str) -> bool:
-        share = 0.75 if name in COMMON else self.temper.fullness / (6 if name in RARE else 1)
+        is_common = name in COMMON or (self.temper.is_maximal and len(self.objects) > 1)
+        share = self.temper.fullness / 6 if name in RARE else 0.75 if is_common else self.temper.fullness
         return name not in FORBIDDEN and self.happens(share)
 
     def of(self, schema: Document, path: tuple[str, ...]) -> Any:
         schemas = parts(schema)
         schema = schemas[0]
         if "oneOf" in schema and "type" not in schema:
-            return self.of(self.chance.choice(schema["oneOf"]), path)
+            # The richest form comes last.
+            return self.of(schema["oneOf"][-1] if self.is_long() else self.chance.choice(schema["oneOf"]), path)
         if "enum" in schema:
             return self.chance.choice(schema["enum"])
         if (word := self.vocabulary(self, path, schema)) is not None:
@@ -117,20 +120,19 @@ class Extremes:
 
     def series(self, first: Any, count: int) -> list[Any]:
         """Items that are alike, as in real batches. Each field is either the same in all of them, or different in each."""
-        vary = self.variation(first, "name")
+        vary = self.variation(first, "name", self.chance.choice([0.5, 1]))
         return [first, *(vary(index) for index in range(1, count))]
 
-    def variation(self, value: Any, name: str) -> Callable[[int], Any]:
+    def variation(self, value: Any, name: str, share: float) -> Callable[[int], Any]:
         if isinstance(value, dict):
-            members = {key: self.variation(member, "user" if name == "dimensions" and key != "of" else key)
-                       for key, member in value.items()}
+            members = {key: self.variation(member, "user" if name == "dimensions" else key, share) for key, member in value.items()}
             return lambda index: {key: member(index) for key, member in members.items()}
         if isinstance(value, list) and name == "scores":
-            columns = [self.variation(each, "score") for each in value]
+            columns = [self.variation(each, "score", share) for each in value]
             return lambda index: [column(index) for column in columns]
-        if isinstance(value, str) and (name == "name" or (name == "user" and self.happens(0.7))):
+        if isinstance(value, str) and (name == "name" or (name == "user" and self.happens(share))):
             return lambda index: f"{value[:-4]}{index}"
-        if isinstance(value, int | float) and name in ("score", "rank", "age_ms") and self.happens(0.7):
+        if isinstance(value, int | float) and name in ("score", "rank", "age_ms") and self.happens(share):
             step = (1000 * DAY if name == "age_ms" else 1) * (-1 if value > 2**40 else 1)
             return lambda index: value + step * index
         return lambda _: copy.copy(value)

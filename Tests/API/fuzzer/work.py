@@ -10,6 +10,8 @@ from fuzzer.game import Game, Outcome
 from fuzzer.steps import JSON, Call, Pipeline, Step
 
 BATCH = [{"leaderboard": "a", "user": f"player-{index}", "score": index} for index in range(1000)]
+# In the request and the response.
+SCORE_BYTES = 200
 # Any step may take as long as this many batches.
 FREE_UNITS = 100
 # Beyond that, a byte may cost this many times what it costs in a batch.
@@ -28,6 +30,9 @@ class Work:
     def of(game: Game, step: Step) -> "Work":
         before = game.target.loop_seconds()
         outcome = game.play(step)
+        if isinstance(step, Call) and step.operation == "fill":
+            # It stands for batches with that many scores.
+            outcome.sent_bytes += step.parameters.get("players", 0) * SCORE_BYTES * outcome.has_succeeded
         return Work(outcome, game.target.loop_seconds() - before, pass_count(step))
 
     @property

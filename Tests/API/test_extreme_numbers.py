@@ -27,6 +27,14 @@ class Uploads(NodeTest):
                 self.assertEqual(self.upload(line, body, accept)["code"], "invalid_parameter")
 
 
+class Scores(NodeTest):
+    def test_a_score_after_five_scores_is_refused(self) -> None:
+        self.create("five", columns=[{"name": name} for name in "abcde"])
+        score, both = {"leaderboard": "five", "user": "ann"}, {"scores": [1] * 5, "score": 1}
+        for body in (score | both, {"updates": [score | both]}, score | {"scores": [1] * 5, "if": both}):
+            self.assertEqual(self.node.ask("POST", "/v1/scores/update", body)["code"], "invalid_value")
+
+
 class Cursors(NodeTest):
     def test_a_list_goes_on_after_the_longest_name(self) -> None:
         for escaped_byte in ("%1Ae8", "%1Ae9"):

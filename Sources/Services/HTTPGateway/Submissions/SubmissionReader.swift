@@ -122,7 +122,10 @@ struct SubmissionReader {
         switch field {
         case .leaderboard: submission.leaderboard = try leaderboard(scanner.string(), &batch)
         case .user: submission.user = try user(scanner.string(), &batch)
-        case .score: submission.score.append(try score(&scanner))
+        case .score:
+            // `scores` may have filled it. The caller refuses a score with both.
+            submission.score = Score()
+            submission.score.append(try score(&scanner))
         case .scores: try scores(&scanner, &submission.score)
         case .at: submission.at = try time(scanner.string())
         case .age: submission.ageMilliseconds = try age(scanner.number())

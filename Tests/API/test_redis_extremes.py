@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Any
 
 from ports import free_ports
-from sweep.clients import ErrorReply, RedisClient
+from sweep.clients import ErrorReply, HTTPClient, RedisClient
 from twin.servers import Standalone
 
 LIMIT = 1 << 20
@@ -123,3 +123,17 @@ class Extremes(unittest.TestCase):
             client.ask("SADD", "large", "m29", *map(str, range(2000)))
             client.pipeline([["ZADD", member, "1", member, "1", "other"] for member in members[:20]])
             self.assertEqual(client.ask("ZDIFF", "23", "all", "missing", *members[:20], "large"), members[20:29])
+
+    def test_many_members_leave_the_many_rankings_of_a_run_dimension(self) -> None:
+        client = self.connect("tracks")
+        key = self.servers.administer("POST /projects/tracks/keys", {"name": "test", "scopes": ["read", "write", "admin"]})["key"]
+        api = self.enterContext(contextlib.closing(HTTPClient(self.servers.ports[0])))
+        api.require(key, "POST", "/v1/leaderboards", {"id": "laps", "dimensions": [{"name": "track", "of": "run"}]})
+        updates = [{"leaderboard": "laps", "user": f"u{number}", "score": number, "dimensions": {"track": str((number + lap) % 100)}}
+                   for number in range(100) for lap in (0, 1)]
+        api.require(key, "POST", "/v1/scores/update", {"updates": updates})
+        self.assertEqual(client.ask("ZREM", "laps", "nobody", "u0", *(f"u{number}" for number in range(40))), 40)
+        self.assertEqual(client.ask("ZREMRANGEBYSCORE", "laps", "40", "98"), 59)
+        pages = [api.require(key, "GET", f"/v1/leaderboards/laps/top?dimension=track:{track}") for track in range(100)]
+        self.assertEqual({track: [entry["user"] for entry in page["entries"]] for track, page in enumerate(pages) if page["entries"]},
+                         {0: ["u99"], 99: ["u99"]})

@@ -124,7 +124,7 @@ extension CommandRunner {
     mutating func remove(
         _ name: Argument, _ members: ArgumentList, _ record: inout RecordBuilder
     ) throws(CommandError) {
-        let parts = set(name).map { shard.parts(of: $0) }
+        let parts = set(name).map { shard.parts(of: $0, toRemove: members.count) }
         try requireRoom(toRemove: members, parts)
         var count = 0
         // The set is deleted with its last entry.

@@ -2,16 +2,6 @@ package import Leaderboards
 import RankTrees
 package import ShardModel
 
-/// The parts of a leaderboard (see `LeaderboardPart`), which also have entries of its members.
-package struct SetParts {
-    let leaderboards: [Leaderboard]
-
-    /// Number of parts that have a member.
-    package func count(with member: UnsafeRawBufferPointer) -> Int {
-        leaderboards.count { $0.members.table.find(member) != nil }
-    }
-}
-
 // Sorted sets for the commands of the Redis protocol. Precondition: everything that `missing(for:)` returns is loaded.
 extension Shard {
     /// The effect on an entry.
@@ -136,7 +126,7 @@ extension Shard {
     ) -> Bool {
         guard set.score(of: member) != nil else { return false }
         _ = removeFromOpenBoards(member, of: set.leaderboard, into: &record)
-        for part in (parts ?? self.parts(of: set)).leaderboards {
+        for part in (parts ?? self.parts(of: set, toRemove: 1)).candidates(for: member) {
             _ = removeFromOpenBoards(member, of: part, into: &record)
         }
         if set.isPlain, set.count == 0 { delete(set, into: &record) }
@@ -144,8 +134,8 @@ extension Shard {
     }
 
     /// The parts of a set's leaderboard, to be looked up once for all members that a command removes.
-    package func parts(of set: SortedSet) -> SetParts {
-        SetParts(leaderboards: partNumbers(of: set.leaderboard).map(residentLeaderboard))
+    package func parts(of set: SortedSet, toRemove count: Int) -> SetParts {
+        SetParts(partNumbers(of: set.leaderboard).map(residentLeaderboard), lookupCount: count)
     }
 
     /// Deletes a set, or a leaderboard with all its boards.

@@ -96,7 +96,9 @@ struct DraftTests {
         let score = Entrant(user: "ann", score: [.integer(1)])
         try stage.submit([score])
         try stage.start(DraftPlan(rules: DraftStage.rules(.sum)))
-        try stage.submit(Array(repeating: score, count: 50_001))
+        // One step takes only as many scores as its record has room for.
+        for _ in 0..<50 { try stage.submit(Array(repeating: score, count: 1000)) }
+        try stage.submit([score])
         while try stage.step() {}
         #expect(stage.marks.count == 2)
         try stage.setAdopted(true)

@@ -81,10 +81,15 @@ class Game:
             return self.call(step) if isinstance(step, Call) else self.visit(step) if isinstance(step, Visit) else self.send(step)
         except (NoResponseError, ConnectionError) as error:
             self.disconnect()
-            # The node closes the connection when it refuses a long request before the end.
-            if "Timeout" not in str(error)[:50] and len(str(step)) > 1 << 16 and self.target.is_serving():
+            if "Timeout" not in str(error)[:50] and self.target.is_serving() and self.may_be_cut_off(step):
                 return Outcome(False, 0, 0)
             raise self.target.explain_silence(str(error)) from None
+
+    def may_be_cut_off(self, step: Step) -> bool:
+        """The node closes a connection if it refuses a long request before the end, or if a Redis client has lost its access."""
+        if isinstance(step, Pipeline) and self.target.public.ask(self.secrets["key"], "GET", "/v1/leaderboards").status in (401, 403):
+            return True
+        return len(str(step)) > 1 << 16
 
     def call(self, call: Call) -> Outcome:
         request = calls.request(call, self.resolve)

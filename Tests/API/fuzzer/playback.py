@@ -15,6 +15,8 @@ from fuzzer.target import FindingError, Target
 
 # Seasons close and the history fills in the background. In a round, the other games leave time for that.
 PAUSE_SECONDS = 0.02
+# Less than this takes the history no time worth waiting for.
+FEED_BYTES = 1 << 16
 
 
 @contextlib.contextmanager
@@ -42,8 +44,19 @@ def play_back(scripts: list[Script], settings: list[str], environment: dict[str,
                     if work.is_excessive(done, batch, target.logged_bytes() - before, before - start):
                         raise FindingError(f"{step.operation} works out of proportion",
                                            f"{done.seconds / batch.seconds:.0f} times a batch of 1,000 scores: {step!s:.1500}")
+                    if target.logged_bytes() > before + FEED_BYTES:
+                        settle(target)
         target.stop(signal.SIGTERM)
         target.verify()
+
+
+def settle(target: Target) -> None:
+    """The event loops also turn the log into history. That work mustn't count for the next step."""
+    for _ in range(30):
+        before = target.loop_seconds()
+        time.sleep(1)
+        if target.loop_seconds() < before + 0.02:
+            return
 
 
 def finding_of(scripts: list[Script], settings: list[str], environment: dict[str, str]) -> FindingError | None:

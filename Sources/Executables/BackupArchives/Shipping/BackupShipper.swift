@@ -105,7 +105,7 @@ package struct BackupShipper: Service, CustomStringConvertible {
             if session.writer == nil { try await join(&session) }
             try await session.writer?.shipRound(isLast: isLast)
         } catch {
-            if case ShippingBreak.gap = error, let writer = session.writer {
+            if (error as? ShippingBreak)?.endsTimeline == true, let writer = session.writer {
                 session.brokenTimeline = writer.state.timeline
             }
             if case ShippingBreak.foreignArchive = error {
@@ -113,7 +113,8 @@ package struct BackupShipper: Service, CustomStringConvertible {
                 session.pause = .seconds(30)
             }
             session.writer = nil
-            throw error
+            guard case ShippingBreak.lostControlChanges = error, !isLast else { throw error }
+            progress.logger.notice("backup: \(ShippingBreak.lostControlChanges.description)")
         }
     }
 

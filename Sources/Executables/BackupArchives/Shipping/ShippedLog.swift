@@ -125,12 +125,21 @@ package enum ShippedLog: Sendable {
 enum ShippingBreak: Error, CustomStringConvertible {
     case conflict
     case gap(String)
+    case lostControlChanges
     case foreignArchive
+
+    var endsTimeline: Bool {
+        switch self {
+        case .gap, .lostControlChanges: true
+        case .conflict, .foreignArchive: false
+        }
+    }
 
     var description: String {
         switch self {
         case .conflict: "another node has continued the backup"
         case .gap(let reason): "\(reason), so a new timeline begins"
+        case .lostControlChanges: "the control database has lost changes, so a new timeline begins"
         case .foreignArchive:
             "the location holds the backup of another installation: restore that backup, or choose an empty location"
         }

@@ -40,7 +40,7 @@ struct TimelineWriter: Sendable {
         let (begun, before) = (source.now, state)
         let history = await readHistory()
         let control = await readControl(scans: isLast)
-        if control?.delta.hasLostCommits == true { throw ShippingBreak.gap("the control database has lost changes") }
+        if control?.delta.hasLostCommits == true { throw ShippingBreak.lostControlChanges }
         let controlReadAt = source.now
         let records = try await shipRecords()
         let request = control?.request.flatMap { $0.timeline == before.timeline ? $0 : nil }

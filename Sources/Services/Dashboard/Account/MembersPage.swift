@@ -148,7 +148,8 @@ struct MembersPage: DashboardPage {
         let token = dialog(
             "token", on: field, to: address, "Make a token for \(name)?",
             """
-            <p>Their other tokens stay valid.</p><fieldset class="choices"><legend>Expires</legend>\
+            <p>Their other tokens stay valid. A token that a member makes for a colleague ends when that member \
+            is removed or can no longer grant the colleague’s role.</p><fieldset class="choices"><legend>Expires</legend>\
             <label><input type="radio" name="days" value="90" checked> in 90 days</label><label><input type="radio" name="days" value=""> never</label></fieldset>
             """,
             "Make a token")

@@ -169,6 +169,7 @@ extension OpenNode {
         hooks.areNodesCurrent = { node.areNodesCurrent }
         hooks.filtered = { control.gatekeeper.filterCounts(of: $0) }
         hooks.use = { project in try await service.usage(of: project.text).value.metrics }
+        hooks.isInShards = { [use = hooks.use] project in try await use(project).values.contains { $0 != 0 } }
         hooks.auditWriter = control.audit
         hooks.logger = context.logger
         hooks.anomalies = { anomalies.recent(project: $0, tenant: $1, limit: $2) }

@@ -19,9 +19,21 @@ extension Administration {
         return try await carryOut(call) { now in
             let owner = try await existingTenant(tenant, call)
             let quota = try await existingPlan(owner.plan).quota
-            return try Project.create(
+            let change = try Project.create(
                 new, id: id, in: owner, existing: quota.projects == nil ? [] : try await allProjects(of: tenant),
                 quota: quota, at: now)
+            if new.id != nil, call.administrator != .operator { try await checkNoDataRemains(under: id) }
+            return change
+        }
+    }
+
+    /// A failover of the control database can lose a project's record. Only the operator knows whose data is left.
+    private func checkNoDataRemains(under id: ProjectID) async throws {
+        guard try await store.project(id) == nil else { return }
+        do {
+            if try await hooks.isInShards(id) { throw AdminProblem(.exists, "The project id \(id) is taken.") }
+        } catch let error as ServiceError {
+            throw AdminProblem(.unavailable, "Can't check whether the project id is free: \(error.text)", retryAfter: 1)
         }
     }
 

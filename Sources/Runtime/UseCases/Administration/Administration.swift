@@ -26,6 +26,8 @@ package struct Administration: Sendable {
         package var didChange: @Sendable () async -> Void = {}
         /// The current usage of a project by metric, such as `leaderboards`.
         package var use: @Sendable (ProjectID) async throws -> [String: Int64] = { _ in [:] }
+        /// Whether the shards have anything under a project ID, be it only counters.
+        package var isInShards: @Sendable (ProjectID) async throws -> Bool = { _ in false }
         /// The anomalies found on this node, the newest first: of a project, of a tenant, or of all.
         package var anomalies: @Sendable (ProjectID?, TenantID?, _ limit: Int) async -> [FoundAnomaly] = { _, _, _ in
             []

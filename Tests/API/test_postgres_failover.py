@@ -44,6 +44,9 @@ class Failover(Shipping):
             client.send("GET /v1/leaderboards/game/top")
             return "entries" in client.receive()
 
+    def log(self) -> str:
+        return (self.folder / "node-0.log").read_text()
+
     def copied_keys(self) -> dict[str, bool]:
         """Whether each is valid."""
         with contextlib.closing(sqlite3.connect(self.servers.data(0) / "control-copy.sqlite")) as copy:
@@ -68,6 +71,7 @@ class Failover(Shipping):
         self.assertEqual(self.copied_keys(), {kept["id"]: True, leaked["id"]: False, revoked["id"]: False})
         self.logged("has lost changes up to revision")
         eventually(lambda: self.files("bases/000002-*"))
+        self.assertNotIn("shipping failed", self.log())
 
         # This time the revision goes back.
         self.fail_over()
@@ -95,6 +99,74 @@ class Failover(Shipping):
         self.postgres.resume_postgres()
         eventually(lambda: not self.works(lost))
         self.assertTrue(self.works(kept))
+        self.logged("has lost changes up to revision")
+
+    def test_ended_keys_stay_ended_and_other_losses_are_named(self) -> None:
+        administer = self.servers.administer
+        for is_stopped in (False, True):
+            with self.subTest(is_stopped=is_stopped):
+                self.sql("DROP SCHEMA IF EXISTS standby CASCADE")
+                kept, rotated, revoked, overlapping = (self.make_key() for _ in range(4))
+                narrowed = administer("POST /projects/default/keys", {"name": "wide", "scopes": ["read", "write"]})
+                tenant = administer("POST /tenants", {"name": "Studio"})["id"]
+                deleted = administer(f"POST /tenants/{tenant}/projects", {"name": "Old"})["id"]
+                self.snapshot()
+                administer(f"POST /keys/{rotated['id']}/rotate", {"overlap_seconds": 0})
+                administer(f"POST /keys/{overlapping['id']}/rotate", {"overlap_seconds": 3600})
+                administer(f"POST /keys/{revoked['id']}/revoke")
+                administer(f"PATCH /keys/{narrowed['id']}", {"scopes": ["read"]})
+                administer(f"DELETE /projects/{deleted}")
+                administer(f"POST /tenants/{tenant}/suspend")
+                lost = administer("POST /tenants/default/projects", {"name": "New"})["id"]
+                if is_stopped:
+                    self.servers.stop(signal.SIGKILL)
+                self.fail_over()
+                if is_stopped:
+                    self.servers.start()
+                self.make_key()  # A change waits for the node to read the database.
+                self.assertEqual(administer(f"GET /keys/{rotated['id']}")["status"], "revoked")
+                for text in (
+                    f"key {narrowed['id']} of project default has more scopes",
+                    f"key {overlapping['id']} of project default no longer expires",
+                    f"tenant {tenant} is no longer suspended",
+                    f"project {deleted} is no longer deleted",
+                    f"project {lost} of tenant default has vanished",
+                ):
+                    self.logged(text)
+                self.assertEqual([self.works(key) for key in (kept, rotated, revoked, overlapping)], [True, False, False, True])
+                self.assertNotIn(kept["id"], self.log())
+
+    def test_a_start_takes_neither_later_changes_nor_a_new_database_for_a_loss(self) -> None:
+        extended, revoked = self.make_key(), self.make_key()
+        self.servers.administer(f"POST /keys/{revoked['id']}/revoke")
+        self.servers.stop(signal.SIGTERM)
+        # The copy has an expiry that another node lifted in time.
+        with contextlib.closing(sqlite3.connect(self.servers.data(0) / "control-copy.sqlite")) as copy, copy:
+            copy.execute("UPDATE api_keys SET expires_at = created_at, revision = revision - 1 WHERE id = ?", [extended["id"]])
+        self.servers.start()
+        self.assertEqual([self.works(key) for key in (extended, revoked)], [True, False])
+        self.servers.stop(signal.SIGTERM)
+        self.sql("DROP SCHEMA public CASCADE; CREATE SCHEMA public")
+        self.servers.start()
+        self.assertEqual([self.works(key) for key in (extended, self.make_key())], [False, True])
+        self.assertNotIn("has lost changes", self.log())
+
+    def test_only_the_operator_can_reuse_the_id_of_a_lost_project(self) -> None:
+        administer = self.servers.administer
+        project = administer("POST /tenants/default/projects", {"id": "racer", "name": "Racer"})
+        key = administer("POST /projects/racer/keys", {"name": "game", "scopes": ["read", "admin"]})
+        self.key = key["key"]
+        eventually(lambda: "id" in self.ask("POST /v1/leaderboards", {"id": "game"}))
+        tenant = administer("POST /tenants", {"name": "Other"})["id"]
+        owner = administer(f"POST /tenants/{tenant}/members", {"email": "owner@other.example", "role": "owner"})["id"]
+        token = administer(f"POST /members/{owner}/tokens", {"name": "own"})["token"]
+        self.sql("DELETE FROM api_keys WHERE project = 'racer'; DELETE FROM projects WHERE id = 'racer'; UPDATE audit_log SET at = 1")
+        eventually(lambda: not self.works(key))
+        with contextlib.closing(Client(self.servers.admin, token)) as client:
+            answers = [client.ask(f"POST /admin/v1/tenants/{tenant}/projects", {"id": name, "name": name}) for name in ("racer", "free")]
+        self.assertEqual([answer.get("code") for answer in answers], ["exists", None])
+        administer("POST /tenants/default/projects", {"id": project["id"], "name": "Racer"})
+        self.assertTrue(self.works(administer("POST /projects/racer/keys", {"name": "game", "scopes": ["read"]})))
 
     def test_an_empty_or_foreign_database_takes_no_key_away(self) -> None:
         eventually(lambda: self.files("checks/*"))

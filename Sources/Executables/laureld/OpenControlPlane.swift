@@ -67,9 +67,20 @@ struct OpenControlPlane {
             if !hasEnded, !records.contains(where: { $0.digest == digest }) {
                 try await DefaultRecords.add(key, digest, to: store)
             }
+            try await directory.recall(await Self.records(in: control.copy, logger: context.logger))
             try await directory.refresh()
         } catch let error as ControlError {
             throw StartError("the control database: \(error.words)")
+        }
+    }
+
+    /// A damaged copy must not prevent the start, which replaces it.
+    private static func records(in copy: ControlCopy?, logger: Logger) async -> [ControlRecord] {
+        do {
+            return try await copy?.records() ?? []
+        } catch {
+            logger.warning("can't read the copy of the control database, so lost changes go unnoticed: \(error)")
+            return []
         }
     }
 

@@ -40,12 +40,24 @@ extension AccessDirectory {
             try checkInstallation(first, is: found)
         }
         isForeign.store(false, ordering: .relaxed)
+        let lost = LostChanges(from: known, to: records, at: clock.now())
+        if let revision = lost.revision { noteLoss(upTo: revision) }
         for index in records.indices {
-            guard case .key(let key) = records[index], key.revokedAt == nil, let time = known.revocations[key.id]
-            else { continue }
+            guard case .key(let key) = records[index], let time = lost.revivedKeys[key.id] else { continue }
             records[index] = .key(try await revokeAgain(key, asOf: time))
         }
+        if hasNotedLoss.exchange(false, ordering: .relaxed) {
+            for warning in lost.warnings { logger.warning("since the control database lost changes, \(warning)") }
+        }
         return (records, end)
+    }
+
+    /// Logs once for each loss.
+    func noteLoss(upTo revision: Int64) {
+        if hasNotedLoss.exchange(true, ordering: .relaxed) { return }
+        logger.warning(
+            "the control database has lost changes up to revision \(revision), as after a failover or restore; reading it again"
+        )
     }
 
     private func checkInstallation(_ known: Tenant, is stored: Tenant?) throws(ControlError) {
@@ -57,16 +69,25 @@ extension AccessDirectory {
         throw .unavailable(reason)
     }
 
-    /// A key that this node has refused must not work again because the database has lost its revocation.
+    /// A key that this node has refused must not work again because the database has lost its revocation or expiry.
     private func revokeAgain(_ key: KeyRecord, asOf time: Timestamp) async throws(ControlError) -> KeyRecord {
         var key = key
         key.revokedAt = time
         let note = AuditNote(
             actor: "laureld", action: "key.revoke", target: key.id.text,
             tenant: try await store.project(key.project)?.tenant,
-            detail: "'\(key.name)', again: the database had lost the revocation")
-        key.version = try await store.commit([.replace(.key(key))], note, at: clock.now())
-        logger.warning("the control database had lost the revocation of key \(key.id.text), which is revoked again")
+            detail: "'\(key.name)', again: the database had lost its revocation or expiry")
+        do throws(ControlError) {
+            key.version = try await store.commit([.replace(.key(key))], note, at: clock.now())
+        } catch {
+            // Another node was faster.
+            guard case .conflict = error, let stored = try await store.key(key.id), stored.revokedAt != nil else {
+                throw error
+            }
+            return stored
+        }
+        logger.warning(
+            "the control database had lost the revocation or expiry of key \(key.id.text), which is revoked again")
         return key
     }
 }

@@ -55,6 +55,8 @@ package final class AccessDirectory: Service {
     /// The last commit that was read. Nil while the tables can't be continued from one.
     private let position = Mutex<Position?>(nil)
     let isForeign = Atomic(false)
+    /// True from the discovery of lost changes until all records have been read again.
+    let hasNotedLoss = Atomic(false)
     /// The origins of all projects, with the generation that they are from.
     let knownOrigins = Mutex((generation: UInt64.max, origins: Set<String>()))
     /// Those by slug, with the generation that they are from.
@@ -113,13 +115,23 @@ package final class AccessDirectory: Service {
     /// Starts from a copy. The directory stays stale, and its first refresh reads all records.
     package func preload(_ records: [ControlRecord]) { enter(records) }
 
+    /// Has the first refresh look for changes that the database lost while the node was stopped. Ignores the copy of
+    /// another installation, since the operator may have replaced the database.
+    package func recall(_ copy: [ControlRecord]) async throws(ControlError) {
+        var known = AccessTables()
+        let now = clock.now()
+        for record in copy { known.apply(record, at: now) }
+        guard let first = known.firstTenant, try await store.tenant(first.id)?.createdAt == first.createdAt else {
+            return
+        }
+        tables.withLock { [known] in $0 = known }
+    }
+
     /// Returns false if there is no position from which the database continues.
     private func readChanges() async throws(ControlError) -> Bool {
         guard let known = position.withLock({ $0 }) else { return false }
         guard let (records, end) = try await self.records(after: known) else {
-            logger.warning(
-                "the control database has lost changes up to revision \(known.revision), as after a failover or restore; reading it again"
-            )
+            noteLoss(upTo: known.revision)
             position.withLock { $0 = nil }
             return false
         }
@@ -145,7 +157,7 @@ package final class AccessDirectory: Service {
     private func enter(_ records: [ControlRecord]) {
         let now = clock.now()
         tables.withLock { tables in
-            tables.forgetOldRevocations(at: now)
+            tables.forgetLongEndedKeys(at: now)
             for record in records { tables.apply(record, at: now) }
         }
         announce(records)

@@ -9,13 +9,13 @@ internal import Leaderboards
 struct AccessTables: Sendable {
     private(set) var projects: [ProjectID: ProjectAccess] = [:]
     private(set) var keys: [KeyDigest: KeyAccess] = [:]
-    /// When keys were revoked, for those of the last day. A standby may not have these revocations yet.
-    private(set) var revocations: [KeyID: Timestamp] = [:]
+    private(set) var tenants: [TenantID: Tenant] = [:]
     let served = ServedProjects()
 
     /// The built-in plans are there from the start.
     private var plans = Dictionary(uniqueKeysWithValues: [Plan.unlimited, .free, .studio].map { ($0.id, $0) })
-    private var tenants: [TenantID: Tenant] = [:]
+    /// The keys that were revoked or have expired in the last day. A standby may not know that yet.
+    private var endedKeys: [KeyID: KeyRecord] = [:]
     private var editionCount: Int64 = 0
     private var digests: [KeyID: KeyDigest] = [:]
     /// Records of keys that were read before their project.
@@ -24,12 +24,13 @@ struct AccessTables: Sendable {
     private var projectsOfTenant: [TenantID: Set<ProjectID>] = [:]
     private var keysOfProject: [ProjectID: Set<KeyID>] = [:]
 
-    private static let revocationMemory = Duration.seconds(86_400)
-
     /// Identifies the installation, since tenants are never removed and its first start creates this one.
     var firstTenant: Tenant? {
         tenants[TenantID(unchecked: "default")] ?? tenants.values.min { ($0.createdAt, $0.id) < ($1.createdAt, $1.id) }
     }
+
+    /// The valid keys, and those that ended in the last day.
+    var keyRecords: [KeyRecord] { keys.values.map(\.record) + Array(endedKeys.values) }
 
     /// Drops the tenants, projects and keys that aren't among the records. The others keep their counters.
     mutating func replace(with records: [ControlRecord], at now: Timestamp) {
@@ -54,7 +55,7 @@ struct AccessTables: Sendable {
             projectsOfTenant[project.tenant, default: []].insert(project.id)
             resolve(project, now)
         case .key(let key):
-            if let time = key.revokedAt, now < time.advanced(by: Self.revocationMemory) { revocations[key.id] = time }
+            endedKeys[key.id] = key.isValid(at: now) || key.recentEnd(at: now) == nil ? nil : key
             apply(key, now)
         // Only the admin API needs them, and reads them itself.
         case .member, .token, .order:
@@ -62,8 +63,8 @@ struct AccessTables: Sendable {
         }
     }
 
-    mutating func forgetOldRevocations(at now: Timestamp) {
-        revocations = revocations.filter { now < $0.value.advanced(by: Self.revocationMemory) }
+    mutating func forgetLongEndedKeys(at now: Timestamp) {
+        endedKeys = endedKeys.filter { $0.value.recentEnd(at: now) != nil }
     }
 
     private mutating func resolveProjects(of tenant: TenantID, _ now: Timestamp) {

@@ -141,6 +141,8 @@ def remove(value: Any, path: list[str]) -> bool:
     """Removes a field, or its parent if the field is missing. The items of a long array are alike, and all lose the field."""
     if not path:
         return False
+    # An error may name a field with its unit.
+    path = [path[0].removesuffix("_seconds") if isinstance(value, dict) and path[0] not in value else path[0], *path[1:]]
     if isinstance(value, dict) and path[0] in value:
         if not remove(value[path[0]], path[1:]):
             del value[path[0]]

@@ -36,7 +36,7 @@ RARE = {"if", "operator", "builds", "build", "min", "max", "dry_run", "If-Match"
 COMMON = {"windows", "window", "dimensions", "seconds"}
 # Only one of each group may be set.
 ALTERNATIVES = [("at", "age_ms"), ("to", "seconds"), ("rank", "percent"), ("ranks", "percents", "scores"), ("cursor", "from_rank"),
-                ("device_secret", "transfer_code", "id_token", "steam_ticket")]
+                ("grace", "snapshots"), ("device_secret", "transfer_code", "id_token", "steam_ticket")]
 
 
 @dataclass
@@ -144,6 +144,9 @@ class Extremes:
             return min(max(usual, least or 0), most or usual)
         edges = [edge for edge in (INTEGERS if is_whole or self.happens(0.6) else FRACTIONS)
                  if (least is None or edge >= least) and (most is None or edge <= most)]
+        # A bound that only the schema has would hide a fault.
+        if self.happens(0.1):
+            return self.chance.choice(INTEGERS)
         bounds = [bound for bound in (least, most, most) if bound is not None]
         return self.chance.choice(bounds if most is not None and (self.happens(0.7) or not edges) else edges)
 

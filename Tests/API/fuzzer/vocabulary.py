@@ -31,7 +31,7 @@ WORDS["time_zone"] = WORDS["timezone"]
 # Each is known once a response has named it.
 REFERENCES = {"project", "tenant", "plan", "member", "token", "invitation", "session", "endpoint", "event", "replay", "review", "score_id",
               "key_id", "ticket", "device_secret", "transfer_code", "id_token", "deleted_at"}
-CYCLE = {"count", "starting", "at", "weekday", "day", "month"}
+CYCLES = [({"every"}, {"timezone", "at", *more}) for more in ([], [], ["snapshots"], ["count", "starting"], ["weekday", "day", "month"])]
 
 
 def name_of(item: Any) -> str:
@@ -99,8 +99,8 @@ class Vocabulary:
     @staticmethod
     def window(values: Extremes, schema: Document, path: tuple[str, ...]) -> Document:
         """A window has a cycle, a cron expression, or a start and an end."""
-        required, optional = values.chance.choice([({"every"}, CYCLE)] * 4 + [({"cron"}, set()), ({"from", "until"}, set())])
-        allowed = required | optional | {"name", "timezone", "grace", "snapshots"}
+        required, optional = values.chance.choice([*CYCLES, ({"cron"}, {"timezone"}), ({"from", "until"}, set())])
+        allowed = required | optional | {"name", "grace"}
         members = {name: member for name, member in schema["properties"].items() if name in allowed}
         return values.members([{"properties": members, "required": ["name", *required]}], path)
 

@@ -6,6 +6,8 @@ The unit is the CPU time of a plain batch on the same node, so that the verdict 
 from dataclasses import dataclass
 from itertools import pairwise
 
+from stage import Document
+
 from fuzzer.game import Game, Outcome
 from fuzzer.steps import JSON, Call, Pipeline, Step
 
@@ -45,7 +47,7 @@ def pass_count(step: Step) -> int:
     if isinstance(step, Pipeline):
         return step.command_count()
     body = step.body if isinstance(step, Call) else None
-    scores = body.get("updates", []) if isinstance(body, dict) else body or []
+    scores: list[Document] = body.get("updates", []) if isinstance(body, dict) else body or []
     return 1 + sum(new.get("user") == old.get("user") and new.get("dimensions") != old.get("dimensions") for old, new in pairwise(scores))
 
 

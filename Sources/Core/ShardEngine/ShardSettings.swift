@@ -34,7 +34,8 @@ package struct ShardSettings: Hashable, Sendable {
     /// Shrinks the limits, so that tests reach them with a few small requests.
     package mutating func shrink() {
         records = .small
-        (requestCountMax, uploadCountMax) = (16, 8)
+        // Not `requestCountMax`: the table has to hold all keys until the archive takes over.
+        uploadCountMax = 8
         (leaderboardCountMax, partCountMax) = (256, 12)
         // Enough for two windows to need a `SeasonIndex`.
         openSeasonCountMax = 10

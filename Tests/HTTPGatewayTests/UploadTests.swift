@@ -133,6 +133,7 @@ private func line(_ user: String, _ score: Int, board: String = "career") -> Str
             let last = interrupted.body.split(separator: "\n").last!
             #expect(last.hasPrefix(#"{"accepted":2,"#))
             #expect(last.contains(#""resume_from_line":3,"error":{"code":"overloaded","#))
+            #expect(last.contains(#""detail":"Some lines have already counted. Try again"#))
 
             let rest = try await client.upload(
                 lines[2...].joined(separator: "\n"), path: "/v1/scores/bulk?from_line=3", headers: headers)

@@ -78,7 +78,7 @@ extension GatewayResponder {
     }
 
     private func interrupted(_ interruption: (problem: Problem, line: UInt64), _ tally: UploadTally) -> Problem {
-        var problem = interruption.problem
+        var problem = tally.qualified(interruption.problem)
         let counts = [
             ("resume_from_line", Int(interruption.line)), ("accepted", tally.accepted),
             ("unchanged", tally.unchanged), ("rejected", tally.rejected), ("skipped", tally.skipped),

@@ -60,6 +60,14 @@ struct UploadTally {
     mutating func interrupt(_ part: UploadPart, _ problem: Problem) {
         interruption = (problem, part.lastLine - UInt64(part.lineCount) + 1)
     }
+
+    /// Rewords the problem that stopped one part, so that it is true of the whole upload.
+    func qualified(_ problem: Problem) -> Problem {
+        guard accepted + unchanged > 0 else { return problem }
+        var problem = problem
+        problem.detail = problem.detail.replacing("Nothing was changed.", with: "Some lines have already counted.")
+        return problem
+    }
 }
 
 extension JSONWriter {
@@ -89,7 +97,7 @@ extension JSONWriter {
             if let interruption = tally.interruption {
                 $0.member("resume_from_line", Int(interruption.line))
                 $0.name("error")
-                $0.problemElement(interruption.problem)
+                $0.problemElement(tally.qualified(interruption.problem))
             }
         }
     }

@@ -3,6 +3,7 @@
 import contextlib
 import json
 import subprocess
+from collections import Counter
 from typing import Any
 
 from configured import ConfiguredTest
@@ -56,8 +57,32 @@ class NormalLimits(RoomTest):
         self.assertEqual([result.get("rank") for result in results], list(range(1, 1001)))
         self.assertEqual(self.scores("a"), [1] * 1000)
 
+    def test_a_batch_pauses_for_other_requests_only_if_it_is_much_work(self) -> None:
+        self.start()
+        self.create("a", RUNS)
+        self.create("b", {"windows": RUNS["windows"]})
+        plain = [{"leaderboard": "b", "user": f"u{number}", "score": 1} for number in range(1000)]
+        self.assertEqual(len({result["position"] for result in self.submit(plain)["results"]}), 1)
+        short = [run | {"metadata": {}} for run in runs(200, "a", values=200)]
+        for _ in ("new parts", "the same parts"):
+            steps = Counter(result["position"] for result in self.submit(short)["results"])
+            self.assertLess(max(steps.values()), 50)
+        self.assertEqual(self.scores("a"), [2] * 200)
+
 
 class SmallLimits(RoomTest):
+    def test_a_repeated_batch_with_a_key_counts_once(self) -> None:
+        self.start("limits=small")
+        self.create("a", {"columns": RUNS["columns"]})
+        total = 0
+        for count in (17, 100):
+            body = json.dumps({"updates": [{"leaderboard": "a", "user": "ann", "score": 1}] * count})
+            total += count
+            for _ in range(2):
+                self.post("/v1/scores/update", body, "json", **{"Idempotency-Key": f"batch-{count}"})
+                self.assertEqual(self.scores("a"), [total])
+        self.verify("limits=small")
+
     def test_batches_and_uploads_count_once_with_either_durability(self) -> None:
         for durability in ("durable", "relaxed"):
             self.start("limits=small", f"durability={durability}")

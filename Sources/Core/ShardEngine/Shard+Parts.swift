@@ -14,6 +14,7 @@ extension Shard {
         var outcome = SubmissionOutcome(status: .unchanged)
         for part in whole.parts(of: operation.attributes) {
             let leaderboard = try resident(part, of: whole, into: &record)
+            record.work += RecordBuilder.Work.score(inPartWithWindows: whole.definition.windows.count)
             try takeDueSnapshots(of: leaderboard, into: &record)
             matchSeasons(of: leaderboard, to: whole, at: operation.at, into: &record)
             var copy = operation
@@ -71,6 +72,7 @@ extension Shard {
             let operation = DefineOperation(
                 leaderboard: nextNumber, key: part.key, seed: whole.seed &+ UInt64(nextNumber) &* 0x9E37_79B9_7F4A_7C15,
                 definition: whole.definition.definitionOfPart(version: 1))
+            record.work += RecordBuilder.Work.newPart
             begin(.define, in: &record)
             operation.write(to: &record.writer)
             apply(operation)
@@ -118,6 +120,7 @@ extension Shard {
                 let operation = OpenSeasonOperation(
                     leaderboard: part.number, window: window.name, season: slot.season.id, start: slot.season.start,
                     end: slot.season.end ?? .never, closesAt: slot.closesAt)
+                record.work += RecordBuilder.Work.newSeason
                 begin(.openSeason, in: &record)
                 operation.write(to: &record.writer)
                 apply(operation)

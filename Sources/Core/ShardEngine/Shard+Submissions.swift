@@ -242,7 +242,7 @@ extension Shard {
             try openSeasons(for: operation, leaderboard, into: &record)
         }
         let work: Int? = operation.attributes.isEmpty ? nil : leaderboard.members.seasonWork
-        defer { if let work { record.seasonWork += leaderboard.members.seasonWork &- work } }
+        defer { if let work { record.work += leaderboard.members.seasonWork &- work } }
         if !operation.attributes.isEmpty { try changeGroups(before: operation, in: leaderboard, into: &record) }
         if mayHaveNotes, !leaderboard.isPart, let checker = leaderboard.members.reviews?.checker {
             try enter(operation, checkedBy: checker, into: leaderboard, known: known, outcome: &outcome, &record)
@@ -297,6 +297,7 @@ extension Shard {
         }
         if missing.isEmpty { return }
         do { try leaderboard.check(operation) } catch { throw .score(error) }
+        record.work += missing.count * RecordBuilder.Work.newSeason
         for (window, season) in missing { open(season, of: window, in: leaderboard, into: &record) }
     }
 

@@ -44,7 +44,7 @@ struct SeasonIndexTests {
             Entrant(user: "ann", score: [.integer(points)], attributes: [("clan", "c\(points % 2)")])
         }
         let count = try harness.submit(SubmissionBatch(changes)).count
-        #expect(count > 20 && count < 40)
+        #expect(count > 5 && count < 11)
     }
 
     @Test("It agrees with a scan while seasons open, end early, close and go", arguments: 0..<4 as Range<UInt64>)

@@ -113,8 +113,8 @@ package struct RecordBuilder: ~Copyable {
     var reservedByteCount = 0
     /// Bytes of the step that don't count towards the limit for due work.
     var exemptByteCount = 0
-    /// The `Members.seasonWork` of its scores.
-    var seasonWork = 0
+    /// The `Work` of its scores.
+    var work = 0
     package internal(set) var operationCount = 0
     var cause = EventCause.absent
     /// The number of the set in its last `AdoptedEntryOperation`, or 0.

@@ -73,18 +73,28 @@ extension RecordBuilder {
     /// Where a batch leaves its other scores to the next record.
     struct BatchEnd {
         fileprivate let byteCount: Int
-        fileprivate let seasonWork: Int
+        fileprivate let work: Int
     }
 
     /// For a batch that begins now. A single batch stays below `pendingByteCountMax`, so that other requests aren't
-    /// refused. It also pauses for them if its scores move entries in thousands of open seasons.
+    /// refused. It also pauses for them after `Work.stepMax`. Its first score is always within both limits.
     var batchEnd: BatchEnd {
         BatchEnd(
             byteCount: max(room.pendingByteCountMax / 4 * 3, byteCount + room.byteCountMax / 8),
-            seasonWork: seasonWork + 16_384)
+            work: work + Work.stepMax)
     }
 
-    func isBefore(_ end: BatchEnd) -> Bool { byteCount < end.byteCount && seasonWork < end.seasonWork }
+    func isBefore(_ end: BatchEnd) -> Bool { byteCount < end.byteCount && work < end.work }
+
+    /// Estimates of what scores cost beyond their own entries. The unit is moving an entry in one season.
+    enum Work {
+        /// About 20 ms.
+        static let stepMax = 4096
+        static let newSeason = 2
+        static let newPart = 8
+
+        static func score(inPartWithWindows count: Int) -> Int { 4 + 3 * count }
+    }
 }
 
 extension RecordRoom {

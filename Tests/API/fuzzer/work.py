@@ -59,5 +59,5 @@ def unit(game: Game) -> Work:
 
 
 def is_excessive(work: Work, batch: Work, logged_bytes: int = 0, stored_bytes: int = 0) -> bool:
-    allowed_bytes = BYTE_FACTOR * (work.byte_count + logged_bytes) + PASS_FACTOR * work.pass_count * stored_bytes
+    allowed_bytes = BYTE_FACTOR * (work.byte_count + logged_bytes) + PASS_FACTOR * work.pass_count * (stored_bytes + logged_bytes)
     return work.seconds > batch.seconds * (FREE_UNITS + allowed_bytes / batch.byte_count)

@@ -135,7 +135,8 @@ extension Administration {
         guard let token = try await store.token(id), let member = try await store.member(token.member),
             call.administrator.sees(member.tenant)
         else { throw AdminProblem(.unknownToken, "There is no token \(id).") }
-        return (try await checkingSponsors(of: token, heldBy: member), member)
+        let checked = try await checkingSponsors(of: token, heldBy: member)
+        return (checked, member)
     }
 
     private func newMaterial() -> TokenMaterial {

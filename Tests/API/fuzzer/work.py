@@ -48,7 +48,8 @@ def pass_count(step: Step) -> int:
         return step.command_count()
     body = step.body if isinstance(step, Call) else None
     scores: list[Document] = body.get("updates", []) if isinstance(body, dict) else body or []
-    return 1 + sum(new.get("user") == old.get("user") and new.get("dimensions") != old.get("dimensions") for old, new in pairwise(scores))
+    repeats = [(old, new) for old, new in pairwise(scores) if old.get("user") == new.get("user")]
+    return 1 + len([new for old, new in repeats if old.get("dimensions") != new.get("dimensions")])
 
 
 def unit(game: Game) -> Work:

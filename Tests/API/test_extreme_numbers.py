@@ -32,7 +32,8 @@ class Scores(NodeTest):
         self.create("five", columns=[{"name": name} for name in "abcde"])
         score, both = {"leaderboard": "five", "user": "ann"}, {"scores": [1] * 5, "score": 1}
         for body in (score | both, {"updates": [score | both]}, score | {"scores": [1] * 5, "if": both}):
-            self.assertEqual(self.node.ask("POST", "/v1/scores/update", body)["code"], "invalid_value")
+            response = self.node.ask("POST", "/v1/scores/update", body)
+            self.assertEqual(response.get("results", [response])[0]["code"], "invalid_value")
 
 
 class Cursors(NodeTest):

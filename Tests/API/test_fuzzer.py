@@ -20,10 +20,10 @@ from stage import PROGRAMS
 
 
 class Rounds(unittest.TestCase):
-    """Without probes: background threads reach blocks at different times in each run, which would change the steps."""
+    """Without probes, which background threads reach at different times in each run, and without judging work, which is a timing."""
 
     def play(self, settings: list[str], seeds: range) -> None:
-        campaign = Campaign(settings, None)
+        campaign = Campaign(settings, None, judges_work=False)
         for seed in seeds:
             with self.subTest(seed=seed):
                 campaign.play_round(seed)

@@ -20,6 +20,7 @@ from fuzzer.probes import Probes
 from fuzzer.steps import Call, Script, Step
 from fuzzer.target import Target
 
+GAME_COUNT = 12
 REPAIRS_MAX = 12
 KEPT_STEPS_MAX = 60
 CORPUS_MAX = 400
@@ -39,9 +40,9 @@ class Seat:
 
 
 class Campaign:
-    def __init__(self, settings: list[str], probes: Probes | None, game_count: int = 12) -> None:
+    def __init__(self, settings: list[str], probes: Probes | None, judges_work: bool = True) -> None:
         """Without `probes`, only sizes guide it."""
-        self.settings, self.probes, self.game_count = settings, probes, game_count
+        self.settings, self.probes, self.judges_work = settings, probes, judges_work
         self.environment = (probes.environment if probes else {}) | BACKTRACES
         self.corpus: list[Script] = []
         self.sizes: set[tuple[str, int, int]] = set()
@@ -71,11 +72,11 @@ class Campaign:
                 self.keep(replace(seat.game.script, steps=seat.useful[:seat.kept_count]), chance)
 
     def seats(self, target: Target, url: str, chance: random.Random) -> list[Seat]:
-        self.batch = work.unit(Game(target, self.game_count, Script("live", False, {}), url))
+        self.batch = work.unit(Game(target, GAME_COUNT, Script("live", False, {}), url))
         with contextlib.closing(RedisClient(target.redis_port, (target.data / "admin.key").read_text().strip())) as redis:
             table = list(commands(redis.ask("COMMAND")))
         seats = []
-        for number in range(self.game_count):
+        for number in range(GAME_COUNT):
             own = random.Random(chance.random())
             earlier = own.choice(self.corpus) if self.corpus and own.random() < 0.6 else blank_script(own)
             game = Game(target, number, replace(earlier, steps=[]), url)
@@ -104,7 +105,7 @@ class Campaign:
         for _ in range(REPAIRS_MAX):
             script.steps[-1] = step
             done = work.Work.of(seat.game, step)
-            seat.is_suspect |= work.is_excessive(done, self.batch)
+            seat.is_suspect |= self.judges_work and work.is_excessive(done, self.batch)
             outcome = done.outcome
             if not isinstance(step, Call) or not (mended := calls.repaired(step, outcome.problem, outcome.fitting_share)):
                 break

@@ -130,6 +130,7 @@ def name_of(thread: Path) -> str:
 
 
 def crash(code: int, log: str) -> FindingError:
-    frame = re.search(r"crashed:\n+ *0 +(?:0x\w+ )?(.*)", log)
+    """Its signature is the innermost frame of the program, since different traps share those of Swift's libraries."""
+    frame = re.search(r"(?s:crashed:\n.*?)0x\w+ (.*) in laureld", log)
     start = max(0, frame.start() - 1500) if frame else -4000
     return FindingError(f"the node ended with {code}" + (f" in {frame[1]:.200}" if frame else ""), log[start:][:6000])

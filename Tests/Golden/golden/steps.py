@@ -71,6 +71,9 @@ class Player:
             self._connections = {}
 
     def _ask(self, step: Step) -> Any:
+        if not step.get("admin", "GET").startswith("GET"):
+            # Queued audit entries take revisions. Reading the log waits for them, so that they precede this change.
+            self._ask_http({"admin": "GET /audit?limit=1", "headers": {"Authorization": "Bearer {{operator}}"}})
         end = time.monotonic() + PATIENCE
         while True:
             answer = self._ask_redis(step) if "redis" in step else self._ask_http(step)

@@ -5,7 +5,7 @@ import Testing
 enum ParsedNumbers {
     private static let folders = [
         "Services/HTTPGateway", "Services/AdminAPI", "Services/Dashboard", "Services/PublicPages", "Services/Webhooks",
-        "Core/HTTPConventions", "Core/PageParts", "Core/ScoreRows", "Adapters/ScoreFiles", "Ports/Feeds",
+        "Core/Formats/HTTP", "Core/PageParts", "Core/Formats/ScoreRows", "Adapters/Importers/Files", "Ports/EventHistories",
     ]
     /// Numbers that may have any size, because nothing calculates with them before they are clamped.
     private static let exceptions = ["integer(.fromRank, in:", "integer(.seed, in:", "value(of: .contentLength)"]

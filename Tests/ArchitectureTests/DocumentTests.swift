@@ -1,4 +1,4 @@
-import LaureldSettings
+import NodeSettings
 import Testing
 
 enum ConfigurationDocument {

@@ -166,7 +166,7 @@ struct LayeringTests {
 
     @Test("Canary: a port that imports the shard's engine is found")
     func shardEngineCanary() {
-        let files = ["Sources/Core/ShardEngine/A.swift": "", "Sources/Ports/Feeds/A.swift": "import ShardEngine"]
+        let files = ["Sources/Core/ShardEngine/A.swift": "", "Sources/Ports/EventHistories/A.swift": "import ShardEngine"]
         #expect(Layering.problems(in: Repository(files)).count == 1)
     }
 

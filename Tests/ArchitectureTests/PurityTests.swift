@@ -18,15 +18,15 @@ enum Purity {
         // For what threads decide together: atomic words and locks.
         ("Synchronization", "Sources/Core/Admission/"),
         // Bytes as the network brings them, and the C library's way with doubles. Neither does any I/O here.
-        ("NIOCore", "Sources/Core/RESP/"),
-        ("Glibc", "Sources/Core/RESP/"),
-        ("NIOCore", "Sources/Core/Gzip/"),
-        ("NIOCore", "Sources/Core/HTTP2Sessions/"),
-        ("NIOCore", "Sources/Core/JSON/"),
-        ("NIOCore", "Sources/Core/Scripting/"),
+        ("NIOCore", "Sources/Core/RedisProtocol/RESP/"),
+        ("Glibc", "Sources/Core/RedisProtocol/RESP/"),
+        ("NIOCore", "Sources/Core/Codecs/Gzip/"),
+        ("NIOCore", "Sources/Core/Codecs/HTTP2/"),
+        ("NIOCore", "Sources/Core/Formats/JSON/"),
+        ("NIOCore", "Sources/Core/RedisProtocol/Scripting/"),
         // Names and values of headers, and an atomic counter.
-        ("HTTPTypes", "Sources/Core/HTTPConventions/"),
-        ("Synchronization", "Sources/Core/HTTPConventions/"),
+        ("HTTPTypes", "Sources/Core/Formats/HTTP/"),
+        ("Synchronization", "Sources/Core/Formats/HTTP/"),
     ]
 
     /// Clocks, waiting, randomness, threads and files by the names one would reach for first.

@@ -1,4 +1,4 @@
-import BackupFiles
+import BackupStorage
 import Testing
 
 @Suite("Manifests of backups")

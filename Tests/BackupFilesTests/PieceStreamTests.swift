@@ -1,6 +1,6 @@
-import BackupFiles
-import CheckpointStores
+import BackupStorage
 import Leaderboards
+import StoragePorts
 import TestSupport
 import Testing
 

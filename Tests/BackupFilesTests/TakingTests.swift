@@ -1,11 +1,9 @@
-import BackupFiles
-import CheckpointStores
-import CommitLogs
+import BackupStorage
 import Foundation
 import InMemoryPorts
 import Leaderboards
-import LogRecords
 import ShardModel
+import StoragePorts
 import TestSupport
 import Testing
 

@@ -1,6 +1,6 @@
-import Charges
+import Billing
 import ControlPlane
-import Feeds
+import EventHistories
 import Leaderboards
 import Logging
 import NodeCalls

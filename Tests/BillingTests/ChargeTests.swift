@@ -1,6 +1,5 @@
-import Charges
-import Invoices
-import JSON
+import Billing
+import Formats
 import Leaderboards
 import PageParts
 import PortConformance

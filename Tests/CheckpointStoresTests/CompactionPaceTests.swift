@@ -1,10 +1,10 @@
-import CheckpointStores
 import Foundation
 import PortConformance
+import StoragePorts
 import TestSupport
 import Testing
 
-@testable import RocksDBCheckpoints
+@testable import LocalStorage
 
 struct CompactionPaceTests {
     @Test func `Compaction waits for the first commit, and for the end of a large checkpoint`() throws {

@@ -1,8 +1,8 @@
-import CheckpointStores
 import InMemoryPorts
 import Leaderboards
+import LocalStorage
 import PortConformance
-import RocksDBCheckpoints
+import StoragePorts
 import Testing
 
 struct ConformanceTests {

@@ -1,5 +1,5 @@
-import CheckpointStores
 import InMemoryPorts
+import StoragePorts
 import Testing
 
 struct InMemoryCheckpointStoreTests {

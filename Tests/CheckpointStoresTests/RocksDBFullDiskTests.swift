@@ -1,8 +1,8 @@
-import CheckpointStores
 import Glibc
 import Leaderboards
+import LocalStorage
 import PortConformance
-import RocksDBCheckpoints
+import StoragePorts
 import TestSupport
 import Testing
 

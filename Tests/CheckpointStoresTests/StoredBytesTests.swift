@@ -1,7 +1,7 @@
-import CheckpointStores
 import Leaderboards
+import LocalStorage
 import PortConformance
-import RocksDBCheckpoints
+import StoragePorts
 import Testing
 
 /// Stored data stays readable for ever, so these bytes must not change.

@@ -1,10 +1,10 @@
-import CommitLogs
 import InMemoryPorts
 import Leaderboards
+import LocalStorage
 import PortConformance
+import StoragePorts
 import TestSupport
 import Testing
-import UringLog
 
 @Suite("Every log keeps the promises of CommitLog")
 struct ConformanceTests {

@@ -1,12 +1,11 @@
-import CommitLogs
 import Glibc
 import Leaderboards
-import LogRecords
+import LocalStorage
 import ShardModel
+import StoragePorts
 import Synchronization
 import TestSupport
 import Testing
-import UringLog
 
 @Suite("A real power cut of ext4", .serialized)
 struct Ext4PowerCutTests {

@@ -1,10 +1,9 @@
-import CommitLogs
 import Leaderboards
-import LogRecords
+import LocalStorage
 import ShardModel
+import StoragePorts
 import TestSupport
 import Testing
-import UringLog
 
 @Suite("A log that continues another one")
 struct FoundationTests {

@@ -1,10 +1,10 @@
-import CommitLogs
 import Glibc
 import Leaderboards
+import LocalStorage
 import ShardModel
+import StoragePorts
 import TestSupport
 import Testing
-import UringLog
 
 @Suite("A log on a full disk continues as soon as there is space")
 struct FullDiskTests {

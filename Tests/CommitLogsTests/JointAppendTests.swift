@@ -1,9 +1,9 @@
-import CommitLogs
 import Glibc
 import Leaderboards
-import LogRecords
+import LocalStorage
+import ShardModel
+import StoragePorts
 import Testing
-import UringLog
 
 @Suite("Several appends in one call", .timeLimit(.minutes(20)))
 struct JointAppendTests {

@@ -1,10 +1,9 @@
-import CommitLogs
 import Leaderboards
-import LogRecords
+import LocalStorage
 import ShardModel
+import StoragePorts
 import TestSupport
 import Testing
-import UringLog
 
 @Suite("Damage is found and reported, never ignored")
 struct LogDamageTests {

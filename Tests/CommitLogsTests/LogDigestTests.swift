@@ -1,10 +1,9 @@
-import CommitLogs
 import Leaderboards
-import LogRecords
+import LocalStorage
 import ShardModel
+import StoragePorts
 import TestSupport
 import Testing
-import UringLog
 
 @Suite("The hash chain is computed once, unless the log has changed")
 struct LogDigestTests {

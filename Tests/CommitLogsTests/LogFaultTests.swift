@@ -1,11 +1,10 @@
-import CommitLogs
 import Glibc
 import Leaderboards
-import LogRecords
+import LocalStorage
 import ShardModel
+import StoragePorts
 import Synchronization
 import Testing
-import UringLog
 
 @Suite("A log reports the right outcome after an error")
 struct LogFaultTests {

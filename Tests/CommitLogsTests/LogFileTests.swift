@@ -1,11 +1,10 @@
-import CommitLogs
 import Glibc
 import Leaderboards
-import LogRecords
+import LocalStorage
 import ShardModel
+import StoragePorts
 import TestSupport
 import Testing
-import UringLog
 
 @Suite("The log on a real file system")
 struct LogFileTests {

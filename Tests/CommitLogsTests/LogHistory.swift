@@ -1,9 +1,8 @@
-import CommitLogs
 import Leaderboards
-import LogRecords
+import LocalStorage
 import ShardModel
+import StoragePorts
 import TestSupport
-import UringLog
 
 /// The outcomes that a log reported to its callers, to compare with the log after a restart.
 struct LogHistory: Sendable {

@@ -1,9 +1,8 @@
-import CommitLogs
 import Leaderboards
-import LogRecords
+import LocalStorage
 import ShardModel
+import StoragePorts
 import Testing
-import UringLog
 
 /// The expected bytes were computed by another program from the layout comments.
 @Suite("The files have the layout that older logs were written in")

@@ -1,10 +1,9 @@
-import CommitLogs
 import Leaderboards
-import LogRecords
+import LocalStorage
 import ShardModel
+import StoragePorts
 import TestSupport
 import Testing
-import UringLog
 
 @Suite("Acknowledged records survive a power cut at any moment")
 struct PowerCutTests {

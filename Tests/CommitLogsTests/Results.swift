@@ -1,5 +1,5 @@
-import CommitLogs
 import Leaderboards
+import StoragePorts
 import Synchronization
 import TestSupport
 

@@ -1,8 +1,8 @@
 import Dispatch
 import Glibc
+import LocalStorage
 import Synchronization
 import TestSupport
-import UringLog
 
 /// A file system in memory that can fail or lose its power at any call. A power cut drops unsynced data.
 ///

@@ -1,13 +1,11 @@
-import Analytics
-import Feeds
+import EventHistories
+import Events
+import Formats
 import Foundation
 import InMemoryPorts
-import JSON
 import Leaderboards
-import LogRecords
 import PortConformance
 import ShardModel
-import Sheets
 import Testing
 
 struct AnalyticsTests {

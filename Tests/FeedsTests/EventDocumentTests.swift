@@ -1,5 +1,5 @@
-import EventDocuments
-import JSON
+import Events
+import Formats
 import Leaderboards
 import ShardModel
 import Testing

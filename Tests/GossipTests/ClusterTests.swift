@@ -1,7 +1,6 @@
-import Gossip
+import ClusterTopology
 import GossipSimulation
 import Leaderboards
-import Placement
 import Testing
 
 /// Whole clusters in virtual time.

@@ -1,8 +1,7 @@
+import ClusterTopology
 import Foundation
-import Gossip
 import GossipSimulation
 import Leaderboards
-import Placement
 import TestSupport
 import Testing
 

@@ -1,8 +1,7 @@
 import Leaderboards
-import Placement
 import Testing
 
-@testable import Gossip
+@testable import ClusterTopology
 
 /// A single membership that gets messages, without other nodes.
 @Suite("Membership")

@@ -1,9 +1,8 @@
 import Leaderboards
-import Placement
 import TestSupport
 import Testing
 
-@testable import Gossip
+@testable import ClusterTopology
 
 /// The format of packets, and the safety against arbitrary bytes.
 @Suite("Gossip packets")

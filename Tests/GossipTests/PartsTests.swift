@@ -1,9 +1,8 @@
 import Leaderboards
-import Placement
 import TestSupport
 import Testing
 
-@testable import Gossip
+@testable import ClusterTopology
 
 /// The parts of a membership.
 @Suite("Parts of gossip")

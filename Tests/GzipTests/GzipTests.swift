@@ -2,7 +2,7 @@ import NIOCore
 import TestSupport
 import Testing
 
-@testable import Gzip
+@testable import Codecs
 
 @Suite struct GzipTests {
     private typealias Failure = GzipInflater.Failure

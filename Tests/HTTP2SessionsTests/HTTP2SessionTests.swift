@@ -1,4 +1,4 @@
-import HTTP2Sessions
+import Codecs
 import NIOCore
 import Testing
 

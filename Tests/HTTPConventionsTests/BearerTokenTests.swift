@@ -1,4 +1,4 @@
-import HTTPConventions
+import Formats
 import Testing
 
 @Suite struct BearerTokenTests {

@@ -1,5 +1,4 @@
-import HTTPConventions
-import JSON
+import Formats
 import Testing
 
 @Suite struct ProblemDocumentTests {

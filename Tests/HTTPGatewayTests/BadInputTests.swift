@@ -1,6 +1,6 @@
-import ControlPlane
 import AccessSupport
-import HTTPConventions
+import ControlPlane
+import Formats
 import HTTPTypes
 import HummingbirdTesting
 import NIOCore

@@ -1,11 +1,10 @@
 import AccessSupport
 import ControlPlane
-import Feeds
+import EventHistories
 import HTTPTypes
 import HummingbirdTesting
 import InMemoryPorts
 import Leaderboards
-import LogRecords
 import ShardModel
 import Testing
 

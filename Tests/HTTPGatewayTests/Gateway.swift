@@ -1,7 +1,7 @@
 import AccessSupport
 import ControlPlane
-import Feeds
-import HTTPConventions
+import EventHistories
+import Formats
 import HTTPTypes
 import InMemoryPorts
 import Logging

@@ -1,6 +1,5 @@
+import Formats
 import Foundation
-import HTTPConventions
-import JSON
 import TestSupport
 import Testing
 

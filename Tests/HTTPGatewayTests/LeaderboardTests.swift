@@ -1,8 +1,8 @@
 import AccessSupport
 import ControlPlane
+import Formats
 import HTTPTypes
 import HummingbirdTesting
-import JSON
 import Leaderboards
 import NodeCalls
 import ShardModel

@@ -1,6 +1,6 @@
+import Codecs
 import ControlPlane
-import Gzip
-import HTTPConventions
+import Formats
 import HTTPTypes
 import HummingbirdTesting
 import NIOCore

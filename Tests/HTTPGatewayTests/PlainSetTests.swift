@@ -1,5 +1,5 @@
+import Formats
 import Foundation
-import HTTPConventions
 import HTTPTypes
 import HummingbirdTesting
 import Testing

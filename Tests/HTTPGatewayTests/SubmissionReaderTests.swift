@@ -1,4 +1,4 @@
-import JSON
+import Formats
 import Leaderboards
 import ShardModel
 import Testing

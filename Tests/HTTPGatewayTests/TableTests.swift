@@ -1,6 +1,6 @@
+import Formats
 import HTTPTypes
 import HummingbirdTesting
-import Sheets
 import Testing
 
 @testable import HTTPGateway

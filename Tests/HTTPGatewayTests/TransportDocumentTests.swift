@@ -1,4 +1,4 @@
-import Gzip
+import Codecs
 import HTTPTypes
 import HummingbirdTesting
 import NIOCore

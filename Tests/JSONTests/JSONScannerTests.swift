@@ -3,7 +3,7 @@ import NIOCore
 import TestSupport
 import Testing
 
-@testable import JSON
+@testable import Formats
 
 private func read(_ bytes: [UInt8]) -> Result<JSONValue, JSONError> {
     bytes.withUnsafeBytes { bytes in

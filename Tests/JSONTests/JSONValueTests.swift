@@ -1,6 +1,6 @@
 import Testing
 
-@testable import JSON
+@testable import Formats
 
 @Suite struct JSONValueTests {
     private func read(_ text: String) throws -> JSONValue {

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import JSON
+@testable import Formats
 
 @Suite struct JSONWriterTests {
     @Test("Decimals have the same digits as their description")

@@ -1,8 +1,7 @@
-import NATSClient
 import NIOCore
 import Testing
 
-@testable import JetStreamLog
+@testable import NATS
 
 @Suite("JetStream's replies to an append")
 struct AppendReplyTests {

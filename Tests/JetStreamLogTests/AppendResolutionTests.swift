@@ -1,8 +1,8 @@
-import CommitLogs
 import Leaderboards
+import StoragePorts
 import Testing
 
-@testable import JetStreamLog
+@testable import NATS
 
 /// A single append, driven by hand. Time only moves with `advance`.
 struct ResolutionHarness {

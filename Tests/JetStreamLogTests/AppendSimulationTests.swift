@@ -1,9 +1,9 @@
-import CommitLogs
 import Leaderboards
+import StoragePorts
 import TestSupport
 import Testing
 
-@testable import JetStreamLog
+@testable import NATS
 
 /// A subject of a stream with its leader, and owners that append to it, determined by one seed.
 ///

@@ -1,9 +1,8 @@
-import CommitLogs
-import JetStreamLog
 import JetStreamSupport
 import Logging
-import NATSClient
+import NATS
 import PortConformance
+import StoragePorts
 import Synchronization
 import Testing
 

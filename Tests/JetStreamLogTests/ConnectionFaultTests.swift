@@ -1,13 +1,11 @@
-import CommitLogs
 import JetStreamSupport
 import Leaderboards
-import LogRecords
-import NATSClient
 import NIOCore
 import ShardModel
+import StoragePorts
 import Testing
 
-@testable import JetStreamLog
+@testable import NATS
 
 extension RealServers {
     @Suite("Faults of the connection to the log")

@@ -1,9 +1,9 @@
-import CommitLogs
 import Leaderboards
 import NIOCore
+import StoragePorts
 import Testing
 
-@testable import JetStreamLog
+@testable import NATS
 
 @Suite("The list of a stream's consumers")
 struct ConsumerListTests {

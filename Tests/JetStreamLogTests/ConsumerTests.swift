@@ -1,12 +1,11 @@
-import CommitLogs
 import JetStreamSupport
 import Leaderboards
-import LogRecords
 import ShardModel
+import StoragePorts
 import TestSupport
 import Testing
 
-@testable import JetStreamLog
+@testable import NATS
 
 extension RealServers {
     @Suite("Durable consumers of the log", .timeLimit(.minutes(20)))

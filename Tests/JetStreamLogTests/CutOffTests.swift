@@ -1,10 +1,9 @@
-import CommitLogs
 import JetStreamSupport
 import Leaderboards
-import NATSClient
+import StoragePorts
 import Testing
 
-@testable import JetStreamLog
+@testable import NATS
 
 extension RealServers {
     /// The routes between the servers are cut, but their clients stay connected.

@@ -1,15 +1,13 @@
-import CommitLogs
 import Foundation
 import JetStreamSupport
 import Leaderboards
-import LogRecords
-import NATSClient
 import NIOCore
 import ShardModel
+import StoragePorts
 import Synchronization
 import Testing
 
-@testable import JetStreamLog
+@testable import NATS
 
 extension RealServers {
     @Suite("Damage to the log")

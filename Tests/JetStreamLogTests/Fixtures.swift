@@ -1,13 +1,11 @@
-import CommitLogs
 import Foundation
 import JetStreamSupport
 import Leaderboards
-import LogRecords
-import NATSClient
 import ShardModel
+import StoragePorts
 import Testing
 
-@testable import JetStreamLog
+@testable import NATS
 
 func collect(_ entries: any LogEntries) async throws -> [LogEntry] {
     func drain(_ entries: some LogEntries) async throws -> [LogEntry] {

@@ -1,13 +1,12 @@
-import CommitLogs
 import JetStreamSupport
 import Leaderboards
-import LogRecords
 import NIOCore
 import ShardModel
+import StoragePorts
 import Synchronization
 import Testing
 
-@testable import JetStreamLog
+@testable import NATS
 
 /// What a selective reader has delivered when it first claims to be complete through `end`.
 ///

@@ -1,13 +1,11 @@
-import CommitLogs
 import JetStreamSupport
 import Leaderboards
-import LogRecords
-import NATSClient
 import ShardModel
+import StoragePorts
 import Synchronization
 import Testing
 
-@testable import JetStreamLog
+@testable import NATS
 
 extension RealServers {
     @Suite("Faults of the stream's leader")

@@ -1,14 +1,12 @@
-import CommitLogs
 import JetStreamSupport
 import Leaderboards
-import LogRecords
-import NATSClient
 import NIOCore
 import ShardModel
+import StoragePorts
 import TestSupport
 import Testing
 
-@testable import JetStreamLog
+@testable import NATS
 
 extension RealServers {
     @Suite("Records of a newer version")

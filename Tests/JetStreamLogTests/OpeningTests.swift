@@ -1,11 +1,10 @@
 import JetStreamSupport
 import Leaderboards
-import NATSClient
 import NIOCore
 import Synchronization
 import Testing
 
-@testable import JetStreamLog
+@testable import NATS
 
 @Suite("Conditions for opening a log")
 struct OpeningDecisionTests {

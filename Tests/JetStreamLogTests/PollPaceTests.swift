@@ -1,11 +1,11 @@
-import CommitLogs
 import Leaderboards
-import LogRecords
 import NIOCore
 import NIOPosix
+import ShardModel
+import StoragePorts
 import Testing
 
-@testable import JetStreamLog
+@testable import NATS
 
 @Suite("The pace of polls", .timeLimit(.minutes(20)))
 struct PollPaceTests {

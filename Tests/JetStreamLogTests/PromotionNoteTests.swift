@@ -1,8 +1,8 @@
-import CommitLogs
 import Leaderboards
+import StoragePorts
 import Testing
 
-@testable import JetStreamLog
+@testable import NATS
 
 @Suite("Notes about a promotion in a stream's metadata")
 struct PromotionNoteTests {

@@ -1,13 +1,11 @@
-import CommitLogs
 import JetStreamSupport
 import Leaderboards
-import LogRecords
-import NATSClient
 import NIOCore
 import ShardModel
+import StoragePorts
 import Testing
 
-@testable import JetStreamLog
+@testable import NATS
 
 @Suite("Verification of records")
 struct ReadingTests {

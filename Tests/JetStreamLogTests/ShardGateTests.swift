@@ -1,8 +1,8 @@
-import CommitLogs
 import Leaderboards
+import StoragePorts
 import Testing
 
-@testable import JetStreamLog
+@testable import NATS
 
 @Suite("One append of a shard at a time")
 struct ShardGateTests {

@@ -1,12 +1,11 @@
-import CommitLogs
+import AsyncIO
 import JetStreamSupport
 import Leaderboards
-import LogRecords
-import NATSClient
-import TaskGroups
+import ShardModel
+import StoragePorts
 import Testing
 
-@testable import JetStreamLog
+@testable import NATS
 
 extension RealServers {
     @Suite("Shortcuts of lookups and appends")

@@ -1,5 +1,5 @@
 import Foundation
-package import NATSClient
+package import NATS
 internal import TestSupport
 
 /// Three real servers with the configuration that clusters run with, `cluster/jetstream/server.conf`, on one machine.

@@ -1,5 +1,5 @@
 import Foundation
-package import NATSClient
+package import NATS
 import Synchronization
 package import TestSupport
 

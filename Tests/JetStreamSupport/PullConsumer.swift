@@ -1,6 +1,6 @@
 internal import Foundation
 internal import Logging
-internal import NATSClient
+internal import NATS
 internal import NIOCore
 
 /// A durable consumer of a stream that pulls, as those run that write rows or call others. Knows nothing of Laurel.

@@ -1,4 +1,4 @@
-import Feeds
+import EventHistories
 import Jobs
 import Logging
 import LoggingSupport

@@ -1,9 +1,8 @@
-import EventDocuments
-import Feeds
+import EventHistories
+import Events
 import InMemoryPorts
 import Jobs
 import Leaderboards
-import LogRecords
 import Logging
 import LoggingSupport
 import ShardModel

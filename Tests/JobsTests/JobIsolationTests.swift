@@ -1,14 +1,12 @@
-import Analytics
-import ShardEngine
-import EventDocuments
-import Feeds
+import EventHistories
+import Events
 import InMemoryPorts
 import Jobs
 import Leaderboards
-import LogRecords
 import Logging
 import LoggingSupport
 import NodeCalls
+import ShardEngine
 import ShardModel
 import Testing
 

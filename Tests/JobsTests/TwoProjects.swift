@@ -1,9 +1,7 @@
-import Analytics
-import EventDocuments
-import Feeds
+import EventHistories
+import Events
 import InMemoryPorts
 import Leaderboards
-import LogRecords
 import NodeCalls
 import ShardEngine
 import ShardModel

@@ -1,6 +1,6 @@
 import Admission
 import Glibc
-import HTTPConnections
+import HTTPServing
 import NIOCore
 import NIOHTTP1
 import NIOPosix
@@ -9,7 +9,7 @@ import Tenancy
 import TestSupport
 import Testing
 
-@testable import KeyFetching
+@testable import IdentityProviders
 
 /// Requests to a real server with TLS.
 @Suite("Requests for published keys", .timeLimit(.minutes(20)))

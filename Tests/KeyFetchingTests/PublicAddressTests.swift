@@ -2,7 +2,7 @@ import Admission
 import Tenancy
 import Testing
 
-@testable import KeyFetching
+@testable import IdentityProviders
 
 @Suite struct PublicAddressTests {
     @Test("The connection goes to the address that was checked, and only if it is public")

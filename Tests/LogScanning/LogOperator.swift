@@ -1,7 +1,7 @@
 internal import Foundation
 package import JetStreamSupport
 internal import Logging
-internal import NATSClient
+internal import NATS
 internal import NIOCore
 
 /// What an operator can ask the servers of a cluster's log, and do to them.

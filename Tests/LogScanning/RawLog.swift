@@ -2,7 +2,6 @@ internal import Foundation
 package import Histories
 package import JetStreamSupport
 internal import Leaderboards
-import LogRecords
 internal import ShardModel
 
 /// Reads a cluster's log as its streams' leaders have it, record by record and past everything that Laurel reads it with.

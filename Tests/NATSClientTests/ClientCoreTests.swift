@@ -2,7 +2,7 @@ import NIOCore
 import TestSupport
 import Testing
 
-@testable import NATSClient
+@testable import NATS
 
 @Suite("Decisions of a client")
 struct ClientCoreTests {

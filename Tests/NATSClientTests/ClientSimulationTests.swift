@@ -2,7 +2,7 @@ import NIOCore
 import TestSupport
 import Testing
 
-@testable import NATSClient
+@testable import NATS
 
 /// A client and three failing servers on an unreliable network, determined by one seed.
 private struct Simulation {

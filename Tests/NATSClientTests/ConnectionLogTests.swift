@@ -1,7 +1,7 @@
 import JetStreamSupport
 import Logging
 import LoggingSupport
-import NATSClient
+import NATS
 import NIOCore
 import Testing
 

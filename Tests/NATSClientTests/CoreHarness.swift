@@ -1,7 +1,7 @@
 import NIOCore
 import TestSupport
 
-@testable import NATSClient
+@testable import NATS
 
 /// A client's core with its effects, without sockets and clocks.
 struct CoreHarness {

@@ -5,7 +5,7 @@ import SigningSupport
 import TestSupport
 import Testing
 
-@testable import NATSClient
+@testable import NATS
 
 /// A user's seed, made of 32 bytes.
 func makeSeed(_ bytes: [UInt8], kind: UInt8 = 20) -> String {

@@ -1,7 +1,7 @@
 import NIOCore
 import Testing
 
-@testable import NATSClient
+@testable import NATS
 
 @Suite("Client operations")
 struct OperationWriterTests {

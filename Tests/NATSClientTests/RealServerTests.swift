@@ -4,10 +4,10 @@ import JetStreamSupport
 import Logging
 import NIOCore
 import Synchronization
+import TestSupport
 import Testing
 
-@testable import NATSClient
-import TestSupport
+@testable import NATS
 
 /// Runs one test after the other, since each starts servers.
 @Suite("With a real server", .serialized)

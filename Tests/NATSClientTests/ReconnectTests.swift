@@ -2,10 +2,10 @@ import Foundation
 import JetStreamSupport
 import NIOCore
 import Synchronization
+import TestSupport
 import Testing
 
-@testable import NATSClient
-import TestSupport
+@testable import NATS
 
 extension RealServer {
     @Suite("Lost and new connections")

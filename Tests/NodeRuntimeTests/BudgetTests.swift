@@ -1,6 +1,6 @@
+import ClusterTopology
 import Leaderboards
 import NodeCalls
-import Placement
 import ShardEngine
 import ShardModel
 import Synchronization

@@ -1,7 +1,7 @@
-import LogRecords
-import CommitLogs
 import Leaderboards
 import ShardEngine
+import ShardModel
+import StoragePorts
 import Testing
 
 @testable import NodeRuntime

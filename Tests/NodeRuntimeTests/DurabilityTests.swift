@@ -1,8 +1,8 @@
-import CommitLogs
 import Leaderboards
 import NodeCalls
 import NodeRuntime
 import ShardModel
+import StoragePorts
 import Testing
 
 /// Nothing is answered that could still be lost.

@@ -1,11 +1,10 @@
-import CheckpointStores
-import ShardEngine
-import CommitLogs
 import InMemoryPorts
 import Leaderboards
 import NodeCalls
 import NodeRuntime
+import ShardEngine
 import ShardModel
+import StoragePorts
 import Testing
 
 /// Sets with a deadline in a node: who sees them when, and that they go by themselves.

@@ -1,10 +1,9 @@
-import CommitLogs
 import InMemoryPorts
 import Leaderboards
-import LogRecords
 import NodeCalls
 import NodeRuntime
 import ShardModel
+import StoragePorts
 import Testing
 
 /// The log failed, or belongs to someone else: the node ends, and everybody who waits is told so.

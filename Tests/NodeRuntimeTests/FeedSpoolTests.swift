@@ -1,12 +1,12 @@
-import CommitLogs
-import EventDocuments
-import Feeds
+import ClusterTopology
+import EventHistories
+import Events
 import InMemoryPorts
 import Leaderboards
 import NodeCalls
 import NodeRuntime
-import Placement
 import ShardModel
+import StoragePorts
 import Synchronization
 import Testing
 

@@ -1,11 +1,11 @@
-import CommitLogs
-import EventDocuments
-import Feeds
+import EventHistories
+import Events
 import InMemoryPorts
 import Leaderboards
 import NodeCalls
 import NodeRuntime
 import ShardModel
+import StoragePorts
 import Testing
 
 /// How the events of a node's log reach its history.

@@ -1,10 +1,9 @@
-import CommitLogs
 import Leaderboards
-import LogRecords
 import NodeCalls
 import NodeRuntime
 import ServiceLifecycle
 import ShardModel
+import StoragePorts
 import Testing
 
 /// The log has no space: nothing that was refused is kept, reads go on, and writes work again without a restart.

@@ -1,10 +1,9 @@
-import CheckpointStores
-import CommitLogs
 import InMemoryPorts
 import Leaderboards
 import NodeCalls
 import NodeRuntime
 import ShardModel
+import StoragePorts
 import Testing
 
 /// What a node does by itself as time goes by.

@@ -1,8 +1,8 @@
-import CommitLogs
 import Leaderboards
 import NodeCalls
 import ShardEngine
 import ShardModel
+import StoragePorts
 import Testing
 
 @testable import NodeRuntime

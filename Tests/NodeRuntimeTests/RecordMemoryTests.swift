@@ -1,6 +1,6 @@
 import Leaderboards
-import LogRecords
 import ShardEngine
+import ShardModel
 import Testing
 
 @testable import NodeRuntime

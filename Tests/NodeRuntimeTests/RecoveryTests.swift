@@ -1,11 +1,9 @@
-import CheckpointStores
-import CommitLogs
 import InMemoryPorts
 import Leaderboards
-import LogRecords
 import NodeCalls
 import NodeRuntime
 import ShardModel
+import StoragePorts
 import Testing
 
 /// A node begins where the last one ended, or says why it can't.

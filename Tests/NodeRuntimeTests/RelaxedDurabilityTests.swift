@@ -1,8 +1,7 @@
-import NodeCalls
-import LogRecords
-import CommitLogs
 import Leaderboards
+import NodeCalls
 import ShardModel
+import StoragePorts
 import Testing
 
 @testable import NodeRuntime

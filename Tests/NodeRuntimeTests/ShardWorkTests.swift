@@ -1,11 +1,10 @@
-import CheckpointStores
-import CommitLogs
 import InMemoryPorts
 import Leaderboards
 import NodeCalls
 import ServiceLifecycle
 import ShardEngine
 import ShardModel
+import StoragePorts
 import TestSupport
 import Testing
 

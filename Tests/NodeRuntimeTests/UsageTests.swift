@@ -1,9 +1,9 @@
-import CommitLogs
 import InMemoryPorts
 import Leaderboards
 import NodeCalls
 import NodeRuntime
 import ShardModel
+import StoragePorts
 import Testing
 
 /// What projects did and have, over all shards, and through whatever happens to the node.

@@ -1,10 +1,10 @@
-import CommitLogs
 import Leaderboards
 import NIOCore
 import NodeCalls
 import NodeRuntime
 import ServiceLifecycle
 import ShardModel
+import StoragePorts
 import Testing
 
 /// Work that waits for entries: who is served when, and that every wait has one end.

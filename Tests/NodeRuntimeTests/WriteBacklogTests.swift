@@ -1,9 +1,9 @@
-import CommitLogs
 import InMemoryPorts
 import Leaderboards
 import NodeCalls
 import ShardEngine
 import ShardModel
+import StoragePorts
 import TestSupport
 import Testing
 

@@ -1,10 +1,10 @@
 import Leaderboards
 import NIOHTTP1
-import ObjectStores
+import StoragePorts
 import TestSupport
 import Testing
 
-@testable import ObjectStorage
+@testable import BackupStorage
 
 /// Tests/API/test_buckets.py covers the requests to a real S3 server.
 @Suite("Object storage", .timeLimit(.minutes(20)))

@@ -1,5 +1,5 @@
+import ClusterTopology
 import Leaderboards
-import Placement
 import TestSupport
 
 /// Nodes for tests, and the rules for every table.

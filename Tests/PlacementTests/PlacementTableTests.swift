@@ -1,5 +1,5 @@
+import ClusterTopology
 import Leaderboards
-import Placement
 import TestSupport
 import Testing
 

@@ -2,7 +2,7 @@ import Leaderboards
 import TestSupport
 import Testing
 
-@testable import Placement
+@testable import ClusterTopology
 
 @Suite("Rendezvous hashing")
 struct RendezvousTests {

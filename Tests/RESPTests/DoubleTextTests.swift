@@ -2,7 +2,7 @@ import Glibc
 import TestSupport
 import Testing
 
-@testable import RESP
+@testable import RedisProtocol
 
 /// Doubles written without C's formatting functions, compared with their output.
 @Suite("Doubles as text")

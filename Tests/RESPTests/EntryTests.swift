@@ -2,7 +2,7 @@ import NIOCore
 import TestSupport
 import Testing
 
-@testable import RESP
+@testable import RedisProtocol
 
 /// Entries written in a single step, compared with the same written in parts.
 @Suite("Entries of a reply")

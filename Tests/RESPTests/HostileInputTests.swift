@@ -2,7 +2,7 @@ import NIOCore
 import TestSupport
 import Testing
 
-@testable import RESP
+@testable import RedisProtocol
 
 @Suite("Hostile input")
 struct HostileInputTests {

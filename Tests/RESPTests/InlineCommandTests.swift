@@ -1,6 +1,6 @@
 import Testing
 
-@testable import RESP
+@testable import RedisProtocol
 
 /// redis-server 7.0.15 gave the same results for each line.
 @Suite("Inline commands")

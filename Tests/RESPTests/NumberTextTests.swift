@@ -3,7 +3,7 @@ import NIOCore
 import TestSupport
 import Testing
 
-@testable import RESP
+@testable import RedisProtocol
 
 @Suite("Numbers as text")
 struct NumberTextTests {

@@ -1,7 +1,7 @@
 import NIOCore
 import Testing
 
-@testable import RESP
+@testable import RedisProtocol
 
 /// redis-server 7.0.15 gave the same replies to each input.
 @Suite("Protocol errors")

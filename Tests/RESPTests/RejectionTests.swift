@@ -1,4 +1,4 @@
-import RESP
+import RedisProtocol
 import Testing
 
 @Suite struct RejectionTests {

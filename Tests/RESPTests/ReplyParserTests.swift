@@ -3,7 +3,7 @@ import ParserProperties
 import TestSupport
 import Testing
 
-@testable import RESP
+@testable import RedisProtocol
 
 @Suite("Parsed replies")
 struct ReplyParserTests {

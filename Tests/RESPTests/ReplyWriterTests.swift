@@ -1,7 +1,7 @@
 import NIOCore
 import Testing
 
-@testable import RESP
+@testable import RedisProtocol
 
 @Suite("Written replies")
 struct ReplyWriterTests {

@@ -1,7 +1,7 @@
 import NIOCore
 import TestSupport
 
-@testable import RESP
+@testable import RedisProtocol
 
 /// The output of a parser: all commands, and the error that ended them.
 struct Outcome: Equatable {

@@ -2,7 +2,7 @@ import NIOCore
 import TestSupport
 import Testing
 
-@testable import RESP
+@testable import RedisProtocol
 
 /// The fast path for commands that have arrived completely, compared with the scanner, which handles all others.
 @Suite("Complete commands")

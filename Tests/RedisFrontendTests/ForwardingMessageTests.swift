@@ -1,8 +1,8 @@
 import Leaderboards
-import ShardEngine
 import NIOCore
 import NodeCalls
-import RESP
+import RedisProtocol
+import ShardEngine
 import ShardModel
 import TestSupport
 import Testing

@@ -1,6 +1,6 @@
 import NIOCore
 import NodeCalls
-import RESP
+import RedisProtocol
 import ShardEngine
 import ShardModel
 import TestSupport

@@ -1,9 +1,8 @@
 import ControlPlane
 import Leaderboards
 import NIOCore
-import RESP
 import Randomness
-import Scripting
+import RedisProtocol
 import ShardEngine
 import ShardModel
 import Testing

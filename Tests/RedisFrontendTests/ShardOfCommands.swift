@@ -1,6 +1,6 @@
 import Leaderboards
 import NIOCore
-import RESP
+import RedisProtocol
 import ShardEngine
 
 @testable import RedisFrontend

@@ -1,4 +1,4 @@
-import Regions
+import ClusterTopology
 import TestSupport
 import Testing
 

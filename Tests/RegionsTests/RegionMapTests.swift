@@ -1,5 +1,5 @@
+import ClusterTopology
 import Leaderboards
-import Regions
 import Testing
 
 @Suite struct RegionMapTests {

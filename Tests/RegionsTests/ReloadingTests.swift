@@ -1,4 +1,4 @@
-import Regions
+import ClusterTopology
 import Testing
 
 @Suite("A map that changes while a node runs")

@@ -1,8 +1,7 @@
 import Dispatch
-import EventDocuments
-import Feeds
+import EventHistories
+import Events
 import Leaderboards
-import LogRecords
 import ShardModel
 import TestSupport
 import Testing

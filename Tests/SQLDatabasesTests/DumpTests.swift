@@ -1,4 +1,4 @@
-import Charges
+import Billing
 import ControlPlane
 import Leaderboards
 import PortConformance

@@ -1,8 +1,6 @@
-import Analytics
-import EventDocuments
-import Feeds
+import EventHistories
+import Events
 import Leaderboards
-import LogRecords
 import ShardModel
 import TestSupport
 import Testing

@@ -1,7 +1,6 @@
-import EventDocuments
-import Feeds
+import EventHistories
+import Events
 import Leaderboards
-import LogRecords
 import PortConformance
 import PostgresSupport
 import ShardModel

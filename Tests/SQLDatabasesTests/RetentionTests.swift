@@ -1,7 +1,6 @@
 import ControlPlane
-import Feeds
+import EventHistories
 import Leaderboards
-import LogRecords
 import PostgresSupport
 import ShardModel
 import Testing

@@ -1,8 +1,7 @@
 import Cryptography
-import EventDocuments
-import Feeds
+import EventHistories
+import Events
 import Leaderboards
-import LogRecords
 import Randomness
 import ShardModel
 import TestSupport

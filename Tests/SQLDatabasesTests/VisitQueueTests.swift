@@ -1,6 +1,6 @@
-import Analytics
 import Cryptography
-import Feeds
+import EventHistories
+import Events
 import Leaderboards
 import ShardModel
 import TestSupport

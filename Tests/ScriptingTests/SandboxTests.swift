@@ -1,6 +1,5 @@
 import NIOCore
-import RESP
-import Scripting
+import RedisProtocol
 import Testing
 
 /// Tests/API/test_lua.py compares the language and its libraries with Redis.

@@ -1,5 +1,4 @@
 import Leaderboards
-import LogRecords
 import NameRules
 import ShardModel
 import Testing

@@ -1,5 +1,4 @@
 import Leaderboards
-import LogRecords
 import ShardModel
 import Testing
 

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import StuckThreads
+@testable import HostProcess
 
 @Suite struct StandstillTests {
     /// After twenty intervals, in each of which the thread has computed for `milliseconds`.

@@ -1,4 +1,4 @@
-import TaskGroups
+import AsyncIO
 import Testing
 
 @Suite("Concurrent maps", .timeLimit(.minutes(20)))

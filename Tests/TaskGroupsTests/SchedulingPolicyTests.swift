@@ -1,5 +1,5 @@
+import AsyncIO
 import Foundation
-import TaskGroups
 import Testing
 
 @Suite("Scheduling policies", .timeLimit(.minutes(20)))

@@ -1,12 +1,11 @@
-import Gossip
+import ClusterTopology
 import Leaderboards
 import Logging
 import NIOCore
 import NIOPosix
-import Placement
 import Testing
 
-@testable import UDPGossip
+@testable import Sockets
 
 /// Real sockets on this machine.
 @Suite("Gossip over UDP", .timeLimit(.minutes(20)))

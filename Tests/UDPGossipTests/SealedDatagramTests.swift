@@ -1,9 +1,9 @@
-import Gossip
+import ClusterTopology
 import NIOCore
 import TestSupport
 import Testing
 
-@testable import UDPGossip
+@testable import Sockets
 
 /// The encryption of packets.
 @Suite("Sealed datagrams")

@@ -1,7 +1,7 @@
 import Logging
 import NIOCore
 import NIOPosix
-import UringSockets
+import Sockets
 
 /// A server on one event loop whose connections use its ring.
 struct EchoServer {

@@ -1,8 +1,8 @@
-import DirectSockets
+import AsyncIO
 import NIOCore
+import Sockets
 import TestSupport
 import Testing
-import UringSockets
 
 @Suite("Connections on a ring", .timeLimit(.minutes(5)))
 struct RingConnectionTests {

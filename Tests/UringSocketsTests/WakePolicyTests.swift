@@ -1,8 +1,8 @@
+import AsyncIO
 import NIOCore
-import TaskGroups
 import Testing
 
-@testable import UringSockets
+@testable import Sockets
 
 struct WakePolicyTests {
     private var policy = WakePolicy()

@@ -1,11 +1,11 @@
-import TestSupport
-import NIOCore
-import Feeds
 import Admission
+import EventHistories
 import Foundation
 import Leaderboards
+import NIOCore
 import NodeCalls
 import Synchronization
+import TestSupport
 import Testing
 
 @testable import Webhooks

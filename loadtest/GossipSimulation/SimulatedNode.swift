@@ -1,4 +1,4 @@
-package import Gossip
+package import ClusterTopology
 
 /// A node of a simulated cluster: a membership and its process, which may be paused or dead.
 package struct SimulatedNode {

@@ -1,4 +1,4 @@
-package import Gossip
+package import ClusterTopology
 
 /// Questions about a simulated cluster.
 extension Simulation {

@@ -1,5 +1,4 @@
-package import Gossip
-package import Placement
+package import ClusterTopology
 package import Randomness
 
 /// A cluster of memberships in virtual time, with a network that loses and delays datagrams, and with processes that

@@ -1,8 +1,8 @@
-import CheckpointStores
 import Glibc
 import Leaderboards
+import LocalStorage
 import Randomness
-import RocksDBCheckpoints
+import StoragePorts
 
 /// A row of the checkpoint figures.
 struct CheckpointBenchmarkRow: CustomStringConvertible {

@@ -1,11 +1,10 @@
-import CommitLogs
 import Dispatch
 import Glibc
 import Leaderboards
-import LogRecords
+import LocalStorage
 import ShardModel
+import StoragePorts
 import Synchronization
-import UringLog
 
 /// A row of the log's benchmark.
 struct LogBenchRow: Sendable {

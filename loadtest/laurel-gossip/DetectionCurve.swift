@@ -1,4 +1,4 @@
-import Gossip
+import ClusterTopology
 import GossipSimulation
 
 /// The time until a dead node is suspected, declared dead by the first node, and declared dead by all.

@@ -1,7 +1,6 @@
-import Gossip
+import ClusterTopology
 import GossipSimulation
 import Leaderboards
-import Placement
 
 /// What grows with the number of nodes: the time until all know each other after they have started together, and what a death
 /// does to the placement of 4096 shards. The columns in milliseconds are times of this machine.

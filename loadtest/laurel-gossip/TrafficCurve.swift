@@ -1,4 +1,4 @@
-import Gossip
+import ClusterTopology
 import GossipSimulation
 import Leaderboards
 

@@ -1,4 +1,4 @@
-import Gossip
+import ClusterTopology
 
 /// SWIM with a selection of additions.
 struct Variant {

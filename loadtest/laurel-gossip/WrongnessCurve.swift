@@ -1,4 +1,4 @@
-import Gossip
+import ClusterTopology
 import GossipSimulation
 
 /// How often healthy nodes are wrongly suspected or declared dead.

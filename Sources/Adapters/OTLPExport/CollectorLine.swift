@@ -1,14 +1,13 @@
 import Admission
 import AsyncHTTPClient
-import Gzip
-import HTTPConventions
+import Codecs
+import Formats
 import Leaderboards
 import Logging
 import NIOCore
 import NIOHTTP1
 import NIOSSL
 import Randomness
-import Signals
 import Synchronization
 import Telemetry
 

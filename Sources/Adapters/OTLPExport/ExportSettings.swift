@@ -1,6 +1,5 @@
 import Admission
 import Foundation
-package import Signals
 package import Telemetry
 
 /// Where signals are sent, and how: by the node's settings and OpenTelemetry's variables.

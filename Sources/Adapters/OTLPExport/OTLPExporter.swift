@@ -1,6 +1,5 @@
 package import Logging
 import ServiceLifecycle
-package import Signals
 package import Telemetry
 
 /// Sends metrics, spans and log lines to a collector: OTLP over HTTP. Each signal has one request under way at a time.

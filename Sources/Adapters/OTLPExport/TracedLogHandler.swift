@@ -1,5 +1,4 @@
 package import Logging
-package import Signals
 package import Telemetry
 
 /// Adds the id of the current trace to log lines, and keeps them for a collector too.

@@ -1,4 +1,4 @@
-internal import Charges
+internal import Billing
 package import ControlPlane
 package import Leaderboards
 internal import Synchronization

@@ -1,6 +1,6 @@
 import ControlPlane
 import Cryptography
-import JSON
+import Formats
 package import Leaderboards
 
 extension Stripe {

@@ -1,6 +1,6 @@
-package import Charges
+package import Billing
 package import ControlPlane
-import JSON
+import Formats
 package import Leaderboards
 package import NIOSSL
 

@@ -1,5 +1,5 @@
+import Codecs
 import Cryptography
-import Gzip
 import ManualFiles
 
 /// A page of the manual, or a file that pages use.

@@ -1,6 +1,5 @@
 package import Leaderboards
-package import LogRecords
-import ShardModel
+package import ShardModel
 
 /// Hashes of a shard's contents at one record, by leaderboard, for comparison between replicas. Usage isn't included,
 /// because it depends on when counting started.

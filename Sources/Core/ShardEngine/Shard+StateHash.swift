@@ -1,6 +1,5 @@
 internal import Leaderboards
-package import LogRecords
-import ShardModel
+package import ShardModel
 
 extension Shard {
     /// A fingerprint of the shard's whole state. It's the same on every replica that has applied the same records,

@@ -1,5 +1,5 @@
 import Leaderboards
-import LogRecords
+import ShardModel
 
 /// Limits of a shard. All nodes of a cluster must have the same ones, because outcomes depend on them.
 package struct ShardSettings: Hashable, Sendable {

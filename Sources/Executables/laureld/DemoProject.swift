@@ -1,9 +1,9 @@
 import ControlPlane
 import Foundation
 import Jobs
-import LaureldSettings
 import Leaderboards
 import NodeCalls
+import NodeSettings
 import PublicPages
 import SQLDatabases
 import ServiceLifecycle

@@ -1,10 +1,10 @@
 import BackupTools
-import Clustering
-import CommitLogs
-import JetStreamLog
+import LocalStorage
+import NATS
 import NodeRuntime
+import NodeStartup
 import SQLDatabases
-import UringLog
+import StoragePorts
 
 extension Engine {
     /// The source of backups of the history while this node serves.

@@ -1,16 +1,14 @@
 import BackupArchives
-import BackupFiles
+import BackupStorage
 import BackupTools
-import CheckpointStores
-import Clustering
-import CommitLogs
 import Glibc
-import JetStreamLog
-import LaureldSettings
+import LocalStorage
+import NATS
 import NodeRuntime
-import NodeStorage
+import NodeSettings
+import NodeStartup
 import SQLDatabases
-import UringLog
+import StoragePorts
 
 extension Engine {
     /// Nil without the setting `backup`.

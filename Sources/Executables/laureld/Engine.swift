@@ -1,22 +1,20 @@
 import ArgumentParser
-import BackupFiles
+import BackupStorage
 import BackupTools
-import CheckpointStores
-import Clustering
-import CommitLogs
 import HostProcess
-import LaureldSettings
-import LogRecords
+import LocalStorage
 import NIOPosix
 import NodeCalls
 import NodeRuntime
-import NodeStorage
+import NodeSettings
+import NodeStartup
 import RedisFrontend
 import SQLDatabases
 import ServiceLifecycle
 import ShardEngine
+import ShardModel
+import StoragePorts
 import Tenancy
-import UringLog
 
 /// Where a node keeps its records: in files of its own, or in the log that a cluster shares.
 enum Engine {

@@ -1,6 +1,6 @@
 import HostProcess
-import LaureldSettings
 import NIOCore
+import NodeSettings
 import ServiceLifecycle
 
 /// A server that reports in one sentence why it can't listen.

@@ -1,11 +1,10 @@
 import ControlPlane
+import CurlClients
 import Foundation
-import LaureldSettings
-import MailDelivery
-import Mailing
+import Jobs
 import NodeCalls
-import NodeStorage
-import SMTPClient
+import NodeSettings
+import NodeStartup
 
 extension MailOutbox {
     /// Nil without a mail server.

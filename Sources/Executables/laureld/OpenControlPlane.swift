@@ -1,11 +1,11 @@
-import Charges
+import Billing
 import ControlPlane
 import Foundation
 import HTTPGateway
-import LaureldSettings
 import Leaderboards
 import Logging
-import NodeStorage
+import NodeSettings
+import NodeStartup
 import SQLDatabases
 import Tenancy
 import UseCases

@@ -1,12 +1,12 @@
 import ControlPlane
-import Feeds
+import EventHistories
 import Glibc
-import JetStreamEvents
-import LaureldSettings
 import Leaderboards
 import Logging
+import NATS
 import NodeRuntime
-import NodeStorage
+import NodeSettings
+import NodeStartup
 import SQLDatabases
 import Tenancy
 

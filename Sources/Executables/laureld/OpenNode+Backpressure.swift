@@ -1,11 +1,11 @@
 import Jobs
-import LaureldSettings
 import Leaderboards
 import NodeCalls
 import NodeRuntime
+import NodeSettings
 import ServiceLifecycle
 import ShardModel
-import Signals
+import Telemetry
 import Tenancy
 
 extension OpenNode {

@@ -1,13 +1,12 @@
 import ControlPlane
-import Feeds
+import EventHistories
 import Jobs
-import LaureldSettings
 import Leaderboards
-import MailDelivery
 import NodeCalls
 import NodeLink
 import NodeRuntime
-import NodeStorage
+import NodeSettings
+import NodeStartup
 import RedisFrontend
 import Routing
 import SQLDatabases

@@ -1,11 +1,10 @@
 import ControlPlane
-import HTTPConnections
+import HTTPServing
 import Jobs
-import LaureldSettings
 import Leaderboards
-import MailDelivery
 import NodeCalls
-import NodeStorage
+import NodeSettings
+import NodeStartup
 import SQLDatabases
 import ServiceLifecycle
 import StripePayments

@@ -1,6 +1,6 @@
 import Jobs
-import LaureldSettings
 import NodeCalls
+import NodeSettings
 import SQLDatabases
 import ServiceLifecycle
 

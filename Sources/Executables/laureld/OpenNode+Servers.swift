@@ -2,17 +2,16 @@ import ControlPlane
 import HTTPGateway
 import HostProcess
 import Hummingbird
-import LaureldSettings
 import Leaderboards
 import NIOCore
 import NIOPosix
 import NodeCalls
 import NodeRuntime
-import NodeStorage
+import NodeSettings
+import NodeStartup
 import RedisFrontend
 import ServiceLifecycle
 import ShardEngine
-import StuckThreads
 import Tenancy
 import UseCases
 

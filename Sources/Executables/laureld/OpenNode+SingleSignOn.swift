@@ -1,6 +1,5 @@
-import KeyFetching
-import LaureldSettings
-import OpenIDConnect
+import IdentityProviders
+import NodeSettings
 
 extension OpenNode {
     /// Nil if single sign-on is off.

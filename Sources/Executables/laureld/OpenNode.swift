@@ -1,27 +1,24 @@
 import Admission
 import BackupArchives
-import Clustering
 import ControlPlane
-import HTTPConnections
 import HTTPGateway
+import HTTPServing
 import HostProcess
+import IdentityProviders
 import Jobs
-import KeyFetching
-import LaureldSettings
 import Leaderboards
-import MailDelivery
+import LocalStorage
 import NIOCore
 import NIOPosix
 import NodeCalls
 import NodeRuntime
-import NodeStorage
+import NodeSettings
+import NodeStartup
 import RedisFrontend
-import RocksDBCheckpoints
 import SQLDatabases
 import ServiceLifecycle
-import StuckThreads
+import Sockets
 import Tenancy
-import UringSockets
 import Watching
 
 /// The open parts of a node, and the services that run them.

@@ -1,8 +1,8 @@
 import Foundation
-import HTTPConnections
-import LaureldSettings
+import HTTPServing
 import Logging
-import NodeStorage
+import NodeSettings
+import NodeStartup
 
 extension OutboundTrust {
     init(_ context: StartContext) throws {

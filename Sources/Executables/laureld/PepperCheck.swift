@@ -1,7 +1,7 @@
 import ControlPlane
-import LaureldSettings
 import Leaderboards
-import NodeStorage
+import NodeSettings
+import NodeStartup
 import SQLDatabases
 import Tenancy
 

@@ -1,8 +1,8 @@
+import AsyncIO
 import ControlPlane
 import Leaderboards
 import NodeCalls
 import ShardModel
-import TaskGroups
 import Tenancy
 import UseCases
 

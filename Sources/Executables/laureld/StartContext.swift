@@ -1,6 +1,6 @@
-import LaureldSettings
 import Logging
-import NodeStorage
+import NodeSettings
+import NodeStartup
 
 /// What every part of a node needs when it is opened.
 struct StartContext: Sendable {

@@ -1,11 +1,11 @@
 import AdminAPI
 import HTTPGateway
 import HostProcess
-import LaureldSettings
 import Logging
+import NodeSettings
 import RedisFrontend
 import ServiceLifecycle
-import TLSCertificates
+import Sockets
 import UnixSignals
 
 /// What the listeners share: the certificate and the access log. SIGHUP reloads both.

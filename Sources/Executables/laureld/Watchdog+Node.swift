@@ -2,7 +2,6 @@ import Foundation
 import HostProcess
 import Logging
 import NodeRuntime
-import StuckThreads
 import Synchronization
 
 extension Watchdog {

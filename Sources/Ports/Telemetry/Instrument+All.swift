@@ -1,5 +1,3 @@
-package import Signals
-
 /// The instruments of the process.
 extension Instrument {
     package static let httpDuration = Instrument(.httpDuration)

@@ -1,5 +1,4 @@
 import Glibc
-package import Signals
 import Synchronization
 
 /// Adds up a metric where it happens. Threads write to different stripes, which are summed when somebody asks.

@@ -1,4 +1,3 @@
-package import Signals
 import Synchronization
 
 /// What waits to be exported. Nobody waits for room: what doesn't fit is counted and dropped.

@@ -1,4 +1,3 @@
-package import Signals
 import Synchronization
 
 /// The latest operations that this node logged for traced requests. The log has no trace ids, so a webhook asks here

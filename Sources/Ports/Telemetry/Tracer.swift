@@ -1,5 +1,4 @@
 import Randomness
-package import Signals
 import Synchronization
 
 /// Chooses which requests are traced, and keeps their spans until they are exported.

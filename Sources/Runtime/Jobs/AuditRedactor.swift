@@ -1,7 +1,7 @@
 package import ControlPlane
 import Cryptography
-import EventDocuments
-package import Feeds
+package import EventHistories
+import Events
 package import Leaderboards
 package import Logging
 package import NodeCalls

@@ -1,5 +1,5 @@
 import ControlPlane
-import Feeds
+import EventHistories
 import Leaderboards
 import NodeCalls
 import ShardModel

@@ -1,4 +1,4 @@
-package import Feeds
+package import EventHistories
 package import Logging
 import ShardModel
 

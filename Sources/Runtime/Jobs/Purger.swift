@@ -1,5 +1,5 @@
 package import ControlPlane
-package import Feeds
+package import EventHistories
 package import Leaderboards
 package import Logging
 package import NodeCalls

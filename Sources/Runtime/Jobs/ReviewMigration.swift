@@ -1,4 +1,4 @@
-package import Feeds
+package import EventHistories
 package import Leaderboards
 package import Logging
 package import NodeCalls

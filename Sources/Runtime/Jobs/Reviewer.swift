@@ -1,6 +1,6 @@
-package import EventDocuments
-package import Feeds
-import JSON
+package import EventHistories
+package import Events
+import Formats
 package import Leaderboards
 package import Logging
 package import NodeCalls

@@ -1,6 +1,6 @@
+import AsyncIO
 import Leaderboards
 package import ShardModel
-import TaskGroups
 
 // Keys are found first, and then each leaderboard is asked for its description, wherever it is.
 extension LeaderboardService where Self: SortedSetService {

@@ -1,4 +1,4 @@
-package import EventDocuments
+package import Events
 package import Leaderboards
 import ShardModel
 

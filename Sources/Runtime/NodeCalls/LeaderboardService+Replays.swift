@@ -1,4 +1,4 @@
-package import Feeds
+package import EventHistories
 import Leaderboards
 package import ShardModel
 

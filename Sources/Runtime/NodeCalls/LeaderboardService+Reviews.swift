@@ -1,6 +1,6 @@
-package import EventDocuments
-package import Feeds
-import HTTPConventions
+package import EventHistories
+package import Events
+import Formats
 package import Leaderboards
 package import ShardModel
 

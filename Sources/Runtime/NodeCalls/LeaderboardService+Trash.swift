@@ -1,7 +1,7 @@
+import AsyncIO
 package import Leaderboards
 import ShardEngine
 package import ShardModel
-import TaskGroups
 
 // An older node doesn't know these calls, and its shards have no trash.
 extension LeaderboardService {

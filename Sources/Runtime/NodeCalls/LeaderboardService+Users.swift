@@ -1,6 +1,6 @@
+import AsyncIO
 import Leaderboards
 package import ShardModel
-import TaskGroups
 
 // What concerns a user in all leaderboards of a project. Every shard has to know, so each is told. All of this can be
 // repeated after an error.

@@ -1,8 +1,8 @@
-internal import CommitLogs
 internal import Leaderboards
-import LogRecords
 import NodeCalls
 internal import ShardEngine
+import ShardModel
+internal import StoragePorts
 
 /// The way of a shard's commands into its log, and the answers that wait for them.
 ///

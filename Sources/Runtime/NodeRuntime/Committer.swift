@@ -1,6 +1,6 @@
-internal import CommitLogs
 internal import Leaderboards
 internal import NIOCore
+internal import StoragePorts
 internal import Synchronization
 
 /// A shard, as its event loop's `Committer` calls it.

@@ -1,10 +1,10 @@
-internal import CommitLogs
+import ClusterTopology
 internal import Leaderboards
 internal import Logging
 import NodeCalls
-import Placement
 internal import ShardEngine
 internal import ShardModel
+internal import StoragePorts
 
 /// Recurring work: closes seasons, deletes what has expired, counts what projects have, takes checkpoints, gives memory
 /// and log space back.

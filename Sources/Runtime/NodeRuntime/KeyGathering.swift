@@ -1,8 +1,8 @@
+import AsyncIO
 package import Leaderboards
-import ShardEngine
 package import NodeCalls
+import ShardEngine
 package import ShardModel
-import TaskGroups
 
 /// Gathers the next keys of a project from all shards. Each shard is asked for about as many as it is likely to
 /// contribute, so a page costs what it shows.

@@ -1,6 +1,6 @@
+internal import ClusterTopology
 internal import Leaderboards
 package import NodeCalls
-internal import Placement
 internal import ShardModel
 
 extension Node {

@@ -1,7 +1,7 @@
+import AsyncIO
 package import Leaderboards
 package import NodeCalls
 package import ShardModel
-import TaskGroups
 
 extension Node: LeaderboardService {
     /// Whether no node of the cluster has an older version.

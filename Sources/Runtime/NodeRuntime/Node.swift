@@ -1,15 +1,14 @@
-package import CheckpointStores
-package import CommitLogs
+internal import AsyncIO
+internal import ClusterTopology
 internal import Leaderboards
 package import Logging
 package import NIOCore
 internal import NIOPosix
 package import NodeCalls
-internal import Placement
 internal import ServiceLifecycle
 internal import ShardEngine
+package import StoragePorts
 internal import Synchronization
-internal import TaskGroups
 
 /// A node: shards on the event loops, which share one log and one checkpoint store.
 ///

@@ -1,11 +1,9 @@
-package import CheckpointStores
-package import CommitLogs
 internal import Leaderboards
-internal import LogRecords
 internal import Logging
 internal import NIOPosix
 import NodeCalls
 internal import ShardModel
+package import StoragePorts
 
 /// Checks a node's data on disk by using it: loads every kept checkpoint completely, replays the log from each, and
 /// compares the results. Changes nothing.

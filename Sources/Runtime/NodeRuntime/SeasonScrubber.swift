@@ -1,7 +1,7 @@
+internal import ClusterTopology
 internal import Leaderboards
 internal import Logging
 import NodeCalls
-internal import Placement
 internal import ShardEngine
 
 /// Scans this node's checkpoints for metadata of removed players in sealed seasons, and has it scrubbed.

@@ -1,6 +1,6 @@
+internal import ClusterTopology
 internal import Leaderboards
 import NodeCalls
-internal import Placement
 internal import ShardEngine
 
 /// Pipelined writes that wait for room in a record. Refusing them would leave holes in their pipelines.

@@ -1,6 +1,6 @@
-internal import CommitLogs
 internal import Leaderboards
-internal import LogRecords
+internal import ShardModel
+internal import StoragePorts
 
 /// Appends records through the event loop's `Committer` while `run` sleeps, which switches threads less often than its
 /// task would. Only a standalone node's log can be called.

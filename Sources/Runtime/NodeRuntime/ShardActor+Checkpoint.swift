@@ -1,13 +1,12 @@
-internal import CheckpointStores
-import ShardEngine
+internal import ClusterTopology
 internal import Leaderboards
-internal import LogRecords
 internal import Logging
 internal import NIOCore
 internal import NIOPosix
 import NodeCalls
-internal import Placement
+import ShardEngine
 internal import ShardModel
+internal import StoragePorts
 
 /// The checkpoints of a shard, and how much has happened since.
 struct CheckpointProgress {

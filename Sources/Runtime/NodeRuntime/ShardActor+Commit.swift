@@ -1,11 +1,11 @@
-internal import CommitLogs
+internal import ClusterTopology
 internal import Leaderboards
-internal import LogRecords
 internal import Logging
 internal import NIOCore
 import NodeCalls
-internal import Placement
 internal import ShardEngine
+internal import ShardModel
+internal import StoragePorts
 internal import Telemetry
 
 extension ShardActor {

@@ -1,6 +1,6 @@
+internal import ClusterTopology
 internal import Leaderboards
 import NodeCalls
-internal import Placement
 internal import ShardEngine
 
 extension ShardActor {

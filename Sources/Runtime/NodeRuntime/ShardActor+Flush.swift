@@ -1,8 +1,8 @@
-internal import CheckpointStores
 internal import Leaderboards
 import NodeCalls
 internal import ShardEngine
 internal import ShardModel
+internal import StoragePorts
 
 extension ShardActor {
     /// Deletes the plain sets of a database, or of all, in one step: other clients see all of them or none.

@@ -1,8 +1,8 @@
+internal import ClusterTopology
 internal import Leaderboards
-import ShardEngine
 internal import NIOCore
 import NodeCalls
-internal import Placement
+import ShardEngine
 internal import ShardModel
 
 // Work whose keys a crossing holds is *parked*. It goes on in the order of its coming, right after the step that frees them.

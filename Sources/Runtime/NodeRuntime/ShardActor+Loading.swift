@@ -1,12 +1,11 @@
-internal import CheckpointStores
-internal import CommitLogs
+internal import ClusterTopology
 internal import Dispatch
 internal import Leaderboards
 internal import Logging
 internal import NIOPosix
 import NodeCalls
-internal import Placement
 internal import ShardEngine
+internal import StoragePorts
 
 extension ShardActor {
     /// Loads pieces into memory. Commands for other leaderboards go on meanwhile. If a piece is being loaded already,

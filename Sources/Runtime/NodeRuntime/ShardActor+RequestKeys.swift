@@ -1,11 +1,11 @@
-internal import CheckpointStores
+internal import ClusterTopology
 internal import Leaderboards
 internal import Logging
 import NodeCalls
-internal import Placement
 internal import ShardEngine
 internal import ShardModel
-internal import Signals
+internal import StoragePorts
+internal import Telemetry
 
 // The disk work for archived request keys.
 extension ShardActor {

@@ -1,15 +1,13 @@
-internal import CheckpointStores
-internal import CommitLogs
+internal import ClusterTopology
 internal import Leaderboards
-internal import LogRecords
 internal import Logging
 internal import NIOCore
 internal import NIOPosix
 import NodeCalls
-internal import Placement
 internal import Randomness
 internal import ShardEngine
 internal import ShardModel
+internal import StoragePorts
 internal import Synchronization
 
 /// A shard at work: it takes commands one at a time, lets the log make them durable, and then answers.

@@ -1,6 +1,6 @@
+import ClusterTopology
 import Leaderboards
 import NodeCalls
-import Placement
 
 /// The state of a `ShardActor`. Only `apply` changes it, so that function lists every legal transition.
 ///

@@ -1,8 +1,8 @@
+import AsyncIO
 package import Leaderboards
 package import NodeCalls
 import NodeRuntime
 package import ShardModel
-import TaskGroups
 
 extension RoutedService: LeaderboardService {
     package func knowsViewers(of key: LeaderboardKey) -> Bool { node.knowsViewers(of: key) }

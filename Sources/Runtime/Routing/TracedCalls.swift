@@ -1,8 +1,7 @@
 package import NodeCalls
 package import NodeRuntime
 import ShardModel
-package import Signals
-import Telemetry
+package import Telemetry
 
 // Traces between nodes. Both calls are text:
 //

@@ -1,6 +1,6 @@
 package import Admission
-package import Feeds
-import HTTPConventions
+package import EventHistories
+import Formats
 import HTTPTypes
 package import HummingbirdCore
 package import Logging

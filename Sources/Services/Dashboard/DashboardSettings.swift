@@ -1,6 +1,6 @@
+package import IdentityProviders
 package import Leaderboards
-package import OpenIDConnect
-package import ScoreImports
+package import StoragePorts
 
 extension DashboardResponder {
     package struct Settings: Sendable {

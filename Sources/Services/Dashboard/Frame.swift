@@ -1,6 +1,6 @@
 import ControlPlane
-import EventDocuments
-import HTTPConventions
+import Events
+import Formats
 import Leaderboards
 import PageParts
 import UseCases

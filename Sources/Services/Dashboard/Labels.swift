@@ -1,11 +1,11 @@
+import AsyncIO
 import ControlPlane
-import EventDocuments
+import Events
 import Leaderboards
 import NodeCalls
 import PageParts
 import ShardModel
 import Synchronization
-import TaskGroups
 import UseCases
 
 /// The names of the players and the definitions of the leaderboards that one page mentions.

@@ -1,6 +1,6 @@
-import Analytics
 import ControlPlane
-import Feeds
+import EventHistories
+import Events
 import Leaderboards
 import PageParts
 import UseCases

@@ -1,5 +1,5 @@
-import Feeds
-import HTTPConventions
+import EventHistories
+import Formats
 import Leaderboards
 import NodeCalls
 import PageParts

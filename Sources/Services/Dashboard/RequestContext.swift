@@ -1,14 +1,14 @@
-import Charges
+import AsyncIO
+import Billing
 import ControlPlane
-import EventDocuments
-import Feeds
-import HTTPConventions
+import EventHistories
+import Events
+import Formats
 import HummingbirdCore
 import Leaderboards
 import NodeCalls
 import PageParts
 import ShardModel
-import TaskGroups
 import UseCases
 
 /// One request of a signed-in user, with access to the services. Pages get it to load data and handle forms.

@@ -1,6 +1,6 @@
 import ControlPlane
-import Feeds
-import HTTPConventions
+import EventHistories
+import Formats
 import HummingbirdCore
 import NodeCalls
 import PageParts

@@ -1,5 +1,5 @@
 import Admission
-import HTTPConventions
+import Formats
 import HTTPTypes
 import HummingbirdCore
 import PageParts

@@ -2,7 +2,6 @@ import Leaderboards
 import NodeCalls
 import ShardEngine
 import ShardModel
-import Signals
 import Telemetry
 
 extension GatewayResponder {

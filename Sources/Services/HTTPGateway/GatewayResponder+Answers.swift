@@ -1,7 +1,6 @@
-import HTTPConventions
+import Formats
 import HTTPTypes
 import Hummingbird
-import JSON
 import Leaderboards
 import NIOCore
 import NIOHTTP1

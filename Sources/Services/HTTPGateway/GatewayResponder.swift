@@ -1,6 +1,5 @@
-import UseCases
 import ControlPlane
-import HTTPConventions
+import Formats
 import HTTPTypes
 import Hummingbird
 import Leaderboards
@@ -9,6 +8,7 @@ import NIOCore
 import NodeCalls
 import Telemetry
 import Tenancy
+import UseCases
 
 /// Reads a request, calls the node and writes the answer.
 ///

@@ -1,10 +1,10 @@
-package import UseCases
-package import Feeds
-package import Gzip
+package import Codecs
+package import EventHistories
 package import HTTPTypes
 package import NIOCore
 package import NIOSSL
 package import NodeCalls
+package import UseCases
 package import Watching
 
 /// How the gateway listens, and its limits. The nodes of a cluster may differ in all of it.

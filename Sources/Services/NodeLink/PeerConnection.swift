@@ -2,7 +2,7 @@ internal import Logging
 internal import NIOCore
 internal import NIOExtras
 import NodeCalls
-internal import RESP
+internal import RedisProtocol
 
 /// Another node's connection to this one. Its calls run concurrently, and are answered as they end.
 ///

@@ -1,11 +1,11 @@
-internal import ConnectionErrors
+internal import AsyncIO
 internal import Logging
 internal import NIOCore
 internal import NIOPosix
 internal import NIOSSL
 import NodeCalls
-internal import RESP
 internal import Randomness
+internal import RedisProtocol
 
 /// The connection to one node, opened when it is needed and again when it is lost.
 ///

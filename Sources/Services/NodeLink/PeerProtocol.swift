@@ -1,6 +1,6 @@
 internal import NIOCore
 import NodeCalls
-internal import RESP
+internal import RedisProtocol
 
 // The protocol of a link, all of it RESP. First, and once:
 //

@@ -1,7 +1,7 @@
+import Codecs
 package import ControlPlane
-import EventDocuments
-import Gzip
-import HTTPConventions
+import Events
+import Formats
 package import Leaderboards
 package import NIOCore
 package import NodeCalls

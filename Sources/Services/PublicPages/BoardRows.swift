@@ -1,4 +1,4 @@
-import EventDocuments
+import Events
 import Leaderboards
 import PageParts
 import ShardModel

@@ -4,7 +4,7 @@ internal import NIOExtras
 internal import NIOPosix
 internal import NIOSSL
 package import NodeCalls
-internal import RESP
+internal import RedisProtocol
 internal import ServiceLifecycle
 internal import Synchronization
 package import Tenancy

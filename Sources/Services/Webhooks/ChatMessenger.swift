@@ -1,6 +1,6 @@
-import EventDocuments
-import Feeds
-import JSON
+import EventHistories
+import Events
+import Formats
 import Leaderboards
 import NodeCalls
 import ShardModel

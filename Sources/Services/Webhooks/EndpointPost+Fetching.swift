@@ -1,6 +1,6 @@
 import ControlPlane
-import EventDocuments
-import Feeds
+import EventHistories
+import Events
 import Jobs
 import Leaderboards
 import NodeCalls

@@ -1,9 +1,9 @@
 import Admission
 import AsyncHTTPClient
-import Feeds
+import EventHistories
+import Formats
 import Foundation
-import HTTPConnections
-import HTTPConventions
+import HTTPServing
 import Leaderboards
 import NIOCore
 import NIOHTTP1

@@ -1,4 +1,4 @@
-import Feeds
+import EventHistories
 import Leaderboards
 
 /// Sends signed messages to endpoints.

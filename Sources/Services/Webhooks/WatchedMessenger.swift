@@ -1,5 +1,4 @@
-import Feeds
-import Signals
+import EventHistories
 import Telemetry
 
 /// Measures attempts, and continues the trace of the request that caused an event.

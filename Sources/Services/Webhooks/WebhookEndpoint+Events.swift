@@ -1,5 +1,5 @@
 import ControlPlane
-import EventDocuments
+import Events
 import ShardModel
 
 extension WebhookEndpoint {

@@ -1,15 +1,15 @@
 package import Admission
 package import ControlPlane
-package import Feeds
-package import HTTPConnections
-import JSON
+package import EventHistories
+import Formats
+package import HTTPServing
 import Jobs
 import Leaderboards
 package import Logging
 package import NodeCalls
 import ServiceLifecycle
-package import Signals
 import Synchronization
+package import Telemetry
 
 /// Sends the events of projects to their endpoints, each at least once and always under the same id.
 ///

@@ -1,9 +1,8 @@
 import ControlPlane
-import HTTPConventions
+import Formats
 import HTTPTypes
 import Hummingbird
 import HummingbirdTesting
-import JSON
 import Logging
 import LoggingSupport
 import NIOCore

@@ -1,14 +1,12 @@
-import CommitLogs
+import ClusterTopology
 import ControlPlane
-import HTTPConventions
-import JSON
+import Formats
 import HTTPTypes
 import Leaderboards
-import LogRecords
 import NodeCalls
-import Placement
 import PortConformance
 import ShardModel
+import StoragePorts
 import Synchronization
 import Testing
 

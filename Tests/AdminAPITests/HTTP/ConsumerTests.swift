@@ -1,9 +1,8 @@
-import CommitLogs
 import ControlPlane
-import HTTPConventions
-import JSON
+import Formats
 import Leaderboards
 import PortConformance
+import StoragePorts
 import Synchronization
 import Testing
 

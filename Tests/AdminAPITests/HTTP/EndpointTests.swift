@@ -1,8 +1,8 @@
-import EventDocuments
-import Feeds
+import EventHistories
+import Events
+import Formats
 import HTTPTypes
 import InMemoryPorts
-import JSON
 import Leaderboards
 import LoggingSupport
 import ShardModel

@@ -1,9 +1,7 @@
-import Feeds
-import HTTPConventions
+import EventHistories
+import Formats
 import InMemoryPorts
-import JSON
 import Leaderboards
-import LogRecords
 import ShardModel
 import Testing
 

@@ -1,13 +1,11 @@
-import CommitLogs
+import ClusterTopology
 import ControlPlane
-import HTTPConventions
-import JSON
+import Formats
 import Leaderboards
-import LogRecords
 import NodeCalls
-import Placement
 import PortConformance
 import ShardModel
+import StoragePorts
 import Synchronization
 import Testing
 

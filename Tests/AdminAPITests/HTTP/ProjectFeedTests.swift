@@ -1,9 +1,8 @@
 import ControlPlane
-import Feeds
+import EventHistories
+import Formats
 import InMemoryPorts
-import JSON
 import Leaderboards
-import LogRecords
 import NodeCalls
 import ShardModel
 import Testing

@@ -1,14 +1,12 @@
-import CommitLogs
+import ClusterTopology
 import ControlPlane
-import HTTPConventions
-import JSON
+import Formats
 import Leaderboards
-import LogRecords
 import LoggingSupport
 import NodeCalls
 import PortConformance
-import Regions
 import ShardModel
+import StoragePorts
 import Synchronization
 import Testing
 

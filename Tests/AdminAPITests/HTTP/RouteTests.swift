@@ -1,7 +1,6 @@
 import ControlPlane
-import HTTPConventions
+import Formats
 import HTTPTypes
-import JSON
 import PortConformance
 import Testing
 

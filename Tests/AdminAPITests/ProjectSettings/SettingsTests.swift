@@ -1,7 +1,6 @@
 import ControlPlane
+import Formats
 import Foundation
-import HTTPConventions
-import JSON
 import Leaderboards
 import SigningSupport
 import Testing

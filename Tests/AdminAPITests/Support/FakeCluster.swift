@@ -1,9 +1,8 @@
-import CommitLogs
+import ClusterTopology
 import Leaderboards
-import LogRecords
 import NodeCalls
-import Placement
 import ShardModel
+import StoragePorts
 import Synchronization
 
 /// A cluster of three nodes and four shards that follows orders at once, as far as a test wants.

@@ -1,8 +1,8 @@
-import CommitLogs
+import ClusterTopology
 import Leaderboards
 import NodeCalls
-import Regions
 import ShardModel
+import StoragePorts
 import Synchronization
 
 /// Two regions, `eu`, which the node is in, and `us`, which it mirrors.

@@ -1,11 +1,9 @@
 import Admission
-import Analytics
 import ControlPlane
-import EventDocuments
-import Feeds
-import HTTPConventions
+import EventHistories
+import Events
+import Formats
 import InMemoryPorts
-import JSON
 import Leaderboards
 import Logging
 import LoggingSupport

@@ -1,6 +1,5 @@
 import ControlPlane
-import HTTPConventions
-import JSON
+import Formats
 import Leaderboards
 import PortConformance
 import Testing

@@ -1,7 +1,6 @@
 import Admission
 import ControlPlane
-import HTTPConventions
-import JSON
+import Formats
 import Leaderboards
 import PortConformance
 import Testing

@@ -1,7 +1,7 @@
-import CheckpointStores
 import Leaderboards
+import LocalStorage
 import PortConformance
-import RocksDBCheckpoints
+import StoragePorts
 import TestSupport
 
 /// A directory for `RocksDBCheckpointStore`, in which tests can change files.

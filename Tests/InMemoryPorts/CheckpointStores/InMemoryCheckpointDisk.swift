@@ -1,5 +1,5 @@
-package import CheckpointStores
 import Leaderboards
+package import StoragePorts
 import Synchronization
 
 /// The content of an `InMemoryCheckpointStore`, which survives closing and crashes, and the source of its failures.

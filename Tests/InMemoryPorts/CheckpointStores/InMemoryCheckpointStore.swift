@@ -1,5 +1,5 @@
-package import CheckpointStores
 package import Leaderboards
+package import StoragePorts
 
 /// A store in memory, for tests and for checking backups.
 ///

@@ -1,6 +1,6 @@
-import CommitLogs
 package import Leaderboards
-internal import LogRecords
+internal import ShardModel
+import StoragePorts
 internal import Synchronization
 
 // For tests: logs that have lost records.

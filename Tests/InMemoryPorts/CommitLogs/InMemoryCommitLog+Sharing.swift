@@ -1,6 +1,6 @@
-package import CommitLogs
 package import Leaderboards
-internal import LogRecords
+internal import ShardModel
+package import StoragePorts
 internal import Synchronization
 
 /// Shared by all "nodes" that have a reference to it.

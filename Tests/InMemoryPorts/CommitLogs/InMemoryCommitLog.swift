@@ -1,6 +1,6 @@
-package import CommitLogs
 package import Leaderboards
-package import LogRecords
+package import ShardModel
+package import StoragePorts
 internal import Synchronization
 
 /// A log in memory, for tests and for checking backups.

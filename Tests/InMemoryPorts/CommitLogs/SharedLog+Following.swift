@@ -1,6 +1,6 @@
-package import CommitLogs
 package import Leaderboards
-internal import LogRecords
+internal import ShardModel
+package import StoragePorts
 
 /// Selective reading for logs in tests, made of their other calls so that their faults apply to it.
 extension SharedLog {

@@ -1,5 +1,5 @@
-package import Analytics
-package import Feeds
+package import EventHistories
+package import Events
 package import Leaderboards
 import ShardModel
 

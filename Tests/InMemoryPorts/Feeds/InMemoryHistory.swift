@@ -1,8 +1,6 @@
-package import Analytics
-package import EventDocuments
-package import Feeds
+package import EventHistories
+package import Events
 package import Leaderboards
-internal import LogRecords
 package import ShardModel
 internal import Synchronization
 

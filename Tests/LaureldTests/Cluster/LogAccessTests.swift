@@ -1,8 +1,8 @@
 import Foundation
 import JetStreamSupport
-import NATSClient
-import Testing
+import NATS
 import TestSupport
+import Testing
 
 extension RealClusters {
     /// Nodes whose log's servers ask who they are.

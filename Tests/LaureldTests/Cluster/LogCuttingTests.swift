@@ -1,8 +1,8 @@
 import Foundation
 import JetStreamSupport
-import NATSClient
-import Testing
+import NATS
 import TestSupport
+import Testing
 
 extension RealClusters {
     /// Real nodes on a real log that is much smaller than what they write.

@@ -1,6 +1,6 @@
 import Foundation
 import JetStreamSupport
-import NATSClient
+import NATS
 import PostgresSupport
 import Randomness
 import TestSupport

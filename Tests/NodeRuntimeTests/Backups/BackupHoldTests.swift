@@ -1,10 +1,10 @@
-import BackupFiles
-import CommitLogs
+import BackupStorage
 import InMemoryPorts
 import Leaderboards
 import NodeCalls
 import NodeRuntime
 import ShardModel
+import StoragePorts
 import TestSupport
 import Testing
 

@@ -1,12 +1,10 @@
-import BackupFiles
-import CheckpointStores
-import CommitLogs
+import BackupStorage
 import InMemoryPorts
 import Leaderboards
-import LogRecords
 import NodeCalls
 import NodeRuntime
 import ShardModel
+import StoragePorts
 import Synchronization
 import TestSupport
 import Testing

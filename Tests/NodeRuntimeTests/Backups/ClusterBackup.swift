@@ -1,10 +1,9 @@
-import BackupFiles
-import CheckpointStores
-import CommitLogs
+import BackupStorage
+import ClusterTopology
 import Leaderboards
 import NodeRuntime
-import Placement
 import ShardModel
+import StoragePorts
 import Synchronization
 
 extension ClusterPlace {

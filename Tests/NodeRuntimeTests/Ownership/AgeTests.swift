@@ -1,8 +1,8 @@
-import CommitLogs
+import ClusterTopology
 import Leaderboards
 import NodeCalls
-import Placement
 import ShardModel
+import StoragePorts
 import Testing
 
 @testable import NodeRuntime

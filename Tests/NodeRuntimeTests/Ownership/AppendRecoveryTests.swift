@@ -1,6 +1,6 @@
-import NodeCalls
-import CommitLogs
 import Leaderboards
+import NodeCalls
+import StoragePorts
 import Testing
 
 @testable import NodeRuntime

@@ -1,12 +1,10 @@
-import CheckpointStores
-import CommitLogs
+import ClusterTopology
 import InMemoryPorts
 import Leaderboards
-import LogRecords
 import NodeCalls
 import NodeRuntime
-import Placement
 import ShardModel
+import StoragePorts
 import Synchronization
 import Testing
 

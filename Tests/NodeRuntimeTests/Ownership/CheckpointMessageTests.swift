@@ -1,8 +1,7 @@
+import ClusterTopology
 import Leaderboards
-import LogRecords
 import NodeCalls
 import NodeRuntime
-import Placement
 import ShardEngine
 import ShardModel
 import Testing

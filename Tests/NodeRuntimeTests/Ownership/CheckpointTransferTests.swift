@@ -1,11 +1,10 @@
-import CheckpointStores
-import CommitLogs
 import InMemoryPorts
 import Leaderboards
 import NodeCalls
 import NodeRuntime
 import ShardEngine
 import ShardModel
+import StoragePorts
 import Testing
 
 /// Copies checkpoints from one store to another, without a network.

@@ -1,11 +1,10 @@
-import CommitLogs
 import InMemoryPorts
 import Leaderboards
-import LogRecords
 import Logging
 import LoggingSupport
 import NodeCalls
 import ShardModel
+import StoragePorts
 import Synchronization
 import TestSupport
 import Testing

@@ -1,9 +1,8 @@
-import CommitLogs
+import ClusterTopology
 import Leaderboards
-import LogRecords
 import NodeCalls
-import Placement
 import ShardModel
+import StoragePorts
 import Synchronization
 import Testing
 

@@ -1,10 +1,9 @@
-import CommitLogs
-import ShardEngine
+import ClusterTopology
 import Leaderboards
-import LogRecords
 import NodeCalls
-import Placement
+import ShardEngine
 import ShardModel
+import StoragePorts
 import Testing
 
 @testable import NodeRuntime

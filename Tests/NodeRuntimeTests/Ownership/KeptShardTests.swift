@@ -1,4 +1,4 @@
-import Placement
+import ClusterTopology
 import Testing
 
 @testable import NodeRuntime

@@ -1,6 +1,6 @@
+import ClusterTopology
 import Leaderboards
 import NodeCalls
-import Placement
 import Testing
 
 @testable import NodeRuntime

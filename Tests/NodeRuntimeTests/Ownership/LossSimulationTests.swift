@@ -1,10 +1,10 @@
-import InMemoryPorts
-import NodeCalls
-import CommitLogs
+import ClusterTopology
 import Foundation
+import InMemoryPorts
 import Leaderboards
-import Placement
+import NodeCalls
 import ShardModel
+import StoragePorts
 import TestSupport
 import Testing
 

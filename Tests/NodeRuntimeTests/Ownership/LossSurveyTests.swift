@@ -1,9 +1,8 @@
-import NodeCalls
-import CommitLogs
+import ClusterTopology
 import Leaderboards
-import LogRecords
-import Placement
+import NodeCalls
 import ShardModel
+import StoragePorts
 import Testing
 
 @testable import NodeRuntime

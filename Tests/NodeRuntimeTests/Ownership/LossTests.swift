@@ -1,13 +1,11 @@
+import ClusterTopology
+import EventHistories
+import Events
 import InMemoryPorts
-import LogRecords
-import NodeCalls
-import CheckpointStores
-import CommitLogs
-import EventDocuments
-import Feeds
 import Leaderboards
-import Placement
+import NodeCalls
 import ShardModel
+import StoragePorts
 import Testing
 
 @testable import NodeRuntime

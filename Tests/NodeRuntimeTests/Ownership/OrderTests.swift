@@ -1,10 +1,9 @@
+import ClusterTopology
 import InMemoryPorts
-import NodeCalls
-import LogRecords
-import CommitLogs
 import Leaderboards
-import Placement
+import NodeCalls
 import ShardModel
+import StoragePorts
 import Testing
 
 @testable import NodeRuntime

@@ -1,11 +1,10 @@
-import CommitLogs
+import ClusterTopology
 import Histories
 import InMemoryPorts
 import Leaderboards
-import LogRecords
 import NodeCalls
-import Placement
 import ShardModel
+import StoragePorts
 import Synchronization
 import Testing
 

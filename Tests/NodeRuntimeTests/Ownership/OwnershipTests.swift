@@ -1,11 +1,10 @@
-import CommitLogs
+import ClusterTopology
 import InMemoryPorts
 import Leaderboards
-import LogRecords
 import NodeCalls
 import NodeRuntime
-import Placement
 import ShardModel
+import StoragePorts
 import Testing
 
 @Suite("Ownership", .timeLimit(.minutes(20)))

@@ -1,10 +1,10 @@
-import CommitLogs
+import ClusterTopology
 import Leaderboards
 import Logging
 import LoggingSupport
 import NodeCalls
-import Placement
 import ShardModel
+import StoragePorts
 import Synchronization
 import Testing
 

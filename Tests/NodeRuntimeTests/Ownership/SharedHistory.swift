@@ -1,8 +1,8 @@
+import ClusterTopology
 import Histories
-import ShardEngine
 import Leaderboards
 import NodeCalls
-import Placement
+import ShardEngine
 import ShardModel
 import Synchronization
 import TestSupport

@@ -1,9 +1,9 @@
-import CommitLogs
+import ClusterTopology
 import InMemoryPorts
 import Leaderboards
 import NodeCalls
 import NodeRuntime
-import Placement
+import StoragePorts
 import Testing
 
 @Suite("A silent log", .timeLimit(.minutes(20)))

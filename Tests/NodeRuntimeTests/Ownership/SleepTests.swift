@@ -1,8 +1,8 @@
+import ClusterTopology
 import Glibc
 import Leaderboards
 import NodeCalls
 import NodeRuntime
-import Placement
 import ShardModel
 import Synchronization
 import Testing

@@ -1,10 +1,9 @@
-import CheckpointStores
-import CommitLogs
+import ClusterTopology
 import InMemoryPorts
 import Leaderboards
 import NodeCalls
-import Placement
 import ShardEngine
+import StoragePorts
 import Synchronization
 import TestSupport
 import Testing

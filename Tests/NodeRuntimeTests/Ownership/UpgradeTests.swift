@@ -1,14 +1,13 @@
-import CommitLogs
+import ClusterTopology
 import Histories
 import InMemoryPorts
 import Leaderboards
-import LogRecords
 import Logging
 import LoggingSupport
 import NodeCalls
 import NodeRuntime
-import Placement
 import ShardModel
+import StoragePorts
 import Synchronization
 import Testing
 

@@ -1,8 +1,8 @@
+import ClusterTopology
 import Leaderboards
 import NIOPosix
 import NodeCalls
 import NodeLink
-import Regions
 import ServiceLifecycle
 import ShardModel
 import Synchronization

@@ -1,16 +1,12 @@
-import CheckpointStores
-import CommitLogs
+import ClusterTopology
 import InMemoryPorts
 import Leaderboards
-import LogRecords
 import NodeCalls
 import NodeRuntime
-import Placement
-import RegionalServices
-import Regions
 import Routing
 import ShardEngine
 import ShardModel
+import StoragePorts
 import Synchronization
 import Testing
 

@@ -1,8 +1,7 @@
+import ClusterTopology
 import Leaderboards
 import NodeCalls
 import NodeRuntime
-import RegionalServices
-import Regions
 import Routing
 import ShardModel
 import Testing

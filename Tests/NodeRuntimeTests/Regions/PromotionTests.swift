@@ -1,9 +1,8 @@
-import CommitLogs
 import Leaderboards
-import LogRecords
 import NodeCalls
-import RegionalServices
+import Routing
 import ShardModel
+import StoragePorts
 import Synchronization
 import Testing
 

@@ -1,14 +1,13 @@
+import ClusterTopology
 import Leaderboards
 import Logging
 import NodeCalls
-import Regions
+import Routing
 import ShardModel
 import Synchronization
 import Testing
 
 @testable import NodeRuntime
-import RegionalServices
-import Routing
 
 @Suite("Regions", .timeLimit(.minutes(20)))
 struct RegionTests {

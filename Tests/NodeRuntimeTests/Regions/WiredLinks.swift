@@ -1,5 +1,5 @@
 import NodeCalls
-import RegionalServices
+import Routing
 import Synchronization
 
 /// The way to other regions' gateways, within the process. Those of a region are asked in turn.

@@ -1,9 +1,9 @@
+import ClusterTopology
 import Leaderboards
-import LogRecords
 import NodeCalls
 import NodeRuntime
-import Placement
 import ShardEngine
+import ShardModel
 
 extension ExampleMessage {
     /// What operators ask nodes for.

@@ -1,12 +1,12 @@
-import ConnectionErrors
+import AsyncIO
 import Foundation
 import Logging
 import NIOCore
 import NIOPosix
 import NodeCalls
 import ServiceLifecycle
+import Sockets
 import Synchronization
-import TLSCertificates
 import TestSupport
 import Testing
 

@@ -1,7 +1,8 @@
+import ClusterTopology
 import Leaderboards
 import NIOPosix
 import NodeCalls
-import Placement
+import Routing
 import ServiceLifecycle
 import ShardModel
 import Synchronization
@@ -9,7 +10,6 @@ import Testing
 
 @testable import NodeLink
 @testable import NodeRuntime
-import Routing
 
 extension OverSockets {
     /// More is asked than is taken.

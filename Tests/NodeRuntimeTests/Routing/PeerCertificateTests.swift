@@ -3,7 +3,7 @@ import NIOPosix
 import NodeCalls
 import NodeLink
 import ServiceLifecycle
-import TLSCertificates
+import Sockets
 import TestSupport
 import Testing
 

@@ -1,6 +1,6 @@
+import ClusterTopology
 import Leaderboards
 import NodeRuntime
-import Placement
 import ShardModel
 import Testing
 

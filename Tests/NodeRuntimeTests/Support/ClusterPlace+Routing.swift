@@ -1,5 +1,5 @@
+import ClusterTopology
 import NodeRuntime
-import Placement
 import Routing
 
 extension ClusterPlace {

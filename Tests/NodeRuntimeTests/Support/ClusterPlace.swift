@@ -1,15 +1,13 @@
-import CheckpointStores
-import CommitLogs
+import ClusterTopology
 import InMemoryPorts
 import Leaderboards
-import LogRecords
 import Logging
 import NIOPosix
 import NodeCalls
 import NodeRuntime
-import Placement
 import ServiceLifecycle
 import ShardModel
+import StoragePorts
 import Synchronization
 
 /// Several nodes in one process, on one log, hearing of each other from the test. Time is the test's.

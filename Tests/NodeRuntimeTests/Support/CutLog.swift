@@ -1,8 +1,7 @@
-import CommitLogs
 import InMemoryPorts
 import Leaderboards
-import LogRecords
 import ShardModel
+import StoragePorts
 import Synchronization
 
 /// One node's way to a log that others reach, too. It can be cut: appends then wait as those do whose outcome is not known, and

@@ -1,7 +1,7 @@
-import CheckpointStores
 import Dispatch
 import InMemoryPorts
 import Leaderboards
+import StoragePorts
 import Synchronization
 import TestSupport
 

@@ -1,5 +1,3 @@
-import CheckpointStores
-import CommitLogs
 import InMemoryPorts
 import Leaderboards
 import Logging
@@ -8,6 +6,7 @@ import NodeCalls
 import NodeRuntime
 import ServiceLifecycle
 import ShardModel
+import StoragePorts
 import Synchronization
 
 /// What a node leaves behind when it ends, and what surrounds it while it runs.

@@ -1,8 +1,7 @@
-import CommitLogs
 import InMemoryPorts
 import Leaderboards
-import LogRecords
 import ShardModel
+import StoragePorts
 import Synchronization
 import TestSupport
 

@@ -1,7 +1,7 @@
+import ClusterTopology
 import Leaderboards
 import NodeCalls
 import NodeRuntime
-import Placement
 import Routing
 import Synchronization
 

@@ -1,5 +1,5 @@
+import ClusterTopology
 import Leaderboards
-import Placement
 import TestSupport
 
 /// Three nodes, one shard and a log that accepts an append only if it names the last record. Faults come from one seed:

@@ -1,5 +1,5 @@
+import ClusterTopology
 import Foundation
-import Placement
 import Testing
 
 /// Runs 60 seeds, or as many as `LAUREL_SEEDS` says.

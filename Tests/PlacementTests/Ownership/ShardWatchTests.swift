@@ -1,5 +1,5 @@
+import ClusterTopology
 import Leaderboards
-import Placement
 import Testing
 
 @Suite("The next owner of a shard")

@@ -1,4 +1,4 @@
-package import Charges
+package import Billing
 import Leaderboards
 
 package enum ExampleCharges {

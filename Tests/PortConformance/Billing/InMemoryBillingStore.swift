@@ -1,4 +1,4 @@
-package import Charges
+package import Billing
 package import ControlPlane
 package import Leaderboards
 import Synchronization

@@ -1,5 +1,5 @@
-internal import CheckpointStores
 import Leaderboards
+internal import StoragePorts
 
 extension CheckpointStoreConformance {
     static let faultChecks: [Check] = [

@@ -1,6 +1,6 @@
-internal import CheckpointStores
 import Leaderboards
 import Randomness
+internal import StoragePorts
 
 extension CheckpointStoreConformance {
     static let modelChecks: [Check] = [UInt64(1), 2, 3].map { seed in

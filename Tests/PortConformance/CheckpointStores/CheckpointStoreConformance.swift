@@ -1,6 +1,6 @@
-package import CheckpointStores
 package import InMemoryPorts
 import Randomness
+package import StoragePorts
 
 /// The checks that every `CheckpointStore` must pass, whatever keeps its bytes.
 ///

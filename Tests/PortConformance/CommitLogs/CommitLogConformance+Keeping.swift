@@ -1,7 +1,7 @@
-internal import CommitLogs
 internal import Leaderboards
-internal import LogRecords
 internal import Randomness
+internal import ShardModel
+internal import StoragePorts
 
 extension CommitLogConformance {
     static let keeping = [

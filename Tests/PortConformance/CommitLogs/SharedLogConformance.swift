@@ -1,6 +1,6 @@
-package import CommitLogs
 internal import Leaderboards
-internal import LogRecords
+internal import ShardModel
+package import StoragePorts
 
 /// The promises of `SharedLog`, as checks that any implementation can be run against. Those of `CommitLog` are
 /// `CommitLogConformance`'s.

@@ -1,7 +1,6 @@
-import Analytics
-import Feeds
+import EventHistories
+import Events
 import Leaderboards
-import LogRecords
 import ShardModel
 
 extension HistoryConformance {

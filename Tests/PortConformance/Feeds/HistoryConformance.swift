@@ -1,8 +1,6 @@
-import Analytics
-import EventDocuments
-package import Feeds
+package import EventHistories
+import Events
 import Leaderboards
-import LogRecords
 import ShardModel
 
 /// The checks that every history must pass, whatever keeps its rows. Each runs on an empty one.

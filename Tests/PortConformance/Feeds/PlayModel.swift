@@ -1,7 +1,6 @@
-import Analytics
-package import Feeds
+package import EventHistories
+import Events
 import Leaderboards
-import LogRecords
 import Randomness
 import ShardModel
 

@@ -1,9 +1,9 @@
 import AccessSupport
-import ShardEngine
 import ControlPlane
 import Leaderboards
 import Logging
-import RESP
+import RedisProtocol
+import ShardEngine
 import ShardModel
 import Tenancy
 import Testing

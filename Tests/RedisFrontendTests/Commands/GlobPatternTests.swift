@@ -1,4 +1,4 @@
-import RESP
+import RedisProtocol
 import TestSupport
 import Testing
 

@@ -1,5 +1,5 @@
 import NIOCore
-import RESP
+import RedisProtocol
 import ShardEngine
 import ShardModel
 import Testing

@@ -1,6 +1,6 @@
 import Leaderboards
 import NodeCalls
-import RESP
+import RedisProtocol
 import ShardModel
 import Testing
 

@@ -1,7 +1,7 @@
 import Leaderboards
 import NIOCore
 import NodeCalls
-import RESP
+import RedisProtocol
 import ShardEngine
 import ShardModel
 import Synchronization

@@ -1,6 +1,6 @@
 import AccessSupport
+import AsyncIO
 import ControlPlane
-import DirectSockets
 import Logging
 import NIOCore
 import NIOEmbedded

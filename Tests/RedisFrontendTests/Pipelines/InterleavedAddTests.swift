@@ -1,7 +1,7 @@
 import ControlPlane
 import Leaderboards
 import NodeCalls
-import RESP
+import RedisProtocol
 import ShardEngine
 import ShardModel
 import TestSupport

@@ -5,8 +5,8 @@ import TestSupport
 import Testing
 
 @testable import NodeRuntime
-@testable import RESP
 @testable import RedisFrontend
+@testable import RedisProtocol
 
 /// Every direct command can also run through the full parser, with the same replies and effects.
 @Suite("Direct commands compared with the full parser")

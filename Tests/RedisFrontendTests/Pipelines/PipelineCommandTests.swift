@@ -1,8 +1,8 @@
 import NIOCore
 import Testing
 
-@testable import RESP
 @testable import RedisFrontend
+@testable import RedisProtocol
 
 /// Which commands are direct, and how they are parsed.
 @Suite("Direct commands")

@@ -3,8 +3,8 @@ import NodeCalls
 import ShardEngine
 import Testing
 
-@testable import RESP
 @testable import RedisFrontend
+@testable import RedisProtocol
 
 /// A shard that runs its commands in one of the two ways.
 final class TwinShard {

@@ -1,7 +1,7 @@
 import ControlPlane
 import Leaderboards
 import NIOCore
-import RESP
+import RedisProtocol
 import ShardEngine
 import ShardModel
 import TestSupport

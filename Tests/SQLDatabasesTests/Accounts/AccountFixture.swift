@@ -1,8 +1,7 @@
-import Argon2Passwords
+import ControlDatabase
 import ControlPlane
-import HTTPConventions
+import Formats
 import Leaderboards
-import Mailing
 import SQLDatabases
 import Synchronization
 import Testing

@@ -3,7 +3,7 @@ import Dispatch
 import Leaderboards
 import Testing
 
-@testable import Argon2Passwords
+@testable import ControlDatabase
 @testable import UseCases
 
 @Suite(.timeLimit(.minutes(20)))

@@ -1,6 +1,5 @@
 import ControlPlane
 import Leaderboards
-import Mailing
 import Synchronization
 import Testing
 

@@ -1,6 +1,6 @@
 import Leaderboards
-import LogRecords
 import ShardEngine
+import ShardModel
 import TestSupport
 import Testing
 

@@ -1,5 +1,4 @@
 import Leaderboards
-import LogRecords
 import ShardEngine
 import ShardModel
 import Testing

@@ -1,5 +1,4 @@
 import Leaderboards
-import LogRecords
 import RankTrees
 import ShardEngine
 import ShardModel

@@ -1,4 +1,3 @@
-internal import Signals
 internal import Telemetry
 
 extension SQLDatabase {

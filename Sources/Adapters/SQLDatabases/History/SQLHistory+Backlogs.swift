@@ -1,5 +1,5 @@
 internal import Cryptography
-package import Feeds
+package import EventHistories
 package import Leaderboards
 internal import ShardModel
 

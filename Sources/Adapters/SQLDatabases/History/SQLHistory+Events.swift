@@ -1,5 +1,5 @@
-package import EventDocuments
-package import Feeds
+package import EventHistories
+package import Events
 internal import Leaderboards
 internal import ShardModel
 

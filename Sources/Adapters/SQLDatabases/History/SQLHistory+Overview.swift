@@ -1,4 +1,4 @@
-package import Feeds
+package import EventHistories
 internal import Leaderboards
 
 // What has changed for webhooks. If nothing has, that takes one statement, however many projects there are.

@@ -1,4 +1,4 @@
-package import Feeds
+package import EventHistories
 
 extension SQLHistory: PublicationStore {
     package func unpublished() async throws(FeedError) -> [String: OutletPlace] {

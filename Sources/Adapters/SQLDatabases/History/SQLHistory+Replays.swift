@@ -1,6 +1,6 @@
 import Cryptography
-import EventDocuments
-package import Feeds
+package import EventHistories
+import Events
 package import Leaderboards
 import ShardModel
 

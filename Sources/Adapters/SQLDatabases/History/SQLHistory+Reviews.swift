@@ -1,5 +1,5 @@
-import EventDocuments
-package import Feeds
+package import EventHistories
+import Events
 package import Leaderboards
 package import ShardModel
 

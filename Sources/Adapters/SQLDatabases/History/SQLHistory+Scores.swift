@@ -1,5 +1,5 @@
-package import EventDocuments
-package import Feeds
+package import EventHistories
+package import Events
 package import Leaderboards
 internal import ShardModel
 

@@ -1,4 +1,4 @@
-package import Feeds
+package import EventHistories
 private import Synchronization
 
 /// Coordinates the users of one history within a process.

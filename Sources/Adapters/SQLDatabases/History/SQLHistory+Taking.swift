@@ -1,9 +1,7 @@
-package import Analytics
 internal import Cryptography
-internal import EventDocuments
-package import Feeds
+package import EventHistories
+package import Events
 package import Leaderboards
-internal import LogRecords
 package import ShardModel
 
 extension SQLHistory {

@@ -1,4 +1,4 @@
-internal import Analytics
+internal import Events
 internal import Leaderboards
 internal import ShardModel
 

@@ -1,4 +1,4 @@
-internal import Feeds
+internal import EventHistories
 internal import Leaderboards
 private import Synchronization
 

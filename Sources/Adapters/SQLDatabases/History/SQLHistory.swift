@@ -1,8 +1,7 @@
 internal import ControlPlane
 internal import Cryptography
-package import Feeds
+package import EventHistories
 package import Leaderboards
-internal import LogRecords
 package import ShardModel
 internal import Synchronization
 

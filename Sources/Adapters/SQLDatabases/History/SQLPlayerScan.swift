@@ -1,5 +1,5 @@
-internal import EventDocuments
-internal import Feeds
+internal import EventHistories
+internal import Events
 internal import Leaderboards
 
 /// Reads the events of many players, volume by volume: first their rows, then each block that has one of them, once.

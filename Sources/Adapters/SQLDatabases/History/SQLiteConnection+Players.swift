@@ -1,5 +1,5 @@
-internal import Analytics
 internal import CSQLite
+internal import Events
 
 // Nearly every score reads a row of `history_players`. SQLite has no round trips to save, so each player is one step of a
 // statement, without strings or arrays.

@@ -1,5 +1,5 @@
+package import ControlPlane
 package import Leaderboards
-package import Mailing
 
 extension SQLControlStore: MailQueue {
     package func addMail(_ mail: QueuedMail, waitingMax: Int) async throws -> Bool {

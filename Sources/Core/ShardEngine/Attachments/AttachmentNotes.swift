@@ -1,5 +1,4 @@
 import Leaderboards
-import LogRecords
 import ShardModel
 
 /// The keys of notes about attachments (docs/decisions/0070):

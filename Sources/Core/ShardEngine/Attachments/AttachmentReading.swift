@@ -1,5 +1,4 @@
 package import Leaderboards
-import LogRecords
 package import ShardModel
 
 extension Shard {

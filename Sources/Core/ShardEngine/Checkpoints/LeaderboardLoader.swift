@@ -1,5 +1,4 @@
 internal import Leaderboards
-package import LogRecords
 package import RankTrees
 package import ShardModel
 

@@ -1,5 +1,4 @@
 package import Leaderboards
-package import LogRecords
 import RankTrees
 package import ShardModel
 

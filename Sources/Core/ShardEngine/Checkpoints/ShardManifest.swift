@@ -1,5 +1,4 @@
 package import Leaderboards
-package import LogRecords
 package import ShardModel
 
 // A shard at a position of its log:

@@ -1,5 +1,4 @@
-package import LogRecords
-import ShardModel
+package import ShardModel
 
 extension EventDecoder {
     /// Whether a record only changes plain sets and values, so that decoding it would find nothing for the history. Many times

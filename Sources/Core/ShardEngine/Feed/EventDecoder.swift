@@ -1,5 +1,4 @@
 package import Leaderboards
-package import LogRecords
 package import ShardModel
 
 /// Makes the events of a record.

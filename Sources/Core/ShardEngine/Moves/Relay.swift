@@ -1,5 +1,4 @@
 internal import Leaderboards
-internal import LogRecords
 package import ShardModel
 
 /// Operations that a parent has logged since the checkpoint from which it filled a child. The child applies them as a

@@ -1,5 +1,4 @@
 internal import Leaderboards
-internal import LogRecords
 package import ShardModel
 
 /// Why a parent's operations can't be relayed.

@@ -1,6 +1,5 @@
 package import Leaderboards
-package import LogRecords
-import ShardModel
+package import ShardModel
 
 // The payload of a data record, little-endian:
 //

@@ -1,5 +1,4 @@
 import Leaderboards
-import LogRecords
 import ShardModel
 
 /// Identifies a player or a score without storing the ID: the first 8 bytes of its SHA-256.

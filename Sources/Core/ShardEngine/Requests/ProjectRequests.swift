@@ -1,5 +1,4 @@
 internal import Leaderboards
-internal import LogRecords
 import ShardModel
 
 /// One project's archived request keys in a shard: a queue of sealed pages, their indexes, and the open page.

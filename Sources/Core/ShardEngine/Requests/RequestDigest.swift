@@ -1,4 +1,3 @@
-internal import LogRecords
 import ShardModel
 
 /// A request key as the archive stores it.

@@ -1,5 +1,4 @@
 internal import Leaderboards
-internal import LogRecords
 import ShardModel
 
 /// The reads that a shard needs to tell whether it knows some request keys.

@@ -1,5 +1,4 @@
 internal import Leaderboards
-internal import LogRecords
 import ShardModel
 
 /// Outcomes of one project's keyed submissions, in arrival order. A page doesn't depend on leaderboard numbers or

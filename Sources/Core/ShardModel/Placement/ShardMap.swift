@@ -1,5 +1,4 @@
 package import Leaderboards
-import LogRecords
 
 /// Maps leaderboards to shards by a hash of their key. This must never change, because stored data depends on it.
 package enum ShardMap {

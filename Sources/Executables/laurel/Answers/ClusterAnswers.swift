@@ -1,6 +1,6 @@
 // Nodes, shards and logs, as the admin API describes them. Numbers of nodes are text, since they need 64 bits.
 
-import JSON
+import Formats
 
 struct ClusterStatus: Decodable, Sendable {
     var cluster: String

@@ -1,4 +1,4 @@
-import JSON
+import Formats
 
 /// A page of events. `next` is always there, to be asked with later.
 struct EventPage: Decodable, Sendable {

@@ -1,6 +1,6 @@
 // Regions, as the admin API describes them.
 
-import JSON
+import Formats
 
 struct RegionsStatus: Decodable, Sendable {
     /// The region of the node.

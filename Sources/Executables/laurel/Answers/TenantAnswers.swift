@@ -1,6 +1,6 @@
 // Tenants and what belongs to them, as the admin API describes them.
 
-import JSON
+import Formats
 
 struct ProjectLimits: Decodable, Sendable {
     var plan: String

@@ -1,5 +1,5 @@
 import ArgumentParser
-import JSON
+import Formats
 
 /// The arguments of commands about one leaderboard, which print what the HTTP API answers.
 struct BoardOptions: ParsableArguments {

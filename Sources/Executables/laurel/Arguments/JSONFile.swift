@@ -1,6 +1,6 @@
+import Formats
 import Foundation
 import HostProcess
-import JSON
 
 /// Documents that people have written.
 enum JSONFile {

@@ -1,5 +1,5 @@
 import ArgumentParser
-import JSON
+import Formats
 
 /// Options of commands that may move shards.
 struct OrderOptions: ParsableArguments {

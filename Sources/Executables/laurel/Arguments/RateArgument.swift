@@ -1,5 +1,5 @@
 import ArgumentParser
-import JSON
+import Formats
 
 /// A rate as people type it: `100/s`, `50/10s:200`, `1000/m`; or `none`.
 struct RateArgument: ExpressibleByArgument {

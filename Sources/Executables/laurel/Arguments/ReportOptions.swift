@@ -1,6 +1,6 @@
 import ArgumentParser
+import Formats
 import Foundation
-import JSON
 
 /// The days of a report.
 struct DayOptions: ParsableArguments {

@@ -1,6 +1,6 @@
 import ArgumentParser
 import BackupArchives
-import BackupFiles
+import BackupStorage
 import Foundation
 import Leaderboards
 

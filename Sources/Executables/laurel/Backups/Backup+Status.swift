@@ -1,5 +1,5 @@
 import ArgumentParser
-import JSON
+import Formats
 
 extension Backup {
     struct Status: AsyncParsableCommand {

@@ -1,8 +1,8 @@
 import ArgumentParser
-import HostProcess
 import BackupArchives
-import BackupFiles
+import BackupStorage
 import Foundation
+import HostProcess
 import Leaderboards
 import NodeCalls
 import NodeRuntime

@@ -1,4 +1,4 @@
-import BackupFiles
+import BackupStorage
 import Foundation
 
 /// Runs `body` with a private temporary directory for a download of an archive, which is decrypted there.

@@ -1,5 +1,5 @@
 import Cryptography
-import JSON
+import Formats
 import Leaderboards
 import NodeRuntime
 

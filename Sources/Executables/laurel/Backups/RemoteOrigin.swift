@@ -1,5 +1,5 @@
 import AsyncHTTPClient
-import BackupFiles
+import BackupStorage
 import Foundation
 import Leaderboards
 import NIOCore

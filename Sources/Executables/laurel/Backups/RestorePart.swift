@@ -1,8 +1,8 @@
 import ArgumentParser
 import BackupArchives
-import BackupFiles
+import BackupStorage
+import Formats
 import Foundation
-import JSON
 import Leaderboards
 import NodeCalls
 import NodeRuntime

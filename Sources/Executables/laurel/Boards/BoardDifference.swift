@@ -1,4 +1,4 @@
-import JSON
+import Formats
 
 /// What has to change so that one definition becomes another.
 struct BoardDifference {

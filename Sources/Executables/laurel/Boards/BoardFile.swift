@@ -1,4 +1,4 @@
-import JSON
+import Formats
 import ShardModel
 
 /// The definitions of leaderboards, as they lie in a game's repository.

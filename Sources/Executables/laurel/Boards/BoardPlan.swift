@@ -1,4 +1,4 @@
-import JSON
+import Formats
 import ShardModel
 
 /// What `laurel boards apply` does.

@@ -1,5 +1,5 @@
+import Importers
 import Leaderboards
-import ScoreFiles
 
 extension AdminClient {
     func describe(_ id: String) async throws -> DescribedBoard {

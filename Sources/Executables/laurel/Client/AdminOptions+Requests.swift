@@ -1,4 +1,4 @@
-import JSON
+import Formats
 
 // Most commands send one request and print its response.
 extension AdminOptions {

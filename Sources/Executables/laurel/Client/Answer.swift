@@ -1,5 +1,5 @@
+import Formats
 import Foundation
-import JSON
 
 /// A part of a response of the admin API: what this command knows of it, and the whole document as it was received.
 ///

@@ -1,4 +1,4 @@
-package import JSON
+package import Formats
 
 // These helpers sort members by name, so comparisons don't depend on the order in a response or file.
 extension JSONValue {

@@ -1,5 +1,5 @@
 import ArgumentParser
-import JSON
+import Formats
 
 struct Audit: AsyncParsableCommand {
     static let configuration = CommandConfiguration(abstract: "Who changed what.", subcommands: [List.self])

@@ -1,6 +1,6 @@
 import ArgumentParser
+import Formats
 import Foundation
-import JSON
 
 struct Feed: AsyncParsableCommand {
     static let configuration = CommandConfiguration(

@@ -1,5 +1,5 @@
 import ArgumentParser
-import JSON
+import Formats
 
 /// `laurel members token`: the tokens with which members use the admin API.
 struct MemberTokens: AsyncParsableCommand {

@@ -1,5 +1,5 @@
 import ArgumentParser
-import JSON
+import Formats
 
 /// The accounts with which members sign in to the dashboard.
 extension Members {

@@ -1,5 +1,5 @@
 import ArgumentParser
-import JSON
+import Formats
 
 struct OwnToken: ParsableCommand {
     static let configuration = CommandConfiguration(

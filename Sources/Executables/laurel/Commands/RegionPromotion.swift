@@ -1,5 +1,5 @@
 import ArgumentParser
-import JSON
+import Formats
 
 extension Regions {
     /// The node takes one step per request. This command repeats the request until the promotion is complete.

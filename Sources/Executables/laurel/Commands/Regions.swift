@@ -1,5 +1,5 @@
 import ArgumentParser
-import JSON
+import Formats
 
 struct Regions: AsyncParsableCommand {
     static let configuration = CommandConfiguration(

@@ -1,6 +1,6 @@
 import ArgumentParser
+import Formats
 import Foundation
-import JSON
 
 struct Settings: AsyncParsableCommand {
     static let configuration = CommandConfiguration(

@@ -1,5 +1,5 @@
 import ArgumentParser
-import JSON
+import Formats
 
 // What an endpoint got, and what is sent once more.
 extension Webhooks {

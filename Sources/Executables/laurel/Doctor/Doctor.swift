@@ -1,8 +1,8 @@
 import ArgumentParser
+import Formats
 import Foundation
 import HostProcess
-import JSON
-import LaureldSettings
+import NodeSettings
 
 struct Doctor: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -31,7 +31,7 @@ struct Doctor: AsyncParsableCommand {
     }
 
     private func examine() async -> [Finding] {
-        let settings: LaureldSettings.Settings?
+        let settings: NodeSettings.Settings?
         do {
             settings = try readSettings()
         } catch {
@@ -55,7 +55,7 @@ struct Doctor: AsyncParsableCommand {
     }
 
     /// The settings as the service sees them. Nil if they are unknown, or the command is aimed at another node.
-    private func readSettings() throws -> LaureldSettings.Settings? {
+    private func readSettings() throws -> NodeSettings.Settings? {
         var environment = ProcessInfo.processInfo.environment
         if config == nil, options.admin != nil || environment["LAUREL_ADMIN"]?.contains("://") == true { return nil }
         let packaged = ["/etc/laurel/laurel.yaml"].first(where: FileManager.default.fileExists(atPath:))

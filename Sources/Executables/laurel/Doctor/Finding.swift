@@ -1,4 +1,4 @@
-import JSON
+import Formats
 
 /// The result of one of `laurel doctor`'s checks. Every warning and problem comes with advice.
 struct Finding: Sendable {

@@ -1,15 +1,15 @@
 import AsyncHTTPClient
+import AsyncIO
 import Foundation
 import HostProcess
-import LaureldSettings
 import NIOCore
 import NIOHTTP1
 import NIOSSL
-import TaskGroups
+import NodeSettings
 
 /// The checks of a node's machine: ports, disk space, certificates, and its clock against those of the other nodes.
 struct MachineChecks {
-    let settings: LaureldSettings.Settings
+    let settings: NodeSettings.Settings
 
     /// A restore needs clocks within 10 s of each other.
     private static let clockOffsetSecondsMax = 2.0

@@ -1,16 +1,16 @@
 import Foundation
 import HostProcess
-import LaureldSettings
+import NodeSettings
 
 /// The checks that ask a running node's admin API: the cluster's health, versions and the backup.
 struct ServiceChecks {
     private var options: AdminOptions
-    private let settings: LaureldSettings.Settings?
+    private let settings: NodeSettings.Settings?
     private(set) var findings: [Finding] = []
     /// The cluster's live nodes. Empty for a standalone node, and if the admin API doesn't respond.
     private(set) var nodes: [Node] = []
 
-    init(options: AdminOptions, settings: LaureldSettings.Settings?) {
+    init(options: AdminOptions, settings: NodeSettings.Settings?) {
         self.options = options
         self.settings = settings
         guard let settings, let (host, port) = settings.admin else { return }

@@ -1,15 +1,14 @@
+import AsyncIO
 import Foundation
 import HostProcess
-import JetStreamLog
-import LaureldSettings
 import Leaderboards
-import NATSClient
+import NATS
+import NodeSettings
 import SQLDatabases
-import TaskGroups
 
 /// The checks of where a node keeps its data. They connect to NATS and Postgres with the node's own credentials.
 struct StorageChecks {
-    let settings: LaureldSettings.Settings
+    let settings: NodeSettings.Settings
 
     func run(nodeCount: Int) async -> [Finding] {
         var findings = settings.cluster.name == nil ? [durability] : await log()

@@ -1,4 +1,4 @@
-import JSON
+import Formats
 
 /// A value with a text for tables.
 protocol Cell: Sendable {

@@ -1,6 +1,6 @@
+import Formats
 import Foundation
 import HostProcess
-import JSON
 
 /// A new file that only its owner can read, for a key or a token that is shown only once.
 ///

@@ -1,4 +1,4 @@
-import JSON
+import Formats
 
 /// Puts the names of nodes in place of their numbers. A node keeps its number if it has no name, or shares it.
 struct NodeNames: Sendable {

@@ -1,6 +1,6 @@
+import Formats
 import Foundation
 import HostProcess
-import JSON
 import Synchronization
 
 /// Writes to standard output and standard error.

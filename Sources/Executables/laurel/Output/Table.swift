@@ -1,4 +1,4 @@
-import JSON
+import Formats
 
 /// A column of a table: its title, and the text for each record.
 struct Column<Record>: Sendable {

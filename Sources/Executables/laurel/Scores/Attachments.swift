@@ -1,6 +1,6 @@
 import ArgumentParser
+import Formats
 import Foundation
-import JSON
 
 struct Attachments: AsyncParsableCommand {
     static let configuration = CommandConfiguration(

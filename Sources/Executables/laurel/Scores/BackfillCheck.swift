@@ -1,5 +1,5 @@
+import Importers
 import Leaderboards
-import ScoreFiles
 
 /// Warns before an import that spans more past seasons than a window can have open.
 struct BackfillCheck {

@@ -1,7 +1,7 @@
 import ArgumentParser
 import Foundation
+import Importers
 import NIOSSL
-import RedisMigration
 import Synchronization
 
 struct CopyRedis: ParsableCommand {

@@ -1,6 +1,6 @@
 import ArgumentParser
 import Foundation
-import ScoreFiles
+import Importers
 
 struct Export: AsyncParsableCommand {
     static let configuration = CommandConfiguration(abstract: "Print a whole ranking as CSV or as lines of JSON.")

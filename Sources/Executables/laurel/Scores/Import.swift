@@ -1,10 +1,9 @@
 import ArgumentParser
+import Formats
 import Foundation
 import HostProcess
+import Importers
 import Leaderboards
-import ScoreFiles
-import ScoreRows
-import Sheets
 
 struct Import: AsyncParsableCommand {
     static let configuration = CommandConfiguration(

@@ -1,6 +1,6 @@
+import Formats
 import Foundation
-import ScoreFiles
-import ScoreRows
+import Importers
 
 /// What `laurel import` prints before and after it sends the rows.
 struct ImportReport {

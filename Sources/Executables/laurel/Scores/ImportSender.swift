@@ -1,4 +1,4 @@
-import ScoreFiles
+import Importers
 
 /// Sends a prepared import in batches with idempotency keys. The node remembers each score that counted and none that it
 /// refused, so a second run sends exactly the missing ones.

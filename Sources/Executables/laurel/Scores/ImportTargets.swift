@@ -1,6 +1,5 @@
-import JSON
-import ScoreFiles
-import ScoreRows
+import Formats
+import Importers
 
 /// Gets the leaderboards of an import ready for its rows.
 struct ImportTargets {

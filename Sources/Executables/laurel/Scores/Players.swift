@@ -1,7 +1,7 @@
 import ArgumentParser
 import AsyncHTTPClient
+import Formats
 import Foundation
-import JSON
 import NIOCore
 import NIOHTTP1
 

@@ -1,6 +1,5 @@
-import RedisMigration
-import ScoreFiles
-import ScoreRows
+import Formats
+import Importers
 
 /// The sorted sets of a running Redis or Valkey, as rows to import.
 final class RedisSets: ScoreSource {
@@ -15,7 +14,7 @@ final class RedisSets: ScoreSource {
         database = try Failure.fromRedis { try RedisDatabase(RedisEndpoint(address, password: password)) }
     }
 
-    func forEachRow(_ body: (Int, [ScoreRows.Cell]) throws -> Void) throws {
+    func forEachRow(_ body: (Int, [Formats.Cell]) throws -> Void) throws {
         var number = 0
         try Failure.fromRedis {
             try database.forEachScore(matching: pattern) { key, member, score in

@@ -1,7 +1,7 @@
 import Cryptography
 import Foundation
-import LaureldSettings
 import NIOCore
+import NodeSettings
 import SQLDatabases
 
 /// A cluster's hosts, shared settings and secrets: the content of `cluster.json`, from which all settings files follow.

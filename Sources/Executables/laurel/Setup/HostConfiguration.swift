@@ -1,6 +1,6 @@
 import Foundation
 import HostProcess
-import LaureldSettings
+import NodeSettings
 
 /// The settings files of one host's node and NATS server.
 ///
@@ -22,7 +22,7 @@ struct HostConfiguration {
         for (key, value) in values where value.contains(where: \.isNewline) {
             throw Failure(.usage, "The value of \(key) has more than one line.")
         }
-        let settings: LaureldSettings.Settings
+        let settings: NodeSettings.Settings
         do {
             settings = try SettingsReader.read(file: nil, environment: [:], flags: values)
         } catch {

@@ -1,5 +1,5 @@
 import ArgumentParser
-import JSON
+import Formats
 
 struct Size: ParsableCommand {
     static let configuration = CommandConfiguration(

@@ -1,5 +1,5 @@
 import NodeCalls
-import RegionalServices
+import Routing
 import Synchronization
 
 /// Passes the epochs that gateways report on to the routing, which is created after them.

@@ -1,12 +1,12 @@
-import Clustering
+import AsyncIO
+import ClusterTopology
 import Jobs
 import Logging
 import NodeCalls
 import NodeRuntime
-import Placement
+import NodeStartup
 import ServiceLifecycle
 import ShardModel
-import TaskGroups
 
 /// Fetches what projects hold in other nodes' shards every second, so that quotas count the whole cluster.
 struct HoldingsExchange: PeerHandler, Service {

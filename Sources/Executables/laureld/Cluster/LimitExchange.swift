@@ -1,7 +1,7 @@
-import Clustering
+import ClusterTopology
 import NIOCore
 import NodeCalls
-import Placement
+import NodeStartup
 import ServiceLifecycle
 import Tenancy
 

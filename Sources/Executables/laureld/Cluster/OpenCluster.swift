@@ -1,18 +1,16 @@
 import ArgumentParser
-import Clustering
-import CommitLogs
-import Gossip
+import ClusterTopology
 import HostProcess
-import JetStreamLog
-import LaureldSettings
+import NATS
 import NIOCore
 import NIOPosix
 import NodeCalls
 import NodeRuntime
-import NodeStorage
-import Placement
+import NodeSettings
+import NodeStartup
 import ServiceLifecycle
-import UDPGossip
+import Sockets
+import StoragePorts
 
 /// The log that a cluster's nodes share, and the membership that gossip reports.
 struct OpenCluster {

@@ -1,15 +1,14 @@
-import CommitLogs
-import JetStreamLog
-import LaureldSettings
+import ClusterTopology
+import LocalStorage
 import Logging
+import NATS
 import NIOPosix
 import NodeCalls
 import NodeRuntime
-import NodeStorage
-import Placement
-import Regions
-import RocksDBCheckpoints
+import NodeSettings
+import NodeStartup
 import ServiceLifecycle
+import StoragePorts
 
 /// Mirrors of other regions. Each is a node of its own, which follows all shards of that region's mirrored log and owns none.
 struct OpenMirrors {

@@ -1,17 +1,16 @@
-import Clustering
-import LaureldSettings
+import ClusterTopology
 import Logging
 import NIOCore
 import NIOPosix
 import NodeCalls
 import NodeLink
 import NodeRuntime
-import Placement
+import NodeSettings
+import NodeStartup
 import RedisFrontend
-import RegionalServices
 import Routing
 import ServiceLifecycle
-import TLSCertificates
+import Sockets
 import Tenancy
 
 /// Carries requests out, whichever node owns their shard.

@@ -1,9 +1,9 @@
-import Clustering
 import Leaderboards
 import NodeCalls
 import NodeLink
 import NodeRuntime
-import RegionalServices
+import NodeStartup
+import Routing
 import ShardModel
 
 /// Reports the state of the regions as this node sees it.

@@ -1,12 +1,11 @@
-import Clustering
-import LaureldSettings
+import ClusterTopology
 import NIOCore
 import NIOPosix
 import NodeLink
 import NodeRuntime
+import NodeSettings
+import NodeStartup
 import RedisFrontend
-import RegionalServices
-import Regions
 import Routing
 import ServiceLifecycle
 

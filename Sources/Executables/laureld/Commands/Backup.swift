@@ -1,8 +1,8 @@
 import ArgumentParser
+import BackupStorage
 import BackupTools
 import HostProcess
-import BackupFiles
-import NodeStorage
+import NodeStartup
 
 /// `laureld backup`: backs up a standalone node that isn't running. `laurel backup --data-dir` runs it; a running node is asked over its
 /// admin API instead.

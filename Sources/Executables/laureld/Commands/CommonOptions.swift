@@ -1,6 +1,6 @@
 import ArgumentParser
 import Foundation
-import LaureldSettings
+import NodeSettings
 
 /// The options of all commands of laureld.
 struct CommonOptions: ParsableArguments {

@@ -1,9 +1,9 @@
 import ArgumentParser
 import BackupTools
-import HostProcess
 import Foundation
-import LaureldSettings
+import HostProcess
 import Leaderboards
+import NodeSettings
 
 /// `laureld restore`: creates data directories from a backup. `laurel restore` runs it.
 struct Restore: ParsableCommand {

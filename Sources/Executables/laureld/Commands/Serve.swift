@@ -1,12 +1,11 @@
 import ArgumentParser
 import BackupTools
 import HostProcess
-import LaureldSettings
 import Logging
 import NodeCalls
-import NodeStorage
+import NodeSettings
+import NodeStartup
 import ServiceLifecycle
-import StuckThreads
 import UnixSignals
 
 /// `laureld` itself: a node that serves.

@@ -1,5 +1,5 @@
 import ArgumentParser
-import LaureldSettings
+import NodeSettings
 
 /// The options of a node: flags for the most common settings, and those of all commands.
 struct ServeOptions: ParsableArguments {

@@ -1,6 +1,6 @@
 import ArgumentParser
 import HostProcess
-import LaureldSettings
+import NodeSettings
 
 /// `laureld settings`: the settings that a node would start with, and where each comes from.
 struct ShowSettings: ParsableCommand {

@@ -1,15 +1,13 @@
+import AdminAPI
 import ArgumentParser
 import Foundation
 import HostProcess
-import LaureldSettings
 import Logging
-import AdminAPI
 import NIOCore
 import NodeCalls
+import NodeSettings
 import OTLPExport
 import ServiceLifecycle
-import Signals
-import StuckThreads
 import Telemetry
 
 /// What a node tells Prometheus and a collector.

@@ -1,6 +1,6 @@
 import AdminAPI
 import BackupArchives
-import Signals
+import Telemetry
 import Tenancy
 import UseCases
 

@@ -1,16 +1,16 @@
-import CommitLogs
+import AdminAPI
 import ControlPlane
 import Glibc
-import LaureldSettings
-import AdminAPI
 import NIOPosix
 import NodeCalls
 import NodeRuntime
-import NodeStorage
+import NodeSettings
+import NodeStartup
 import SQLDatabases
 import ShardModel
-import Signals
-import TLSCertificates
+import Sockets
+import StoragePorts
+import Telemetry
 import Watching
 
 extension OpenNode {

@@ -1,4 +1,4 @@
-package import Charges
+package import Billing
 package import Leaderboards
 
 /// Meters, prices, statements and budgets. They are in the control database, and so in its backups.

@@ -1,4 +1,4 @@
-package import Charges
+package import Billing
 package import Leaderboards
 
 /// A service that collects monthly payments on its own hosted pages. Its calls throw `PaymentError`.

@@ -1,7 +1,7 @@
-import Charges
+import Billing
 import ControlPlane
-import Feeds
-import JSON
+import EventHistories
+import Formats
 import Leaderboards
 
 extension Account {

@@ -1,6 +1,6 @@
-import Charges
+import Billing
 package import ControlPlane
-package import Feeds
+package import EventHistories
 import Leaderboards
 package import Logging
 package import NodeCalls

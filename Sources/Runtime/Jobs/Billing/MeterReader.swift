@@ -1,4 +1,4 @@
-import Charges
+import Billing
 package import ControlPlane
 package import Leaderboards
 import NodeCalls

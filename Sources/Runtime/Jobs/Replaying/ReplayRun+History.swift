@@ -1,5 +1,5 @@
-import EventDocuments
-import Feeds
+import EventHistories
+import Events
 import Leaderboards
 import NodeCalls
 import ShardModel

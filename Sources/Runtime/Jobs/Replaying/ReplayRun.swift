@@ -1,4 +1,4 @@
-import Feeds
+import EventHistories
 import Leaderboards
 import Logging
 import NodeCalls

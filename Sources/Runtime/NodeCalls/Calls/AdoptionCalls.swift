@@ -1,7 +1,7 @@
+import AsyncIO
 package import Leaderboards
 package import ShardEngine
 package import ShardModel
-import TaskGroups
 
 /// Adopts or releases a pattern in one shard: a name in that shard, the adoption, u8 1 to adopt. Answers whether that
 /// changed anything.

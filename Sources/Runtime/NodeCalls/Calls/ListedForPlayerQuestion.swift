@@ -1,7 +1,7 @@
+import AsyncIO
 import Leaderboards
 import ShardEngine
 import ShardModel
-import TaskGroups
 
 /// Describes a leaderboard for a player's list, counting them even if they are hidden: its name, run player.
 ///

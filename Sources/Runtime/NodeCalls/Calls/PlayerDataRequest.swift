@@ -1,7 +1,7 @@
+import AsyncIO
 package import Leaderboards
 package import ShardEngine
 package import ShardModel
-import TaskGroups
 
 /// Reads a player's data in one source of a leaderboard: the leaderboard's name, run user, the source.
 ///

@@ -1,8 +1,8 @@
+import AsyncIO
 package import Leaderboards
-import ShardEngine
 import Randomness
+import ShardEngine
 package import ShardModel
-import TaskGroups
 
 /// Sends a score for each of many made-up players, for test projects.
 package struct Filling: Sendable {

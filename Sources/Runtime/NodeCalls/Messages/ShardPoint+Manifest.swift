@@ -1,5 +1,5 @@
-package import LogRecords
 package import ShardEngine
+package import ShardModel
 
 extension ShardPoint {
     /// The last record that a checkpoint reflects.

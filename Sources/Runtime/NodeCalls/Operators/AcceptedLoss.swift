@@ -1,7 +1,6 @@
-package import CommitLogs
 package import Leaderboards
-package import LogRecords
-import ShardModel
+package import ShardModel
+package import StoragePorts
 
 /// Acknowledged records that a shard's log has lost and an operator has given up.
 ///

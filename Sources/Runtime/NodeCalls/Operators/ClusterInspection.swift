@@ -1,8 +1,7 @@
-package import CommitLogs
+package import ClusterTopology
 package import Leaderboards
-package import LogRecords
-package import Placement
 package import ShardModel
+package import StoragePorts
 
 /// What operators ask of a node and, through it, of all others in its cluster.
 package protocol ClusterInspection: Sendable {

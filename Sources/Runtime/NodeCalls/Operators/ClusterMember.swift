@@ -1,4 +1,4 @@
-package import Placement
+package import ClusterTopology
 
 /// A node according to gossip, for people.
 package struct ClusterMember: Hashable, Sendable {

@@ -1,6 +1,5 @@
+package import ClusterTopology
 package import Leaderboards
-package import LogRecords
-package import Placement
 package import ShardEngine
 package import ShardModel
 

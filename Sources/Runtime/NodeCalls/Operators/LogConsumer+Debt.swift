@@ -1,5 +1,5 @@
-package import CommitLogs
 import Leaderboards
+package import StoragePorts
 
 extension LogConsumer {
     /// What the consumer hasn't acknowledged, for people.

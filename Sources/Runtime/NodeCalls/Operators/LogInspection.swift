@@ -1,5 +1,5 @@
 package import Leaderboards
-package import LogRecords
+package import ShardModel
 
 /// What was read of one shard's log, and the problems found.
 package struct LogInspection: Sendable {

@@ -1,8 +1,7 @@
-package import CommitLogs
+internal import ClusterTopology
 package import Leaderboards
-package import LogRecords
-internal import Placement
-internal import ShardModel
+package import ShardModel
+package import StoragePorts
 
 /// Finds out what a shard's log still has, what nodes and gossip know to have been in it, and whether the shard can go
 /// on from there.

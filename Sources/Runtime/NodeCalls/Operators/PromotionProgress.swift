@@ -1,5 +1,5 @@
-package import CommitLogs
 package import Leaderboards
+package import StoragePorts
 
 /// The progress of a promotion.
 package struct PromotionProgress: Sendable {

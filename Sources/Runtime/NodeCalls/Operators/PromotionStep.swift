@@ -1,5 +1,5 @@
-package import CommitLogs
 package import Leaderboards
+package import StoragePorts
 
 /// The next step of putting mirrors in the place of the region that they mirror.
 ///

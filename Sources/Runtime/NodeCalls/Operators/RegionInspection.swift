@@ -1,5 +1,5 @@
+package import ClusterTopology
 package import Leaderboards
-package import Regions
 package import ShardModel
 
 /// What operators ask of a node about the regions.

@@ -1,8 +1,8 @@
-import EventDocuments
-package import Feeds
+import AsyncIO
+package import EventHistories
+import Events
 package import Leaderboards
 package import ShardModel
-import TaskGroups
 
 /// The rules and reviews of projects, gathered from their shards and from what hasn't migrated there yet.
 ///

@@ -1,4 +1,4 @@
-import EventDocuments
+import Events
 import Leaderboards
 package import ShardModel
 

@@ -1,7 +1,7 @@
+import AsyncIO
 import Leaderboards
 package import ShardEngine
 import ShardModel
-import TaskGroups
 
 // Ends transactions. All of this can be repeated, and by several nodes at once.
 extension LeaderboardService {

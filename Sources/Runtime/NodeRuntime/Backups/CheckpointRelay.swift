@@ -1,10 +1,9 @@
-internal import CheckpointStores
-internal import CommitLogs
 internal import Leaderboards
-internal import LogRecords
 internal import Logging
 import NodeCalls
 internal import ShardEngine
+internal import ShardModel
+internal import StoragePorts
 
 /// Passes on another node's checkpoint of a shard, piece by piece as it arrives.
 ///

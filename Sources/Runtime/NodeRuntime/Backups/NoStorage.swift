@@ -1,7 +1,6 @@
-import CheckpointStores
-import CommitLogs
 import Leaderboards
-import LogRecords
+import ShardModel
+import StoragePorts
 
 /// An empty, read-only log and checkpoint store, for shards that are rebuilt from a backup's files.
 struct NoStorage: CommitLog, CheckpointStore {

@@ -1,9 +1,8 @@
-package import CheckpointStores
-internal import CommitLogs
 package import Leaderboards
-internal import LogRecords
 import NodeCalls
 package import ShardEngine
+internal import ShardModel
+package import StoragePorts
 
 // The part of a cluster's node in a backup.
 extension Node {

@@ -1,9 +1,7 @@
-package import CheckpointStores
-internal import CommitLogs
 internal import Leaderboards
-internal import LogRecords
 internal import ShardEngine
 package import ShardModel
+package import StoragePorts
 
 /// Makes any number of shards out of those of a backup, with the memory of one at a time.
 ///

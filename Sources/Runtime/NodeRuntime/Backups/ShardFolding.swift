@@ -1,12 +1,10 @@
-package import CheckpointStores
-package import CommitLogs
 package import Leaderboards
-package import LogRecords
 internal import Logging
 internal import NIOPosix
 import NodeCalls
 package import ShardEngine
 package import ShardModel
+package import StoragePorts
 
 /// Brings a shard of a backup from one of its checkpoints through the records behind it, with every check that a
 /// starting node makes, but without a log or clock.

@@ -1,8 +1,7 @@
-package import CheckpointStores
-package import CommitLogs
 package import Leaderboards
-package import LogRecords
 import ShardEngine
+package import ShardModel
+package import StoragePorts
 
 /// Puts a shard of a backup into the checkpoint stores of new nodes, with records that begin its history in a new log.
 ///

@@ -1,9 +1,8 @@
-internal import CommitLogs
-internal import Feeds
+internal import EventHistories
 internal import Leaderboards
-internal import LogRecords
 import NodeCalls
 internal import ShardModel
+internal import StoragePorts
 
 /// Reads deferred scores from the log in short steps, between which the feed takes new records. Projects take turns.
 ///

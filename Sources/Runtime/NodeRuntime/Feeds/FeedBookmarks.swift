@@ -1,6 +1,5 @@
-internal import Feeds
+internal import EventHistories
 internal import Leaderboards
-internal import LogRecords
 internal import Logging
 internal import NIOPosix
 import NodeCalls

@@ -1,6 +1,6 @@
-internal import CommitLogs
 internal import Leaderboards
-internal import LogRecords
+internal import ShardModel
+internal import StoragePorts
 internal import Synchronization
 
 /// New records of a shared log, which the node reads anyway. The feed takes them from here instead of reading them a

@@ -1,9 +1,8 @@
-internal import CommitLogs
-internal import Feeds
+internal import EventHistories
 internal import Leaderboards
-internal import LogRecords
 internal import ShardEngine
 internal import ShardModel
+internal import StoragePorts
 
 extension FeedKeeper {
     /// Decodes a record, looking up its leaderboards. Returns false if the decoder stopped at an operation that no retry

@@ -1,10 +1,9 @@
-internal import CommitLogs
-internal import Feeds
+internal import ClusterTopology
+internal import EventHistories
 internal import Leaderboards
-internal import LogRecords
 package import NodeCalls
-internal import Placement
 internal import ShardModel
+internal import StoragePorts
 
 extension Node {
     /// How far each project's events are behind. Doesn't ask the database. Nil if there is no history.

@@ -1,11 +1,10 @@
-internal import CommitLogs
-internal import Feeds
+internal import ClusterTopology
+internal import EventHistories
 internal import Leaderboards
-internal import LogRecords
 internal import Logging
 import NodeCalls
-internal import Placement
 internal import ShardModel
+internal import StoragePorts
 
 /// Asks another node about its spool: u16 shard, then u8 0 and a varint record, or u8 1 and two varint positions.
 enum SpoolRequest: PeerMessage {

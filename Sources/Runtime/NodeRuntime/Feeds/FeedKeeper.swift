@@ -1,11 +1,10 @@
-internal import CommitLogs
-internal import Feeds
+internal import EventHistories
 internal import Leaderboards
-internal import LogRecords
 internal import Logging
 import NodeCalls
 internal import Randomness
 internal import ShardModel
+internal import StoragePorts
 internal import Synchronization
 
 /// Brings the events of a node's shards to a reader, such as the history.

@@ -1,10 +1,9 @@
-internal import CommitLogs
-internal import Feeds
+internal import EventHistories
 internal import Leaderboards
-internal import LogRecords
 internal import Logging
 import NodeCalls
 internal import ShardModel
+internal import StoragePorts
 
 /// Reads a node's records, starting at the places that the reader has stored.
 protocol FeedReading: Sendable {

@@ -1,13 +1,11 @@
-internal import Analytics
-internal import CheckpointStores
-internal import CommitLogs
-internal import Feeds
+internal import EventHistories
+internal import Events
 internal import Leaderboards
-internal import LogRecords
 internal import NIOPosix
 import NodeCalls
 internal import ShardEngine
 internal import ShardModel
+internal import StoragePorts
 
 /// The progress of the feed in one shard's records, with the events that aren't stored yet.
 struct FeedShard {

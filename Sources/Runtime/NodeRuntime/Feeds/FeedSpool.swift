@@ -1,11 +1,10 @@
-internal import CommitLogs
-internal import Feeds
+internal import EventHistories
 internal import Leaderboards
-internal import LogRecords
 internal import Logging
 internal import NIOPosix
 import NodeCalls
 internal import ShardModel
+internal import StoragePorts
 
 /// Saves excerpts of the log before it is cut past the history's place, and stores their events once it can.
 ///

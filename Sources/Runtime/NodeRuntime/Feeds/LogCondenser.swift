@@ -1,9 +1,8 @@
-internal import CommitLogs
-internal import Feeds
+internal import EventHistories
 internal import Leaderboards
-internal import LogRecords
 internal import ShardEngine
 internal import ShardModel
+internal import StoragePorts
 
 /// Makes excerpts of records that are about to be cut, without the history's database.
 ///

@@ -1,7 +1,6 @@
-internal import CommitLogs
 internal import Leaderboards
-internal import LogRecords
 internal import ShardModel
+internal import StoragePorts
 
 /// Consecutive records of a shard, without those that have no events or only lost scores. The last is always kept.
 struct LogExcerpt: Sendable {

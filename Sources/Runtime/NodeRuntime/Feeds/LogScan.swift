@@ -1,7 +1,7 @@
-internal import CommitLogs
-internal import Feeds
+internal import EventHistories
 internal import Leaderboards
-internal import LogRecords
+internal import ShardModel
+internal import StoragePorts
 
 /// The records that a log still has from a position on: one shard's in a shared log, and all in a node's own.
 ///

@@ -1,4 +1,4 @@
-package import Feeds
+package import EventHistories
 package import Leaderboards
 
 /// The reader of a node's events, and how much the log may grow for it.

@@ -1,11 +1,10 @@
-internal import Analytics
-internal import CommitLogs
-internal import Feeds
+internal import EventHistories
+internal import Events
 internal import Leaderboards
-internal import LogRecords
 import NodeCalls
 internal import ShardEngine
 internal import ShardModel
+internal import StoragePorts
 
 /// The backlogs of one shard, and the later changes that their scores must be read with.
 struct ShardBacklogs {

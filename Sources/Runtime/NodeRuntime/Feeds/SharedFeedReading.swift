@@ -1,11 +1,10 @@
-internal import CommitLogs
-internal import Feeds
+internal import ClusterTopology
+internal import EventHistories
 internal import Leaderboards
-internal import LogRecords
 internal import Logging
 import NodeCalls
-internal import Placement
 internal import ShardModel
+internal import StoragePorts
 
 /// Reads the records of the shards that this node owns in a cluster.
 ///

@@ -1,10 +1,10 @@
-internal import CommitLogs
+internal import ClusterTopology
 internal import Leaderboards
 internal import Logging
 internal import NIOCore
 import NodeCalls
-internal import Placement
 internal import ShardModel
+internal import StoragePorts
 internal import Synchronization
 
 /// The reads of a hot shard that its follower answers as freshly as the owner would.

@@ -1,8 +1,7 @@
+internal import ClusterTopology
 internal import Leaderboards
-internal import LogRecords
 internal import NIOCore
 import NodeCalls
-internal import Placement
 internal import ShardModel
 
 /// An owner's last records, for followers that ask before the log has shown them.

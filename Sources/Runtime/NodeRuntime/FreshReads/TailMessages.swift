@@ -1,8 +1,7 @@
-internal import CommitLogs
 internal import Leaderboards
-internal import LogRecords
 import NodeCalls
 internal import ShardModel
+internal import StoragePorts
 
 /// Asks an owner how far a follower must be to answer a fresh read: varint shard, varint the follower's last record.
 struct TailQuestion: PeerMessage, Hashable {

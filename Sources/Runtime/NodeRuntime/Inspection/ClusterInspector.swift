@@ -1,11 +1,10 @@
-package import CommitLogs
-import ShardEngine
+import AsyncIO
+package import ClusterTopology
 package import Leaderboards
-package import LogRecords
 package import NodeCalls
-package import Placement
+import ShardEngine
 package import ShardModel
-import TaskGroups
+package import StoragePorts
 
 /// Asks a node and, through it, the others of its cluster. Each has a deadline of its own, and one that misses it is
 /// reported as such.

@@ -1,8 +1,7 @@
-internal import CommitLogs
 package import Leaderboards
-import LogRecords
 package import NodeCalls
 import ShardModel
+internal import StoragePorts
 
 extension LogInspection.Line {
     init(_ entry: LogEntry) {

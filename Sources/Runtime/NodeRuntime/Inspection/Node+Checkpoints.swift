@@ -1,8 +1,8 @@
-internal import CheckpointStores
 internal import Leaderboards
 internal import NIOPosix
 package import NodeCalls
 internal import ShardEngine
+internal import StoragePorts
 
 // Reports on the checkpoints on a node's disk while it serves.
 extension Node {

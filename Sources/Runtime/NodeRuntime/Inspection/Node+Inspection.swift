@@ -1,9 +1,9 @@
-internal import CommitLogs
-import ShardEngine
+internal import ClusterTopology
 internal import Leaderboards
 package import NodeCalls
-internal import Placement
+import ShardEngine
 internal import ShardModel
+internal import StoragePorts
 
 // A node's reports to operators.
 extension Node {

@@ -1,10 +1,9 @@
+internal import ClusterTopology
 internal import Leaderboards
-import ShardEngine
 internal import NodeCalls
-internal import Placement
+import ShardEngine
 internal import ShardModel
-package import Signals
-internal import Telemetry
+package import Telemetry
 
 extension Node {
     /// The metrics that the node has without asking any other.

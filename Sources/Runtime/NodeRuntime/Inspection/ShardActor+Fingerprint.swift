@@ -1,8 +1,8 @@
-internal import CommitLogs
+internal import ClusterTopology
 internal import Leaderboards
 import NodeCalls
-internal import Placement
 internal import ShardEngine
+internal import StoragePorts
 
 /// A caller that waits for a shard's fingerprint.
 struct FingerprintWaiter {

@@ -1,7 +1,7 @@
-internal import CommitLogs
 internal import NIOCore
 internal import NIOPosix
 import NodeCalls
+internal import StoragePorts
 internal import Synchronization
 
 /// The joint work of a standalone node that waits for a round (docs/decisions/0080).

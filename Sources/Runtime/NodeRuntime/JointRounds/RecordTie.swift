@@ -1,7 +1,7 @@
-internal import CommitLogs
 internal import Leaderboards
-internal import LogRecords
 import NodeCalls
+internal import ShardModel
+internal import StoragePorts
 internal import Synchronization
 
 /// Records of several shards that must enter the log together or not at all.

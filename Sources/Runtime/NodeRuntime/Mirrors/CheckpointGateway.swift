@@ -1,8 +1,8 @@
+internal import ClusterTopology
 internal import Leaderboards
-import ShardModel
 package import NodeCalls
-internal import Placement
 internal import ShardEngine
+import ShardModel
 internal import Synchronization
 
 /// Gives this region's checkpoints to nodes that mirror its log, whichever node here has them.

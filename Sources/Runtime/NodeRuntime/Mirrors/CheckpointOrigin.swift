@@ -1,6 +1,6 @@
+internal import ClusterTopology
 internal import Leaderboards
 package import NodeCalls
-internal import Placement
 internal import ShardModel
 
 /// The source of checkpoints for a mirror: nodes of the region that it mirrors, through a gateway there.

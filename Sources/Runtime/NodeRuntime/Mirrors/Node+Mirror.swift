@@ -1,7 +1,7 @@
-internal import CommitLogs
+internal import ClusterTopology
 internal import Leaderboards
 package import NodeCalls
-internal import Placement
+internal import StoragePorts
 
 // A node's reports about its mirror of another region.
 extension Node {

@@ -1,5 +1,5 @@
+internal import ClusterTopology
 import NodeCalls
-internal import Placement
 package import ShardModel
 
 /// Asks a region for its checkpoints of a shard that reflect record `number` or a later one: varint shard, u64 number.

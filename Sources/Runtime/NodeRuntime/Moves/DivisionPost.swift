@@ -1,9 +1,9 @@
+internal import ClusterTopology
 internal import Leaderboards
-import ShardModel
 internal import Logging
 import NodeCalls
-internal import Placement
 internal import ShardEngine
+import ShardModel
 
 /// Carries the steps of a division to the owners of shards.
 struct DivisionPost: Sendable {

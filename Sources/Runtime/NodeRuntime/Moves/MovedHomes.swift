@@ -1,5 +1,4 @@
 package import Leaderboards
-internal import LogRecords
 import NodeCalls
 package import ShardModel
 internal import Synchronization

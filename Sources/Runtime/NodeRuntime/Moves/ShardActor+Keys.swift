@@ -1,7 +1,7 @@
+internal import ClusterTopology
 internal import Leaderboards
-import ShardEngine
 import NodeCalls
-internal import Placement
+import ShardEngine
 internal import ShardModel
 
 // Which keys a shard has. A request is checked in the step in which it runs, because the shard may have been divided while

@@ -1,9 +1,9 @@
-internal import CheckpointStores
+internal import ClusterTopology
 internal import Leaderboards
 import NodeCalls
-internal import Placement
 internal import ShardEngine
 internal import ShardModel
+internal import StoragePorts
 
 // The owner's part in moves of leaderboards: it takes their steps, and lends its checkpoints to those who pack parcels.
 extension ShardActor {

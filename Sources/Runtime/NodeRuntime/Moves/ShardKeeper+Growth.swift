@@ -1,9 +1,9 @@
-internal import CommitLogs
+internal import ClusterTopology
 internal import Leaderboards
 internal import Logging
 import NodeCalls
-internal import Placement
 internal import ShardModel
+internal import StoragePorts
 
 extension ShardKeeper {
     /// Exchanges layouts with the other nodes, and begins to keep the shards that a division adds.

@@ -1,6 +1,6 @@
-internal import CommitLogs
 internal import Leaderboards
 import NodeCalls
+internal import StoragePorts
 
 /// A shard's reaction to a failed append, when memory may be ahead of the log.
 ///

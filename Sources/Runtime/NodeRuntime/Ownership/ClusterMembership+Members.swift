@@ -1,5 +1,5 @@
+package import ClusterTopology
 package import NodeCalls
-package import Placement
 
 extension ClusterMembership {
     /// A node's name and number, for people.

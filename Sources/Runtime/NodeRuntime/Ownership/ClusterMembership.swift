@@ -1,9 +1,8 @@
-package import CommitLogs
+package import ClusterTopology
 package import Leaderboards
-package import LogRecords
 package import NodeCalls
-package import Placement
 package import ShardModel
+package import StoragePorts
 
 /// Everything that a node needs to share its shards with other nodes.
 package struct NodeCluster: Sendable {

@@ -1,6 +1,6 @@
+package import ClusterTopology
 package import Leaderboards
 package import NodeCalls
-package import Placement
 
 /// The orders that operators have given to a cluster, wherever they are stored.
 package protocol ClusterOrders: Sendable {

@@ -1,6 +1,5 @@
+internal import ClusterTopology
 internal import Leaderboards
-internal import LogRecords
-internal import Placement
 internal import ShardModel
 
 // The owner of a shard, from the log and from gossip. Gossip steers requests and placement, but never enters `watch`,

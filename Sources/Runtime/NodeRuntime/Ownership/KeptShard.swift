@@ -1,6 +1,6 @@
+internal import ClusterTopology
 internal import Leaderboards
 import NodeCalls
-internal import Placement
 
 /// The keeper's state and decisions for one shard. The shard's content is in `ShardActor`.
 ///

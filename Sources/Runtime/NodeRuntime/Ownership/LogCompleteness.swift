@@ -1,5 +1,5 @@
-internal import CommitLogs
 internal import Leaderboards
+internal import StoragePorts
 
 /// The last time at which a reader of a log had everything: the log is known to have ended then where the reader has
 /// come to.

@@ -1,7 +1,7 @@
+internal import ClusterTopology
 internal import Leaderboards
 internal import Logging
 import NodeCalls
-internal import Placement
 internal import ShardEngine
 internal import ShardModel
 

@@ -1,5 +1,5 @@
-internal import CommitLogs
 import NodeCalls
+internal import StoragePorts
 internal import Synchronization
 
 /// A shared shard's part in a bulk load.

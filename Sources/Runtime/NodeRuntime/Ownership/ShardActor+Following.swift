@@ -1,8 +1,8 @@
-internal import CommitLogs
-import LogRecords
+internal import ClusterTopology
 internal import NIOCore
 internal import NIOPosix
-internal import Placement
+import ShardModel
+internal import StoragePorts
 
 // A follower lends its shard to a thread, which applies the log's records.
 extension ShardActor {

@@ -1,5 +1,5 @@
+internal import ClusterTopology
 import NodeCalls
-internal import Placement
 internal import ShardModel
 internal import Synchronization
 

@@ -1,6 +1,5 @@
+internal import ClusterTopology
 import NodeCalls
-
-internal import Placement
 
 // A shared log may be silent for as long as its servers are down, and the append on its way is repeated all that time.
 // Clients wait only as long as an election in the log may take (`OwnerLease.silenceMax`).

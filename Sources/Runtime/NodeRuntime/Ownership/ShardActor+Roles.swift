@@ -1,12 +1,11 @@
-internal import CheckpointStores
-internal import CommitLogs
+internal import ClusterTopology
 internal import Leaderboards
-import LogRecords
 internal import Logging
 internal import NIOPosix
 import NodeCalls
-internal import Placement
 internal import ShardEngine
+import ShardModel
+internal import StoragePorts
 
 // How a node comes to follow and own a shard that is shared, and how that ends. `ShardWatch` decides what to try, and
 // the log whether it succeeds.

@@ -1,8 +1,8 @@
+internal import AsyncIO
+internal import ClusterTopology
 internal import Leaderboards
 internal import Logging
 import NodeCalls
-internal import Placement
-internal import TaskGroups
 
 // Planned hand-overs of shards: from this node when the heir has nearly everything (`HeirWatch`), and to this node.
 extension ShardKeeper {

@@ -1,10 +1,9 @@
-internal import CommitLogs
+internal import ClusterTopology
 import Leaderboards
-internal import LogRecords
 internal import Logging
 import NodeCalls
-internal import Placement
 internal import ShardModel
+internal import StoragePorts
 
 // Orders of operators about shards. `PlacementTable` follows those about pins and drained nodes.
 extension ShardKeeper {

@@ -1,10 +1,9 @@
-internal import CommitLogs
+internal import ClusterTopology
 internal import Leaderboards
-internal import LogRecords
 internal import Logging
 import NodeCalls
-internal import Placement
 internal import ShardModel
+internal import StoragePorts
 
 // Which shards the node reads, and how it learns the owners of the others: from broadcast claims and releases, from
 // gossip, and from a survey of the log where neither names a living owner (docs/decisions/0094).

@@ -1,6 +1,6 @@
+internal import ClusterTopology
 internal import Leaderboards
 internal import Logging
-internal import Placement
 
 // During an upgrade node by node, a log may have records that only newer nodes can read.
 extension ShardKeeper {

@@ -1,12 +1,11 @@
-internal import CommitLogs
+internal import AsyncIO
+internal import ClusterTopology
 internal import Leaderboards
-import LogRecords
 internal import Logging
-import NodeCalls
 internal import NIOCore
-internal import Placement
+import NodeCalls
 internal import ShardModel
-internal import TaskGroups
+internal import StoragePorts
 
 // The keeper reads the selected shards of all logs: for the last record of each, and for the records that followers apply.
 extension ShardKeeper {

@@ -1,10 +1,9 @@
-internal import CommitLogs
+internal import ClusterTopology
 internal import Leaderboards
-import LogRecords
 internal import Logging
 import NodeCalls
-internal import Placement
 internal import ShardModel
+internal import StoragePorts
 
 /// Ensures that each shard has an owner and followers, together with the keepers of the other nodes.
 ///

@@ -1,7 +1,7 @@
-internal import CommitLogs
+internal import ClusterTopology
 internal import Leaderboards
 import NodeCalls
-internal import Placement
+internal import StoragePorts
 
 /// How a node shares its shards with other nodes: the logs that all append to, and the terms of leases.
 struct SharedOwnership: Sendable {

@@ -1,5 +1,5 @@
-internal import CommitLogs
-internal import LogRecords
+internal import ShardModel
+internal import StoragePorts
 
 extension LogEntries {
     /// Makes an existential iterable with its typed error.

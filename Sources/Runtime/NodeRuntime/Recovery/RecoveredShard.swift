@@ -1,5 +1,4 @@
 internal import Leaderboards
-internal import LogRecords
 internal import ShardEngine
 internal import ShardModel
 

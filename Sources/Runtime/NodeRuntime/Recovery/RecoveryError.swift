@@ -1,6 +1,6 @@
-internal import CommitLogs
 package import Leaderboards
 import NodeCalls
+internal import StoragePorts
 
 package enum RecoveryError: Error, Sendable, Hashable, CustomStringConvertible {
     case log(String)

@@ -1,11 +1,10 @@
-internal import CheckpointStores
 internal import Leaderboards
-internal import LogRecords
 internal import Logging
 internal import NIOPosix
 import NodeCalls
 internal import ShardEngine
 internal import ShardModel
+internal import StoragePorts
 
 // The first half of a recovery: finding the newest checkpoint that can be used, and removing what none uses.
 extension ShardRecovery {

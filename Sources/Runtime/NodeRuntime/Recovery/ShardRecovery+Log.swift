@@ -1,8 +1,8 @@
-internal import CommitLogs
 internal import Leaderboards
-internal import LogRecords
 import NodeCalls
 internal import ShardEngine
+internal import ShardModel
+internal import StoragePorts
 
 // The second half of a recovery: checking and applying the records after the checkpoint.
 extension ShardRecovery {

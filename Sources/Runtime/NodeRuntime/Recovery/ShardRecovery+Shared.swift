@@ -1,10 +1,9 @@
-internal import CommitLogs
-import ShardEngine
 internal import Leaderboards
-import LogRecords
 internal import NIOPosix
 import NodeCalls
+import ShardEngine
 internal import ShardModel
+internal import StoragePorts
 
 /// Recovery of a shard that other nodes write to as well.
 extension ShardRecovery {

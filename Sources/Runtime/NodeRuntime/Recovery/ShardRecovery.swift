@@ -1,12 +1,11 @@
-internal import CheckpointStores
-internal import CommitLogs
 package import Leaderboards
-internal import LogRecords
 internal import Logging
 internal import NIOCore
 internal import NIOPosix
 import NodeCalls
 internal import ShardEngine
+internal import ShardModel
+internal import StoragePorts
 
 /// Recovers shards from the newest readable checkpoint and the records behind it.
 ///

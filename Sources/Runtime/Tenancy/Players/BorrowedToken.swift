@@ -1,5 +1,5 @@
 internal import Cryptography
-internal import JSON
+internal import Formats
 
 /// An HS256 token that is read in place. Nothing in it is verified yet.
 ///

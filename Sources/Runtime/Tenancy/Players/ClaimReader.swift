@@ -1,4 +1,4 @@
-internal import JSON
+internal import Formats
 
 /// Reads the members of a token's header or claims in place, and throws at anything unusual.
 struct ClaimReader {

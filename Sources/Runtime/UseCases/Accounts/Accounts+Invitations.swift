@@ -1,5 +1,5 @@
 package import ControlPlane
-import HTTPConventions
+import Formats
 
 extension Accounts {
     static let dailyInvitationCountMax = 100

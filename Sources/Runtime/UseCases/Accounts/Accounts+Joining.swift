@@ -1,5 +1,5 @@
 package import ControlPlane
-import HTTPConventions
+import Formats
 
 /// What an invitation or a sign-up link offers.
 package struct Invitation: Sendable {

@@ -1,8 +1,7 @@
 package import ControlPlane
-import HTTPConventions
+import Formats
 import Leaderboards
 import Logging
-import Mailing
 
 /// A new single-use link. `path` and `url` are nil if it was mailed; otherwise the caller passes it on.
 package struct IssuedLink: Sendable {

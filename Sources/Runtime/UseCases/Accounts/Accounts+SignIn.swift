@@ -1,5 +1,5 @@
 import ControlPlane
-import HTTPConventions
+import Formats
 
 /// The outcome of a correct first factor.
 package enum SignIn: Sendable {

@@ -1,8 +1,7 @@
 package import ControlPlane
 import Cryptography
-import HTTPConventions
+import Formats
 import Leaderboards
-package import Mailing
 
 /// The operations on people's accounts: invitations, signing in, passwords, second factors and sessions.
 ///

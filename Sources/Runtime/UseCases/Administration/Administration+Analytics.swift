@@ -1,7 +1,7 @@
-package import Analytics
 package import ControlPlane
-package import Feeds
-import HTTPConventions
+package import EventHistories
+package import Events
+import Formats
 package import Leaderboards
 import NodeCalls
 

@@ -1,4 +1,4 @@
-import HTTPConventions
+import Formats
 
 /// Produces the contents of a backup: bytes in the layouts of its files, sent in parts.
 package struct BackupHooks: Sendable {

@@ -1,7 +1,6 @@
-package import Charges
+package import Billing
 package import ControlPlane
-import HTTPConventions
-package import JSON
+package import Formats
 import Leaderboards
 
 // What a tenant may see.

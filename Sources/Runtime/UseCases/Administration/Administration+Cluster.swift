@@ -1,8 +1,8 @@
+package import ClusterTopology
 package import ControlPlane
-import HTTPConventions
+import Formats
 package import Leaderboards
 package import NodeCalls
-package import Placement
 import ShardModel
 
 // Operations on nodes and shards. Only operators may use them, not members of tenants.

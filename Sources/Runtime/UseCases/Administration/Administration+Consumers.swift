@@ -1,7 +1,7 @@
-import CommitLogs
 import ControlPlane
-import HTTPConventions
+import Formats
 import NodeCalls
+import StoragePorts
 
 // The consumers of a cluster's log, for which its records are kept.
 extension Administration {

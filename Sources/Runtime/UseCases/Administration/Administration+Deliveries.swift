@@ -1,7 +1,7 @@
 package import ControlPlane
-import EventDocuments
-package import Feeds
-import HTTPConventions
+package import EventHistories
+import Events
+import Formats
 package import Leaderboards
 import ShardModel
 

@@ -1,8 +1,8 @@
 package import Admission
 package import ControlPlane
-package import EventDocuments
-package import Feeds
-import HTTPConventions
+package import EventHistories
+package import Events
+import Formats
 import Leaderboards
 
 /// What the admin API asks about webhooks.

@@ -1,5 +1,5 @@
 package import ControlPlane
-import HTTPConventions
+import Formats
 import Leaderboards
 
 extension Administration {

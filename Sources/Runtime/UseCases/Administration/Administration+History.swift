@@ -1,6 +1,6 @@
 package import ControlPlane
-package import Feeds
-import HTTPConventions
+package import EventHistories
+import Formats
 package import NodeCalls
 
 /// A node's history, and how far it is.

@@ -1,7 +1,7 @@
+import ClusterTopology
 package import ControlPlane
 import Leaderboards
 package import NodeCalls
-import Placement
 import ShardModel
 
 /// Where the background jobs of a project, a tenant or the whole cluster run.

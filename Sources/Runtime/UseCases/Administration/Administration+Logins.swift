@@ -1,6 +1,6 @@
 import Admission
 package import ControlPlane
-import HTTPConventions
+import Formats
 import Leaderboards
 package import Tenancy
 

@@ -1,8 +1,8 @@
+import ClusterTopology
 package import ControlPlane
-import HTTPConventions
+import Formats
 package import Leaderboards
 package import NodeCalls
-import Placement
 
 // Releases a shard whose log has lost its end, without the lost records.
 extension Administration {

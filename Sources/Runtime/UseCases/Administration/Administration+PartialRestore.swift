@@ -1,6 +1,6 @@
 package import ControlPlane
-package import Feeds
-import HTTPConventions
+package import EventHistories
+import Formats
 package import Leaderboards
 package import NodeCalls
 import ShardModel

@@ -1,6 +1,5 @@
 package import ControlPlane
-import HTTPConventions
-package import JSON
+package import Formats
 import Leaderboards
 import NodeCalls
 

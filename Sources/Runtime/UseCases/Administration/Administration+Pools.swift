@@ -1,8 +1,8 @@
+import ClusterTopology
 package import ControlPlane
-import HTTPConventions
+import Formats
 import Leaderboards
 import NodeCalls
-import Placement
 import ShardModel
 
 /// Where a tenant's data is, and where it should be.

@@ -1,7 +1,6 @@
 package import Admission
 package import ControlPlane
-import HTTPConventions
-package import JSON
+package import Formats
 import Leaderboards
 import NodeCalls
 

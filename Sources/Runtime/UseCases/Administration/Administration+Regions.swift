@@ -1,11 +1,11 @@
-import CommitLogs
+import ClusterTopology
 import ControlPlane
-import HTTPConventions
+import Formats
 package import Leaderboards
 import Logging
 package import NodeCalls
-import Regions
 import ShardModel
+import StoragePorts
 
 // Operations on regions, for operators.
 extension Administration {

@@ -1,5 +1,5 @@
 package import ControlPlane
-import HTTPConventions
+import Formats
 import Leaderboards
 
 /// A new token. This is the only time that anyone sees it.

@@ -1,5 +1,5 @@
 package import ControlPlane
-import HTTPConventions
+import Formats
 package import Leaderboards
 
 /// A deleted project that can still be brought back.

@@ -1,10 +1,10 @@
 package import Admission
 package import ControlPlane
-import HTTPConventions
+import Formats
 package import Leaderboards
 package import Logging
 package import NodeCalls
-package import ObjectStores
+package import StoragePorts
 package import Tenancy
 
 /// The operations on tenants, projects, members, keys and plans.

@@ -1,5 +1,5 @@
 package import Leaderboards
-package import ObjectStores
+package import StoragePorts
 
 /// Judges the continuous backup, so that metrics, the admin API and the dashboard agree.
 package struct BackupHealth: Sendable {

@@ -1,5 +1,5 @@
 package import ControlPlane
-import HTTPConventions
+import Formats
 
 /// The caller of an operation.
 package enum Administrator: Hashable, Sendable {

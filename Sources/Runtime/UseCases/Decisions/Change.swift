@@ -1,5 +1,5 @@
 import ControlPlane
-import HTTPConventions
+import Formats
 
 /// A change that was decided but not yet written.
 struct Change<Record: Versioned> {

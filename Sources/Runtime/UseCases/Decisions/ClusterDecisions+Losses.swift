@@ -1,10 +1,9 @@
-import CommitLogs
 package import ControlPlane
-import HTTPConventions
+import Formats
 import Leaderboards
-import LogRecords
 package import NodeCalls
 import ShardModel
+import StoragePorts
 
 extension ClusterState {
     /// Lets a quarantined shard continue after the last record of its log.

@@ -1,9 +1,8 @@
+import ClusterTopology
 import ControlPlane
-import HTTPConventions
-import JSON
+import Formats
 package import Leaderboards
 import NodeCalls
-import Placement
 
 /// Orders for a cluster, decided on its current state.
 package struct ClusterDecision {

@@ -1,9 +1,8 @@
+package import ClusterTopology
 package import ControlPlane
-import HTTPConventions
-import JSON
+import Formats
 package import Leaderboards
 package import NodeCalls
-package import Placement
 package import ShardModel
 
 /// The state of a cluster at one moment: the reports of its nodes, and the orders.

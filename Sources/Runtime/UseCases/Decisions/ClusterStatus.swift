@@ -1,8 +1,8 @@
-package import CommitLogs
 import ControlPlane
 import Leaderboards
 import NodeCalls
 import ShardModel
+package import StoragePorts
 
 /// A summary of a cluster, and its health.
 package struct ClusterStatus {

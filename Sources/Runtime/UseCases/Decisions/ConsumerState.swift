@@ -1,6 +1,6 @@
-package import CommitLogs
 package import Leaderboards
 import NodeCalls
+package import StoragePorts
 
 /// A durable consumer of a log group, and whether the log keeps records because of it.
 package struct ConsumerState: Sendable {

@@ -1,6 +1,6 @@
 package import ControlPlane
-import EventDocuments
-import HTTPConventions
+import Events
+import Formats
 import Leaderboards
 
 /// What an endpoint gets, and where. Nil leaves a field as it is, or as it usually is.

@@ -1,5 +1,5 @@
 package import ControlPlane
-import HTTPConventions
+import Formats
 package import Leaderboards
 
 /// The request for a new key.

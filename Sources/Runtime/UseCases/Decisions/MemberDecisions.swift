@@ -1,5 +1,5 @@
 import ControlPlane
-import HTTPConventions
+import Formats
 import Leaderboards
 
 /// A tenant with members always has an owner, and only owners decide about owners.

@@ -1,6 +1,6 @@
-import HTTPConventions
+import ClusterTopology
+import Formats
 import NodeCalls
-import Placement
 
 /// A node in a request: its number or its name.
 package struct NodeReference: Hashable, Sendable {

@@ -1,5 +1,5 @@
 import ControlPlane
-import JSON
+import Formats
 
 extension Plan {
     static func create(_ plan: Plan) -> Change<Plan> {

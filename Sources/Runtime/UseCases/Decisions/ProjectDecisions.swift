@@ -1,7 +1,6 @@
 import Admission
 package import ControlPlane
-import HTTPConventions
-import JSON
+import Formats
 import Leaderboards
 
 /// The request for a new project.

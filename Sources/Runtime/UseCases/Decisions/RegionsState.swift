@@ -1,6 +1,6 @@
-import HTTPConventions
+package import ClusterTopology
+import Formats
 package import NodeCalls
-package import Regions
 
 /// The regions at one moment, as this node sees them.
 package struct RegionsState: Sendable {

@@ -1,5 +1,5 @@
 import ControlPlane
-import HTTPConventions
+import Formats
 package import Leaderboards
 
 /// The request for a new token of a member.

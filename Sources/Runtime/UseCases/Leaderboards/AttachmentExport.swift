@@ -1,6 +1,5 @@
 import Cryptography
-import HTTPConventions
-import JSON
+import Formats
 import Leaderboards
 import NodeCalls
 import ShardModel

@@ -1,6 +1,6 @@
 import Admission
 import ControlPlane
-import HTTPConventions
+import Formats
 import Leaderboards
 import NodeCalls
 package import ShardModel

@@ -1,5 +1,5 @@
 import ControlPlane
-import EventDocuments
+import Events
 package import NodeCalls
 package import ShardModel
 import Tenancy

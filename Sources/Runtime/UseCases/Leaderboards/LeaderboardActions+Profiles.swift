@@ -1,5 +1,5 @@
 import ControlPlane
-import JSON
+import Formats
 import NameRules
 package import NodeCalls
 package import ShardModel

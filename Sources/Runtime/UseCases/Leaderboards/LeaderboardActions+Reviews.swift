@@ -1,8 +1,7 @@
 import ControlPlane
-import EventDocuments
-package import Feeds
+package import EventHistories
+import Events
 package import Leaderboards
-import LogRecords
 import NodeCalls
 package import ShardModel
 

@@ -1,8 +1,7 @@
 import ControlPlane
-import EventDocuments
-import Feeds
+import EventHistories
+import Events
 import Leaderboards
-import LogRecords
 import NodeCalls
 package import ShardModel
 import Tenancy

@@ -1,7 +1,7 @@
 package import Admission
 import ControlPlane
-import EventDocuments
-package import Feeds
+package import EventHistories
+import Events
 import Leaderboards
 package import NodeCalls
 package import Tenancy

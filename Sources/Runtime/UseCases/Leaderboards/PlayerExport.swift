@@ -1,8 +1,7 @@
 import ControlPlane
-import EventDocuments
-package import Feeds
-import HTTPConventions
-import JSON
+package import EventHistories
+import Events
+import Formats
 import Leaderboards
 import NodeCalls
 import ShardModel

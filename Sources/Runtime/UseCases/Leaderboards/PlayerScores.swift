@@ -1,5 +1,5 @@
-import EventDocuments
-package import Feeds
+package import EventHistories
+import Events
 import Leaderboards
 package import NodeCalls
 package import ShardModel

@@ -1,4 +1,4 @@
-import HTTPConventions
+import Formats
 
 /// Every error of the admin API, by the stable word that clients switch on. `docs/reference/admin-api.md` has a section for each.
 package enum AdminCode: String, CaseIterable, ErrorCode {

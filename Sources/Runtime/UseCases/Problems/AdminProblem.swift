@@ -1,5 +1,5 @@
 package import ControlPlane
-package import HTTPConventions
+package import Formats
 package import Leaderboards
 
 /// An error as a client of the admin API sees it.

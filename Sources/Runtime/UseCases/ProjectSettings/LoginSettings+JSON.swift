@@ -1,5 +1,5 @@
 import ControlPlane
-import JSON
+import Formats
 
 extension PlayerTokenSettings {
     func document(withSecrets: Bool) -> JSONValue {

@@ -1,5 +1,5 @@
 import ControlPlane
-import JSON
+import Formats
 import NameRules
 
 /// Reads the settings `issuers`, `steam`, `sessions` and `names`.

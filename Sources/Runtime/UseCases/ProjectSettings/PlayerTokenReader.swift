@@ -1,8 +1,8 @@
 import Admission
 import ControlPlane
 import Cryptography
+import Formats
 import FoundationEssentials
-import JSON
 import Tenancy
 
 /// Reads the settings for players' tokens, and checks every key.

@@ -1,6 +1,6 @@
 import Admission
 import ControlPlane
-import JSON
+import Formats
 import Leaderboards
 
 /// Reads a project's settings, and reports the errors of all fields.

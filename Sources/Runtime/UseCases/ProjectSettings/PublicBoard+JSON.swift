@@ -1,5 +1,5 @@
 package import ControlPlane
-package import JSON
+package import Formats
 import Leaderboards
 
 extension PublicBoard {

@@ -1,6 +1,6 @@
 package import Admission
 import ControlPlane
-package import Feeds
+package import EventHistories
 import NodeCalls
 import ShardModel
 import Tenancy

@@ -1,6 +1,6 @@
-package import Charges
+package import Billing
 package import ControlPlane
-import HTTPConventions
+import Formats
 import Leaderboards
 
 /// A plan that owners can choose.

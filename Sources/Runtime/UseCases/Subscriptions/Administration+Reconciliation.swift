@@ -1,5 +1,5 @@
 package import ControlPlane
-import HTTPConventions
+import Formats
 import Leaderboards
 
 // Keeps plans in step with the payment provider and the clock.

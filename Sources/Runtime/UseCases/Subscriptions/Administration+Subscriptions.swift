@@ -1,6 +1,6 @@
-import Charges
+import Billing
 package import ControlPlane
-import HTTPConventions
+import Formats
 import Leaderboards
 
 /// What members see of their tenant's subscription.

@@ -1,5 +1,5 @@
 package import ControlPlane
-import HTTPConventions
+import Formats
 
 /// What plan changes need from the node.
 package struct PaymentHooks: Sendable {

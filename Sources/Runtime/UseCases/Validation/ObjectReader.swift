@@ -1,5 +1,4 @@
-import HTTPConventions
-package import JSON
+package import Formats
 package import Leaderboards
 
 /// Collects all errors in a body, so that they are reported together.

@@ -1,6 +1,6 @@
+import Formats
 import HTTPTypes
 import Hummingbird
-import JSON
 import NIOCore
 import UseCases
 

@@ -1,8 +1,8 @@
 package import Admission
 import ControlPlane
 import Documentation
-import HTTPConnections
-import HTTPConventions
+import Formats
+import HTTPServing
 import HTTPTypes
 package import Hummingbird
 import HummingbirdCore

@@ -1,11 +1,10 @@
-import CommitLogs
+import ClusterTopology
 import ControlPlane
-import JSON
+import Formats
 import Leaderboards
-import LogRecords
 import NodeCalls
-import Placement
 import ShardModel
+import StoragePorts
 import UseCases
 
 // Nodes and shards as operators see them. Node numbers are strings, since they need 64 bits.

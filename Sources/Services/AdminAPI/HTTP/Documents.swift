@@ -1,5 +1,5 @@
 import Documentation
-import HTTPConventions
+import Formats
 import HTTPTypes
 import Hummingbird
 import NIOCore

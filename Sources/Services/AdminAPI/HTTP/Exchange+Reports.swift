@@ -1,6 +1,4 @@
-import HTTPConventions
-import JSON
-import Sheets
+import Formats
 import UseCases
 
 /// The parameters and answers of routes that report on days.

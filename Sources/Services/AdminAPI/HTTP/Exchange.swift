@@ -1,8 +1,7 @@
 import ControlPlane
-import HTTPConventions
+import Formats
 import HTTPTypes
 import Hummingbird
-import JSON
 import Leaderboards
 import NIOCore
 import UseCases

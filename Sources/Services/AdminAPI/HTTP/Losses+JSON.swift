@@ -1,8 +1,8 @@
-import CommitLogs
 import ControlPlane
-import JSON
+import Formats
 import Leaderboards
 import NodeCalls
+import StoragePorts
 import UseCases
 
 extension Administration.LossAnswer {

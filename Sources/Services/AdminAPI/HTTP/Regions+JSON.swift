@@ -1,9 +1,9 @@
-import CommitLogs
-import JSON
+import ClusterTopology
+import Formats
 import Leaderboards
 import NodeCalls
-import Regions
 import ShardModel
+import StoragePorts
 import UseCases
 
 // Regions as operators see them.

@@ -1,4 +1,4 @@
-import HTTPConnections
+import HTTPServing
 import HummingbirdCore
 import Logging
 import NIOCore

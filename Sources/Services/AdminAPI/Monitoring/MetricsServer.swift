@@ -1,12 +1,12 @@
-import Gzip
-import HTTPConnections
+import Codecs
+import HTTPServing
 import HTTPTypes
 import Hummingbird
 import HummingbirdCore
 package import Logging
 package import NIOCore
 package import ServiceLifecycle
-package import Signals
+package import Telemetry
 
 /// Serves `/metrics`, which says nothing of any project, and `/metrics/projects`.
 package func makeMetricsServer(

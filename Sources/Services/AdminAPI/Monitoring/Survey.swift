@@ -1,7 +1,7 @@
 package import Logging
 import ServiceLifecycle
-package import Signals
 import Synchronization
+package import Telemetry
 
 /// Asks for metrics in the background and keeps the answers, so that a scrape never waits for a shard, a log or a
 /// database. Each probe runs by itself: one that hangs holds up no other, and its metrics go missing.

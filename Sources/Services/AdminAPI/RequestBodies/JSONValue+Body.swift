@@ -1,4 +1,4 @@
-import JSON
+import Formats
 
 /// Why a body was refused before its fields were looked at.
 enum BodyError: Error, Hashable {

@@ -1,5 +1,5 @@
-import Charges
-import JSON
+import Billing
+import Formats
 import UseCases
 
 extension Prices {

@@ -1,5 +1,5 @@
 import ControlPlane
-import HTTPConventions
+import Formats
 import Leaderboards
 import PageParts
 import UseCases

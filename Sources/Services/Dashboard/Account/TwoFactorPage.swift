@@ -1,8 +1,8 @@
+import Codecs
 import ControlPlane
-import HTTPConventions
+import Formats
 import HummingbirdCore
 import PageParts
-import QRCodes
 import UseCases
 
 /// Turns the user's TOTP on and off, and replaces their recovery codes.

@@ -1,8 +1,7 @@
-import Charges
+import Billing
 import ControlPlane
-import HTTPConventions
+import Formats
 import HummingbirdCore
-import Invoices
 import PageParts
 import UseCases
 

@@ -1,7 +1,6 @@
 import ControlPlane
-import HTTPConventions
+import Formats
 import HummingbirdCore
-import JSON
 import PageParts
 import UseCases
 

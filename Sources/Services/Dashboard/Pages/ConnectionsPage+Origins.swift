@@ -1,7 +1,6 @@
 import ControlPlane
-import HTTPConventions
+import Formats
 import HummingbirdCore
-import JSON
 import Leaderboards
 import PageParts
 import Tenancy

@@ -1,6 +1,6 @@
 import ControlPlane
-import EventDocuments
-import HTTPConventions
+import Events
+import Formats
 import HummingbirdCore
 import Leaderboards
 import PageParts

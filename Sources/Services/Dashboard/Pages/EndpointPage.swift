@@ -1,5 +1,5 @@
 import ControlPlane
-import Feeds
+import EventHistories
 import HummingbirdCore
 import Leaderboards
 import PageParts

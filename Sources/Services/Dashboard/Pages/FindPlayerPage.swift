@@ -1,5 +1,5 @@
 import ControlPlane
-import EventDocuments
+import Events
 import HummingbirdCore
 import NodeCalls
 import PageParts

@@ -1,9 +1,9 @@
+import AsyncIO
 import ControlPlane
 import Leaderboards
 import NodeCalls
 import PageParts
 import ShardModel
-import TaskGroups
 import UseCases
 
 /// Lists hidden and banned players.

@@ -1,8 +1,7 @@
 import ControlPlane
-import Feeds
-import HTTPConventions
+import EventHistories
+import Formats
 import HummingbirdCore
-import JSON
 import Leaderboards
 import PageParts
 import UseCases

@@ -1,11 +1,9 @@
-import HTTPConventions
+import Formats
 import HummingbirdCore
 import Leaderboards
 import PageParts
-import ScoreImports
-import ScoreRows
 import ShardModel
-import Sheets
+import StoragePorts
 import UseCases
 
 /// Imports a file into a leaderboard in three steps: this page, `ImportPreview` and `ImportSummary`.

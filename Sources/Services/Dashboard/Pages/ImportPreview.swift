@@ -1,10 +1,10 @@
 import Cryptography
-import HTTPConventions
+import Formats
 import HummingbirdCore
 import Leaderboards
 import PageParts
-import ScoreImports
 import ShardModel
+import StoragePorts
 import UseCases
 
 /// Shows how a file was read, with the options that change it and the button that imports it.

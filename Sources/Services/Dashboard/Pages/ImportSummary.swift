@@ -1,8 +1,8 @@
-import HTTPConventions
+import Formats
 import NodeCalls
 import PageParts
-import ScoreImports
 import ShardModel
+import StoragePorts
 import UseCases
 
 /// Accounts for every row of an imported file.

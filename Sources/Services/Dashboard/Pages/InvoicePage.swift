@@ -1,9 +1,7 @@
-import Charges
-import HTTPConventions
+import Billing
+import Formats
 import HummingbirdCore
-import Invoices
 import PageParts
-import Sheets
 import UseCases
 
 /// Shows the invoice of a month, or downloads it if the path ends in `.pdf` or `.csv`.

@@ -1,7 +1,7 @@
-import Charges
+import Billing
 import ControlPlane
+import Formats
 import HummingbirdCore
-import JSON
 import PageParts
 import UseCases
 

@@ -1,4 +1,4 @@
-import Feeds
+import EventHistories
 import HTTPTypes
 import HummingbirdCore
 import NIOCore

@@ -1,6 +1,6 @@
 import ControlPlane
+import Formats
 import HummingbirdCore
-import JSON
 import PageParts
 import UseCases
 

@@ -1,7 +1,7 @@
 import ControlPlane
-import EventDocuments
-import Feeds
-import HTTPConventions
+import EventHistories
+import Events
+import Formats
 import HummingbirdCore
 import Leaderboards
 import NodeCalls

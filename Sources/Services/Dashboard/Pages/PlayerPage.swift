@@ -1,13 +1,13 @@
+import AsyncIO
 import ControlPlane
-import EventDocuments
-import Feeds
-import HTTPConventions
+import EventHistories
+import Events
+import Formats
 import HummingbirdCore
 import Leaderboards
 import NodeCalls
 import PageParts
 import ShardModel
-import TaskGroups
 import UseCases
 
 /// Shows a player's ranks and events, and bans or erases the player.

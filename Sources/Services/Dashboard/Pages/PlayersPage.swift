@@ -1,10 +1,10 @@
-import Analytics
 import ControlPlane
-import Feeds
+import EventHistories
+import Events
+import Formats
 import HummingbirdCore
 import Leaderboards
 import PageParts
-import Sheets
 import UseCases
 
 /// Shows how many people play, and how many come back.

@@ -1,3 +1,4 @@
+import Formats
 import HTTPTypes
 import HummingbirdCore
 import Leaderboards
@@ -5,7 +6,6 @@ import NIOCore
 import NodeCalls
 import PageParts
 import ShardModel
-import Sheets
 import UseCases
 
 /// A whole ranking as a table for spreadsheets.

@@ -1,6 +1,6 @@
 import Cryptography
-import Feeds
-import HTTPConventions
+import EventHistories
+import Formats
 import HummingbirdCore
 import Leaderboards
 import NodeCalls

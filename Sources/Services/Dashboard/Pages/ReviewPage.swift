@@ -1,12 +1,12 @@
+import AsyncIO
 import ControlPlane
-import EventDocuments
-import Feeds
+import EventHistories
+import Events
 import HummingbirdCore
 import Leaderboards
 import NodeCalls
 import PageParts
 import ShardModel
-import TaskGroups
 import UseCases
 
 /// Lets moderators decide on suspicious scores.

@@ -1,5 +1,5 @@
+import Formats
 import HummingbirdCore
-import JSON
 import Leaderboards
 import PageParts
 import ShardModel

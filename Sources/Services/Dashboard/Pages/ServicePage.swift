@@ -1,10 +1,10 @@
+import ClusterTopology
 import ControlPlane
-import HTTPConventions
+import Formats
 import HummingbirdCore
 import Leaderboards
 import NodeCalls
 import PageParts
-import Placement
 import UseCases
 
 /// Shows the operator the service's health and the audit log.

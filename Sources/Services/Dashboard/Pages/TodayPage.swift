@@ -1,10 +1,9 @@
-import Charges
+import Billing
 import ControlPlane
-import EventDocuments
-import Feeds
+import EventHistories
+import Events
 import HTTPTypes
 import HummingbirdCore
-import Invoices
 import Leaderboards
 import PageParts
 import ShardModel

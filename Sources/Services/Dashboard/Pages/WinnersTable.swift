@@ -1,10 +1,10 @@
+import Formats
 import HummingbirdCore
 import Leaderboards
 import NIOCore
 import NodeCalls
 import PageParts
 import ShardModel
-import Sheets
 
 /// All winners of a season as a table for spreadsheets.
 enum WinnersTable: Resource {

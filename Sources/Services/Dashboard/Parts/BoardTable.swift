@@ -1,7 +1,7 @@
+import AsyncIO
 import Leaderboards
 import PageParts
 import ShardModel
-import TaskGroups
 
 extension View {
     /// Rows of a list of leaderboards.

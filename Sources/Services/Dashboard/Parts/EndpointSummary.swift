@@ -1,5 +1,5 @@
 import ControlPlane
-import Feeds
+import EventHistories
 import HTTPTypes
 import Leaderboards
 import PageParts

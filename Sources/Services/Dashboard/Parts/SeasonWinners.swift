@@ -1,7 +1,7 @@
+import AsyncIO
 import Leaderboards
 import NodeCalls
 import ShardModel
-import TaskGroups
 
 /// Selections from a season's result.
 extension RequestContext {

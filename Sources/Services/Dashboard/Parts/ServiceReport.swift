@@ -1,8 +1,8 @@
 import Admission
-import CommitLogs
-import HTTPConventions
+import Formats
 import NodeCalls
 import PageParts
+import StoragePorts
 import Tenancy
 import UseCases
 

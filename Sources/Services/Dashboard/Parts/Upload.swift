@@ -1,10 +1,10 @@
 import Cryptography
-import HTTPConventions
+import Formats
 import HTTPTypes
 import HummingbirdCore
 import NIOCore
 import PageParts
-import ScoreImports
+import StoragePorts
 import UseCases
 
 /// A form with one file (`multipart/form-data`, RFC 7578).

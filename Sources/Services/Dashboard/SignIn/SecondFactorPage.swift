@@ -1,4 +1,4 @@
-import HTTPConventions
+import Formats
 import HummingbirdCore
 import PageParts
 import UseCases

@@ -1,8 +1,7 @@
 import ControlPlane
-import HTTPConventions
+import Formats
 import HTTPTypes
 import HummingbirdCore
-import JSON
 import NIOCore
 import PageParts
 import Tenancy

@@ -1,7 +1,7 @@
 import ControlPlane
-import HTTPConventions
+import Formats
 import HummingbirdCore
-import OpenIDConnect
+import IdentityProviders
 import PageParts
 import UseCases
 

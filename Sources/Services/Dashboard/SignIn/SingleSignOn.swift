@@ -1,11 +1,11 @@
 import ControlPlane
 import Cryptography
-import HTTPConventions
+import Formats
 import HTTPTypes
 import HummingbirdCore
+import IdentityProviders
 import Leaderboards
 import Logging
-import OpenIDConnect
 import PageParts
 import Tenancy
 import UseCases

@@ -1,4 +1,4 @@
-import JSON
+import Formats
 import Leaderboards
 
 /// Builds a line of the access log: a JSON object in ASCII.

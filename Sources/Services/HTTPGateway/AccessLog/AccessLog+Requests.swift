@@ -1,8 +1,7 @@
 import Admission
-import HTTPConventions
+import Formats
 import HTTPTypes
 import Hummingbird
-import JSON
 import Leaderboards
 import NIOCore
 import NodeCalls

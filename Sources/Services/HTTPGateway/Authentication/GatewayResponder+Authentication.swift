@@ -1,6 +1,6 @@
 import Admission
 import ControlPlane
-import HTTPConventions
+import Formats
 import HTTPTypes
 import Hummingbird
 import Leaderboards

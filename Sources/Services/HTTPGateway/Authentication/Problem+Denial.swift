@@ -1,5 +1,5 @@
 import ControlPlane
-import HTTPConventions
+import Formats
 import HTTPTypes
 import Tenancy
 

@@ -1,7 +1,6 @@
 import ControlPlane
-import HTTPConventions
+import Formats
 import HTTPTypes
-import JSON
 import Leaderboards
 import NodeCalls
 import ShardModel

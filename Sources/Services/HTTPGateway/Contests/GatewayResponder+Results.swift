@@ -1,8 +1,7 @@
 import ControlPlane
-import EventDocuments
-import HTTPConventions
+import Events
+import Formats
 import HTTPTypes
-import JSON
 import Leaderboards
 import NodeCalls
 import ShardModel

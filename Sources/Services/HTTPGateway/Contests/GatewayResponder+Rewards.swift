@@ -1,8 +1,7 @@
 import ControlPlane
+import Events
+import Formats
 import HTTPTypes
-import EventDocuments
-import HTTPConventions
-import JSON
 import Leaderboards
 import NodeCalls
 import ShardModel

@@ -1,12 +1,11 @@
 import ControlPlane
-import ShardModel
+import Formats
 import HTTPTypes
-import UseCases
-import HTTPConventions
-import JSON
 import Leaderboards
 import NodeCalls
 import ShardEngine
+import ShardModel
+import UseCases
 
 /// Clocks and made-up players, for test projects.
 extension GatewayResponder {

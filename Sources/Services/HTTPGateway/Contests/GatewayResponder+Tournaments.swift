@@ -1,12 +1,11 @@
-import UseCases
 import ControlPlane
+import Formats
 import HTTPTypes
-import HTTPConventions
-import JSON
 import Leaderboards
 import NodeCalls
 import ShardModel
 import Tenancy
+import UseCases
 
 extension GatewayResponder {
     static let tournamentRoutes = [

@@ -1,5 +1,4 @@
-import HTTPConventions
-import JSON
+import Formats
 import Leaderboards
 
 /// Reads a leaderboard's definition from JSON, and reports all of its mistakes together.

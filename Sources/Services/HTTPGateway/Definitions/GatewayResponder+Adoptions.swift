@@ -1,9 +1,8 @@
 import ControlPlane
-import EventDocuments
-import HTTPConventions
+import Events
+import Formats
 import HTTPTypes
 import Hummingbird
-import JSON
 import Leaderboards
 import NodeCalls
 import ShardModel

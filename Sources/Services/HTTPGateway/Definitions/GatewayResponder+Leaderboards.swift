@@ -1,14 +1,13 @@
-import UseCases
 import ControlPlane
-import HTTPConventions
+import Formats
 import HTTPTypes
 import Hummingbird
-import JSON
 import Leaderboards
 import NIOCore
 import NodeCalls
 import ShardModel
 import Tenancy
+import UseCases
 
 /// Leaderboards themselves: create, list, describe, change, delete.
 extension GatewayResponder {

@@ -1,10 +1,9 @@
+import Codecs
 import Cryptography
 import Documentation
-import Gzip
-import HTTPConventions
+import Formats
 import HTTPTypes
 import Hummingbird
-import JSON
 import NIOCore
 import Synchronization
 

@@ -1,6 +1,6 @@
 import Admission
 import ControlPlane
-import JSON
+import Formats
 import Leaderboards
 import NodeCalls
 import ShardEngine

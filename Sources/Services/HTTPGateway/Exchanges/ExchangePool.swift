@@ -1,4 +1,4 @@
-import HTTPConventions
+import Formats
 import Leaderboards
 import NIOCore
 import NodeCalls

@@ -1,4 +1,4 @@
-import HTTPConventions
+import Formats
 import HTTPTypes
 
 /// A whole request in reusable memory. The transport checks its syntax and bounds its size.

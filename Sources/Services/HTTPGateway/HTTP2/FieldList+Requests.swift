@@ -1,4 +1,4 @@
-import HTTP2Sessions
+import Codecs
 import HTTPTypes
 import HummingbirdCore
 

@@ -1,5 +1,5 @@
-import HTTP2Sessions
-import HTTPConventions
+import Codecs
+import Formats
 import NIOCore
 
 /// The body of an HTTP/2 request, read by a task while it arrives. The client's window opens only as the task reads.

@@ -1,4 +1,4 @@
-import HTTPConventions
+import Formats
 import HTTPTypes
 import HummingbirdCore
 import Logging

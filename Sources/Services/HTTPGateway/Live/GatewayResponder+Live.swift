@@ -1,8 +1,7 @@
-import ControlPlane
 import Admission
-import HTTPConventions
+import ControlPlane
+import Formats
 import HTTPTypes
-import JSON
 import Leaderboards
 import NIOCore
 import NodeCalls

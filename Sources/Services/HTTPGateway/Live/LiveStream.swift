@@ -1,4 +1,4 @@
-import HTTPConnections
+import HTTPServing
 import HTTPTypes
 import HummingbirdCore
 import NIOCore

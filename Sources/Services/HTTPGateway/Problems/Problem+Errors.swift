@@ -1,6 +1,5 @@
-import Feeds
-import HTTPConventions
-import JSON
+import EventHistories
+import Formats
 import NodeCalls
 import Tenancy
 import UseCases

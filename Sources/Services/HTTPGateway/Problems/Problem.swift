@@ -1,5 +1,4 @@
-import HTTPConventions
-import JSON
+import Formats
 
 /// An error as a client of the gateway sees it.
 typealias Problem = ProblemDocument<ProblemCode>

@@ -1,4 +1,4 @@
-import HTTPConventions
+import Formats
 
 /// Every error of the HTTP API, by the stable word that clients switch on. `docs/reference/errors.md` has a section for each.
 package enum ProblemCode: String, CaseIterable, ErrorCode {

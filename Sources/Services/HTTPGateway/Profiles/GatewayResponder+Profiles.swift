@@ -1,8 +1,7 @@
 import Admission
 import ControlPlane
-import HTTPConventions
+import Formats
 import HTTPTypes
-import JSON
 import NIOCore
 import NameRules
 import NodeCalls

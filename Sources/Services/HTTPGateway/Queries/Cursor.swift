@@ -1,5 +1,5 @@
 import Cryptography
-import HTTPConventions
+import Formats
 import Leaderboards
 
 /// The place where the next page of a list begins. Clients return it without looking inside.

@@ -1,6 +1,6 @@
 import ControlPlane
 import Cryptography
-import HTTPConventions
+import Formats
 import HTTPTypes
 import Leaderboards
 import NIOCore

@@ -1,16 +1,15 @@
-import UseCases
 import ControlPlane
-import EventDocuments
-import Feeds
-import HTTPConventions
+import EventHistories
+import Events
+import Formats
 import HTTPTypes
 import Hummingbird
-import JSON
 import Leaderboards
 import NIOCore
 import NodeCalls
 import ShardModel
 import Tenancy
+import UseCases
 
 extension GatewayResponder {
     static let eventRoutes = [

@@ -1,13 +1,12 @@
 import ControlPlane
+import Formats
 import HTTPTypes
-import UseCases
-import HTTPConventions
 import Hummingbird
-import JSON
 import Leaderboards
 import NodeCalls
 import ShardModel
 import Tenancy
+import UseCases
 
 /// Users whom others don't see.
 extension GatewayResponder {

@@ -1,13 +1,12 @@
 import ControlPlane
-import UseCases
-import HTTPConventions
+import Formats
 import HTTPTypes
 import Hummingbird
-import JSON
 import Leaderboards
 import NodeCalls
 import ShardModel
 import Tenancy
+import UseCases
 
 /// Pages of a ranking, and the ranks of single users.
 extension GatewayResponder {

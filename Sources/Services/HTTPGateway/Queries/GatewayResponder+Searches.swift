@@ -1,7 +1,6 @@
 import ControlPlane
+import Formats
 import HTTPTypes
-import HTTPConventions
-import JSON
 import Leaderboards
 import NodeCalls
 import ShardModel

@@ -1,12 +1,11 @@
 import ControlPlane
+import Formats
 import HTTPTypes
-import UseCases
-import HTTPConventions
 import Hummingbird
-import JSON
 import Leaderboards
 import NodeCalls
 import ShardModel
+import UseCases
 
 extension GatewayResponder {
     static let seasonRoutes = [

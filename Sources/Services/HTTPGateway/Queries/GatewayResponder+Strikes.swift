@@ -1,9 +1,8 @@
 import ControlPlane
-import EventDocuments
-import Feeds
-import HTTPConventions
+import EventHistories
+import Events
+import Formats
 import HTTPTypes
-import JSON
 import Leaderboards
 import NIOCore
 import NodeCalls

@@ -1,14 +1,13 @@
 import ControlPlane
-import UseCases
-import EventDocuments
-import Feeds
-import HTTPConventions
+import EventHistories
+import Events
+import Formats
 import HTTPTypes
 import Hummingbird
-import JSON
 import Leaderboards
 import NodeCalls
 import ShardModel
+import UseCases
 
 /// The same scores under other rules.
 extension GatewayResponder {

@@ -1,5 +1,5 @@
 import Admission
-import HTTPConventions
+import Formats
 import Leaderboards
 import ShardModel
 import Tenancy

@@ -1,15 +1,14 @@
-import HTTPTypes
-import UseCases
 import ControlPlane
-import EventDocuments
-import Feeds
-import HTTPConventions
+import EventHistories
+import Events
+import Formats
+import HTTPTypes
 import Hummingbird
-import JSON
 import Leaderboards
 import NodeCalls
 import ShardModel
 import Tenancy
+import UseCases
 
 /// Suspicious scores: the rules that find them, and what a person decides.
 extension GatewayResponder {

@@ -1,5 +1,4 @@
-import HTTPConventions
-import JSON
+import Formats
 import Leaderboards
 
 /// Decodes `%2F` and the like (RFC 3986, 2.1). Throws if a % has no two hexadecimal digits, or the result isn't UTF-8.

@@ -1,4 +1,4 @@
-import JSON
+import Formats
 import ShardModel
 
 /// The field `attachment` of a score: standard Base64, with or without padding.

@@ -1,8 +1,7 @@
 import ControlPlane
+import Formats
 import HTTPTypes
-import HTTPConventions
 import Hummingbird
-import JSON
 import Leaderboards
 import NodeCalls
 import ShardModel

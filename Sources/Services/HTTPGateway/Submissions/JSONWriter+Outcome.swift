@@ -1,6 +1,5 @@
-import EventDocuments
-import HTTPConventions
-import JSON
+import Events
+import Formats
 import Leaderboards
 import ShardModel
 

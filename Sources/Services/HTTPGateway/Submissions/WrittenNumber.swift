@@ -1,5 +1,4 @@
-import HTTPConventions
-import JSON
+import Formats
 import Leaderboards
 
 /// Numbers in strings, from clients whose own numbers would lose digits: `"9007199254740993"`, `"18.50"`. Infinite

@@ -1,4 +1,4 @@
-import HTTPConventions
+import Formats
 import NIOHTTP1
 
 /// Why a request isn't valid HTTP, or is ambiguous.

@@ -1,5 +1,5 @@
-import Gzip
-import HTTPConventions
+import Codecs
+import Formats
 import HTTPTypes
 import Hummingbird
 import Leaderboards

@@ -1,4 +1,4 @@
-import HTTPConventions
+import Formats
 
 /// The framing of a request that any reader understands in the same way.
 struct PlainHead {

@@ -1,5 +1,5 @@
 import Admission
-import DirectSockets
+import AsyncIO
 import NIOCore
 import NodeCalls
 import Tenancy

@@ -1,4 +1,4 @@
-import HTTPConnections
+import HTTPServing
 import NIOCore
 import NIOHTTP1
 

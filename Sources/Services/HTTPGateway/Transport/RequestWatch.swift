@@ -1,7 +1,6 @@
-import HTTPConventions
+import Formats
 import HTTPTypes
 import Logging
-import Signals
 import Telemetry
 
 /// Measures and traces one request.

@@ -1,12 +1,10 @@
 import ControlPlane
-import HTTPConventions
+import Formats
 import HTTPTypes
 import Hummingbird
-import JSON
 import Leaderboards
 import NIOCore
 import NodeCalls
-import ScoreRows
 import ShardModel
 import Tenancy
 

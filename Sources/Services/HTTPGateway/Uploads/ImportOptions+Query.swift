@@ -1,7 +1,5 @@
-import HTTPConventions
+import Formats
 import Leaderboards
-import ScoreRows
-import Sheets
 
 /// The parameters of an upload in `text/csv`.
 extension ImportOptions {

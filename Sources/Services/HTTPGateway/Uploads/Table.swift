@@ -1,8 +1,5 @@
-import HTTPConventions
-import JSON
+import Formats
 import Leaderboards
-import ScoreRows
-import Sheets
 
 /// An upload in `text/csv`: a header, followed by a submission in each row.
 ///

@@ -1,4 +1,4 @@
-import Sheets
+import Formats
 
 /// How the submissions of an upload are separated. The API asks for one a line. The other layouts are what tools and
 /// editors make of it, and the first bytes tell which one it is.

@@ -1,7 +1,6 @@
-import JSON
+import Formats
 import NIOCore
 import ShardModel
-import Sheets
 
 /// Cuts an upload into lines as it arrives, and reads them into parts. Keeps only one chunk, the beginning of a line,
 /// and the part that is being filled.

@@ -1,5 +1,5 @@
+internal import ClusterTopology
 import NodeCalls
-internal import Regions
 internal import Synchronization
 
 /// The gateways of another region, until the map names others.

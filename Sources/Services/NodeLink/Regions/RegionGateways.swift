@@ -1,8 +1,8 @@
+package import ClusterTopology
 internal import Leaderboards
 package import Logging
 package import NIOCore
 package import NodeCalls
-package import Regions
 internal import ServiceLifecycle
 internal import ShardModel
 internal import Synchronization

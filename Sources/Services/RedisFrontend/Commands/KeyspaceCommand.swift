@@ -1,4 +1,4 @@
-internal import RESP
+internal import RedisProtocol
 
 /// A command on keys of any type.
 ///

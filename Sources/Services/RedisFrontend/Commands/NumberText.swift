@@ -1,5 +1,5 @@
 internal import Glibc
-internal import RESP
+internal import RedisProtocol
 
 /// Numbers as Redis reads them.
 extension Argument {

@@ -1,4 +1,4 @@
-internal import RESP
+internal import RedisProtocol
 
 /// `[MATCH pattern] [COUNT count] [TYPE type]` of SCAN and ZSCAN. The last occurrence of an option wins.
 struct ScanOptions: Equatable, Sendable {

@@ -1,4 +1,4 @@
-internal import RESP
+internal import RedisProtocol
 
 // COMMAND and its subcommands.
 extension ClientSession {

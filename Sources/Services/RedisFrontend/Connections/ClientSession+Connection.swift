@@ -1,6 +1,6 @@
 internal import Leaderboards
 import NodeCalls
-internal import RESP
+internal import RedisProtocol
 internal import ShardModel
 internal import Synchronization
 internal import Telemetry

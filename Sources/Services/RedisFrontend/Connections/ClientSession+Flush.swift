@@ -1,6 +1,6 @@
 internal import Leaderboards
 import NodeCalls
-internal import RESP
+internal import RedisProtocol
 internal import ShardModel
 
 // FLUSHALL and FLUSHDB delete the keys of a project or of one database. Leaderboards with a definition remain, as they do

@@ -3,7 +3,7 @@ internal import ControlPlane
 internal import Leaderboards
 internal import NIOCore
 import NodeCalls
-internal import RESP
+internal import RedisProtocol
 internal import ShardModel
 internal import Tenancy
 

@@ -1,5 +1,5 @@
 internal import Leaderboards
-internal import RESP
+internal import RedisProtocol
 
 /// A parsed command with its keys.
 struct PreparedCommand: Sendable {

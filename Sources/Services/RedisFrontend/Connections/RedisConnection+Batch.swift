@@ -1,4 +1,4 @@
-internal import RESP
+internal import RedisProtocol
 internal import Telemetry
 internal import Tenancy
 

@@ -1,7 +1,7 @@
-internal import DirectSockets
+internal import AsyncIO
 internal import ControlPlane
 internal import NIOCore
-internal import RESP
+internal import RedisProtocol
 internal import Telemetry
 internal import Tenancy
 

@@ -1,11 +1,11 @@
 internal import Admission
+internal import AsyncIO
 internal import ControlPlane
-internal import DirectSockets
 internal import Logging
 internal import NIOCore
 internal import NIOExtras
 import NodeCalls
-internal import RESP
+internal import RedisProtocol
 internal import Telemetry
 internal import Tenancy
 

@@ -1,6 +1,6 @@
 package import Leaderboards
 package import NodeCalls
-internal import RESP
+internal import RedisProtocol
 internal import ShardEngine
 package import ShardModel
 

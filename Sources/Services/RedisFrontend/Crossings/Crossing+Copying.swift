@@ -1,7 +1,7 @@
 internal import Leaderboards
 internal import NIOCore
 import NodeCalls
-internal import RESP
+internal import RedisProtocol
 internal import ShardEngine
 
 // Contents on their way between shards. A union, an intersection or a difference runs on a *scratch* shard of the crossing's own,

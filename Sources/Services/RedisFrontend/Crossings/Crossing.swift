@@ -1,9 +1,9 @@
 internal import Leaderboards
-import ShardModel
 internal import NIOCore
 import NodeCalls
-internal import RESP
+internal import RedisProtocol
 internal import ShardEngine
+import ShardModel
 
 /// One attempt at a transaction or a command whose keys lie in several shards (docs/decisions/0050).
 ///

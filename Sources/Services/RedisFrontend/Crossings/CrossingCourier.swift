@@ -1,6 +1,6 @@
+internal import AsyncIO
 internal import Leaderboards
 import NodeCalls
-internal import TaskGroups
 
 /// Brings the steps of crossings to their shards, on this node, another one, or in another region.
 struct CrossingCourier: Sendable {

@@ -1,6 +1,6 @@
 internal import Leaderboards
 import NodeCalls
-internal import RESP
+internal import RedisProtocol
 internal import ShardEngine
 
 /// The keys of one attempt at a crossing, by shard, and which of them it may be holding.

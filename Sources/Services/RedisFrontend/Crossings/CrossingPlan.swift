@@ -1,7 +1,7 @@
 internal import Leaderboards
 internal import NIOCore
 import NodeCalls
-internal import RESP
+internal import RedisProtocol
 
 /// The commands of a crossing as *pieces*, and the order in which shards get them.
 ///

@@ -1,5 +1,5 @@
 internal import NIOCore
-internal import RESP
+internal import RedisProtocol
 
 // Single replies.
 extension ByteBuffer {

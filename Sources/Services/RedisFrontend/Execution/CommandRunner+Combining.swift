@@ -1,5 +1,5 @@
 internal import Leaderboards
-internal import RESP
+internal import RedisProtocol
 internal import ShardEngine
 internal import ShardModel
 

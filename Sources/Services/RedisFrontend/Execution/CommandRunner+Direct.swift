@@ -1,6 +1,6 @@
 internal import Leaderboards
 internal import NIOCore
-internal import RESP
+internal import RedisProtocol
 internal import ShardEngine
 
 // Direct commands, which make up nearly all of the traffic: one key, parsed in place.

@@ -1,5 +1,5 @@
 internal import Leaderboards
-internal import RESP
+internal import RedisProtocol
 internal import ShardEngine
 
 // Expiry of keys: EXPIRE, PEXPIRE, EXPIREAT, PEXPIREAT, TTL, PTTL, EXPIRETIME, PEXPIRETIME, PERSIST.

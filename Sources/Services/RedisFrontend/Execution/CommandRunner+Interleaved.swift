@@ -1,5 +1,5 @@
 internal import NIOCore
-internal import RESP
+internal import RedisProtocol
 internal import ShardEngine
 
 // `ZADD`s that alternate between a few plain sets run set by set, so that their cache misses overlap. All of them enter

@@ -1,5 +1,5 @@
 internal import NIOCore
-internal import RESP
+internal import RedisProtocol
 internal import ShardEngine
 
 // Popping, random members and scans: ZPOPMIN, ZPOPMAX, ZMPOP, BZ…, ZRANDMEMBER, ZSCAN.

@@ -1,6 +1,6 @@
 internal import Leaderboards
 internal import NIOCore
-internal import RESP
+internal import RedisProtocol
 internal import ShardEngine
 internal import ShardModel
 

@@ -1,4 +1,4 @@
-internal import RESP
+internal import RedisProtocol
 
 /// Decides what one ZSCAN, HSCAN or SSCAN visits. COUNT is a hint, so a page ends early if its entries are many or long,
 /// or if matching them is slow.

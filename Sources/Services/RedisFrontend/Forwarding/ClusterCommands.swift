@@ -1,8 +1,8 @@
 internal import Admission
 internal import ControlPlane
 import NodeCalls
-internal import RESP
 internal import Randomness
+internal import RedisProtocol
 internal import Tenancy
 
 /// CLUSTER for clients with cluster support.

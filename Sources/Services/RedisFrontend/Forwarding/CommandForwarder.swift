@@ -1,7 +1,7 @@
 internal import Leaderboards
 internal import NIOCore
 import NodeCalls
-internal import RESP
+internal import RedisProtocol
 internal import ShardEngine
 
 /// Has commands run by the node that owns their keys, after this node has found that it doesn't.

@@ -1,7 +1,7 @@
 internal import Leaderboards
 internal import NIOCore
 import NodeCalls
-internal import RESP
+internal import RedisProtocol
 package import ShardEngine
 package import ShardModel
 

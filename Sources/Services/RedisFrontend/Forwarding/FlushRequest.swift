@@ -1,7 +1,7 @@
 internal import Leaderboards
 internal import NIOCore
 import NodeCalls
-internal import RESP
+internal import RedisProtocol
 internal import ShardModel
 
 /// Asks another node to flush a project in one shard. It's sent as the single command `FLUSHDB key` or `FLUSHALL key`,

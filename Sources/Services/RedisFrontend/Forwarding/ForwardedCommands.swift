@@ -1,6 +1,6 @@
 internal import NIOCore
 import NodeCalls
-internal import RESP
+internal import RedisProtocol
 
 /// As many commands as fit in one message to the node that owns their keys.
 struct ForwardedCommands: Sendable {

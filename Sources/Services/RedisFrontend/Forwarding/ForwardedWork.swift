@@ -1,7 +1,7 @@
 internal import Leaderboards
 internal import NIOCore
 import NodeCalls
-internal import RESP
+internal import RedisProtocol
 internal import ShardEngine
 
 /// Commands from a client of another node, run on the shard of their keys like those of this node's clients. Commands

@@ -1,6 +1,6 @@
 internal import NIOCore
 import NodeCalls
-internal import RESP
+internal import RedisProtocol
 
 /// Combines the commands that long pipelines of one event loop have for the same shard. Spread over many shards, a
 /// pipeline leaves each so few commands that a request of their own would cost more than running them.

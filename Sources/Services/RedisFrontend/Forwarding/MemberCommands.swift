@@ -1,6 +1,6 @@
 internal import NIOCore
 import NodeCalls
-internal import RESP
+internal import RedisProtocol
 internal import ShardModel
 
 /// Commands on single members of sorted sets in one shard, already parsed:

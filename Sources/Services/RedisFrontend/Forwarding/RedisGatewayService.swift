@@ -1,7 +1,7 @@
 internal import Leaderboards
 internal import NIOCore
 package import NodeCalls
-internal import RESP
+internal import RedisProtocol
 
 /// Runs commands from clients of other regions on the node of this region that owns their keys.
 package struct RedisGatewayService: PeerHandler {

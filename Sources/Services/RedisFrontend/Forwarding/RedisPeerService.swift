@@ -1,7 +1,7 @@
 internal import Leaderboards
 package import NIOCore
 package import NodeCalls
-internal import RESP
+internal import RedisProtocol
 internal import ShardModel
 
 /// Runs commands from clients of other nodes on this node's shards.

@@ -1,6 +1,6 @@
 internal import NIOCore
 import NodeCalls
-internal import RESP
+internal import RedisProtocol
 
 // Forwarding of a part whose shard belongs to another node. The remaining commands are sent there, and the replies are
 // added as if they had been written here. The first attempt goes to the known owner without a task; if it fails, a task

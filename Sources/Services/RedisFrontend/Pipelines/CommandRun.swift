@@ -1,6 +1,6 @@
 internal import NIOCore
 import NodeCalls
-internal import RESP
+internal import RedisProtocol
 internal import ShardEngine
 internal import Synchronization
 internal import Telemetry

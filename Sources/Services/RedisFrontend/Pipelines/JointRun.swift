@@ -1,6 +1,6 @@
 internal import NIOCore
 import NodeCalls
-internal import RESP
+internal import RedisProtocol
 
 /// The commands of a long pipeline in a cluster, while they may go to their shards in `JointRequests` instead of parts.
 ///

@@ -1,4 +1,4 @@
-internal import RESP
+internal import RedisProtocol
 
 extension PipelineCommand {
     /// Parses a direct command and returns it with the place of its key. Nil for any other command, and for unusual or

@@ -1,5 +1,5 @@
 internal import Leaderboards
-internal import RESP
+internal import RedisProtocol
 internal import ShardModel
 
 /// What a direct command does with a value. In the order of the scope that it needs: read, write, admin.

@@ -1,4 +1,4 @@
-internal import RESP
+internal import RedisProtocol
 
 /// One command of a pipeline, ready to run.
 ///

@@ -1,6 +1,6 @@
 internal import NIOCore
 import NodeCalls
-internal import RESP
+internal import RedisProtocol
 internal import ShardEngine
 
 /// Sorts what the clients of one event loop send into `SharedRun`s, and starts those once everything that has arrived

@@ -1,7 +1,7 @@
 internal import Leaderboards
 internal import NIOCore
 import NodeCalls
-internal import RESP
+internal import RedisProtocol
 internal import ShardEngine
 
 /// Takes one part to many shards of one event loop, with one direct command on a value for each.

@@ -1,5 +1,5 @@
 internal import NIOCore
-internal import RESP
+internal import RedisProtocol
 internal import Synchronization
 
 /// The subscriptions of this node's clients, by project and topic. Patterns are matched and messages delivered outside

@@ -1,5 +1,5 @@
 internal import ControlPlane
-internal import RESP
+internal import RedisProtocol
 internal import Tenancy
 
 // The Pub/Sub commands. Each runs after the commands before it, so a message follows the writes that it announces.

@@ -1,6 +1,6 @@
 internal import Logging
 internal import NIOCore
-internal import RESP
+internal import RedisProtocol
 internal import Tenancy
 
 // Sends a subscriber its messages between the replies to its commands.

@@ -1,6 +1,6 @@
+internal import AsyncIO
 import NodeCalls
 internal import ShardModel
-internal import TaskGroups
 
 // Pub/Sub across the nodes of a region. As in Redis Cluster, every node gets every message, at most once.
 extension SessionContext {

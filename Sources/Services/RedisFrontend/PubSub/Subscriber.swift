@@ -1,5 +1,5 @@
 internal import NIOCore
-internal import RESP
+internal import RedisProtocol
 internal import Synchronization
 
 /// A connection's topics, and the messages that wait to be sent to it. Publishers never wait for a subscriber: one that

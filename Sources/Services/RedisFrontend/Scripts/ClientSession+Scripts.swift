@@ -2,8 +2,7 @@ internal import ControlPlane
 internal import Leaderboards
 internal import NIOCore
 import NodeCalls
-internal import RESP
-internal import Scripting
+internal import RedisProtocol
 internal import ShardModel
 internal import Synchronization
 internal import Tenancy

@@ -1,4 +1,4 @@
-internal import Scripting
+internal import RedisProtocol
 internal import Synchronization
 
 /// The idle interpreters of the process. One is reused only for the same project and rights.

@@ -1,7 +1,7 @@
 internal import Leaderboards
 internal import NIOCore
 import NodeCalls
-internal import RESP
+internal import RedisProtocol
 internal import ShardEngine
 
 /// The state of a `ShardPart` that has scripts. A script waits for the next round if the earlier ones took long, if the

@@ -1,4 +1,4 @@
-internal import Scripting
+internal import RedisProtocol
 
 /// The scripts that a node's clients have sent, by project and digest. The least recently used ones are evicted.
 struct ScriptCache {

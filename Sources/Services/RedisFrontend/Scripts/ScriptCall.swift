@@ -1,6 +1,6 @@
 internal import Leaderboards
 import NodeCalls
-internal import Scripting
+internal import RedisProtocol
 internal import ShardModel
 
 /// An authorised EVAL or EVALSHA (docs/decisions/0093).

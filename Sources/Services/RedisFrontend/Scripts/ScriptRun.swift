@@ -1,7 +1,6 @@
 internal import Leaderboards
 internal import NIOCore
-internal import RESP
-internal import Scripting
+internal import RedisProtocol
 
 /// Why a script ends without any effect. `pcall` can't catch it.
 enum ScriptStop: Error {

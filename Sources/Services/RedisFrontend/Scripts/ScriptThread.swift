@@ -2,7 +2,7 @@ internal import Dispatch
 internal import Leaderboards
 internal import NIOCore
 import NodeCalls
-internal import RESP
+internal import RedisProtocol
 
 /// A script as a coroutine of a task. Lua's calls are synchronous, so it waits for their replies on a thread of a pool.
 ///

@@ -1,7 +1,7 @@
 internal import Leaderboards
 internal import NIOCore
 import NodeCalls
-internal import RESP
+internal import RedisProtocol
 internal import ShardEngine
 
 /// A script in one shard, or a transaction with scripts, that is too slow for the event loop (docs/decisions/0093).

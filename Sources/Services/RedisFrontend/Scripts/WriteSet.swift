@@ -1,5 +1,5 @@
 internal import Leaderboards
-internal import RESP
+internal import RedisProtocol
 
 /// What some writes may have changed: single scores, or anything about a key.
 ///

@@ -1,7 +1,7 @@
 internal import Leaderboards
 internal import NIOCore
 import NodeCalls
-internal import RESP
+internal import RedisProtocol
 
 // Transactions and ZADDs beyond a command's share of a log record (docs/decisions/0091).
 extension ClientSession {

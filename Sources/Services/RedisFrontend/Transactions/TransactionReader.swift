@@ -1,7 +1,7 @@
 internal import ControlPlane
 internal import Leaderboards
 import NodeCalls
-internal import RESP
+internal import RedisProtocol
 internal import Tenancy
 
 /// Recognises the transactions that a `TransactionRun` takes: small ones without watched keys, whose commands are valid

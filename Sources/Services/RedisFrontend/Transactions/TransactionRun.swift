@@ -1,7 +1,7 @@
 internal import ControlPlane
 internal import NIOCore
 import NodeCalls
-internal import RESP
+internal import RedisProtocol
 internal import Synchronization
 internal import Tenancy
 

@@ -1,6 +1,6 @@
 internal import Leaderboards
-internal import RESP
 internal import Randomness
+internal import RedisProtocol
 internal import ShardEngine
 
 /// A command on strings, hashes or sets. It is parsed when it runs, because the order in which Redis checks arguments and

@@ -1,6 +1,6 @@
 internal import Leaderboards
 internal import NIOCore
-internal import RESP
+internal import RedisProtocol
 internal import ShardEngine
 
 /// A direct command on a string, a hash or a set, which goes from the request's bytes to the shelf and the record.

@@ -1,6 +1,6 @@
 import ControlPlane
-import Feeds
-import JSON
+import EventHistories
+import Formats
 import Leaderboards
 
 /// What the incoming webhooks of Discord and Slack expect, and what their responses mean.

@@ -1,5 +1,5 @@
 import DequeModule
-import Feeds
+import EventHistories
 import HeapModule
 import Leaderboards
 

@@ -1,4 +1,4 @@
-import Feeds
+import EventHistories
 import Leaderboards
 
 /// When a message is sent again that wasn't taken: the schedule of Standard Webhooks 1.0.0, some three days in all.

@@ -1,7 +1,7 @@
-import TestSupport
 import Foundation
 import JetStreamSupport
-import NATSClient
+import NATS
+import TestSupport
 import Testing
 
 extension LaureldCluster {

@@ -3,8 +3,8 @@ import ControlPlane
 import NIOCore
 import NIOPosix
 import NodeCalls
-import RESP
 import RedisFrontend
+import RedisProtocol
 import Routing
 import ServiceLifecycle
 import Synchronization

@@ -1,3 +1,4 @@
+import ClusterTopology
 import Leaderboards
 import Logging
 import NIOCore
@@ -5,7 +6,6 @@ import NIOPosix
 import NodeCalls
 import NodeLink
 import NodeRuntime
-import Placement
 import RedisFrontend
 import Routing
 import ServiceLifecycle

@@ -1,6 +1,6 @@
 internal import Cryptography
-internal import EventDocuments
-internal import Feeds
+internal import EventHistories
+internal import Events
 internal import Leaderboards
 internal import ShardModel
 

@@ -1,4 +1,4 @@
-package import Feeds
+package import EventHistories
 internal import Leaderboards
 internal import ShardModel
 

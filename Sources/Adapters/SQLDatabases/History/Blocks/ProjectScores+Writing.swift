@@ -1,4 +1,4 @@
-internal import Feeds
+internal import EventHistories
 
 // Precondition of everything here: the transaction has the project's lock.
 extension ProjectScores {

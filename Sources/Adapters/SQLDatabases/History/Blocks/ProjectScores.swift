@@ -1,4 +1,4 @@
-internal import Feeds
+internal import EventHistories
 internal import Leaderboards
 
 /// The packed scores of one project in one volume: sealed blocks, which a `PlayerIndex` covers, and then a *tail*.

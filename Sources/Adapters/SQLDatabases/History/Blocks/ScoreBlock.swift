@@ -1,5 +1,5 @@
-internal import Feeds
-internal import Gzip
+internal import Codecs
+internal import EventHistories
 internal import Leaderboards
 internal import NIOCore
 

@@ -1,4 +1,4 @@
-internal import Feeds
+internal import EventHistories
 internal import Glibc
 internal import Leaderboards
 internal import ShardModel

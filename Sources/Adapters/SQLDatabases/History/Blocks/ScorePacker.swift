@@ -1,6 +1,6 @@
-internal import EventDocuments
-internal import Feeds
-internal import JSON
+internal import EventHistories
+internal import Events
+internal import Formats
 internal import Leaderboards
 internal import ShardModel
 

@@ -1,5 +1,5 @@
-internal import EventDocuments
-internal import Feeds
+internal import EventHistories
+internal import Events
 internal import Leaderboards
 internal import ShardModel
 

@@ -1,4 +1,4 @@
-internal import Feeds
+internal import EventHistories
 package import Leaderboards
 
 /// One pass over a history that removes duplicate events, their share of the analytics, and false gaps.

@@ -1,6 +1,5 @@
-internal import Analytics
-internal import EventDocuments
-internal import JSON
+internal import Events
+internal import Formats
 internal import Leaderboards
 internal import ShardModel
 

@@ -1,4 +1,4 @@
-internal import Feeds
+internal import EventHistories
 package import Leaderboards
 
 /// Applies the frames of a snapshot, and then those of later changes.

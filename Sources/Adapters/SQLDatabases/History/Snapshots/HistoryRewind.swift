@@ -1,5 +1,5 @@
-internal import EventDocuments
-package import Feeds
+package import EventHistories
+internal import Events
 package import Leaderboards
 package import ShardModel
 

@@ -1,5 +1,5 @@
 private import Dispatch
-internal import Feeds
+internal import EventHistories
 package import Leaderboards
 private import Synchronization
 

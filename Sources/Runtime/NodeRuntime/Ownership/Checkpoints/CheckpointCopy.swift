@@ -1,9 +1,8 @@
-package import CheckpointStores
 package import Leaderboards
-package import LogRecords
 import NodeCalls
 package import ShardEngine
-import ShardModel
+package import ShardModel
+package import StoragePorts
 
 /// Writes a checkpoint that arrives from another store chunk by chunk, and makes it valid only when all of it was
 /// verified.

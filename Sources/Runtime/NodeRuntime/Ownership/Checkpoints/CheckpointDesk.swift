@@ -1,8 +1,8 @@
-internal import CheckpointStores
-import ShardEngine
 internal import Leaderboards
 import NodeCalls
+import ShardEngine
 internal import ShardModel
+internal import StoragePorts
 internal import Synchronization
 
 /// Serves this node's checkpoints to other nodes, chunk by chunk.

@@ -1,11 +1,11 @@
-internal import CheckpointStores
+internal import ClusterTopology
 internal import Leaderboards
-internal import LogRecords
 internal import Logging
 internal import NIOPosix
 import NodeCalls
-internal import Placement
 internal import ShardEngine
+internal import ShardModel
+internal import StoragePorts
 
 /// Deletes this node's checkpoints of shards that it has left. No erasure would ever reach them.
 ///

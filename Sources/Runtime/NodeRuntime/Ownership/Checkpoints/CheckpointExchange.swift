@@ -1,13 +1,11 @@
-internal import CheckpointStores
-internal import CommitLogs
+internal import AsyncIO
+internal import ClusterTopology
 internal import Leaderboards
-internal import LogRecords
 internal import NIOPosix
 import NodeCalls
-internal import Placement
 internal import ShardModel
+internal import StoragePorts
 internal import Synchronization
-internal import TaskGroups
 
 /// The calls by which nodes share checkpoints, and what they have of each shard, so that the log can be cut.
 final class CheckpointExchange: Sendable {

@@ -1,11 +1,10 @@
-internal import CheckpointStores
-internal import CommitLogs
 internal import Leaderboards
-internal import LogRecords
 internal import Logging
 internal import NIOPosix
 import NodeCalls
 internal import ShardEngine
+internal import ShardModel
+internal import StoragePorts
 
 /// Fetches a checkpoint that fits the log from another node, and makes it this node's own. A mirror fetches from a node
 /// of its origin.

@@ -1,7 +1,6 @@
+package import ClusterTopology
 package import Leaderboards
-package import LogRecords
 import NodeCalls
-package import Placement
 package import ShardEngine
 package import ShardModel
 

@@ -1,8 +1,8 @@
+package import ClusterTopology
 internal import Leaderboards
-internal import LogRecords
 import NodeCalls
-package import Placement
 internal import ShardEngine
+internal import ShardModel
 
 /// A checkpoint that another node has.
 package struct CheckpointOffer: Hashable, Sendable {

@@ -1,9 +1,8 @@
-package import CheckpointStores
 package import Leaderboards
-package import LogRecords
 import NodeCalls
 package import ShardEngine
-import ShardModel
+package import ShardModel
+package import StoragePorts
 
 /// Reads a stored checkpoint as a sequence of chunks, which `CheckpointCopy` writes into another store.
 ///

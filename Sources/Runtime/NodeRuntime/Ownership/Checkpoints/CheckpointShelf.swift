@@ -1,8 +1,8 @@
-internal import CheckpointStores
 internal import Leaderboards
-internal import LogRecords
 import NodeCalls
 internal import ShardEngine
+internal import ShardModel
+internal import StoragePorts
 internal import Synchronization
 
 /// The checkpoints in this node's store, and which of them were verified since the process started.

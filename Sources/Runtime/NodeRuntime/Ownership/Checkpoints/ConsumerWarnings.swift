@@ -1,6 +1,6 @@
-internal import CommitLogs
 internal import Leaderboards
 import NodeCalls
+internal import StoragePorts
 
 /// Decides when to warn of consumers that keep a log group from being cut.
 ///

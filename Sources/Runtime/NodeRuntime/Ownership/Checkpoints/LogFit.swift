@@ -1,8 +1,7 @@
-internal import CommitLogs
 internal import Leaderboards
-import LogRecords
 import NodeCalls
 internal import ShardModel
+internal import StoragePorts
 
 /// Whether a checkpoint and the log belong together.
 enum LogFit: Hashable {

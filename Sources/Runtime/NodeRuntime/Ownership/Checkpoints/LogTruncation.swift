@@ -1,10 +1,10 @@
-internal import CommitLogs
+internal import AsyncIO
+internal import ClusterTopology
 internal import Leaderboards
 internal import Logging
 import NodeCalls
-internal import Placement
 internal import ShardModel
-internal import TaskGroups
+internal import StoragePorts
 
 /// Cuts the shared log of the shards that this node owns when that is safe (`TruncationBound`).
 ///

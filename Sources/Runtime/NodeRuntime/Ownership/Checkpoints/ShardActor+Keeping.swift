@@ -1,11 +1,10 @@
+internal import ClusterTopology
 internal import Leaderboards
-import ShardEngine
-package import LogRecords
 internal import Logging
 internal import NIOPosix
 package import NodeCalls
-internal import Placement
-import ShardModel
+import ShardEngine
+package import ShardModel
 
 /// A shard's part in cutting the shared log.
 struct CheckpointKeeping {

@@ -1,8 +1,8 @@
-package import CommitLogs
+package import ClusterTopology
 package import Leaderboards
-internal import LogRecords
 import NodeCalls
-package import Placement
+internal import ShardModel
+package import StoragePorts
 
 /// How far the log of one shard may be cut.
 ///

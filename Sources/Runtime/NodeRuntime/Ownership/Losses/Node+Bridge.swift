@@ -1,11 +1,10 @@
-internal import CheckpointStores
-internal import CommitLogs
+internal import ClusterTopology
 internal import Leaderboards
-internal import LogRecords
 internal import NIOPosix
 import NodeCalls
-internal import Placement
 internal import ShardEngine
+internal import ShardModel
+internal import StoragePorts
 
 // A checkpoint that has more than a damaged log becomes the shard's new beginning, as that of a restored shard does: the log
 // gets a release that the checkpoint then reflects, and is cut before it. Other nodes fetch the checkpoint as after any cut.

@@ -1,9 +1,8 @@
-internal import CommitLogs
+internal import ClusterTopology
 internal import Leaderboards
-import LogRecords
 import NodeCalls
-internal import Placement
 internal import ShardModel
+internal import StoragePorts
 
 // The part of a survey that reads the log of a damaged shard.
 extension Node {

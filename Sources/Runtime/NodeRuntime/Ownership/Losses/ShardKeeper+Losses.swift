@@ -1,10 +1,9 @@
-internal import CommitLogs
+internal import ClusterTopology
 internal import Leaderboards
-internal import LogRecords
 internal import Logging
 import NodeCalls
-internal import Placement
 internal import ShardModel
+internal import StoragePorts
 
 // Records that operators have given up (`AcceptedLoss`). Before a node does anything else with such a shard, it forgets
 // its memory, the newest record that it has seen in the log, and how far it has watched the log group, which may reuse

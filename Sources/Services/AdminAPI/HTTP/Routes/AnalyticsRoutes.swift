@@ -1,12 +1,10 @@
-import Analytics
 import ControlPlane
-import Feeds
-import HTTPConventions
+import EventHistories
+import Events
+import Formats
 import HTTPTypes
-import JSON
 import Leaderboards
 import PageParts
-import Sheets
 import UseCases
 
 extension AdminRoute {

@@ -1,7 +1,7 @@
 import Admission
 import ControlPlane
+import Formats
 import HTTPTypes
-import JSON
 import Tenancy
 import UseCases
 

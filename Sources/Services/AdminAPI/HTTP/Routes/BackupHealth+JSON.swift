@@ -1,6 +1,6 @@
-import JSON
+import Formats
 import Leaderboards
-import ObjectStores
+import StoragePorts
 import UseCases
 
 extension BackupHealth {

@@ -1,6 +1,5 @@
-import HTTPConventions
+import Formats
 import HTTPTypes
-import JSON
 import Leaderboards
 import NodeCalls
 import ShardModel

@@ -1,12 +1,9 @@
-import Charges
+import Billing
 import ControlPlane
-import HTTPConventions
+import Formats
 import HTTPTypes
-import Invoices
-import JSON
 import Leaderboards
 import PageParts
-import Sheets
 import UseCases
 
 extension AdminRoute {

@@ -1,7 +1,7 @@
-import CommitLogs
+import Formats
 import HTTPTypes
-import JSON
 import Leaderboards
+import StoragePorts
 import UseCases
 
 extension AdminRoute {

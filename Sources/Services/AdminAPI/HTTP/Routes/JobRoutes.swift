@@ -1,8 +1,8 @@
+import ClusterTopology
 import ControlPlane
+import Formats
 import HTTPTypes
-import JSON
 import NodeCalls
-import Placement
 import UseCases
 
 extension AdminRoute {

@@ -1,6 +1,6 @@
 import ControlPlane
+import Formats
 import HTTPTypes
-import JSON
 import UseCases
 
 extension AdminRoute {

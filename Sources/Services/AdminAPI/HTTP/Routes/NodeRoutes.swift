@@ -1,6 +1,5 @@
-import HTTPConventions
+import Formats
 import HTTPTypes
-import JSON
 import NodeCalls
 import UseCases
 

@@ -1,7 +1,7 @@
 import ControlPlane
 import Cryptography
+import Formats
 import HTTPTypes
-import JSON
 import Leaderboards
 import UseCases
 

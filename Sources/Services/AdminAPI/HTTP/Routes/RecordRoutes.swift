@@ -1,9 +1,7 @@
 import ControlPlane
-import HTTPConventions
+import Formats
 import HTTPTypes
-import JSON
 import Leaderboards
-import Sheets
 import UseCases
 
 extension AdminRoute {

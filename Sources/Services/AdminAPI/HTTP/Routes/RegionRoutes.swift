@@ -1,5 +1,5 @@
+import Formats
 import HTTPTypes
-import JSON
 import Leaderboards
 import UseCases
 

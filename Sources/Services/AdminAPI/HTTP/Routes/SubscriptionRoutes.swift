@@ -1,7 +1,7 @@
-import Charges
+import Billing
 import ControlPlane
+import Formats
 import HTTPTypes
-import JSON
 import UseCases
 
 extension AdminRoute {

@@ -1,0 +1,84 @@
+internal import Leaderboards
+internal import ShardModel
+internal import StoragePorts
+
+/// Adds the changes that followed a backup to its directory. The caller commits the new manifest.
+package final class BackupExtension {
+    private let directory: BackupDirectory
+    private var manifest: BackupManifest
+    private var shards: [ShardCollection] = []
+    private var history: FileInTheMaking?
+    private var unflushedByteCount = 0
+
+    package init(_ directory: BackupDirectory) throws {
+        self.directory = directory
+        manifest = try directory.existingManifest()
+        try Disk.makeDirectory(directory.path + "/shards")
+        grow(to: manifest.shardCount)
+    }
+
+    /// The number of each shard's last record.
+    package var ends: [UInt64] { shards.map { $0.end?.number ?? 0 } }
+
+    /// Adds the shards of a split.
+    package func grow(to shardCount: Int) {
+        while shards.count < shardCount {
+            let number = UInt16(shards.count)
+            shards.append(ShardCollection(ShardID(number), manifest.shards.first { $0.shard == number }, in: directory))
+        }
+    }
+
+    /// Adds records, each preceded by its position. Skips those that the backup already has.
+    package func add(records: ArraySlice<UInt8>) throws {
+        var rest = records
+        while !rest.isEmpty {
+            guard let (record, byteCount, hash) = try RecordStream.record(rest.dropFirst(8)) else {
+                throw BackupError.damaged("a record is incomplete")
+            }
+            let position = LogPosition(PieceStream.load(rest, 0, as: UInt64.self))
+            grow(to: Int(record.shard.number) + 1)
+            let shard = shards[Int(record.shard.number)]
+            try shard.take(LogEntry(position: position, record: record, hash: hash))
+            if shard.lacksRecords {
+                throw BackupError.damaged("shard \(record.shard) lacks records before \(record.number)")
+            }
+            rest = rest.dropFirst(8 + byteCount)
+        }
+        unflushedByteCount += records.count
+        guard unflushedByteCount > 32 << 20 else { return }
+        for shard in shards { try shard.flush() }
+        unflushedByteCount = 0
+    }
+
+    package func add(historyChanges bytes: ArraySlice<UInt8>) throws {
+        if bytes.isEmpty || manifest.history == nil { return }
+        if history == nil { history = try FileInTheMaking(temporary: directory.path + "/history.partial") }
+        try history?.write(bytes)
+    }
+
+    /// - Parameter time: when an earlier dump was taken; nil for the latest
+    package func add(control dump: [UInt8], earlierAt time: Int64? = nil) throws {
+        let file = try FileInTheMaking(
+            temporary: directory.path + "/" + BackupDirectory.controlName + BackupDirectory.partial)
+        try file.write(dump)
+        let seal = try finish(file, as: BackupDirectory.controlName(sha256: try file.sha256()))
+        if let time { manifest.earlierControls = [.init(file: seal, time: time)] } else { manifest.control = seal }
+    }
+
+    /// - Parameter shardCount: leaves out the shards of a later split
+    package func finish(shardCount: Int) throws -> BackupManifest {
+        for shard in shards { try shard.finishRecords() }
+        manifest.shardCount = shardCount
+        manifest.shards = shards.prefix(shardCount).map(\.backup).filter { $0.end != nil }
+        if let history {
+            let sha256 = try history.sha256()
+            manifest.historyChanges = try finish(history, as: "history-\(sha256.prefix(16)).bin")
+        }
+        return manifest
+    }
+
+    private func finish(_ file: FileInTheMaking, as name: String) throws -> FileSeal {
+        let (byteCount, sha256) = try file.finish(as: directory.path + "/" + name)
+        return FileSeal(path: name, bytes: byteCount, sha256: sha256)
+    }
+}

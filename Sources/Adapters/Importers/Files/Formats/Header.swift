@@ -1,0 +1,26 @@
+import Formats
+import Foundation
+
+/// The row with the names of a table's columns: the first that names a user and a score, or else the widest of the first rows.
+struct Header {
+    private(set) var names: [String] = []
+    private(set) var number = 0
+    private var isCertain = false
+    private var lastNumber = 0
+
+    /// Whether a later row could be better.
+    var isOpen: Bool { !isCertain && lastNumber < 30 }
+
+    /// True if the row is the best so far.
+    mutating func consider(_ row: [Cell], at number: Int, _ options: ImportOptions) -> Bool {
+        guard !isCertain else { return false }
+        let texts = row.map { $0.text.trimmingCharacters(in: .whitespacesAndNewlines) }
+        lastNumber = number
+        isCertain = ColumnMap.missing(in: texts, options) == nil
+        guard isCertain || texts.count(where: { !$0.isEmpty }) > names.count(where: { !$0.isEmpty }) else {
+            return false
+        }
+        (names, self.number) = (texts, number)
+        return true
+    }
+}

@@ -1,0 +1,91 @@
+import Formats
+
+/// Accounts for the rows of an import. Invariant: each row that was read or sent is counted under exactly one outcome.
+package final class ImportLedger {
+    /// A row with several lines has the greatest of their outcomes.
+    package enum Outcome: Hashable, Comparable {
+        case importedBefore, unchanged, entered, merged, late, refused
+    }
+
+    /// The node asks for a retry.
+    package struct Interruption: Error {
+        package let reason: String
+    }
+
+    private static let exampleCountMax = 10
+
+    private var counts: [Outcome: Int] = [:]
+    private var last: (row: Int, outcome: Outcome)?
+    private var examples: [Outcome: [String]] = [:]
+    /// The reason for each refused row. Nil unless they are to be written to a file.
+    private(set) var refusals: [Int: String]?
+    package private(set) var namedCount = 0
+    package private(set) var unnamedCount = 0
+    package private(set) var nameProblems: [String] = []
+
+    package init(keepsRefusals: Bool) { refusals = keepsRefusals ? [:] : nil }
+
+    package subscript(outcome: Outcome) -> Int { counts[outcome] ?? 0 }
+
+    package var summary: String {
+        let rare = [(Outcome.merged, "merged"), (.late, "late")].filter { self[$0.0] > 0 }
+        let usual: [(Outcome, String)] = [
+            (.entered, "entered"), (.unchanged, "changed nothing"), (.importedBefore, "were imported before"),
+        ]
+        return (usual + rare).map { "\(self[$0]) \($1), " }.joined() + "\(self[.refused]) refused."
+    }
+
+    /// The first late or refused rows since the last call, with their reasons.
+    package func takeExamples(of outcome: Outcome) -> [String] { examples.removeValue(forKey: outcome) ?? [] }
+
+    /// Counts the results of a batch of scores, or none of them if it throws.
+    package func settle(_ lines: ArraySlice<ImportLine>, _ response: [UInt8]) throws {
+        for (line, result) in zip(lines, try results(in: response, count: lines.count)) {
+            if let reason = result.reason {
+                count(line.row, as: .refused, reason)
+            } else if let window = result.lateWindow {
+                let (name, season) = (window["window"]?.string ?? "", window["season"]?.string ?? "")
+                count(line.row, as: .late, "The season \(season) of the window \(name) is closed.")
+            } else if result.isReplay {
+                count(line.row, as: .importedBefore)
+            } else {
+                count(line.row, as: line.isMerged ? .merged : result.isAccepted ? .entered : .unchanged)
+            }
+        }
+    }
+
+    package func settleNames(_ lines: ArraySlice<ImportLine>, _ response: [UInt8]) throws {
+        for (line, result) in zip(lines, try results(in: response, count: lines.count))
+        where result.code != "condition_failed" {
+            guard let reason = result.reason else {
+                namedCount += 1
+                continue
+            }
+            unnamedCount += 1
+            if nameProblems.count < Self.exampleCountMax { nameProblems.append("row \(line.row): \(reason)") }
+        }
+    }
+
+    func count(_ row: Int, as outcome: Outcome, _ reason: String? = nil) {
+        if let last, last.row == row {
+            guard outcome > last.outcome else { return }
+            counts[last.outcome, default: 0] -= 1
+        }
+        last = (row, outcome)
+        counts[outcome, default: 0] += 1
+        guard let reason else { return }
+        if outcome == .refused { refusals?[row] = reason }
+        if examples[outcome, default: []].count < Self.exampleCountMax {
+            examples[outcome, default: []].append("row \(row): \(reason)")
+        }
+    }
+
+    private func results(in response: [UInt8], count: Int) throws -> [BatchResult] {
+        guard let results = try? response.withUnsafeBytes({ try BatchResult.all(in: $0) }), results.count == count
+        else {
+            throw ImportProblem("The response doesn't have a result for each row. Run the same command again.")
+        }
+        if let failure = results.first(where: \.isTransient) { throw Interruption(reason: failure.reason ?? "") }
+        return results
+    }
+}

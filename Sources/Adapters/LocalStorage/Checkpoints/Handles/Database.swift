@@ -1,0 +1,144 @@
+internal import CRocksDB
+import StoragePorts
+internal import Synchronization
+
+/// Owns an open `rocksdb_t` and the snapshot that readers use.
+///
+/// The snapshot is renewed only after a flush: a batch is in RocksDB's memtable before it is on disk, and must not be
+/// visible yet. (Renewing it lets RocksDB rewrite some files, which added 1 % to the bytes written.)
+///
+/// Safe to share: RocksDB is thread-safe, and the other state changes only in `publish` and `close`, which the store
+/// calls while holding its lock exclusively.
+@safe final class Database: @unchecked Sendable {
+    private let handle: OpaquePointer
+    private var snapshot: OpaquePointer?
+    private var isOpen = true
+    private let pieceReads: ReadOptions
+    private let listingReads: ReadOptions
+    private let writes = WriteOptions()
+    private let flushes = FlushOptions()
+    private let compacts = Atomic(false)
+    /// The last range of keys that was found empty in the snapshot. Recovery lists each kind of each shard, and most have none.
+    let gap = Mutex<KeyGap?>(nil)
+
+    init(_ configuration: RocksDBCheckpointStore.Configuration) throws(CheckpointStoreError) {
+        let options = try DatabaseOptions(configuration)
+        let directory = configuration.directory
+        let opened = try unsafe rocksDB("opening \(directory)") { unsafe rocksdb_open(options.handle, directory, $0) }
+        unsafe handle = opened!
+        let verifiesBlocks = configuration.checks.contains(.blocks)
+        pieceReads = ReadOptions(verifiesBlocks: verifiesBlocks, fillsCache: false)
+        listingReads = ReadOptions(verifiesBlocks: verifiesBlocks, fillsCache: true)
+        publish()
+    }
+
+    deinit { close() }
+
+    /// Closes at once, not with the last reference, since the directory may be reopened.
+    func close() {
+        guard isOpen else { return }
+        isOpen = false
+        unsafe rocksdb_release_snapshot(handle, snapshot)
+        unsafe rocksdb_close(handle)
+    }
+
+    /// Makes everything flushed so far visible to readers.
+    func publish() {
+        gap.withLock { $0 = nil }
+        let previous = unsafe snapshot
+        unsafe snapshot = rocksdb_create_snapshot(handle)
+        unsafe rocksdb_readoptions_set_snapshot(pieceReads.handle, snapshot)
+        unsafe rocksdb_readoptions_set_snapshot(listingReads.handle, snapshot)
+        if let previous = unsafe previous { unsafe rocksdb_release_snapshot(handle, previous) }
+    }
+}
+
+// Reading.
+extension Database {
+    enum Reads {
+        /// Read once, so not cached.
+        case pieces
+        /// Small and read often, so cached.
+        case listing
+    }
+
+    func value(_ key: [UInt8], _ reads: Reads) throws(CheckpointStoreError) -> PinnedValue? {
+        let value = try unsafe rocksDB("reading") { message in
+            unsafe key.withUnsafeBytes { key in
+                unsafe rocksdb_get_pinned(handle, options(reads), key.characters, key.count, message)
+            }
+        }
+        guard let value = unsafe value else { return nil }
+        return unsafe PinnedValue(owning: value)
+    }
+
+    func keys(_ reads: Reads, from key: [UInt8]) -> KeyIterator {
+        let iterator = unsafe KeyIterator(owning: rocksdb_create_iterator(handle, options(reads)))
+        iterator.seek(key)
+        return iterator
+    }
+
+    private func options(_ reads: Reads) -> OpaquePointer {
+        switch reads {
+        case .pieces: unsafe pieceReads.handle
+        case .listing: unsafe listingReads.handle
+        }
+    }
+
+    /// One of RocksDB's counters or sizes. 0 if the name is unknown.
+    func property(_ name: String) -> UInt64 {
+        var value: UInt64 = 0
+        return unsafe rocksdb_property_int(handle, name, &value) == 0 ? value : 0
+    }
+}
+
+// Writing.
+extension Database {
+    /// Returns when the batch is on disk. After an error it may remain in memory until `close`.
+    func writeAndFlush(_ batch: borrowing WriteBatch) throws(CheckpointStoreError) {
+        try write(batch)
+        try unsafe rocksDB("flushing a batch") { unsafe rocksdb_flush(handle, flushes.handle, $0) }
+    }
+
+    /// Adds to the memtable. The batch is neither visible nor on disk before the next flush.
+    func write(_ batch: borrowing WriteBatch) throws(CheckpointStoreError) {
+        let batchHandle = unsafe batch.handle
+        try unsafe rocksDB("writing a batch") { unsafe rocksdb_write(handle, writes.handle, batchHandle, $0) }
+    }
+
+    /// If compaction can't be resumed, the next call tries again.
+    func allowCompaction(_ isAllowed: Bool) {
+        if compacts.load(ordering: .relaxed) == isAllowed { return }
+        let isSet: Void? = try? unsafe rocksDB("setting options") { message in
+            unsafe "disable_auto_compactions".withCString { name in
+                unsafe "\(!isAllowed)".withCString { unsafe rocksdb_set_options(handle, 1, [name], [$0], message) }
+            }
+        }
+        compacts.store(isAllowed && isSet != nil, ordering: .relaxed)
+    }
+
+    /// Stops background work permanently, or RocksDB would flush a failed batch once there is space again. Reads still
+    /// work.
+    func stopBackgroundWork() { unsafe rocksdb_cancel_all_background_work(handle, 1) }
+
+    /// Errors of background work, such as compaction, since opening.
+    var backgroundErrorCount: UInt64 { property("rocksdb.background-errors") }
+
+    /// Number of files that haven't been compacted yet. Many of them slow down reads.
+    var filesBeforeCompaction: UInt64 { property("rocksdb.num-files-at-level0") }
+
+    /// Compaction starts at 8 files. If there are this many, it is failing, for example because of a damaged file.
+    static let filesBeforeCompactionMax: UInt64 = 400
+}
+
+/// A range without keys.
+struct KeyGap {
+    let start: [UInt8]
+    /// The first key after it, if there is one.
+    let next: [UInt8]?
+
+    func covers(prefix: [UInt8]) -> Bool {
+        !prefix.lexicographicallyPrecedes(start)
+            && next.map { prefix.lexicographicallyPrecedes($0.prefix(prefix.count)) } ?? true
+    }
+}

@@ -1,0 +1,94 @@
+internal import CRocksDB
+import StoragePorts
+
+/// Owns a `rocksdb_options_t` with the options for checkpoint stores.
+@safe struct DatabaseOptions: ~Copyable {
+    let handle: OpaquePointer
+
+    init(_ configuration: RocksDBCheckpointStore.Configuration) throws(CheckpointStoreError) {
+        unsafe handle = rocksdb_options_create()
+        unsafe rocksdb_options_set_create_if_missing(handle, 1)
+        unsafe rocksdb_options_set_paranoid_checks(handle, 1)
+        unsafe rocksdb_options_set_max_open_files(handle, CInt(configuration.openFilesMax))
+        setMemtable()
+        setFiles()
+        setTables(configuration)
+        silenceInfoLog()
+        neverStall()
+        try dropUnflushedOnClose()
+    }
+
+    deinit { unsafe rocksdb_options_destroy(handle) }
+
+    /// A batch always goes into a single memtable, since RocksDB switches full memtables only between writes. The
+    /// buffer is larger than any batch, so that flushes happen only on request. A flush creates one file, which one
+    /// edit of RocksDB's manifest adds. With a single column family this is atomic without `atomic_flush`. Memory is
+    /// allocated as needed.
+    private borrowing func setMemtable() {
+        unsafe rocksdb_options_set_write_buffer_size(handle, 2 * CheckpointBatch.byteCountMax)
+        unsafe rocksdb_options_set_max_write_buffer_number(handle, 3)
+    }
+
+    /// Levelled compaction, started late: with pieces replaced at random it wrote each byte 1.8 to 3.1 times and kept
+    /// the disk usage near the size of the live data (universal: up to 16 times; blob files: fewer bytes, but three
+    /// times the files). LZ4 halves typical chunks and doesn't enlarge incompressible ones.
+    private borrowing func setFiles() {
+        unsafe rocksdb_options_set_level0_file_num_compaction_trigger(handle, 8)
+        // Until the first commit, so that it doesn't compete with loading leaderboards.
+        unsafe rocksdb_options_set_disable_auto_compactions(handle, 1)
+        unsafe rocksdb_options_set_target_file_size_base(handle, 64 << 20)
+        unsafe rocksdb_options_set_max_bytes_for_level_base(handle, 512 << 20)
+        unsafe rocksdb_options_set_compression(handle, CInt(rocksdb_lz4_compression))
+        unsafe rocksdb_options_set_max_background_jobs(handle, 2)
+        // Write back continuously, so that the final sync is short and doesn't delay the log's syncs.
+        unsafe rocksdb_options_set_bytes_per_sync(handle, 1 << 20)
+        unsafe rocksdb_options_set_max_manifest_file_size(handle, 4 << 20)
+    }
+
+    /// Blocks of 4 KiB: each chunk has its own, and small pieces share one. The filter avoids reading from files that
+    /// only cover the key's range. Indices and filters are in the cache, so that their memory doesn't grow with the
+    /// store.
+    private borrowing func setTables(_ configuration: RocksDBCheckpointStore.Configuration) {
+        let tables = unsafe rocksdb_block_based_options_create()
+        defer { unsafe rocksdb_block_based_options_destroy(tables) }
+        let cache = unsafe rocksdb_cache_create_lru(configuration.blockCacheBytes)
+        // The tables keep their own reference.
+        defer { unsafe rocksdb_cache_destroy(cache) }
+        unsafe rocksdb_block_based_options_set_block_cache(tables, cache)
+        unsafe rocksdb_block_based_options_set_block_size(tables, 4 << 10)
+        // Closes even a nearly empty block before a large piece. Otherwise the piece joins the listing in front of it, the
+        // block is too large for the cache, and each search of another shard's listing unpacks it again.
+        unsafe rocksdb_block_based_options_set_block_size_deviation(tables, 99)
+        unsafe rocksdb_block_based_options_set_filter_policy(tables, rocksdb_filterpolicy_create_bloom_full(10))
+        unsafe rocksdb_block_based_options_set_cache_index_and_filter_blocks(tables, 1)
+        unsafe rocksdb_block_based_options_set_pin_l0_filter_and_index_blocks_in_cache(tables, 1)
+        unsafe rocksdb_options_set_block_based_table_factory(handle, tables)
+    }
+
+    /// Limits RocksDB's `LOG` to the headings written at each opening: Debian's RocksDB aborts the process if it can't
+    /// write a line, as on a full disk. Errors are returned by the API anyway.
+    private borrowing func silenceInfoLog() {
+        let headingsOnly: CInt = 5
+        unsafe rocksdb_options_set_info_log_level(handle, headingsOnly)
+        unsafe rocksdb_options_set_max_log_file_size(handle, 1 << 20)
+        unsafe rocksdb_options_set_keep_log_file_num(handle, 2)
+        unsafe rocksdb_options_set_stats_dump_period_sec(handle, 0)
+    }
+
+    /// Without this, a flush would wait, possibly for ever, while compaction can't write.
+    /// `Database.filesBeforeCompactionMax` limits the number of files instead.
+    private borrowing func neverStall() {
+        unsafe rocksdb_options_set_level0_slowdown_writes_trigger(handle, .max)
+        unsafe rocksdb_options_set_level0_stop_writes_trigger(handle, .max)
+        unsafe rocksdb_options_set_soft_pending_compaction_bytes_limit(handle, 0)
+        unsafe rocksdb_options_set_hard_pending_compaction_bytes_limit(handle, 0)
+    }
+
+    /// If there is something in the memtable when closing, it is a batch whose commit failed, and it must not reappear.
+    /// The C API has no function for this option, so it is set by name.
+    private borrowing func dropUnflushedOnClose() throws(CheckpointStoreError) {
+        try unsafe rocksDB("setting options") {
+            unsafe rocksdb_get_options_from_string(handle, "avoid_flush_during_shutdown=true", handle, $0)
+        }
+    }
+}

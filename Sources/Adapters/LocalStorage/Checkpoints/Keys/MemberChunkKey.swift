@@ -1,0 +1,20 @@
+package import Leaderboards
+package import StoragePorts
+
+/// The key of a chunk of member names.
+///
+///     byte 0      1: belongs to a shard
+///     bytes 1–2   shard
+///     byte 3      1: the bytes of a piece
+///     byte 4      4: member chunk
+///     bytes 5–12  serial
+package struct MemberChunkKey: PieceKey {
+    package static let kind = CheckpointKey.Kind.memberChunk
+    package let shard: ShardID
+    package let serial: UInt64
+
+    package init(shard: ShardID, serial: UInt64) {
+        self.shard = shard
+        self.serial = serial
+    }
+}

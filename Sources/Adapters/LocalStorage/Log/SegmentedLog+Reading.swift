@@ -1,0 +1,55 @@
+package import Leaderboards
+package import StoragePorts
+
+extension SegmentedLog {
+    package func entries(from position: LogPosition) async throws(ReadError) -> any LogEntries {
+        guard
+            let opened = await worker.run({ [self] in
+                Result { () throws(ReadError) in try LogCursor(self, from: position) }
+            })
+        else { throw .failed("the log is closed") }
+        return SegmentedLogEntries(cursor: try opened.get(), worker: worker)
+    }
+
+    /// Calls `body` with every record from `position` on, in order, until it returns false. For replaying at start-up:
+    /// blocks, and doesn't allocate per record. The bytes have the layout of `LogRecord+Codec` and a valid checksum,
+    /// and can be used only during the call.
+    package func forEachRecord(
+        from position: LogPosition, _ body: (LogPosition, UnsafeRawBufferPointer) -> Bool
+    ) throws(ReadError) {
+        let cursor = try LogCursor(self, from: position)
+        var isWanted = true
+        while isWanted {
+            let isFound = try unsafe cursor.visitGroup { position, record in
+                if isWanted { isWanted = unsafe body(position, record) }
+                return nil
+            }
+            if !isFound { return }
+        }
+    }
+}
+
+/// Entries that are read from the files on the log's reading thread.
+private struct SegmentedLogEntries: LogEntries {
+    let cursor: LogCursor
+    let worker: BlockingWorker
+
+    struct AsyncIterator: AsyncIteratorProtocol {
+        let cursor: LogCursor
+        let worker: BlockingWorker
+
+        mutating func next() async throws(ReadError) -> [LogEntry]? {
+            try await next(isolation: nil)
+        }
+
+        mutating func next(isolation actor: isolated (any Actor)?) async throws(ReadError) -> [LogEntry]? {
+            let cursor = cursor
+            let result = await worker.run { Result { () throws(ReadError) in try cursor.batch() } }
+            guard let result else { throw .failed("the log is closed") }
+            let batch = try result.get()
+            return batch.isEmpty ? nil : batch
+        }
+    }
+
+    func makeAsyncIterator() -> AsyncIterator { AsyncIterator(cursor: cursor, worker: worker) }
+}

@@ -1,0 +1,19 @@
+internal import Leaderboards
+internal import StoragePorts
+
+/// A run as a sequence of batches, read on demand. Stops when the reading task is cancelled.
+struct LogRunEntries: LogEntries {
+    let run: LogRun
+
+    struct AsyncIterator: AsyncIteratorProtocol {
+        var run: LogRun
+
+        mutating func next() async throws(ReadError) -> [LogEntry]? { try await next(isolation: nil) }
+
+        mutating func next(isolation actor: isolated (any Actor)?) async throws(ReadError) -> [LogEntry]? {
+            try await run.nextBatch()
+        }
+    }
+
+    func makeAsyncIterator() -> AsyncIterator { AsyncIterator(run: run) }
+}

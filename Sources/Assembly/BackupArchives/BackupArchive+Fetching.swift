@@ -1,0 +1,139 @@
+import AsyncIO
+package import BackupStorage
+package import Leaderboards
+import StoragePorts
+
+extension BackupArchive {
+    /// Replaces `directory` with an ordinary backup that covers `time`, or the end of the archive.
+    ///
+    /// - Parameter timeline: nil for the one that was written last among those that cover the time
+    @discardableResult
+    package func fetch(
+        to directory: BackupDirectory, at time: Timestamp? = nil, timeline: Int? = nil,
+        say: @escaping @Sendable (String) -> Void
+    ) async throws -> BackupManifest {
+        let all = try await contents { say("Warning: \($0)") }
+        let chosen = try choose(among: all, at: time, timeline: timeline)
+        if timeline == nil { try await warnOfRivals(of: chosen, among: all, isLatest: time == nil, say) }
+        var bases = Self.candidates(in: chosen, at: time)[...]
+        while let base = bases.popFirst() {
+            say("Using timeline \(chosen.number) and its base of \(Timestamp(milliseconds: base.time)).")
+            do {
+                try await translated { try await download(base, to: directory, say: say) }
+            } catch BackupError.damaged(let reason) where !bases.isEmpty {
+                say("Warning: that base is damaged: \(reason)")
+                continue
+            }
+            return try await translated { try await extend(base, in: directory, to: time, say: say) }
+        }
+        throw BackupError.refused("\(location) has no backup")
+    }
+
+    /// Downloads the newest base and its segments into `directory`, and replays them. Unlike `fetch`, any damage is an error.
+    package func verify(
+        in directory: BackupDirectory, at time: Timestamp?, timeline: Int?, say: @escaping @Sendable (String) -> Void
+    ) async throws -> BackupManifest {
+        let all = try await contents { throw BackupError.damaged($0) }
+        let bases = try choose(among: all, at: time, timeline: timeline).bases
+        let base = bases.last { $0.time <= time?.milliseconds ?? .max } ?? bases[0]
+        let manifest = try await fetch(base, to: directory, at: time, say: say)
+        return try BackupVerification(directory: directory, say: say).run(manifest)
+    }
+
+    package func fetch(
+        _ base: ArchiveBase, to directory: BackupDirectory, at time: Timestamp?,
+        say: @escaping @Sendable (String) -> Void
+    ) async throws -> BackupManifest {
+        try await translated {
+            try await download(base, to: directory, say: say)
+            return try await extend(base, in: directory, to: time, say: say)
+        }
+    }
+
+    private func choose(among all: [ArchiveTimeline], at time: Timestamp?, timeline: Int?) throws -> ArchiveTimeline {
+        let named = all.filter { timeline == nil || $0.number == timeline }
+        guard let last = named.last else {
+            throw BackupError.refused("\(location) has no backup" + (timeline.map { " in timeline \($0)" } ?? ""))
+        }
+        guard let time else { return last }
+        if let found = named.last(where: { ($0.bases[0].time...$0.until).contains(time.milliseconds) }) { return found }
+        let periods = named.map {
+            "\(Timestamp(milliseconds: $0.bases[0].time)) to \(Timestamp(milliseconds: $0.until))"
+        }
+        let advice = time.milliseconds > last.until ? ". An idle node extends it once a minute: wait, or omit --at" : ""
+        throw BackupError.refused(
+            "the backup doesn't cover \(time), only \(periods.joined(separator: " and "))\(advice)")
+    }
+
+    private func warnOfRivals(
+        of chosen: ArchiveTimeline, among all: [ArchiveTimeline], isLatest: Bool, _ say: (String) -> Void
+    ) async throws {
+        for other in all where other.number != chosen.number {
+            guard other.until > chosen.bases[0].time, other.bases[0].time < chosen.until else { continue }
+            say("Warning: \(other.source) wrote timeline \(other.number) at the same time. Choose with --timeline.")
+        }
+        let newest = try await translated { try await timelines().last }
+        if isLatest, let newest, all.allSatisfy({ $0.number < newest }) {
+            say("Warning: timeline \(newest) has no base, so its changes can't be restored.")
+        }
+    }
+
+    /// The best base first.
+    private static func candidates(in timeline: ArchiveTimeline, at time: Timestamp?) -> [ArchiveBase] {
+        let limit = time?.milliseconds ?? .max
+        func rank(_ base: ArchiveBase) -> Int { base.isDamaged ? 0 : base.time > limit - SegmentReplay.margin ? 1 : 2 }
+        return timeline.bases.filter { $0.time <= limit }.sorted { (rank($0), $0.time) > (rank($1), $1.time) }
+    }
+
+    private func extend(
+        _ base: ArchiveBase, in directory: BackupDirectory, to time: Timestamp?,
+        say: @escaping @Sendable (String) -> Void
+    ) async throws -> BackupManifest {
+        var replay = try SegmentReplay(base, in: directory, to: time?.milliseconds)
+        do {
+            for span in base.inheritance?.spans ?? [] { try await apply(span, andLater: false, to: &replay, say) }
+            try await apply(
+                SegmentSpan(timeline: base.timeline, segments: base.segments), andLater: true, to: &replay, say)
+        } catch BackupError.damaged(let reason) {
+            guard let until = replay.until else { throw BackupError.damaged(reason) }
+            guard let time, time.milliseconds <= until else {
+                throw BackupError.damaged(
+                    "\(reason); the backup is intact up to --at \(Timestamp(milliseconds: until))")
+            }
+        }
+        return try replay.commit()
+    }
+
+    /// Downloads up to 32 segments or 32 MiB at once.
+    private func apply(
+        _ span: SegmentSpan, andLater: Bool, to replay: inout SegmentReplay, _ say: @escaping @Sendable (String) -> Void
+    ) async throws {
+        var next = span.segments.lowerBound
+        let objects = try await store.list(
+            prefix: Self.prefix(ofTimeline: span.timeline) + "log/",
+            after: Self.key(ofSegment: next - 1, in: span.timeline))
+        var sizes: [Int: Int] = [:]
+        for object in objects {
+            guard let number = Self.segmentNumber(of: object), andLater || span.segments.contains(number) else {
+                continue
+            }
+            sizes[number] = object.byteCount
+        }
+        let progress = TransferProgress("Log", total: sizes.values.reduce(0, +), say: say)
+        let last = max(sizes.keys.max() ?? 0, span.segments.upperBound)
+        while next <= last, !replay.isComplete {
+            let first = next
+            var byteCount = 0
+            while next <= last, next - first < 32, byteCount < 32 << 20 {
+                byteCount += sizes[next] ?? 0
+                next += 1
+            }
+            let results: [Result<ArchiveSegment, any Error>] = await (first..<next).concurrentResults {
+                try await segment($0, in: span.timeline)
+            }
+            try Task.checkCancellation()
+            for result in results where !replay.isComplete { try replay.apply(result.get()) }
+            progress.add(byteCount)
+        }
+    }
+}

@@ -1,0 +1,181 @@
+import BackupStorage
+import ControlPlane
+import Foundation
+import Leaderboards
+package import Logging
+import NodeCalls
+import NodeRuntime
+package import NodeSettings
+import ServiceLifecycle
+package import StoragePorts
+
+/// The continuous backup of a node or a cluster. It ships a round of changes every second, while `BaseKeeper` takes,
+/// verifies and expires bases on another thread. Requests never wait for either.
+package struct BackupShipper: Service, CustomStringConvertible {
+    private struct Session: Sendable {
+        var writer: TimelineWriter?
+        var installation: Installation?
+        var brokenTimeline: Int?
+        var pause = Duration.seconds(1)
+    }
+
+    package let description = "backup shipping"
+    private let archive: BackupArchive
+    private let source: ShippingSource
+    private let settings: Settings
+    private let progress: ShippingProgress
+
+    /// Holds the log from now on, so create it before the node runs.
+    package init(_ source: ShippingSource, to archive: BackupArchive, _ settings: Settings, logger: Logger) {
+        self.archive = archive
+        self.source = source
+        self.settings = settings
+        progress = ShippingProgress(
+            BackupStatus(location: archive.location, isEncrypted: archive.isEncrypted), logger: logger)
+        let (byteCountMax, isFull) = (UInt64(settings.backup.logBytes), source.isDiskNearlyFull)
+        source.node.shippingHold.limit { $0 <= byteCountMax && !isFull() }
+        source.node.shippingHold.move(to: [.start])
+        if !archive.location.hasPrefix("s3://"),
+            Self.names(in: archive.location).starts(with: Self.names(in: settings.dataDirectory))
+        {
+            logger.warning("backup: \(archive.location) is inside the data directory, and would be lost with it")
+        }
+    }
+
+    private static func names(in path: String) -> [String] {
+        let absolute = path.hasPrefix("/") ? path : FileManager.default.currentDirectoryPath + "/" + path
+        return URL(fileURLWithPath: absolute).standardized.pathComponents
+    }
+
+    /// Up to 20 s old on the nodes of a cluster that aren't shipping.
+    package var status: BackupStatus {
+        let state = progress.current
+        var status = state.status
+        if !state.problems.isEmpty { status.problem = state.problems.values.sorted().joined(separator: "; ") }
+        return status
+    }
+
+    package func run() async throws {
+        let (rounds, roundEnded) = AsyncStream<Void>.makeStream(bufferingPolicy: .bufferingNewest(1))
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            group.addTask {
+                try await DedicatedThread.run {
+                    let session = await cancelWhenGracefulShutdown { await shipContinuously(roundEnded) }
+                    if session.installation != nil { await shipRest(session) }
+                }
+            }
+            group.addTask {
+                try await DedicatedThread.run {
+                    await cancelWhenGracefulShutdown {
+                        var keeper = BaseKeeper(archive, source, settings.backup, progress)
+                        for await _ in rounds { await keeper.step() }
+                    }
+                }
+            }
+            if source.isCluster { group.addTask { await cancelWhenGracefulShutdown { await shareStatus() } } }
+            try await group.waitForAll()
+        }
+    }
+
+    private func shipContinuously(_ roundEnded: AsyncStream<Void>.Continuation) async -> Session {
+        var session = Session()
+        var isLeading = false
+        while !Task.isCancelled {
+            let begun = ContinuousClock.now
+            session.pause = .seconds(1)
+            if case .starting = await source.node.readiness() {
+                session.pause = .milliseconds(100)
+            } else if await source.isResponsible() {
+                if !isLeading { source.node.shippingHold.move(to: [.start]) }
+                isLeading = true
+                await progress.attempt("shipping") { try await ship(&session, isLast: false) }
+                if session.writer != nil { roundEnded.yield() }
+            } else {
+                if isLeading { progress.update { ($0.end, $0.restorableTimeline, $0.problems) = (nil, nil, [:]) } }
+                (session, isLeading) = (Session(), false)
+                source.node.shippingHold.move(to: [])
+            }
+            try? await Task.sleep(until: begun + session.pause)
+        }
+        return session
+    }
+
+    private func ship(_ session: inout Session, isLast: Bool) async throws {
+        do {
+            if session.writer == nil { try await join(&session) }
+            try await session.writer?.shipRound(isLast: isLast)
+        } catch {
+            if (error as? ShippingBreak)?.endsTimeline == true, let writer = session.writer {
+                session.brokenTimeline = writer.state.timeline
+            }
+            if case ShippingBreak.foreignArchive = error {
+                source.node.shippingHold.move(to: [])
+                session.pause = .seconds(30)
+            }
+            session.writer = nil
+            guard case ShippingBreak.lostControlChanges = error, !isLast else { throw error }
+            progress.logger.notice("backup: \(ShippingBreak.lostControlChanges.description)")
+        }
+    }
+
+    private func join(_ session: inout Session) async throws {
+        if session.installation == nil {
+            let createdAt = try await source.control.creationTime()
+            session.installation = Installation(createdAt: createdAt, region: settings.cluster.region)
+        }
+        guard let installation = session.installation else { return }
+        let state = try await TimelineJoining(archive: archive, source: source, settings: settings, progress: progress)
+            .join(installation, avoiding: session.brokenTimeline)
+        session.writer = TimelineWriter(state, in: archive, source, progress)
+        progress.update {
+            $0.session += 1
+            $0.status.problem = nil
+            $0.problems[Self.sharing] = nil
+        }
+    }
+
+    /// Runs after the servers have stopped. What it can't ship in time stays in the log for the next start.
+    private func shipRest(_ last: Session) async {
+        await progress.attempt("shipping the last changes") {
+            try await runWatched {
+                // Relaxed writes are acknowledged up to 100 ms before they are in the log.
+                try await Task.sleep(for: .milliseconds(150))
+                var session = last
+                do {
+                    try await ship(&session, isLast: true)
+                    if session.writer?.isUnsettled == true { try await ship(&session, isLast: true) }
+                } catch ShippingBreak.conflict where source.isCluster {
+                    // The next owner of the first shard has taken over.
+                }
+            } by: {
+                try await Task.sleep(for: .seconds(max(2, settings.shutdownSeconds / 6)))
+                throw BackupError.unavailable("\(archive.location) didn't respond in time")
+            }
+        }
+    }
+
+    private static let sharing = "sharing the status"
+
+    private func shareStatus() async {
+        var key: String?
+        while (try? await Task.sleep(for: .seconds(status.completeUntil == nil ? 2 : 10))) != nil {
+            if key == nil { key = await progress.attempt(Self.sharing) { try await statusKey() } }
+            if let key { await progress.attempt(Self.sharing) { try await exchangeStatus(at: key) } }
+        }
+    }
+
+    /// Unique to this cluster, so that a wrong location doesn't show another cluster's health.
+    private func statusKey() async throws -> String {
+        let createdAt = try await source.control.creationTime()
+        let identity = "\(createdAt) \(source.name.name) \(settings.cluster.region ?? "")"
+        return "status/\(ArchiveDocument.checksum(of: ArraySlice(identity.utf8)).prefix(16))"
+    }
+
+    private func exchangeStatus(at key: String) async throws {
+        if await source.isResponsible() {
+            if progress.current.end != nil { try await archive.store.put(key, ArchiveDocument.encode(status)) }
+        } else if let shared = try await archive.document(key, as: BackupStatus.self) {
+            progress.update { if $0.end == nil { $0.status = shared } }
+        }
+    }
+}

@@ -1,0 +1,208 @@
+import BackupArchives
+package import BackupStorage
+import ControlPlane
+package import EventHistories
+import Foundation
+package import Leaderboards
+import Logging
+import NodeCalls
+import NodeRuntime
+package import NodeSettings
+package import NodeStartup
+package import SQLDatabases
+import ShardEngine
+package import ShardModel
+package import StoragePorts
+import Synchronization
+import Tenancy
+
+/// Restores the history of a backup, and brings it to the same point as the shards (decision 0063).
+///
+/// Call `load`, `advance` and `finish` in this order. Until the last has returned, nodes refuse the database.
+package final class HistoryRestoration: Sendable {
+    private static let transactionByteCount = 16 << 20
+    private static let progressInterval = Duration.seconds(2)
+    private static let boardCountMax = 10_000
+    /// A running endpoint has stored its place by then.
+    private static let endpointDelay = Duration.seconds(10)
+
+    private let backup: BackupDirectory
+    private let manifest: BackupManifest
+    private let snapshot: FileSeal
+    private let time: Timestamp?
+    private let layout: ShardLayout
+    private let history: SQLHistory
+    /// The database, if SQLite doesn't sync it.
+    private let unsyncedFile: FileHandle?
+    private let say: @Sendable (String) -> Void
+    /// The outcome of `load`, with the records that the snapshot's analytics include.
+    private let outcome = Mutex<(loaded: HistoryLoad, counted: FeedCoverage)?>(nil)
+
+    /// Nil if the history isn't restored, for a reason that it has reported.
+    ///
+    /// - Parameter isResuming: whether an interrupted restore may have filled the database completely
+    package init?(
+        _ backup: BackupDirectory, _ manifest: BackupManifest, _ layout: ShardLayout, at time: Timestamp?,
+        into directory: DataDirectory,
+        _ settings: Settings, isResuming: Bool = false, say: @escaping @Sendable (String) -> Void
+    ) async throws {
+        let lost = "earlier events, analytics, replays and waiting webhooks aren't restored"
+        let keepsHistory = settings.history.map { settings.cluster.name == nil || directory.historyFile($0) == nil }
+        guard let snapshot = manifest.history else {
+            if keepsHistory == true { say("Warning: the backup has no history, so \(lost).") }
+            return nil
+        }
+        guard keepsHistory == true else {
+            say("Warning: the setting history names no database (a cluster needs Postgres), so \(lost).")
+            return nil
+        }
+        if manifest.historyFailure != nil {
+            say("Warning: the history is from an earlier run of the backup, so webhooks since then are sent again.")
+        }
+        // A file outside of the new directory may be in use.
+        let ownPath = settings.history == "sqlite" ? directory.historyFile("sqlite") : nil
+        let history = try await directory.openHistory(settings, isLoading: ownPath != nil)
+        unsyncedFile = try ownPath.map { try FileHandle(forUpdating: URL(fileURLWithPath: $0)) }
+        do throws(FeedError) {
+            guard try await history.beginRestore(isResuming: isResuming) else {
+                await history.close()
+                say(
+                    "Warning: the history database isn't empty, so it is left as it is. Name an empty one to restore it."
+                )
+                return nil
+            }
+        } catch {
+            await history.close()
+            throw Self.explanation(of: error)
+        }
+        self.backup = backup
+        self.manifest = manifest
+        self.snapshot = snapshot
+        self.time = time
+        self.history = history
+        self.say = say
+        self.layout = layout
+    }
+
+    package func close() async { await history.close() }
+
+    /// Loads the snapshot and its changes. It doesn't depend on the shards.
+    package func load() async throws {
+        do {
+            var loaded = HistoryLoad(until: time)
+            try await load(snapshot, "History", &loaded)
+            let counted = try await FeedCoverage(of: history)
+            if let changes = manifest.historyChanges { try await load(changes, "History changes", &loaded) }
+            outcome.withLock { [loaded] in $0 = (loaded, counted) }
+        } catch { throw Self.explanation(of: error) }
+    }
+
+    /// Removes what lies beyond the restored records, and adds what is missing before them.
+    ///
+    /// - Parameter ends: of the backup's shards, even if the new node has another number of them
+    package func advance(to ends: [ShardID: RestoredEnd], control: SQLControlStore?) async throws {
+        guard let (loaded, counted) = outcome.withLock({ $0 }) else { preconditionFailure("the history isn't loaded") }
+        do {
+            let projects = control.map { AccessDirectory(store: $0, logger: Logger(label: "laurel")) }
+            try await projects?.refresh()
+            let stored = try await FeedCoverage(of: history)
+            try await history.rewind(rewind(stored, to: ends), loaded) { projects?.timeZone(of: $0) ?? .utc }
+            try await history.reconcile(loaded, served: servedEndpoints(of: projects, loaded))
+            var roll = HistoryRollForward(history, counted: counted, stored: stored, projects: projects, say: say)
+            try await roll.run(to: ends, from: backup, manifest, pending: snapshot)
+        } catch { throw Self.explanation(of: error) }
+    }
+
+    /// Lets the feed continue after the checkpoints of the new node.
+    package func finish(from store: any CheckpointStore, shardCount: Int) async throws {
+        do {
+            try await history.forgetLog()
+            var (parts, boardCount) = ([FeedPart](), 0)
+            let snapshotTime: Timestamp? = outcome.withLock { $0?.loaded.snapshotTime }
+            for number in 0..<shardCount {
+                if let time, let snapshotTime, time < snapshotTime {
+                    try await history.recoverReplays(of: ShardID(UInt16(number)), in: store)
+                }
+                let part = try FeedPart(startOf: ShardID(UInt16(number)), in: store)
+                parts.append(part)
+                boardCount += part.boards.count
+                guard boardCount >= Self.boardCountMax || number == shardCount - 1 else { continue }
+                _ = try await history.take(parts, upTo: nil, at: SystemClock().now())
+                (parts, boardCount) = ([], 0)
+            }
+            try await history.finishRestore()
+            try unsyncedFile?.synchronize()
+        } catch { throw Self.explanation(of: error) }
+    }
+
+    private func load(_ seal: FileSeal, _ title: String, _ state: inout HistoryLoad) async throws {
+        let file = try HistoryFile(seal, in: backup)
+        var (appliedCount, saidAt) = (0, ContinuousClock.now)
+        var frames = try file.next(byteCount: Self.transactionByteCount)
+        while !frames.isEmpty {
+            try Task.checkCancellation()
+            let (batch, before) = (frames, state)
+            // The next batch is read, and the previous one synced, while the database works.
+            async let after = apply(batch, after: before)
+            frames = try file.next(byteCount: Self.transactionByteCount)
+            try await DedicatedThread.run { try self.unsyncedFile?.synchronize() }
+            state = try await after
+            appliedCount += batch.reduce(0) { $0 + HistoryFrame.headerByteCount + $1.payload.count }
+            guard saidAt.duration(to: .now) >= Self.progressInterval else { continue }
+            say("\(title): \(appliedCount) of \(seal.bytes) bytes.")
+            saidAt = .now
+        }
+        guard state.isComplete else { throw file.damaged }
+    }
+
+    private func apply(_ frames: [HistoryFrame], after before: HistoryLoad) async throws -> HistoryLoad {
+        var state = before
+        try await history.apply(frames, &state)
+        return state
+    }
+
+    private func rewind(_ stored: FeedCoverage, to ends: [ShardID: RestoredEnd]) -> HistoryRewind {
+        var rewind = HistoryRewind(layout: layout)
+        // By the clock of the machine that took the backup, which may be ahead.
+        let begun = Timestamp(rfc3339: manifest.begun)?.advanced(by: .seconds(-3600)).milliseconds
+        for (id, place) in stored.places where place.number > ends[id]?.record ?? 0 {
+            let (end, shard) = (ends[id] ?? .empty, manifest.shards.first { $0.shard == id.number })
+            // The time of an idle shard's last record would make the search needlessly long.
+            let next = shard?.logs.first { ($0.first...$0.last).contains(end.record + 1) }
+            let bound: Int64? = end.record == shard?.end?.number ?? 0 ? begun : next?.firstTime
+            rewind.ends[id] = end
+            rewind.since = min(rewind.since, max(end.time, Timestamp(milliseconds: bound ?? 0)))
+        }
+        return rewind
+    }
+
+    /// A snapshot from well after the restored time lacks the endpoints that were deleted in between.
+    private func servedEndpoints(of projects: AccessDirectory?, _ loaded: HistoryLoad) -> [EndpointKey] {
+        guard let projects, let time, time.advanced(by: Self.endpointDelay) < loaded.snapshotTime ?? time else {
+            return []
+        }
+        return projects.endpoints.flatMap { project, own in own.map { EndpointKey(project: project, id: $0.id.text) } }
+    }
+
+    private static func explanation(of error: any Error) -> any Error {
+        guard let error = error as? FeedError else { return error }
+        return StartError(
+            "the history can't be restored: \(error.reason). To go on without it, pass --without-history and name an empty database"
+        )
+    }
+}
+
+extension FeedPart {
+    /// The place and the leaderboards of a shard's newest checkpoint, or its beginning if it has none.
+    init(startOf id: ShardID, in store: any CheckpointStore) throws {
+        self.init(shard: id, after: nil, place: FeedCoverage.beginning)
+        guard let manifest = try store.restoredManifest(of: id) else { return }
+        place = ShardPoint(
+            position: manifest.position, number: manifest.number, hash: manifest.hash, epoch: manifest.epoch)
+        let loader = LeaderboardLoader(of: id, in: store)
+        for stored in manifest.leaderboards {
+            guard let board = try loader.feedBoard(of: stored) else { continue }
+            boards.append(FeedBoards.Change(number: stored.number, board: board))
+        }
+    }
+}

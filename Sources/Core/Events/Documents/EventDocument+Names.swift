@@ -1,0 +1,40 @@
+internal import Formats
+internal import ShardModel
+
+// The history stores no display names. They are added on the way out, so that a reset or an erasure covers old events.
+extension EventDocument {
+    /// The event's user, or a season's first places.
+    package var mentionedUsers: [[UInt8]] { (user.map { [$0] } ?? placedUsers).compactMap(Self.name(of:)) }
+
+    /// The event with `name` after each `user` who has one.
+    package func named(from names: [[UInt8]: String]) -> EventDocument {
+        func nameMember(of user: String) -> String? {
+            Self.name(of: user).flatMap { names[$0] }.map { "\"name\":" + JSONValue.string($0).description }
+        }
+        if names.isEmpty { return self }
+        var event = self
+        if let member = user.flatMap(nameMember) { event.details = details.isEmpty ? member : "\(member),\(details)" }
+        let placed = placedUsers
+        if placed.isEmpty { return event }
+        // Edits the text, because writing it again could change how numbers look.
+        var (done, rest) = ([UInt8](), Array(event.details.utf8)[...])
+        for user in placed {
+            guard let member = nameMember(of: user), let range = rest.firstRange(of: Array(Self.mention(of: user).utf8))
+            else { continue }
+            done += rest[..<range.upperBound]
+            done += ",\(member)".utf8
+            rest = rest[range.upperBound...]
+        }
+        done += rest
+        event.details = String(decoding: done, as: UTF8.self)
+        return event
+    }
+
+    private var placedUsers: [String] {
+        guard type == .seasonClosed || type == .seasonSettled else { return [] }
+        return (firstPlaces?.first ?? []).compactMap { place in
+            guard case .string(let user)? = place["user"] else { return nil }
+            return user
+        }
+    }
+}

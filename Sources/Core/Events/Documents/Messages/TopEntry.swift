@@ -1,0 +1,53 @@
+internal import Formats
+internal import ShardModel
+
+/// A player has come among the first places of a ranking.
+///
+/// Each endpoint chooses how many places those are. So no history stores it: it is made of the score's event.
+package struct TopEntry: Hashable, Sendable {
+    package static let type = "top.entered"
+
+    /// That of the score's event, then `_t` and the ranking: 0 for all-time, else the window's place in the event.
+    package let id: String
+    /// Members in JSON, without braces.
+    package let data: String
+
+    /// One for each ranking in which a score has brought its player among the first `count`.
+    package static func all(in event: EventDocument, count: Int) -> [TopEntry] {
+        rankings(of: event).enumerated().compactMap { place, ranking in
+            guard case .integer(let rank)? = ranking["rank"], rank <= count else { return nil }
+            if case .integer(let previous)? = ranking["previous_rank"], previous <= count { return nil }
+            return TopEntry(event, place, ranking)
+        }
+    }
+
+    /// The id of the score's event in that of an entry.
+    package static func scoreID(in id: String) -> String { String(id[..<(id.lastIndex(of: "_") ?? id.endIndex)]) }
+
+    /// The entry with an id, however many places the endpoint wants by now.
+    package static func with(id: String, in event: EventDocument) -> TopEntry? {
+        rankings(of: event).enumerated().map { TopEntry(event, $0, $1) }.first { $0.id == id }
+    }
+
+    private init(_ event: EventDocument, _ place: Int, _ ranking: JSONValue) {
+        id = "\(event.id)_t\(place)"
+        var members = [
+            JSONValue.Member("leaderboard", .string(event.leaderboard)), .init("user", .optional(event.user)),
+        ]
+        if let name = Self.rankings(of: event).first?["name"] { members.append(JSONValue.Member("name", name)) }
+        for name in ["window", "season", "score", "scores", "rank", "previous_rank"] {
+            if let value = ranking[name] { members.append(JSONValue.Member(name, value)) }
+        }
+        data = String(JSONValue.object(members).description.dropFirst().dropLast())
+    }
+
+    /// None of a hidden player, whose place nobody else sees.
+    private static func rankings(of event: EventDocument) -> [JSONValue] {
+        guard event.type == .scoreChanged,
+            let details = Array("{\(event.details)}".utf8).withUnsafeBytes({ try? JSONValue($0) }),
+            details["hidden"] == nil
+        else { return [] }
+        guard case .array(let windows)? = details["windows"] else { return [details] }
+        return [details] + windows
+    }
+}

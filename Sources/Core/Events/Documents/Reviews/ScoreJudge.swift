@@ -1,0 +1,108 @@
+internal import Formats
+package import Leaderboards
+package import ShardModel
+
+/// Finds suspicious scores among the events of one leaderboard, which it gets in their order.
+///
+/// Shards check live scores. This tries rules on past ones, and enforces them while a cluster has older nodes.
+package struct ScoreJudge: Sendable {
+    package struct Finding: Hashable, Sendable {
+        package var event: String
+        package var user: String
+        package var at: Timestamp
+        package var rule: ReviewRule
+        /// The reason in a sentence.
+        package var reason: String
+        /// As JSON writes it.
+        package var score: String
+
+        package init(event: String, user: String, at: Timestamp, rule: ReviewRule, reason: String, score: String) {
+            self.event = event
+            self.user = user
+            self.at = at
+            self.rule = rule
+            self.reason = reason
+            self.score = score
+        }
+    }
+
+    package let rules: [ReviewRule]
+    /// The leaderboard's first column.
+    package var column: Column
+    /// The score that it takes to be in the best tenth. Nil if there are too few to say.
+    package var bestTenth: Double?
+    /// The times of each player's last scores, as far as `pace` looks back.
+    private var times: [String: [Int64]] = [:]
+    /// Players who need no other review for a rule.
+    private var settled: Set<Settled> = []
+    private static let playerCountMax = 100_000
+
+    private struct Settled: Hashable {
+        var user: String
+        var kind: ReviewRule.Kind
+    }
+
+    package init(_ rules: [ReviewRule], column: Column) {
+        self.rules = rules
+        self.column = column
+    }
+
+    /// The seconds that it looks back.
+    package var memory: Int? { rules.first { $0.kind == .pace }?.seconds }
+
+    /// Notes an event that was judged before.
+    package mutating func remember(_ event: EventDocument) { _ = pace(of: event) }
+
+    /// Leaves out what is found of the same player by the same rule from now on.
+    package mutating func settle(_ finding: Finding) {
+        if settled.count >= Self.playerCountMax { settled = [] }
+        settled.insert(Settled(user: finding.user, kind: finding.rule.kind))
+    }
+
+    package mutating func findings(in event: EventDocument) -> [Finding] {
+        guard event.type == .scoreChanged || event.type == .scoreKept, let user = event.user else { return [] }
+        let pace = pace(of: event)
+        let details = Array("{\(event.details)}".utf8).withUnsafeBytes { try? JSONValue($0) }
+        let isIncrement = column.operator != .sum && details?["operator"] == .string("sum")
+        let source = isIncrement ? details : details?["submitted"] ?? details
+        guard let written = source?.first("score"), let score = written.number else { return [] }
+        return rules.compactMap { rule in
+            let reference: Double? =
+                switch rule.kind {
+                case .beyond: 0
+                case .jump: details?.first("previous_score")?.number
+                case .outlier: bestTenth
+                case .pace: Double(pace)
+                }
+            guard let reference, rule.applies(to: column), !settled.contains(Settled(user: user, kind: rule.kind)),
+                rule.isBroken(by: score, reference: reference, isAscending: column.order == .ascending)
+            else { return nil }
+            let reason = rule.reason(written.description, Column.Value.decimal(reference).text)
+            return Finding(
+                event: event.id, user: user, at: event.at, rule: rule, reason: reason, score: written.description)
+        }
+    }
+
+    /// Counts the player's scores up to this one.
+    private mutating func pace(of event: EventDocument) -> Int {
+        guard let memory, let user = event.user, event.type == .scoreChanged || event.type == .scoreKept else {
+            return 0
+        }
+        // Bounds memory. The counts of all players start again.
+        if times.count >= Self.playerCountMax { times = [:] }
+        let now = event.at.milliseconds
+        var recent = times[user, default: []].filter { $0 > now - Int64(memory) * 1000 }
+        recent.append(now)
+        times[user] = Array(recent.suffix(ReviewRule.scoresMax + 1))
+        return recent.count
+    }
+}
+
+extension JSONValue {
+    /// The first column of a score, whether it has one or several.
+    fileprivate func first(_ name: String) -> JSONValue? {
+        if let value = self[name], value != .null { return value }
+        guard case .array(let values)? = self[name + "s"] else { return nil }
+        return values.first
+    }
+}

@@ -1,0 +1,190 @@
+import Leaderboards
+
+/// Which column is what, for one leaderboard. The options decide first, then the leaderboard's names, then usual names.
+package struct ColumnMap {
+    package enum Role: String {
+        case user, score, at
+    }
+
+    let headings: Headings
+    let user: Int
+    let scores: [Int]
+    /// Whether every score column is named `score`.
+    let hasOnlyPlainScores: Bool
+    /// The unit of each of the leaderboard's columns; nil if the leaderboard isn't known.
+    let units: [DurationUnit?]?
+    /// Which value of a score is a number of runs, if the rows are a ranking's entries.
+    let countIndex: Int?
+    let leaderboard: Int?
+    let time: Int?
+    /// A JSON object.
+    let metadata: Int?
+    let name: Int?
+    let `operator`: Int?
+    let rank: Int?
+    /// Whether the user column holds display names, which two players may share.
+    let hasNamesAsUsers: Bool
+    /// A column that may identify the player, or only the row.
+    let possibleID: Int?
+    let extras: [(name: String, index: Int)]
+    let dimensions: [(name: String, index: Int)]
+
+    // The first that is there counts. Ids come before names, which players can change.
+    private static let displayNames = ["username", "displayname", "playername", "nickname", "name"]
+    private static let users =
+        ["userid", "ownerid", "memberid", "playfabid", "entityid", "playerid", "user", "member", "player"]
+        + displayNames + ["steamid"]
+    private static let scores = ["score", "scores1", "statvalue", "highscore", "points"]
+    private static let times = [
+        "at", "updatedat", "updatetime", "updatedtime", "lastupdated", "timestamp", "datetime", "date", "submittedat",
+        "createdat", "createtime",
+    ]
+    private static let leaderboards = ["leaderboard", "leaderboardid"]
+    /// Beside `score`, these keep the meaning that they have in the API, whatever the leaderboard calls its columns.
+    private static let reserved: Set = ["rank", "user", "at", "updatedat", "metadata", "name", "leaderboard"]
+
+    /// What a person has to name before a table can be read.
+    package static func missing(in names: [String], _ options: ImportOptions) -> Role? {
+        let headings = Headings(names, ignoring: options.ignored)
+        guard (options.user.map { [$0] } ?? users).contains(where: headings.has) else { return .user }
+        if !options.scores.isEmpty { return options.scores.contains(where: headings.has) ? nil : .score }
+        let own = options.boards.values.flatMap { $0.columns.map(\.name) }
+        return (scores + own).contains(where: headings.has) || headings.downloadedScores != nil ? nil : .score
+    }
+
+    /// The column that names each row's leaderboard.
+    package static func leaderboard(in names: [String], ignoring ignored: [String] = []) -> Int? {
+        leaderboards.flatMap(Headings(names, ignoring: ignored).matches).first
+    }
+
+    init(_ headings: Headings, _ options: ImportOptions, for board: BoardShape?) throws(ImportProblem) {
+        self.headings = headings
+        let user: Int? =
+            if let chosen = options.user { try headings.column(chosen) } else { try headings.first(of: Self.users) }
+        guard let user else {
+            throw .chooseColumn(.user, then: " " + headings.list)
+        }
+        self.user = user
+        scores = try Self.scores(in: headings, options, own: board?.columns.map(\.name) ?? [])
+        guard scores.count <= Score.columnCountMax else {
+            throw ImportProblem("A leaderboard has at most \(Score.columnCountMax) columns.", code: .tooMany)
+        }
+        hasOnlyPlainScores = scores == headings.matches("score")
+        units = board?.columns.map(\.unit)
+        countIndex = headings.hasEntries ? board?.columns.firstIndex(where: \.isCount) : nil
+        dimensions = try Self.dimensions(in: headings, options, own: board?.dimensions ?? [], except: [user] + scores)
+        extras = try options.metadata.map { name throws(ImportProblem) in (name, try headings.column(name)) }
+        let taken = [user] + scores
+        if let chosen = options.time {
+            time = chosen == "none" ? nil : try headings.column(chosen)
+        } else if let downloaded = headings.downloadedScores {
+            time = downloaded.upperBound
+        } else {
+            time = try headings.first(of: Self.times, except: taken)
+        }
+        leaderboard = try headings.first(of: Self.leaderboards)
+        metadata = try headings.first(of: ["metadata"], except: taken)
+        name = Self.displayNames.flatMap(headings.matches).first.flatMap { taken.contains($0) ? nil : $0 }
+        self.operator = try headings.first(of: ["operator"], except: taken + (dimensions + extras).map(\.index))
+        rank = ["rank", "place", "position", "pos"].flatMap(headings.matches).first { !taken.contains($0) }
+        hasNamesAsUsers =
+            options.user == nil && (Self.displayNames + ["player"]).flatMap(headings.matches).contains(user)
+        possibleID = ["steamid", "accountid", "uuid", "uid", "id"].flatMap(headings.matches).first
+    }
+
+    private var roles: [(name: String, columns: [Int?])] {
+        [
+            ("leaderboard", [leaderboard]), ("user", [user]), ("score", scores), ("at", [time]),
+            ("metadata", [metadata] + extras.map(\.index) + [name]), ("dimensions", dimensions.map(\.index)),
+            ("operator", [self.operator]),
+        ]
+    }
+
+    func uses(_ index: Int) -> Bool { roles.contains { $0.columns.contains(index) } }
+
+    /// The first column without a role, other than those that Laurel adds to the files it writes.
+    var unknownColumn: String? {
+        let derived = ["display", "error"].flatMap(headings.matches)
+        return headings.all.first { $0 != rank && !derived.contains($0) && !uses($0) }.map { headings.names[$0] }
+    }
+
+    /// The columns of each role.
+    func report(hasOperators: Bool) -> [(String, String)] {
+        let (names, roles) = (headings.names, roles.filter { hasOperators || $0.name != "operator" })
+        let used = Set(roles.flatMap(\.columns))
+        let ignored: [Int?] = names.indices.filter { !used.contains($0) && !names[$0].isEmpty }
+        let lines: [(String, String)] = (roles + [("ignored", ignored)]).map {
+            ($0, $1.compactMap { $0.map { quoted(names[$0]) } }.joined(separator: ", "))
+        }
+        return lines.filter { !$1.isEmpty }
+    }
+}
+
+extension ColumnMap {
+    private static func scores(in headings: Headings, _ options: ImportOptions, own: [String]) throws(ImportProblem)
+        -> [Int]
+    {
+        if !options.scores.isEmpty {
+            // The dashboard has a field for each of the leaderboard's columns.
+            return try (options.channel == .dashboard ? options.scores : arranged(options.scores, as: own)).map(
+                headings.column)
+        }
+        let plain = headings.matches("score")
+        if plain.count > 1, plain.count == own.count || options.channel == .upload { return plain }
+        if let downloaded = headings.downloadedScores {
+            let others = headings.all.filter { !downloaded.contains($0) }
+            let named = own.compactMap { try? headings.first(of: [$0], except: others) }
+            return named.count == downloaded.count ? named : Array(downloaded)
+        }
+        let isGeneric = !plain.isEmpty || headings.has("scores1")
+        if !own.isEmpty, !(isGeneric && headings.isExport),
+            own.allSatisfy({ headings.has($0) && !(isGeneric && reserved.contains(Headings.key($0))) })
+        {
+            let named = try own.map(headings.column)
+            guard named.count == 1, let other = plain.first, !plain.contains(named[0]) else { return named }
+            let (first, second) = (quoted(headings.names[named[0]]), quoted(headings.names[other]))
+            throw ImportProblem.chooseColumn(.score).prefixed("Both \(first) and \(second) could be the score. ")
+        }
+        guard let first = try headings.first(of: scores) else { throw .chooseColumn(.score, then: " " + headings.list) }
+        return [first]
+            + ["subscore", "scores2", "scores3", "scores4", "scores5"].compactMap { headings.matches($0).first }
+    }
+
+    /// Moves each name that the leaderboard has to its place there. The others fill the remaining places in order.
+    private static func arranged(_ chosen: [String], as own: [String]) -> [String] {
+        guard chosen.count == own.count else { return chosen }
+        var rest = chosen
+        let placed: [String?] = own.map { name in
+            (rest.firstIndex(of: name) ?? rest.firstIndex { Headings.key($0) == Headings.key(name) }).map {
+                rest.remove(at: $0)
+            }
+        }
+        return placed.map { $0 ?? rest.removeFirst() }
+    }
+
+    private static func dimensions(in headings: Headings, _ options: ImportOptions, own: [String], except taken: [Int])
+        throws(ImportProblem) -> [(name: String, index: Int)]
+    {
+        var found: [(name: String, index: Int)] = []
+        func add(_ written: String, _ index: Int) throws(ImportProblem) {
+            let name =
+                own.contains(written) ? written : own.first { Headings.key($0) == Headings.key(written) } ?? written
+            if found.contains(where: { $0.name == name }) {
+                throw ImportProblem(
+                    "Two columns have the dimension \(quoted(name)). Remove one.", code: .duplicateField)
+            }
+            found.append((name, index))
+        }
+        for name in options.dimensions { try add(name, headings.column(name)) }
+        let prefix = "dimensions."
+        for index in headings.all where headings.names[index].lowercased().hasPrefix(prefix) {
+            // In DIMENSIONS.COUNTRY the capitals are the spreadsheet's.
+            let name = headings.names[index]
+            try add(String((name.hasPrefix(prefix) ? name : name.lowercased()).dropFirst(prefix.count)), index)
+        }
+        for name in own where !reserved.contains(Headings.key(name)) && !found.contains(where: { $0.name == name }) {
+            if let index = try headings.first(of: [name], except: taken) { try add(name, index) }
+        }
+        return found
+    }
+}

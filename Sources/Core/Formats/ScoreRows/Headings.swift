@@ -1,0 +1,66 @@
+/// The names of a table's columns.
+///
+/// Case, spaces and punctuation don't matter, so `Player ID` is `player_id`. Signs do: `Score %` isn't `Score`.
+struct Headings {
+    let names: [String]
+    /// Whether `laurel export` wrote the table.
+    let isExport: Bool
+    private var indices: [String: [Int]] = [:]
+
+    init(_ names: [String], ignoring ignored: [String]) {
+        self.names = names
+        isExport =
+            ["rank", "user", "metadata"].allSatisfy(names.contains)
+            && ["at", "updated_at"].contains(where: names.contains)
+        let skipped = Set(ignored.map(Self.key))
+        for (index, name) in names.enumerated() where !name.isEmpty {
+            let key = Self.key(name)
+            if !skipped.contains(key) { indices[key, default: []].append(index) }
+        }
+    }
+
+    static func key(_ name: String) -> String {
+        name.lowercased().filter { $0.isLetter || $0.isNumber || "#%+±".contains($0) }
+    }
+
+    /// The columns that have a name and aren't ignored.
+    var all: [Int] { indices.values.joined().sorted() }
+
+    var list: String {
+        "The columns are \(names.filter { !$0.isEmpty }.prefix(30).map(quoted).joined(separator: ", "))."
+    }
+
+    func matches(_ name: String) -> [Int] { indices[Self.key(name)] ?? [] }
+
+    func has(_ name: String) -> Bool { !matches(name).isEmpty }
+
+    /// The column with the first of these names that the table has.
+    func first(of wanted: [String], except taken: [Int] = []) throws(ImportProblem) -> Int? {
+        for name in wanted {
+            let similar = matches(name).filter { !taken.contains($0) }
+            let tiers = [
+                similar.filter { names[$0] == name }, similar.filter { names[$0].lowercased() == name.lowercased() },
+                similar,
+            ]
+            guard let found = tiers.first(where: { !$0.isEmpty }) else { continue }
+            if found.count == 1 { return found[0] }
+            throw ImportProblem("Two columns are named \(quoted(names[found[0]])). Rename one.", code: .duplicateField)
+        }
+        return nil
+    }
+
+    func column(_ name: String) throws(ImportProblem) -> Int {
+        if let index = try first(of: [name]) { return index }
+        throw ImportProblem("There is no column \(quoted(name)). \(list)", code: .missingField)
+    }
+
+    /// Whether Laurel wrote the table, so that each row stands for all of a player's scores.
+    var hasEntries: Bool { isExport || downloadedScores != nil }
+
+    /// The score columns, if this is a ranking that the dashboard wrote. The time follows them.
+    var downloadedScores: Range<Int>? {
+        guard matches("place").first == 0, matches("player").first == 1, let end = matches("last score").last, end > 2
+        else { return nil }
+        return 2..<end
+    }
+}

@@ -1,0 +1,43 @@
+package import Leaderboards
+
+/// What the person has said about a source. Everything else is found out, or refused as ambiguous.
+package struct ImportOptions: Sendable {
+    /// How the file arrives. An upload usually comes from a program, and nobody sees a preview of it.
+    package enum Channel: Sendable {
+        case command, dashboard, upload
+    }
+
+    package var leaderboard: String?
+    package var user: String?
+    package var scores: [String] = []
+    package var time: String?
+    package var dimensions: [String] = []
+    package var metadata: [String] = []
+    package var encoding: String?
+    package var sheet: String?
+    package var decimalMark: DecimalMark?
+    package var dateOrder: DateOrder?
+    package var timeZone = TimeZoneRules.utc
+    /// The unit of plain numbers: those in the file, and those in a leaderboard's column that has no unit.
+    package var unit: DurationUnit?
+    /// Columns to leave out.
+    package var ignored: [String] = []
+    /// Whether to accept users that look like a total, or like a spreadsheet's mistake.
+    package var hasLiteralUsers = false
+    /// For rows that don't name one.
+    package var `operator`: SubmissionTerms.Override?
+    /// The leaderboards that exist, by id.
+    package var boards: [String: BoardShape] = [:]
+    package var channel = Channel.command
+
+    package init() {}
+}
+
+package enum DurationUnit: String, Sendable, CaseIterable {
+    case seconds, milliseconds
+}
+
+package enum DateOrder: String, Sendable, CaseIterable {
+    case dayFirst = "day-first"
+    case monthFirst = "month-first"
+}

@@ -1,0 +1,49 @@
+/// Names the cause, and what to do about it.
+package struct ImportProblem: Error, CustomStringConvertible {
+    /// With the command's flags.
+    package let description: String
+    /// With the form's fields.
+    package let inDashboard: String
+    /// With the query's parameters.
+    package let inUpload: String
+    package let code: JSONError.Code
+
+    package init(
+        _ description: String, inDashboard: String? = nil, inUpload: String? = nil, code: JSONError.Code = .invalidValue
+    ) {
+        (self.description, self.code) = (description, code)
+        (self.inDashboard, self.inUpload) = (inDashboard ?? description, inUpload ?? description)
+    }
+
+    package func prefixed(_ text: String) -> Self {
+        Self(text + description, inDashboard: text + inDashboard, inUpload: text + inUpload, code: code)
+    }
+}
+
+/// The options that settle ambiguities.
+extension ImportProblem {
+    static let chooseMark = choose("decimal", "comma", "point", label: "decimal mark")
+    static let chooseOrder = choose("dates", "day-first", "month-first", label: "date order", code: .invalidTime)
+    static let chooseUnit = choose("unit", "seconds", "milliseconds", label: "unit of plain numbers", code: .wrongType)
+    static let keepUser = Self(
+        "If it is a player, add --literal-users.", inDashboard: "If it is a player, set Player IDs to As written.",
+        inUpload: "If it is a player, add literal_users=true to the query.")
+
+    static func chooseColumn(_ role: ColumnMap.Role, then rest: String = "") -> Self {
+        let label = role == .user ? "player" : role == .at ? "time" : "score"
+        return Self(
+            "Name a column with --\(role.rawValue).\(rest)", inDashboard: "Choose the \(label) column.\(rest)",
+            inUpload: "Name a column with \(role.rawValue)_column in the query.\(rest)", code: .missingField)
+    }
+
+    private static func choose(
+        _ option: String, _ first: String, _ second: String, label: String, code: JSONError.Code = .invalidValue
+    ) -> Self {
+        Self(
+            "Add --\(option) \(first) or --\(option) \(second).", inDashboard: "Choose the \(label).",
+            inUpload: "Add \(option)=\(first) or \(option)=\(second) to the query.", code: code)
+    }
+}
+
+/// The beginning of a cell, for a message.
+package func quoted(_ text: String) -> String { text.prefix(41).count > 40 ? "'\(text.prefix(40))…'" : "'\(text)'" }

@@ -1,0 +1,106 @@
+import Leaderboards
+
+/// Users, metadata, dimensions and operators.
+extension RowReader {
+    private static let formulaErrors: Set = ["#N/A", "#REF!", "#VALUE!", "#NAME?", "#DIV/0!", "#NUM!", "#NULL!"]
+
+    func user(_ row: [Cell], _ map: ColumnMap) throws(ImportProblem) -> String {
+        let cell = row[cell: map.user]
+        let (name, bytes) = (cell.text, Array(cell.text.utf8))
+        if name.isEmpty {
+            throw ImportProblem("The row has no user.", inUpload: "user: The field is required.", code: .missingField)
+        }
+        guard
+            bytes.contains(UserName.substitute)
+                ? UserName.decoded(bytes) != nil : bytes.withUnsafeBytes(UserName.isEnterable)
+        else {
+            throw ImportProblem(
+                "The user \(quoted(name)) isn't 1 to 255 bytes without control characters.", code: .invalidName)
+        }
+        if options.hasLiteralUsers { return name }
+        if let label = findings.summary(row, map) {
+            throw ImportProblem.keepUser.prefixed("\(quoted(name)) has the \(label.rawValue) of other rows. ")
+        }
+        if options.channel != .upload, let damage = damage(to: cell) {
+            throw ImportProblem.keepUser.prefixed(
+                "The user \(quoted(name)) looks like a spreadsheet's \(damage). Export the column again as text. ")
+        }
+        return name
+    }
+
+    private func damage(to user: Cell) -> String? {
+        if case .date = user { return "date" }
+        if case .serial(let digits, _) = user, digits.utf8.count > 15 { return "rounded number" }
+        // An export has its users as they are, unless a spreadsheet has saved it again: 7.65612E+16.
+        if isExport, !user.text.utf8.contains(where: ".,".utf8.contains) { return nil }
+        if user.text.hasPrefix("#"), Self.formulaErrors.contains(user.text) { return "error" }
+        guard user.text.utf8.first?.isDigit == true, user.text.utf8.contains(UInt8(ascii: "+")) else { return nil }
+        // Spreadsheets show up to 11 digits in full.
+        return ClientNumber.decimal(user.text.replacing(",", with: "."), in: 1e11...) != nil ? "rounded number" : nil
+    }
+
+    func metadata(_ row: [Cell], _ map: ColumnMap) throws(ImportProblem) -> String? {
+        var members = map.extras.compactMap { extra in row.text(at: extra.index).map { (name: extra.name, text: $0) } }
+        if keepsNamesInMetadata, let name = row.text(at: map.name) { members.append(("name", name)) }
+        var object: [UInt8] = []
+        if let text = row.text(at: map.metadata), text != "null" {
+            switch Self.object(text) {
+            case .success(let own): object = own
+            case .failure(let error) where options.channel == .upload:
+                throw ImportProblem("metadata: \(error.message)", code: error.code)
+            // Other services keep any text there.
+            case .failure: members.insert(("text", text), at: 0)
+            }
+        }
+        // Appended as text, because parsing would round the object's long numbers.
+        for (name, text) in members {
+            if !object.isEmpty, let present = object.withUnsafeBytes({ try? JSONValue($0) })?[name] {
+                guard let extra = map.extras.first(where: { $0.name == name && row.text(at: $0.index) == text }),
+                    present != .string(text), present.description != text
+                else { continue }
+                throw ImportProblem(
+                    "\(place(row, extra.index)) differs from \(quoted(name)) in the row's metadata. Rename the column.")
+            }
+            let added = Array(JSONValue.object([.init(name, .string(text))]).description.utf8)
+            object =
+                object.count > 2 ? Array([object.dropLast(), added.dropFirst()].joined(separator: ",".utf8)) : added
+        }
+        guard object.count <= LeaderboardDefinition.metadataByteCountMax else {
+            throw ImportProblem("The metadata has more than 1 KiB.", code: .tooLong)
+        }
+        return object.isEmpty ? nil : String(decoding: object, as: UTF8.self)
+    }
+
+    private static func object(_ text: String) -> Result<[UInt8], JSONError> {
+        Array(text.utf8).withUnsafeBytes { bytes in
+            Result { () throws(JSONError) in
+                var (scanner, copy) = (JSONScanner(bytes), [UInt8]())
+                guard try scanner.kind() == .object else { throw scanner.wrongKind("an object") }
+                try scanner.copyValue(to: &copy, countMax: LeaderboardDefinition.metadataByteCountMax)
+                try scanner.finish()
+                return copy
+            }
+        }
+    }
+
+    func dimensions(_ row: [Cell], _ map: ColumnMap) throws(ImportProblem) -> [(name: String, value: String)] {
+        let values = map.dimensions.compactMap { column in
+            row.text(at: column.index).map { (name: column.name, value: $0) }
+        }
+        let limit = LeaderboardDefinition.dimensionValueByteCountMax
+        for (name, value) in values where value.utf8.count > limit || Array(value.utf8).withUnsafeBytes(containsControl)
+        {
+            throw ImportProblem("The \(name) isn't 1 to \(limit) bytes without control characters.", code: .invalidName)
+        }
+        return values
+    }
+
+    func `operator`(_ row: [Cell], _ map: ColumnMap) throws(ImportProblem) -> String? {
+        guard findings.hasOperators || options.channel == .upload, let name = row.text(at: map.operator) else {
+            return options.operator?.rawValue
+        }
+        if let known = SubmissionTerms.Override(rawValue: name.lowercased()) { return known.rawValue }
+        let names = SubmissionTerms.Override.allCases.map(\.rawValue).joined(separator: ", ")
+        throw ImportProblem("The operator \(quoted(name)) isn't one of \(names).")
+    }
+}

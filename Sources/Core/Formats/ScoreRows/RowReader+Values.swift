@@ -1,0 +1,98 @@
+import Leaderboards
+
+/// Scores and times, whose meaning can depend on other rows.
+extension RowReader {
+    package var decimalMark: DecimalMark? {
+        options.decimalMark ?? (findings.marks.count == 1 ? findings.marks.first : nil)
+    }
+    var dateOrder: DateOrder? { options.dateOrder ?? (findings.orders.count == 1 ? findings.orders.first : nil) }
+
+    func readScores(_ row: [Cell], _ map: ColumnMap, into score: inout ScoreRow) throws(ImportProblem) {
+        for index in map.scores {
+            // One upload can serve leaderboards with different numbers of columns.
+            if options.channel == .upload, row.text(at: index) == nil, map.hasOnlyPlainScores { continue }
+            let column = score.scores.count
+            var isTimed = findings.timedColumns[score.leaderboard]?.contains(index) == true
+            // A new leaderboard takes durations in milliseconds.
+            var unit: DurationUnit? = isTimed ? .milliseconds : nil
+            if let units = map.units { unit = column < units.count ? units[column] : nil }
+            // Refused rows have lost the neighbours that put their unit in doubt.
+            if unit != nil, headings.names.last == "error" { isTimed = true }
+            if isTimed || unit != nil && options.unit != nil {
+                score.scores.append(try duration(row, index, in: unit ?? options.unit, isTimed: isTimed))
+                score.durations.insert(column)
+            } else {
+                score.scores.append(try number(row, index))
+            }
+        }
+        if score.scores.isEmpty { throw ImportProblem("The row has no score.", code: .missingField) }
+        if options.channel != .command, let index = map.countIndex, index < score.scores.count,
+            score.scores[index].double != 1
+        {
+            throw ImportProblem(
+                "\(place(row, map.scores[index])) is a count, and the row would count as 1. Use laurel import.")
+        }
+    }
+
+    func time(_ row: [Cell], _ map: ColumnMap) throws(ImportProblem) -> Timestamp? {
+        guard let index = map.time, row.text(at: index) != nil else { return nil }
+        let readings = (dateOrder.map { [$0] } ?? DateOrder.allCases).compactMap { times.read(row[index], $0) }
+        guard let time = readings.first else {
+            throw ImportProblem("\(place(row, index)) isn't a time such as 2026-11-23 19:59.", code: .invalidTime)
+        }
+        guard time == readings.last else {
+            throw ImportProblem.chooseOrder.prefixed("\(place(row, index)) can mean two things. ")
+        }
+        return time
+    }
+
+    private func duration(_ row: [Cell], _ index: Int, in unit: DurationUnit?, isTimed: Bool) throws(ImportProblem)
+        -> Column.Value
+    {
+        let cell = row[cell: index]
+        if isTimed, cell.text.hasPrefix("+") {
+            throw ImportProblem("\(place(row, index)) is a gap to another time. Write the full time.", code: .wrongType)
+        }
+        if let value = cell.duration(in: unit ?? .seconds) {
+            if unit != nil { return value }
+            throw ImportProblem.chooseUnit.prefixed(
+                "\(place(row, index)) is a duration, and the leaderboard takes plain numbers. ")
+        }
+        let value = try number(row, index)
+        guard let unit else { return value }
+        if let written = options.unit { return unit.value(value, from: written) }
+        // Among lap times, 59.870 reads as seconds, which the leaderboard may not take.
+        if unit == .seconds { return value }
+        throw ImportProblem.chooseUnit.prefixed(
+            "\(place(row, index)) has no unit, and the column mixes durations and plain numbers. ")
+    }
+
+    private func number(_ row: [Cell], _ index: Int) throws(ImportProblem) -> Column.Value {
+        let cell = row[cell: index]
+        if let mark = mark(for: cell) {
+            if let value = cell.number(mark) { return value }
+            // An upload's parameter applies only to ambiguous numbers.
+            if options.decimalMark != nil, options.channel != .upload {
+                throw ImportProblem("\(place(row, index)) isn't a number with a decimal \(mark.rawValue).")
+            }
+        }
+        let (point, comma) = (cell.number(.point), cell.number(.comma))
+        guard let value = point ?? comma else {
+            throw ImportProblem(
+                "\(place(row, index)) isn't a number, or a duration such as 1:23.456.", code: .wrongType)
+        }
+        guard value == comma ?? value else {
+            throw ImportProblem.chooseMark.prefixed("\(place(row, index)) can mean two things. ")
+        }
+        return value
+    }
+
+    private func mark(for cell: Cell) -> DecimalMark? {
+        guard options.decimalMark == nil, prefersPoints, !cell.text.utf8.contains(UInt8(ascii: ",")) else {
+            return decimalMark
+        }
+        if !findings.marks.contains(.comma) || options.channel == .upload { return .point }
+        // A stray 12,5 doesn't show that 12.345 has thousands.
+        return findings.groupsWithPoints ? decimalMark : nil
+    }
+}

@@ -1,0 +1,205 @@
+import Leaderboards
+
+/// Turns rows into scores, for the command, the dashboard and uploads alike.
+///
+/// Rows are surveyed first and then read. A value that could mean two things is read as the surveyed rows show, or
+/// refused with the option that settles it.
+package struct RowReader {
+    let options: ImportOptions
+    let prefersPoints: Bool
+    let times: WrittenTime
+    let headings: Headings
+    private(set) var findings = Survey()
+    private let usualBoard: String
+    private let boardColumn: Int?
+    /// For leaderboards that aren't known.
+    private let usualMap: Result<ColumnMap, ImportProblem>
+    private var maps: [String: Result<ColumnMap, ImportProblem>] = [:]
+    /// The leaderboard that the first row names.
+    private var firstBoard: String?
+    /// Whether one leaderboard was chosen, and the rows name several.
+    package private(set) var mixesBoards = false
+
+    /// - Parameters:
+    ///   - usualBoard: the leaderboard, if neither the options nor the rows name one
+    ///   - prefersPoints: whether 1.234 has a decimal point, unless other rows show a decimal comma
+    package init(names: [String], _ options: ImportOptions, usualBoard: String, prefersPoints: Bool) {
+        (self.options, self.usualBoard, self.prefersPoints) = (options, usualBoard, prefersPoints)
+        times = WrittenTime(zone: options.timeZone)
+        headings = Headings(names, ignoring: options.ignored)
+        boardColumn = ColumnMap.leaderboard(in: names, ignoring: options.ignored)
+        usualMap = Self.map(headings, options, for: nil)
+        for (id, board) in options.boards { learn(board, of: id) }
+    }
+
+    package mutating func learn(_ board: BoardShape, of id: String) {
+        maps[id] = Self.map(headings, options, for: board)
+    }
+
+    /// Keeps only the leaderboards of the options, so that an endless upload takes bounded memory.
+    package mutating func forgetBoards() {
+        maps = maps.filter { options.boards[$0.key] != nil }
+        findings.timedColumns = findings.timedColumns.filter { options.boards[$0.key] != nil }
+    }
+
+    /// The row's leaderboard, if its definition is needed to read the row.
+    package func neededBoard(for row: [Cell]) -> String? {
+        if case .success(let map) = usualMap, options.unit == nil, !isExport, map.hasOnlyPlainScores,
+            map.scores.allSatisfy({ row[cell: $0].duration(in: .seconds) == nil })
+        {
+            return nil
+        }
+        return namedBoard(row)
+    }
+
+    /// Throws unless the columns fit at least one leaderboard that rows can be for.
+    package func checkColumns() throws(ImportProblem) { _ = try mainMap.get() }
+
+    /// Throws if the row puts the whole file in doubt.
+    package mutating func survey(_ row: [Cell]) throws(ImportProblem) {
+        let id = options.leaderboard ?? namedBoard(row)
+        guard case .success(let map) = maps[id] ?? usualMap, LeaderboardDefinition.isID(id.utf8), !isFiller(row) else {
+            return
+        }
+        try findings.add(row, of: id, map, times)
+    }
+
+    /// Returns nil for an empty row, and for the header again on a later page.
+    package mutating func read(_ row: [Cell]) throws(ImportProblem) -> ScoreRow? {
+        if isFiller(row) { return nil }
+        let id = try board(of: row)
+        let map = try (maps[id] ?? usualMap).get()
+        try checkCells(row, map)
+        var score = ScoreRow(leaderboard: id, user: try user(row, map))
+        try readScores(row, map, into: &score)
+        score.at = try time(row, map)
+        score.name = row.text(at: map.name)
+        score.metadata = try metadata(row, map)
+        score.dimensions = try dimensions(row, map)
+        score.operator = try self.operator(row, map)
+        return score
+    }
+
+    private static func map(_ headings: Headings, _ options: ImportOptions, for board: BoardShape?) -> Result<
+        ColumnMap, ImportProblem
+    > {
+        Result { () throws(ImportProblem) in
+            let map = try ColumnMap(headings, options, for: board)
+            // Without a preview, a misspelt column would be lost unnoticed.
+            guard options.channel == .upload, let name = map.unknownColumn else { return map }
+            throw ImportProblem(
+                "\(name.prefix(100)): There is no column of this name. To leave it out, list it in the query's ignore parameter.",
+                code: .unknownField)
+        }
+    }
+
+    private func isFiller(_ row: [Cell]) -> Bool {
+        row.allSatisfy(\.text.isEmpty)
+            || row.count > 1 && zip(row, headings.names).allSatisfy { $0.text == $1 }
+    }
+
+    private func namedBoard(_ row: [Cell]) -> String {
+        row.text(at: boardColumn) ?? (boardColumn == nil || options.channel == .upload ? usualBoard : "")
+    }
+
+    private mutating func board(of row: [Cell]) throws(ImportProblem) -> String {
+        let named = namedBoard(row)
+        firstBoard = firstBoard ?? named
+        if options.leaderboard != nil, named != firstBoard {
+            mixesBoards = true
+            throw ImportProblem(
+                "It is of another leaderboard, \(quoted(named)). Without --leaderboard, each keeps its name.")
+        }
+        let id = options.leaderboard ?? named
+        if LeaderboardDefinition.isID(id.utf8) { return id }
+        let cause = "\(quoted(id)) isn't 1 to 128 of A-Z a-z 0-9 _ - . : as a leaderboard's id must be."
+        throw ImportProblem(
+            cause + " Give one with --leaderboard.",
+            inUpload: id.isEmpty ? "leaderboard: The field is required." : cause,
+            code: id.isEmpty ? .missingField : .invalidName)
+    }
+
+    private func checkCells(_ row: [Cell], _ map: ColumnMap) throws(ImportProblem) {
+        let names = headings.names
+        for (index, cell) in row.enumerated() where !cell.text.isEmpty {
+            if index >= names.count || options.channel == .upload && names[index].isEmpty {
+                throw ImportProblem(
+                    "The row has \(row.count) cells for \(names.count { !$0.isEmpty }) columns. A text with the separator in it needs quotes."
+                )
+            }
+            if case .error = cell, map.uses(index) {
+                throw ImportProblem("\(place(row, index)) is an error, not a value.")
+            }
+        }
+    }
+
+    /// A cell, for a message.
+    func place(_ row: [Cell], _ index: Int) -> String {
+        "\(quoted(row[cell: index].text)) in column \(quoted(headings.names[index]))"
+    }
+}
+
+/// What was understood.
+extension RowReader {
+    private var mainBoard: String {
+        if let chosen = options.leaderboard { return chosen }
+        if boardColumn == nil { return usualBoard }
+        return firstBoard ?? maps.filter { (try? $1.get()) != nil }.keys.min() ?? ""
+    }
+
+    private var mainMap: Result<ColumnMap, ImportProblem> { maps[mainBoard] ?? usualMap }
+
+    /// The number of values in a score, and the dimensions, of the first leaderboard.
+    package var columnCount: Int { (try? mainMap.get())?.scores.count ?? 0 }
+    package var dimensions: [String] { (try? mainMap.get())?.dimensions.map(\.name) ?? [] }
+
+    /// Whether `laurel export` wrote the file.
+    package var isExport: Bool { headings.isExport }
+
+    /// Whether the rows are a ranking's entries, from an export or the dashboard.
+    package var hasEntries: Bool { headings.hasEntries }
+
+    /// Whether further rows could settle how to read one that was surveyed.
+    package var isInDoubt: Bool {
+        let hasOpenNumber = findings.hasAmbiguousComma || findings.hasAmbiguousPoint && !prefersPoints
+        return hasOpenNumber && options.decimalMark == nil && findings.marks.isEmpty
+            || findings.hasAmbiguousDate && options.dateOrder == nil && findings.orders.isEmpty
+            || findings.hasLabel && !options.hasLiteralUsers
+    }
+
+    /// The command restores an export's names as display names.
+    var keepsNamesInMetadata: Bool { !isExport || options.channel != .command }
+
+    /// The order that the file's rank column shows; nil if it shows none.
+    package var lowestLeads: Bool? { findings.lowestLeads }
+
+    package var report: [(String, String)] {
+        guard let map = try? mainMap.get() else { return [] }
+        var lines = map.report(hasOperators: findings.hasOperators)
+        if map.name != nil, keepsNamesInMetadata {
+            lines.append(("names", "kept as metadata; 'laurel players adopt-names' shows them in rankings"))
+        }
+        if let decimalMark { lines.append(("numbers", "with a decimal \(decimalMark.rawValue)")) }
+        if map.time != nil {
+            let order = dateOrder.map { $0.rawValue + ", " } ?? ""
+            lines.append(("times", "\(order)in \(options.timeZone) unless they say otherwise"))
+        }
+        return lines
+    }
+
+    package var warnings: [String] {
+        var lines: [String] = []
+        if let user = findings.paddedUser { lines.append("Names such as \(quoted(user)) keep the spaces around them.") }
+        if let name = findings.repeatedName {
+            lines.append(
+                "Names such as \(quoted(name)) are in several rows, which count for one player. Namesakes need a user_id column."
+            )
+        }
+        if let lowestLeads, options.boards[mainBoard]?.columns.first?.isAscending == !lowestLeads {
+            lines.append(
+                "The file ranks the \(lowestLeads ? "lowest" : "highest") score first, and the leaderboard ranks it last."
+            )
+        }
+        return lines
+    }
+}

@@ -1,0 +1,110 @@
+import Leaderboards
+
+/// What the rows of a file show about each other. Its size doesn't depend on the number of rows.
+struct Survey {
+    /// The marks and orders that some value can't be read without.
+    private(set) var marks: Set<DecimalMark> = []
+    private(set) var orders: Set<DateOrder> = []
+    /// Whether some value has two readings.
+    private(set) var (hasAmbiguousPoint, hasAmbiguousComma, hasAmbiguousDate) = (false, false, false)
+    /// Whether some user is named like a total.
+    private(set) var hasLabel = false
+    /// Whether a point certainly separates thousands somewhere, as in `1.234,5`.
+    private(set) var groupsWithPoints = false
+    /// By leaderboard, the file's columns that have a duration.
+    var timedColumns: [String: Set<Int>] = [:]
+    /// False if the column `operator` has something else, such as a game's characters.
+    private(set) var hasOperators = false
+    private(set) var repeatedName: String?
+    private(set) var paddedUser: String?
+    /// The decimal mark isn't known yet, so there are sums for both.
+    private var totals = (point: Totals(), comma: Totals())
+    private var idsByName: [String: String] = [:]
+    private var previous: (rank: Int, score: Double)?
+    private var (rises, falls) = (false, false)
+
+    private static let nameCountMax = 50_000
+
+    /// The order that the rank column shows; nil if it shows none.
+    var lowestLeads: Bool? { rises == falls ? nil : rises }
+
+    mutating func add(_ row: [Cell], of board: String, _ map: ColumnMap, _ times: WrittenTime) throws(ImportProblem) {
+        let user = row[cell: map.user].text
+        for index in map.scores {
+            let (point, comma) = addScore(row[cell: index], in: index, of: board)
+            guard index == map.scores[0] else { continue }
+            let rank = ClientNumber.opaque(row.text(at: map.rank), as: Int.self)
+            let label = rank == nil ? Totals.Label(of: user) : nil
+            if label != nil { hasLabel = true }
+            if let score = point ?? comma { totals.point.add(score, label) }
+            if let score = comma ?? point { totals.comma.add(score, label) }
+            // A gap to the winner's time says nothing about the order.
+            if row[cell: index].text.hasPrefix("+"), timedColumns[board]?.contains(index) == true { continue }
+            if let rank, let score = marks == [.comma] ? comma : point { addRank(rank, score) }
+        }
+        if let index = map.time, row.text(at: index) != nil {
+            switch (times.read(row[index], .dayFirst), times.read(row[index], .monthFirst)) {
+            case (_?, nil): orders.insert(.dayFirst)
+            case (nil, _?): orders.insert(.monthFirst)
+            case (let first, let second): if first != second { hasAmbiguousDate = true }
+            }
+        }
+        if let name = row.text(at: map.operator), SubmissionTerms.Override(rawValue: name.lowercased()) != nil {
+            hasOperators = true
+        }
+        if paddedUser == nil, user.first?.isWhitespace == true || user.last?.isWhitespace == true { paddedUser = user }
+        if map.hasNamesAsUsers { try addName(user, id: row.text(at: map.possibleID), of: board, map) }
+    }
+
+    /// The label of a row that sums up others. A row with a rank is a player's.
+    func summary(_ row: [Cell], _ map: ColumnMap) -> Totals.Label? {
+        guard let label = Totals.Label(of: row[cell: map.user].text),
+            ClientNumber.opaque(row.text(at: map.rank), as: Int.self) == nil
+        else { return nil }
+        let cell = row[cell: map.scores[0]]
+        let isSummary = [(DecimalMark.point, totals.point), (.comma, totals.comma)].contains { mark, totals in
+            (cell.duration(in: .seconds) ?? cell.number(mark)).map { totals.contains($0.double, label) } == true
+        }
+        return isSummary ? label : nil
+    }
+
+    /// Returns the value with either decimal mark.
+    private mutating func addScore(_ cell: Cell, in column: Int, of board: String) -> (point: Double?, comma: Double?) {
+        if let seconds = cell.duration(in: .seconds)?.double {
+            timedColumns[board, default: []].insert(column)
+            return (seconds, seconds)
+        }
+        let (point, comma) = (cell.number(.point)?.double, cell.number(.comma)?.double)
+        if let point, let comma, point != comma {
+            if cell.text.utf8.contains(UInt8(ascii: ",")) { hasAmbiguousComma = true } else { hasAmbiguousPoint = true }
+        }
+        if point != nil, comma == nil { marks.insert(.point) }
+        if point == nil, comma != nil {
+            marks.insert(.comma)
+            if cell.text.utf8.contains(UInt8(ascii: ".")) { groupsWithPoints = true }
+        }
+        return (point, comma)
+    }
+
+    private mutating func addRank(_ rank: Int, _ score: Double) {
+        if let previous, rank != previous.rank, score != previous.score {
+            if (rank > previous.rank) == (score > previous.score) { rises = true } else { falls = true }
+        }
+        previous = (rank, score)
+    }
+
+    private mutating func addName(_ name: String, id: String?, of board: String, _ map: ColumnMap) throws(ImportProblem)
+    {
+        guard 1...LeaderboardDefinition.userByteCountMax ~= name.utf8.count else { return }
+        let (key, shortID) = ("\(board) \(name)", String(decoding: (id ?? "").utf8.prefix(64), as: UTF8.self))
+        guard let earlier = idsByName[key] else {
+            if idsByName.count < Self.nameCountMax { idsByName[key] = shortID }
+            return
+        }
+        if id == nil { repeatedName = repeatedName ?? name }
+        guard earlier != shortID, let column = map.possibleID else { return }
+        throw ImportProblem.chooseColumn(.user).prefixed(
+            "Two rows have the name \(quoted(name)) and differ in \(quoted(map.headings.names[column])), so they may be one player or two. "
+        )
+    }
+}

@@ -1,0 +1,111 @@
+package import ControlPlane
+import Cryptography
+import EventHistories
+import Leaderboards
+package import Logging
+package import NodeCalls
+package import ServiceLifecycle
+
+/// Queues mail in the control database, and delivers it from there at least once.
+///
+/// Every node delivers, and a lease keeps two from taking the same message. Messages are sealed, because their links
+/// give access to accounts: a nonce, then the encrypted recipient, a line feed and the message.
+package struct MailOutbox: Mailer {
+    private static let waitingMax = 10_000
+    private static let attemptTimeout = Duration.seconds(30)
+    private static let lease = Duration.seconds(180)
+    private static let lifetime = Duration.seconds(86_400)
+    private static let idempotencyWindow = Duration.seconds(40 * 86_400)
+    /// For messages that another node has left behind.
+    private static let pollInterval = Duration.seconds(10)
+
+    private let queue: any MailQueue
+    private let transport: any MailTransport
+    private let sender: Mailbox
+    private let sealingKey: SealingKey
+    private let idKey: [UInt8]
+    private let clock: any NodeClock
+    private let logger: Logger
+    private let wakeup = Wakeup()
+
+    /// - Parameter secret: the same on all nodes
+    package init(
+        _ queue: any MailQueue, transport: any MailTransport, sender: Mailbox, secret: [UInt8], clock: any NodeClock,
+        logger: Logger
+    ) {
+        self.queue = queue
+        self.transport = transport
+        self.sender = sender
+        sealingKey = SealingKey(HMAC.code(of: "seal".utf8, key: secret).bytes)!
+        idKey = HMAC.code(of: "id".utf8, key: secret).bytes
+        self.clock = clock
+        self.logger = logger
+    }
+
+    package func send(_ mail: Mail) async throws {
+        guard Mail.isAddress(mail.recipient) else {
+            return logger.warning("mail to \(mail.recipient.debugDescription) is dropped: the address isn't supported")
+        }
+        let (now, nonce) = (clock.now(), (0..<SealingKey.nonceByteCount).map { _ in UInt8.random(in: 0...255) })
+        let identity = "\(mail.recipient.lowercased())\n\(mail.idempotencyKey ?? base64(nonce))"
+        let id = Array(HMAC.code(of: identity.utf8, key: idKey).bytes.prefix(16)).hexadecimal
+        let content = "\(mail.recipient)\n\(mail.message(from: sender, id: id, at: now))"
+        let sealed = nonce + sealingKey.seal(Array(content.utf8), nonce: nonce, label: Array(id.utf8))
+        // Mail with a key comes from jobs, which a flood of sign-ups must not block.
+        let waitingMax = mail.idempotencyKey == nil ? Self.waitingMax : 10 * Self.waitingMax
+        guard try await queue.addMail(QueuedMail(id: id, sealed: sealed, queuedAt: now), waitingMax: waitingMax) else {
+            throw ControlError.unavailable("\(waitingMax) messages are waiting for the mail server")
+        }
+        wakeup.signal()
+    }
+
+    package var job: any Service {
+        PeriodicJob("mail delivery", every: .milliseconds(100), state: (), clock: clock, logger: logger) { _ in
+            let pause = try await deliverDue()
+            await wakeup.wait { try await clock.sleep(for: pause) }
+        }
+    }
+
+    /// Returns how long to wait before looking again.
+    private func deliverDue() async throws -> Duration {
+        while !Task.isCancelled, let due = try await queue.nextMailDue() {
+            let now = clock.now()
+            if due > now { return min(Self.pollInterval, .milliseconds(due.milliseconds - now.milliseconds)) }
+            guard let mail = try await queue.leaseMail(at: now, until: now.advanced(by: Self.lease)) else { continue }
+            if let delay = await attempt(mail) {
+                try await queue.postponeMail(mail.id, until: clock.now().advanced(by: delay))
+            } else {
+                try await queue.finishMail(mail.id, forgettingBefore: now.advanced(by: .zero - Self.idempotencyWindow))
+            }
+        }
+        return Self.pollInterval
+    }
+
+    /// Returns the delay before a retry, or nil if the message was delivered or dropped.
+    private func attempt(_ mail: QueuedMail) async -> Duration? {
+        guard let (recipient, message) = open(mail) else {
+            logger.warning("mail \(mail.id) is dropped: it was sealed with another pepper")
+            return nil
+        }
+        guard clock.now() < mail.queuedAt.advanced(by: Self.lifetime) else {
+            logger.warning("mail to \(recipient) is dropped: it couldn't be delivered within a day")
+            return nil
+        }
+        do {
+            try await transport.deliver(message, to: recipient, timeout: Self.attemptTimeout)
+            return nil
+        } catch {
+            let fate = error.isPermanent ? "is dropped" : "failed and will be retried"
+            logger.warning("mail to \(recipient) \(fate): \(error)")
+            return error.isPermanent ? nil : .seconds(1 << min(mail.attemptCount - 1, 9))
+        }
+    }
+
+    private func open(_ mail: QueuedMail) -> (recipient: String, message: String)? {
+        let nonce = Array(mail.sealed.prefix(SealingKey.nonceByteCount))
+        guard let content = sealingKey.open(mail.sealed[nonce.count...], nonce: nonce, label: Array(mail.id.utf8))
+        else { return nil }
+        let parts = content.split(separator: UInt8(ascii: "\n"), maxSplits: 1)
+        return (String(decoding: parts[0], as: UTF8.self), String(decoding: parts[1], as: UTF8.self))
+    }
+}

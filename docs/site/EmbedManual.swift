@@ -1,7 +1,7 @@
 import Foundation
 import PackagePlugin
 
-/// Build plugin that compiles the manual's files into a target (docs/decisions/0025).
+/// Build plugin that compiles the manual's files into a target (docs/internals/http.md).
 ///
 /// Its own target's folder is `docs/`, because SwiftPM notices added and removed files only in the folders of targets.
 @main struct EmbedManual: BuildToolPlugin {

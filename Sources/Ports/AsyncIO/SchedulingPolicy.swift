@@ -1,7 +1,7 @@
 internal import Glibc
 
 /// Linux's `SCHED_OTHER` and `SCHED_BATCH`. Both get the same share of the CPU, but a batch thread doesn't preempt
-/// another when it wakes (docs/decisions/0088).
+/// another when it wakes (docs/internals/request-paths.md).
 package enum SchedulingPolicy: CInt, Sendable {
     case normal = 0
     case batch = 3

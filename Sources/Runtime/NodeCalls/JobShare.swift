@@ -2,7 +2,7 @@ import Leaderboards
 package import ShardModel
 
 /// The background jobs that one node runs. Each project and tenant has a *job shard*, whose owner runs its jobs, so
-/// they are balanced, drained and taken over along with shards (decision 0095).
+/// they are balanced, drained and taken over along with shards (docs/internals/control-plane.md).
 ///
 /// Nodes can briefly disagree, so a job must be safe on two nodes at once.
 package struct JobShare: Equatable, Sendable {

@@ -1,7 +1,7 @@
 package import ShardEngine
 
 /// Work with parts in several shards of one node. Nothing comes between the parts, and the log gets all of their
-/// changes or none (docs/decisions/0080).
+/// changes or none (docs/internals/transactions.md).
 ///
 /// Either every part is finished, or `decline` is called.
 package protocol JointWork: AnyObject, Sendable {

@@ -4,8 +4,9 @@ import NodeCalls
 import ShardEngine
 internal import Telemetry
 
-// Work is called without a task (docs/decisions/0009): `enqueue`, then the project's turn (`arrive`), then `attempt`.
-// The conformance checks at run time that its caller is on the event loop. `assumeIsolated` would allocate twice.
+// Work is called without a task (docs/internals/request-paths.md): `enqueue`, then the project's turn (`arrive`), then
+// `attempt`. The conformance checks at run time that its caller is on the event loop. `assumeIsolated` would allocate
+// twice.
 extension ShardActor: @preconcurrency WorkReceiver {
     /// Runs work, immediately if the caller is on the shard's event loop and nothing must be waited for. Work of one
     /// project runs in the order in which it was passed on, except for work with a `scatteredValue`.

@@ -6,7 +6,8 @@ internal import StoragePorts
 /// The points to which the shards are restored, chosen so that no atomic submission or crossing is split.
 ///
 /// Each shard starts at the wanted moment, and moves forward until every included step has its causes. The result is a
-/// state that a crash could have left, so the restored node finishes or cancels what was in flight (docs/decisions/0064).
+/// state that a crash could have left, so the restored node finishes or cancels what was in flight
+/// (docs/internals/backups.md).
 package struct RestoreCut: Sendable {
     /// How far a cause's time can lie after its effect's, because clocks differ or a record was open for long.
     package static let margin = Duration.seconds(10)

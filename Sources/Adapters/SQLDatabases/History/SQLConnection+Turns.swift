@@ -9,7 +9,8 @@ enum ProjectLock {
 }
 
 // A transaction that stores events has a *turn*, the first half of their cursors. An *exclusive* one waits for all other
-// writers. A *concurrent* one, which only Postgres has, locks its shards and then its projects (decision 0095).
+// writers. A *concurrent* one, which only Postgres has, locks its shards and then its projects
+// (docs/internals/events.md).
 //
 // Invariant: a turn is greater than every turn that was committed before the writer had its locks. So the turns of one
 // project commit in order, and no cursor passes an event that isn't visible yet.

@@ -2,7 +2,7 @@ internal import Events
 internal import Leaderboards
 internal import ShardModel
 
-/// The queued visits of one range of `history_players` (decision 0060).
+/// The queued visits of one range of `history_players` (docs/internals/events.md).
 ///
 /// Counting a visit at once reads and writes a random page of that table. A bucket collects thousands, which then share
 /// the pages of its range. In SQLite all projects share 16 buckets. In Postgres each has its own, under its lock.

@@ -3,7 +3,7 @@ package import Leaderboards
 /// Gives turns a lower bound that rises with time.
 ///
 /// A database that is restored or replaced loses its counter, while cursors and the event stream keep their places.
-/// With this bound, its next events still come after all of those (decision 0063).
+/// With this bound, its next events still come after all of those (docs/internals/backups.md).
 package struct TurnClock: Sendable {
     /// More than a cluster takes, and few enough for the 39 bits of `EventPlace.order` to last until 2094.
     static let turnsPerSecond: Int64 = 250

@@ -1,4 +1,5 @@
-/// What concurrent writers need (decision 0095). Only Postgres has it, older versions ignore it, and backups leave it out.
+/// What concurrent writers need (docs/internals/events.md). Only Postgres has it, older versions ignore it, and backups
+/// leave it out.
 enum TurnSchema {
     static let migrator = Migrator(
         [Migrator.Step("concurrent turns", [], postgres: statements)], notedIn: "history_turns_version")

@@ -5,7 +5,7 @@ private import Foundation
 /// The index (`…-shm`) is a file that is mapped into memory, and readers change it too. A file system that copies on
 /// write needs room for each changed page. If it has none, the kernel sends SIGBUS, which would end the process. The
 /// handler pauses and returns instead, and the processor repeats the instruction. To SQLite, and to other processes that
-/// have the database open, the thread was only slow (docs/decisions/0028).
+/// have the database open, the thread was only slow (docs/internals/log.md).
 enum IndexFault {
     /// Runs `body`, and repeats its changes of an index until they succeed.
     ///

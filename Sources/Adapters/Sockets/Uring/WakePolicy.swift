@@ -1,7 +1,7 @@
 internal import AsyncIO
 internal import NIOCore
 
-/// Keeps a busy event loop from preempting other threads when it wakes (docs/decisions/0088).
+/// Keeps a busy event loop from preempting other threads when it wakes (docs/internals/request-paths.md).
 ///
 /// If no core is free, each request would interrupt a thread and get a turn of its own. Under `SCHED_BATCH` the loop waits
 /// for that thread's time slice to end, and takes all requests in one turn. A quiet loop has nothing to gain from that.

@@ -1,4 +1,4 @@
-/// Finds, in one pass, the places of a text at which any probe can start (docs/decisions/0075).
+/// Finds, in one pass, the places of a text at which any probe can start (docs/internals/http.md).
 ///
 /// It is the shift-and algorithm on the first four bytes of the starts. Each bit of a word, a *lane*, has the starts of
 /// one probe that are equally long. They overlay each other, so a lane reports a few places too many, but misses none.

@@ -1,4 +1,4 @@
-/// The limits that one node coordinates for its cluster (docs/decisions/0096).
+/// The limits that one node coordinates for its cluster (docs/internals/control-plane.md).
 ///
 /// Invariant: the credit of all nodes for a rate is at most its `creditMax`, and no slot is granted beyond its maximum.
 package struct LimitLedger: Sendable {

@@ -14,7 +14,7 @@ package struct RateAllowance: Hashable, Sendable {
     }
 }
 
-/// A node's side of the limits of a cluster (docs/decisions/0096).
+/// A node's side of the limits of a cluster (docs/internals/control-plane.md).
 ///
 /// Most requests are decided here at once. The caller sends `takeReports` to the coordinators, and passes the result of
 /// each report to `apply` or `reportFailed`.

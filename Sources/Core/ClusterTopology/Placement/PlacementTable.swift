@@ -5,8 +5,8 @@ package import Leaderboards
 /// each take the other for the target of a shard, and neither would claim it.
 ///
 /// Invariants: no node owns more than a tenth above its share of its pool, or the least that can't be avoided, unless
-/// pins want it; from one table to the next only as many shards move as must (docs/decisions/0013); a pinned shard is
-/// on the node of its pin, if that takes any shards (docs/decisions/0018).
+/// pins want it; from one table to the next only as many shards move as must (docs/internals/ownership.md); a pinned
+/// shard is on the node of its pin, if that takes any shards (docs/internals/ownership.md).
 package struct PlacementTable: Hashable, Sendable {
     package let shards: ShardSet
     /// In the order of their ids.

@@ -9,7 +9,7 @@
 /// Unsafe: the scanner, and every `JSONString` it returns, must not outlive the bytes it was made for.
 ///
 /// The functions that read submissions are `@inlinable`: compiled into the gateway's readers, they are as fast as if
-/// they were part of them (docs/decisions/0006).
+/// they were part of them (docs/internals/http.md).
 ///
 /// Invariant: every byte before `offset` was checked and taken.
 @usableFromInline

@@ -1,7 +1,7 @@
 import Leaderboards
 import ShardModel
 
-/// The keys of notes about attachments (docs/decisions/0070):
+/// The keys of notes about attachments (docs/internals/shards.md):
 ///
 ///     "6", run window, run season           `RankingTag`
 ///     "7", u32 tag, run user                `AttachmentLink`

@@ -1,7 +1,7 @@
 import Leaderboards
 import ShardModel
 
-/// A second set of boards in a leaderboard, for the rankings that a replay changes (docs/decisions/0054).
+/// A second set of boards in a leaderboard, for the rankings that a replay changes (docs/internals/players.md).
 ///
 /// They are season slots under window names that no client can write. So they share members, bans and notes with the
 /// real boards, and are stored, moved and cleared of removed members by the same code.

@@ -3,7 +3,7 @@ internal import RankTrees
 package import ShardModel
 
 // Leaderboards move between shards through the log of the shard that gets them. So followers, mirrors, backups and
-// readers of events learn of a move as of everything else. `docs/decisions/0043` has the protocol.
+// readers of events learn of a move as of everything else. `docs/internals/moves.md` has the protocol.
 
 /// The slow part of a move, which the shard's owner does on another thread before.
 package struct MovePreparation: Sendable {

@@ -1,7 +1,7 @@
 import Leaderboards
 package import ShardModel
 
-// A step can't be undone, so it makes sure of its room before it changes anything (docs/internals/storage.md).
+// A step can't be undone, so it makes sure of its room before it changes anything (docs/internals/log.md).
 //
 // One score and one closing are bounded by the limits of a definition. A loop over them looks at the record's real
 // length before each. A loop that can't stop halfway measures its operations with their own encoders, and reserves the sum.

@@ -2,7 +2,7 @@ package import Leaderboards
 import RankTrees
 package import ShardModel
 
-// The serving shard's part in a partial restore (`docs/decisions/0066`).
+// The serving shard's part in a partial restore (`docs/internals/backups.md`).
 extension Shard {
     private static let notePageByteCount = 256 << 10
 

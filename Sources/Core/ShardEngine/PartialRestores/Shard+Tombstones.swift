@@ -1,7 +1,8 @@
 import Leaderboards
 import ShardModel
 
-/// A *memo* is an empty leaderboard that remembers something for partial restores or erasures (`docs/decisions/0066`).
+/// A *memo* is an empty leaderboard that remembers something for partial restores or erasures
+/// (`docs/internals/backups.md`).
 ///
 /// It has a key in the trash, so it counts towards no quota, moves with its id and expires. Its kind takes the place of
 /// the number of entries there. Stored, so never reuse a number.

@@ -2,7 +2,8 @@ package import Leaderboards
 import RankTrees
 import ShardModel
 
-/// What is needed to roll back one project's changes of plain sets and values, within one step (docs/decisions/0093).
+/// What is needed to roll back one project's changes of plain sets and values, within one step
+/// (docs/internals/transactions.md).
 ///
 /// Each change of a set registers its inverse. Everything else is saved as a value, which is copied only if it changes.
 /// Invariant: after a rollback, the record and the shard's `stateHash` are as they were at the savepoint.

@@ -1,7 +1,7 @@
 internal import Leaderboards
 import ShardModel
 
-/// The request keys of a shard that has more than a few: on disk, behind indexes in memory (docs/decisions/0059).
+/// The request keys of a shard that has more than a few: on disk, behind indexes in memory (docs/internals/shards.md).
 ///
 /// In a shard's manifest, from version 7 on:
 ///

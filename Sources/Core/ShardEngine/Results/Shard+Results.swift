@@ -2,7 +2,7 @@ import Cryptography
 package import Leaderboards
 package import ShardModel
 
-// A result is the sealed ranking plus the rules stored at the closing. See docs/decisions/0053.
+// A result is the sealed ranking plus the rules stored at the closing. See docs/internals/players.md.
 // Precondition of queries: the pieces returned by `missing(for:_:now:)` are loaded.
 extension Shard {
     /// The result of a season, with the places at some offsets or that of one user.

@@ -1,7 +1,8 @@
 package import Leaderboards
 package import ShardModel
 
-/// One attempt to enter scores into several leaderboards, all or none. `docs/decisions/0046` has the protocol.
+/// One attempt to enter scores into several leaderboards, all or none. `docs/internals/transactions.md` has the
+/// protocol.
 package struct Transaction: Hashable, Sendable {
     package let startedAt: Timestamp
     let number: UInt64

@@ -1,7 +1,7 @@
 package import Leaderboards
 package import ShardModel
 
-// Deleted leaderboards stay in their shard under other keys until they expire (`docs/decisions/0065`).
+// Deleted leaderboards stay in their shard under other keys until they expire (`docs/internals/shards.md`).
 extension Shard {
     private static let absenceCountMax = 1000
     private static let paidSeasonCountMax = 256

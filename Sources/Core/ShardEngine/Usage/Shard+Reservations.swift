@@ -6,7 +6,8 @@ package enum SetFate: UInt8, Sendable {
     case kept, deleted, changed
 }
 
-// Writes that take several steps are checked against the plan beforehand, so that no step fails (docs/decisions/0091).
+// Writes that take several steps are checked against the plan beforehand, so that no step fails
+// (docs/internals/transactions.md).
 extension Shard {
     /// Reserves room for members of a plain set, beside the project's other reservations. Precondition: the key is held.
     package func reserve(for members: [ArraySlice<UInt8>], of key: LeaderboardKey, _ fate: SetFate, at now: Timestamp)

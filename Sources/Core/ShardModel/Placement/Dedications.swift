@@ -1,4 +1,4 @@
-/// The tenants that have shards of their own (docs/decisions/0097).
+/// The tenants that have shards of their own (docs/internals/moves.md).
 ///
 /// A cluster's shards form *sections* of equal size. Section 0 is shared, and each dedication adds one. A key's project
 /// selects the section, and its hash modulo that size (its *residue*) selects the shard. New shards always get the next

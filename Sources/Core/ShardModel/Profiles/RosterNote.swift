@@ -1,6 +1,7 @@
 package import Leaderboards
 
-/// A note of a project's *roster*: an empty, hidden leaderboard whose notes describe players (`docs/decisions/0068`).
+/// A note of a project's *roster*: an empty, hidden leaderboard whose notes describe players
+/// (`docs/internals/players.md`).
 ///
 /// Between nodes: run key, optional run value.
 package struct RosterNote: ByteCoded, Hashable {

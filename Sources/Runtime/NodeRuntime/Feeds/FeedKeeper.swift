@@ -10,7 +10,8 @@ internal import Synchronization
 /// Brings the events of a node's shards to a reader, such as the history.
 ///
 /// It reads the log, never the shards, whose memory is ahead of what is durable. Each round reads to the end of the
-/// log. If that takes too long, it defers the heaviest projects' scores, and drains those between rounds (decision 0058).
+/// log. If that takes too long, it defers the heaviest projects' scores, and drains those between rounds
+/// (docs/internals/events.md).
 final class FeedKeeper: Sendable {
     let feed: NodeFeed
     let environment: ShardEnvironment

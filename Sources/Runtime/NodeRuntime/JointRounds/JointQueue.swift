@@ -4,7 +4,7 @@ import NodeCalls
 internal import StoragePorts
 internal import Synchronization
 
-/// The joint work of a standalone node that waits for a round (docs/decisions/0080).
+/// The joint work of a standalone node that waits for a round (docs/internals/transactions.md).
 ///
 /// Rounds run one at a time. Work that changes several shards also waits until the log has the previous tie, so
 /// everything that arrives during one sync shares the next, and no record is in two ties.

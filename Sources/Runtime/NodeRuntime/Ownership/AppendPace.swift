@@ -2,7 +2,7 @@ internal import Synchronization
 
 /// Group commit for a log group. While some records are on their way, other shards wait and fill their open records.
 /// Then they append together, so that JetStream replicates and syncs them as one batch. An idle log takes each record at
-/// once (docs/decisions/0100).
+/// once (docs/internals/log.md).
 ///
 /// A record that takes long, such as one of a shard whose log is in doubt, holds up no others: its place is given to
 /// the next.

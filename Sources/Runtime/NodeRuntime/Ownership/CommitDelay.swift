@@ -1,11 +1,12 @@
 /// Decides for how long a project's bulk records stay open, so that a congested log gets few large batches
-/// (docs/decisions/0100). A batch ends when no more pipelines arrive, since their clients are then waiting for it.
+/// (docs/internals/log.md). A batch ends when no more pipelines arrive, since their clients are then waiting for it.
 struct CommitDelay<Member> {
     enum Verdict {
         case wait(Duration)
         case append([Member])
     }
 
+    /// Bounds the wait of the project's single Redis writes, which an owner can't tell from parts of a pipeline.
     static var delayMax: Duration { .milliseconds(200) }
     /// Bounds the bytes that the log's connections have to buffer.
     static var memberCountMax: Int { 256 }

@@ -6,7 +6,7 @@ internal import ShardModel
 internal import StoragePorts
 
 // Which shards the node reads, and how it learns the owners of the others: from broadcast claims and releases, from
-// gossip, and from a survey of the log where neither names a living owner (docs/decisions/0094).
+// gossip, and from a survey of the log where neither names a living owner (docs/internals/log.md).
 extension ShardKeeper {
     /// Starts or stops reading a shard's records. A mirror reads all.
     func select(_ id: ShardID, _ isSelected: Bool) {

@@ -8,8 +8,8 @@ internal import Synchronization
 /// Authenticates and authorizes every request, and applies the rate limits.
 ///
 /// It works synchronously and from memory. Only a token that is invalid, unusual, or new and signed with a private key
-/// needs a task, because its check may have to fetch keys (docs/decisions/0074). In a cluster, so does a request for
-/// which this node has no credit (docs/decisions/0096).
+/// needs a task, because its check may have to fetch keys (docs/internals/http.md). In a cluster, so does a request for
+/// which this node has no credit (docs/internals/control-plane.md).
 package final class Gatekeeper: Service {
     let directory: AccessDirectory
     let pepper: KeyPepper

@@ -1,7 +1,7 @@
 internal import Admission
 internal import Synchronization
 
-/// Rate limits, stream limits and single-use tickets that hold for a whole cluster (docs/decisions/0096).
+/// Rate limits, stream limits and single-use tickets that hold for a whole cluster (docs/internals/control-plane.md).
 ///
 /// `LimitShares` and `LimitLedger` decide. This class suspends the requests that wait, and carries the reports.
 package final class ClusterLimits: Sendable {

@@ -7,7 +7,7 @@ import ShardEngine
 import ShardModel
 import Tenancy
 
-/// Scores that are sent again, so much later that their keys may be forgotten (docs/decisions/0008).
+/// Scores that are sent again, so much later that their keys may be forgotten (docs/internals/shards.md).
 extension GatewayResponder {
     static let receiptRoutes = [
         Route(.get, "/v1/leaderboards/{id}/receipts/{key}", scope: .write, query: [.user]) {

@@ -3,7 +3,7 @@ import NodeCalls
 
 // A script's writes depend on what it has read, so nothing may come in between, even if a shard changes owner. Before the
 // first write, each hold therefore becomes a logged *lock*. The script takes effect if and only if all keys get one
-// (docs/decisions/0093).
+// (docs/internals/transactions.md).
 extension Crossing {
     /// Without an intent there is only one step, which checks its holds itself.
     var usesLocks: Bool { terms.isScripted && hasIntent }

@@ -5,7 +5,7 @@ internal import ShardEngine
 internal import ShardModel
 
 // A crossing is *long* if its intent or a shard's commands need several records. Both then go in parts, and other clients
-// of the shards have their turns in between (docs/decisions/0091).
+// of the shards have their turns in between (docs/internals/transactions.md).
 extension Crossing {
     /// How many shards run a part at the same time.
     private static let concurrentPartCount = 4

@@ -5,7 +5,7 @@ internal import RedisProtocol
 internal import ShardEngine
 import ShardModel
 
-/// One attempt at a transaction or a command whose keys lie in several shards (docs/decisions/0050).
+/// One attempt at a transaction or a command whose keys lie in several shards (docs/internals/transactions.md).
 ///
 /// It holds the keys, and then runs its stages. If several steps change something, it logs its *intent* first, and each step
 /// leaves a *footprint*. With these, another attempt does what is left, and nothing twice.

@@ -3,7 +3,7 @@ import NodeCalls
 internal import RedisProtocol
 internal import ShardModel
 
-/// An authorised EVAL or EVALSHA (docs/decisions/0093).
+/// An authorised EVAL or EVALSHA (docs/internals/transactions.md).
 ///
 /// Between nodes it is `EVAL source numkeys key… argument… grant`, so its owner needs neither the cache nor the API key.
 final class ScriptCall: Sendable {

@@ -4,7 +4,8 @@ import NodeCalls
 internal import RedisProtocol
 internal import ShardEngine
 
-/// A script in one shard, or a transaction with scripts, that is too slow for the event loop (docs/decisions/0093).
+/// A script in one shard, or a transaction with scripts, that is too slow for the event loop
+/// (docs/internals/transactions.md).
 ///
 /// It runs on a thread of the shard's owner, and uses the shard through a `ScriptDraft`.
 struct SlowScripts: Sendable {

@@ -3,7 +3,7 @@ internal import NIOCore
 import NodeCalls
 internal import RedisProtocol
 
-// Transactions and ZADDs beyond a command's share of a log record (docs/decisions/0091).
+// Transactions and ZADDs beyond a command's share of a log record (docs/internals/transactions.md).
 extension ClientSession {
     func exceedsOneStep(_ commands: [PreparedCommand]) -> Bool {
         commands.count > context.configuration.transactionCommandCountMax

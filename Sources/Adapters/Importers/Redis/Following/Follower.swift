@@ -1,7 +1,7 @@
 import Foundation
 import RedisProtocol
 
-/// Keeps a copy current while its source is written to (docs/decisions/0087).
+/// Keeps a copy current while its source is written to (docs/internals/redis.md).
 ///
 /// The feed only tells what has changed; the values are read from the source afterwards. Invariant: between steps, each
 /// entry in the target either equals the source's or has a change on its way through the feed.

@@ -4,10 +4,11 @@ internal import StoragePorts
 /// Recognises a bulk load in what a follower reads.
 ///
 /// A bulk load is polled less often: each poll wakes a dozen threads, and a shard's records apply faster together, while
-/// its trees are in the cache (docs/decisions/0100).
+/// its trees are in the cache (docs/internals/log.md).
 struct PollPace {
     private var bulkUntil: ContinuousClock.Instant?
 
+    /// Followers lag by up to this much during a bulk load, which adds as much to a failover.
     static let bulkInterval = Duration.milliseconds(200)
     /// A poll shows a bulk load if it returns this much in total, and this much per record.
     static let bulkByteCount = 32 << 10

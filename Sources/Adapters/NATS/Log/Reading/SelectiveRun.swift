@@ -4,7 +4,7 @@ internal import ShardModel
 internal import StoragePorts
 internal import Synchronization
 
-/// Follows the selected shards of a stream, with one poll for all of them (docs/decisions/0094).
+/// Follows the selected shards of a stream, with one poll for all of them (docs/internals/log.md).
 ///
 /// Invariant: `next` passes a sequence only after a replica that has reached it has named the heads of all selected
 /// shards, and each shard's hash chain was read up to its head.

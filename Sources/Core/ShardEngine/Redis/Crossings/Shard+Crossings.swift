@@ -1,7 +1,8 @@
 package import Leaderboards
 import ShardModel
 
-// A shard's state for *crossings*: Redis transactions and commands with keys in several shards (docs/decisions/0050).
+// A shard's state for *crossings*: Redis transactions and commands with keys in several shards
+// (docs/internals/transactions.md).
 //
 // Both are hidden values, so log, checkpoints and divisions need nothing new. The *intent* is a string: u8 1 if it was
 // reported as overdue, then the commands. Its deadline is when it is reported next. A *footprint* is a hash with a field for each

@@ -2,7 +2,7 @@ package import Leaderboards
 import ShardModel
 
 // The intent of a long crossing has no commands itself. They lie beside it in a hidden hash, in numbered parts
-// (docs/decisions/0091).
+// (docs/internals/transactions.md).
 extension Shard {
     /// How long parts wait for the next one.
     private static let partPatience = Duration.seconds(60)

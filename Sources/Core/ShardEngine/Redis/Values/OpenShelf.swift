@@ -1,7 +1,7 @@
 package import Leaderboards
 import ShardModel
 
-/// A project's shelf during one step, for commands that work on a request's bytes (docs/decisions/0079).
+/// A project's shelf during one step, for commands that work on a request's bytes (docs/internals/redis.md).
 ///
 /// It handles only the usual cases. Where it declines, nothing has changed, and `Shard.value` and `Shard.change` decide.
 /// Invariant: both ways give the same records and the same state.

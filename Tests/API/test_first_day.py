@@ -5,7 +5,7 @@ import unittest
 from first_day.day import Day
 from first_day.service import service
 from first_day.user import User
-from pages import FIRST_VIEW_BYTES, FIRST_VIEW_REQUESTS, LOOKS, flaws, launch, unreachable
+from pages import FIRST_VIEW_BYTES, FIRST_VIEW_REQUESTS, each_look, flaws, launch, unreachable
 from playwright.sync_api import sync_playwright
 from twin.servers import Cluster, Standalone
 
@@ -23,9 +23,7 @@ class Auditor(User):
             return
         sizes = self.page.evaluate(SIZES)
         assert len(sizes) <= FIRST_VIEW_REQUESTS and 0 < sum(sizes) <= FIRST_VIEW_BYTES, (name, sizes)
-        for look in reversed(LOOKS):
-            self.page.emulate_media(color_scheme=look["color_scheme"])
-            self.page.set_viewport_size(look["viewport"])
+        for look in each_look(self.page):
             assert not (found := flaws(self.page)), (name, look, found)
         assert not (count := unreachable(self.page)), f"{name}: the tab key misses {count} controls"
 

@@ -24,6 +24,15 @@ LOOKS: list[dict[str, Any]] = [
     # A small phone, or a screen at four times the usual size.
     {"color_scheme": "light", "viewport": {"width": 320, "height": 640}},
 ]
+# axe spends much of its time parsing the same few colours again for each element.
+CACHE_COLOURS = """() => {
+    const { Color } = axe.commons.color, { parseString } = Color.prototype, parsed = new Map()
+    Color.prototype.parseString = function (text) {
+        if (!parsed.has(text)) parsed.set(text, parseString.call(new Color(), text))
+        const { r, g, b, alpha } = parsed.get(text)
+        return Object.assign(this, { r, g, b, alpha })
+    }
+}"""
 
 
 class Visitor:
@@ -71,10 +80,21 @@ def arrive(page: Page, status: str) -> None:
     page.wait_for_load_state()
 
 
+def each_look(page: Page) -> Iterator[dict[str, Any]]:
+    """Shows the loaded page in each look, and leaves it in the first."""
+    for look in reversed(LOOKS):
+        page.emulate_media(color_scheme=look["color_scheme"])
+        page.set_viewport_size(look["viewport"])
+        # Buttons fade from one colour scheme to the other.
+        page.evaluate("document.getAnimations().forEach(animation => animation.finish())")
+        yield look
+
+
 def barriers(page: Page) -> list[str]:
     """What somebody can't perceive or use."""
     if page.evaluate("!window.axe"):
         page.evaluate(AXE_SCRIPT)
+        page.evaluate(CACHE_COLOURS)
     found = page.evaluate("async runOnly => (await axe.run({ runOnly, resultTypes: ['violations'] })).violations", RULES)
     return [f"{rule['id']}: {node['html'][:200]}" for rule in found for node in rule["nodes"]]
 
@@ -97,7 +117,8 @@ def unreachable(page: Page) -> int:
     # A date or a time has a stop for each of its parts.
     parts = 8 * page.locator("input[type^=date]:visible, input[type=time]:visible").count()
     for _ in range(wanted + parts + 5):
-        page.keyboard.press("Tab")
+        page.keyboard.down("Tab")
+    page.keyboard.up("Tab")
     return max(0, wanted - int(page.evaluate("reached.size")))
 
 
@@ -112,25 +133,39 @@ def refused_sign_in(visitor: Visitor, page: Page) -> Page:
     return page
 
 
+def audit(visitor: Visitor, page: Page, name: str) -> None:
+    for look in each_look(page):
+        visitor.problems += [f"{name} {look}: {flaw}" for flaw in flaws(page)]
+
+
 def accessibility(visitor: Visitor, paths: list[str]) -> None:
-    for look in LOOKS:
-        with visitor.page(**look) as page:
-            for path in paths:
-                visitor.open(page, path)
-                visitor.problems += [f"{path} {look}: {flaw}" for flaw in flaws(page)]
-            # In its own tab, since the console reports the refusal's status as an error.
-            with page.context.new_page() as tab:
-                visitor.problems += [f"a refused sign-in {look}: {flaw}" for flaw in flaws(refused_sign_in(visitor, tab))]
-            page.evaluate("document.body.append(new Image())")
-            visitor.expect(len(barriers(page)) > 0, "a picture without a text isn't found")
-
-
-def keyboard(visitor: Visitor, paths: list[str]) -> None:
-    """Everything that can be used is reached with the tab key, and shows that it is."""
-    with visitor.page(viewport={"width": 1280, "height": 900}) as page:
+    """No page has a flaw in any look, and the tab key reaches all its controls."""
+    with visitor.page() as page:
         for path in paths:
             visitor.open(page, path)
+            audit(visitor, page, path)
             visitor.expect(not (count := unreachable(page)), f"{path}: the tab key misses {count} controls")
+        # In its own tab, since the console reports the refusal's status as an error.
+        with page.context.new_page() as tab:
+            audit(visitor, refused_sign_in(visitor, tab), "a refused sign-in")
+            canary(visitor, tab)
+
+
+def canary(visitor: Visitor, page: Page) -> None:
+    page.evaluate("""() => {
+        document.body.append(new Image())
+        Object.assign(document.querySelector('label[for=email]').style, { color: '#777', background: '#888' })
+        addEventListener('keydown', event => event.preventDefault())
+    }""")
+    for look in each_look(page):
+        found = {barrier.partition(":")[0] for barrier in barriers(page)}
+        visitor.expect(found >= {"image-alt", "color-contrast"}, f"a picture without a text and faint text give {found} {look}")
+    visitor.expect(unreachable(page) > 0, "a keyboard trap isn't found")
+
+
+def charts(visitor: Visitor) -> None:
+    """Charts can be read by keyboard."""
+    with visitor.page(viewport={"width": 1280, "height": 900}) as page:
         for path, chart, first, last in [
             ("/p/default", ".landscape", "Scores", "Scores"),
             (RACE, ".sprouts", "10th", "1st"),
@@ -222,7 +257,9 @@ def replay(visitor: Visitor) -> None:
         page.get_by_label("What is better").select_option("asc")
         page.get_by_role("button", name="Show me who would move").click()
         page.get_by_role("heading", name="would change places").wait_for()
-        accessibility(visitor, [RACE + "/replay"])
+        with visitor.page() as other:
+            visitor.open(other, RACE + "/replay")
+            audit(visitor, other, "a ready replay")
         page.get_by_role("button", name="Let these rules hold").click()
         page.get_by_role("heading", name="The new rules hold").wait_for()
         page.get_by_role("button", name="Back to the former rules").click()
@@ -298,7 +335,7 @@ def main() -> None:
         browser = launch(tools)
         visitor = Visitor(browser, link)
         accessibility(visitor, paths)
-        keyboard(visitor, paths)
+        charts(visitor)
         first_view(visitor)
         names(visitor)
         hiding(visitor)

@@ -46,6 +46,9 @@ def games(visitor: Visitor) -> None:
     careers.locator("tr").nth(4).wait_for(state="attached")
     before = careers.inner_text()
     watching.wait_for_function("text => document.querySelectorAll('section')[1].querySelector('tbody').innerText !== text", arg=before)
+    # Open windows would go on drawing every score.
+    for page in (watching, playing):
+        page.context.close()
 
 
 def looks(visitor: Visitor) -> None:

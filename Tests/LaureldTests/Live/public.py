@@ -13,7 +13,7 @@ import threading
 import urllib.request
 from typing import Any
 
-from pages import barriers, launch
+from pages import barriers, each_look, launch
 from playwright.sync_api import Browser, Page, sync_playwright
 
 PAGE_BYTES = 15_000
@@ -79,8 +79,9 @@ def crossing(visitor: Visitor) -> None:
 def looks(visitor: Visitor) -> None:
     """Everybody can read and use it, on every screen."""
     for path in ["/b/race", "/b/race?user=fay", "/b/race?user=nobody", "/b/pink", "/b/race?overlay"]:
-        for scheme, width in [("light", 1280), ("dark", 1280), ("light", 320)]:
-            page = visitor.open(path, color_scheme=scheme, viewport={"width": width, "height": 800})
+        page = visitor.open(path)
+        for look in each_look(page):
+            scheme, width = look["color_scheme"], look["viewport"]["width"]
             for barrier in barriers(page):
                 visitor.expect(False, f"{path} ({scheme}, {width}): {barrier}")
             found = page.evaluate("document.documentElement.scrollWidth")
@@ -88,7 +89,7 @@ def looks(visitor: Visitor) -> None:
             inside = page.locator(".ranking tbody th *").count()
             rows = page.locator(".ranking tbody tr").count()
             visitor.expect(inside == rows > 0, f"{path}: {inside} elements for {rows} names")
-            page.context.close()
+        page.context.close()
 
 
 def finding(visitor: Visitor) -> None:

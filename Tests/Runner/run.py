@@ -71,6 +71,10 @@ def main() -> int:
     signal.signal(signal.SIGINT, signal.SIG_DFL)
     options = arguments()
     os.environ["TEST_PROGRAMS"] = str(options.programs.resolve())
+    # Node parses that file at every start.
+    os.environ.pop("NODE_EXTRA_CA_CERTS", None)
+    # NATS, SeaweedFS and Prometheus have small heaps here, which Go would collect all the time.
+    os.environ.setdefault("GOGC", "400")
     durations: dict[str, float] = json.loads(DURATIONS.read_text())
     suites = sorted(chosen_suites(options), key=lambda suite: -durations.get(suite.name, math.inf))
     if not suites:

@@ -26,7 +26,8 @@ QUICK_START = {"csharp": ["--interpreter"], "javascript": ["--liftoff-only"], "p
 WORK = Path(tempfile.mkdtemp(prefix="laurel-sdks-"))
 atexit.register(shutil.rmtree, WORK)
 # Indexing and compiling the system's modules would be most of each project's first build.
-SWIFT_OPTIONS = ["--disable-index-store", "-debug-info-format", "none", "-Xswiftc", "-module-cache-path", "-Xswiftc", f"{WORK}/modules"]
+MODULE_CACHE = str(REPOSITORY / ".build-clients/swift-modules")
+SWIFT_OPTIONS = ["--disable-index-store", "-debug-info-format", "none", "-Xswiftc", "-module-cache-path", "-Xswiftc", MODULE_CACHE]
 
 
 def package(pattern: str) -> Path:

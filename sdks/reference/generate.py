@@ -12,7 +12,7 @@ from snippets import WRITERS, Request
 
 Node = dict[str, Any]
 HERE = Path(__file__).resolve().parent
-API: Node = yaml.safe_load((HERE / "../../docs/openapi.yaml").read_text())
+API: Node = yaml.load((HERE / "../../docs/openapi.yaml").read_text(), yaml.CSafeLoader)
 NAMES = {"id": "race", "user": "ann", "slug": "race", "replay": "REPLAY_ID", "score": "SCORE_ID", "key": "run-17", "group": "owls"}
 BOUNDS = {"minimum": "Minimum {}.", "maximum": "Maximum {}.", "maxItems": "Up to {} items.", "default": "Default `{}`."}
 
@@ -93,7 +93,7 @@ def page() -> Iterator[str]:
     yield (HERE / "introduction.md").read_text().strip().replace("](../../docs/", "](../")
     yield "A • marks required or always-present fields. Any route can return a [Problem](#problem-type) with an [error code](errors.md)."
     yield "See also [SDKs](sdks.md), [submitting scores](../build/scores.md) and [reading rankings](../build/rankings.md)."
-    for section, examples in yaml.safe_load((HERE / "examples.yaml").read_text()).items():
+    for section, examples in yaml.load((HERE / "examples.yaml").read_text(), yaml.CSafeLoader).items():
         yield f"## {section}"
         for name, example in examples.items():
             yield from route(*routes.pop(name), example or {})

@@ -1,6 +1,6 @@
 """Persistent HTTP and Redis connections. A request that gets no response in time ends the sweep."""
 
-import http.client
+import itertools
 import json
 import select
 import socket
@@ -9,6 +9,7 @@ from typing import Any
 
 from described.requests import Request
 from stage import PATIENCE
+from twin.client import Client
 
 
 class NoResponseError(AssertionError):
@@ -37,28 +38,54 @@ def bearer(credential: str) -> dict[str, str]:
 
 
 class HTTPClient:
+    """Uses the twin's connection, since `http.client` costs more per request than the node."""
+
     def __init__(self, port: int, patience: float = PATIENCE) -> None:
-        self.connection = http.client.HTTPConnection("127.0.0.1", port, timeout=patience)
+        self.port, self.patience = port, patience
+        self.connection: Client | None = None
 
     def close(self) -> None:
-        self.connection.close()
+        if self.connection:
+            self.connection.close()
+        self.connection = None
 
     def send(self, request: Request, headers: dict[str, str]) -> Response:
         # The node closes idle connections.
-        if self.connection.sock and select.select([self.connection.sock], [], [], 0)[0]:
+        if self.connection and select.select([self.connection.socket], [], [], 0)[0]:
             self.close()
+        body, fields = request.body or b"", {"Host": f"127.0.0.1:{self.port}"} | request.headers | headers
+        if request.body is not None or request.method in ("POST", "PUT", "PATCH"):
+            fields.setdefault("Content-Length", str(len(body)))
+        lines = [f"{request.method} {request.target or '/'} HTTP/1.1", *map(": ".join, fields.items()), "\r\n"]
+        data = "\r\n".join(lines).encode("latin-1") + body
         try:
-            self.connection.request(request.method, request.target, request.body, request.headers | headers)
-            with self.connection.getresponse() as response:
-                fields = {name.lower(): value for name, value in response.getheaders()}
-                is_endless = fields.get("content-type", "").startswith("text/event-stream")
-                body = response.read1() if is_endless else response.read()
-        except (OSError, http.client.HTTPException) as error:
+            if not self.connection:
+                self.connection = Client(self.port, "")
+                self.connection.socket.settimeout(self.patience)
+            self.connection.socket.sendall(data)
+            return self.receive(self.connection, request.method)
+        except (OSError, ValueError) as error:
             self.close()
             raise NoResponseError(f"No response ({error!r}) to {request!s:.1000}") from None
-        if is_endless:
+
+    def receive(self, connection: Client, method: str) -> Response:
+        first, *lines = connection.take_until(b"\r\n\r\n").decode("latin-1").split("\r\n")
+        status = int(first.removeprefix("HTTP/1.1 ")[:3])
+        fields = {name.lower(): value.strip() for name, value in (line.split(":", 1) for line in lines)}
+        is_endless = fields.get("content-type", "").startswith("text/event-stream")
+        if method == "HEAD" or status in (204, 304):
+            body = b""
+        elif "content-length" in fields:
+            body = connection.take(int(fields["content-length"]))
+        elif fields.get("transfer-encoding") == "chunked":
+            body = connection.take_chunk() if is_endless else b"".join(iter(connection.take_chunk, b""))
+        else:
+            # The body ends with the connection.
+            parts = filter(None, itertools.chain([connection.buffer], iter(lambda: connection.socket.recv(65536), b"")))
+            body = next(parts, b"") if is_endless else b"".join(parts)
+        if is_endless or fields.get("connection", "").lower() == "close":
             self.close()
-        return Response(response.status, fields, body.decode(errors="replace"))
+        return Response(status, fields, body.decode(errors="replace"))
 
     def ask(self, credential: str, method: str, path: str, body: object = None) -> Response:
         data = None if body is None else json.dumps(body).encode()

@@ -52,10 +52,12 @@ class Client:
         if length := LENGTH.search(head):
             body = self.take(int(length[1]))
         elif b"chunked" in head:
-            while chunk := self.take(int(self.take_until(b"\r\n"), 16) + 2)[:-2]:
-                body += chunk
+            body = b"".join(iter(self.take_chunk, b""))
         document: Document = json.loads(body.decode() or "{}")
         return document
+
+    def take_chunk(self) -> bytes:
+        return self.take(int(self.take_until(b"\r\n"), 16) + 2)[:-2]
 
     def take_until(self, separator: bytes) -> bytes:
         while separator not in self.buffer:

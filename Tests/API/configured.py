@@ -4,14 +4,13 @@ import contextlib
 import http.client
 import json
 import os
-import re
-import subprocess
 import tempfile
 import unittest
 from pathlib import Path
 from typing import Any
 
-from stage import PATIENCE, PROGRAMS, Child
+from laureld import SMALL_SEGMENTS, Laureld, on_free_ports
+from stage import PATIENCE
 
 
 class ConfiguredTest(unittest.TestCase):
@@ -22,16 +21,11 @@ class ConfiguredTest(unittest.TestCase):
     def start(self, *settings: str, **variables: str) -> None:
         """Kills the previous node, and continues with its data."""
         self.running.close()
-        listeners = {"http": "listens on", "admin": "administered on", "telemetry": "Metrics are at"}
-        settings += ("shards=2", "log-segment-bytes=16777216", *(f"{name}=127.0.0.1:0" for name in listeners))
-        self.node = self.running.enter_context(Child(
-            PROGRAMS / "laureld", *(f"--set={each}" for each in settings),
-            cwd=self.folder, env=os.environ | variables, stderr=subprocess.STDOUT))
-        self.greeting = ""
-        while not all(words in self.greeting for words in ("Laurel is ready.", *listeners.values())):
-            self.greeting += self.node.line()
-        self.ports = {name: int(re.findall(rf"{words} https?://127.0.0.1:(\d+)", self.greeting)[0]) for name, words in listeners.items()}
-        self.key = (self.folder / "laurel-data/admin.key").read_text().strip()
+        listeners = ("http", "admin", "telemetry")
+        settings += ("shards=2", SMALL_SEGMENTS, *on_free_ports(*listeners))
+        self.node = self.running.enter_context(Laureld(self.folder, *settings, environment=os.environ | variables))
+        self.ports = {name: self.node.port(name) for name in listeners}
+        self.greeting, self.key = self.node.greeting, self.node.secret("admin.key")
 
     def connect(self, listener: str = "http") -> http.client.HTTPConnection:
         return self.enterContext(contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.ports[listener], timeout=PATIENCE)))

@@ -3,8 +3,6 @@
 import contextlib
 import http.client
 import json
-import re
-import subprocess
 import tempfile
 import threading
 import unittest
@@ -12,33 +10,28 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import urlencode
 
-from stage import PATIENCE, PROGRAMS, Child, Document, eventually
+from laureld import SMALL_SEGMENTS, Laureld, on_free_ports
+from stage import PATIENCE, Document, eventually
 
 JSON = "application/json"
 DAY: Document = {"window": "day", "season": "2031-03-03"}
 
 
-class Node:
+class Restartable:
     def __init__(self, folder: Path) -> None:
         self.folder, self.key = folder, ""
         self.running = contextlib.ExitStack()
         self.connections: dict[tuple[int, int], http.client.HTTPConnection] = {}
 
     def start(self) -> None:
-        settings = ["--http", "127.0.0.1:0", "--admin", "127.0.0.1:0", "--set", "shards=4", "--set", "log-segment-bytes=16777216"]
-        self.child = self.running.enter_context(Child(PROGRAMS / "laureld", *settings, cwd=self.folder, stderr=subprocess.STDOUT))
-        ports: dict[str, str] = {}
-        while len(ports) < 2:
-            ports.update(re.findall(r"(listens|administered)\D*127.0.0.1:(\d+)", self.child.line()))
-        self.port, self.admin = int(ports["listens"]), f"127.0.0.1:{ports['administered']}"
-        self.live_key = (self.folder / "laurel-data/admin.key").read_text().strip()
-        eventually(lambda: "leaderboards" in self.ask("GET", "/v1/leaderboards", key=self.live_key))
+        self.laureld = self.running.enter_context(Laureld(self.folder, *on_free_ports("http", "admin"), "shards=4", SMALL_SEGMENTS))
+        self.port, self.admin = self.laureld.port(), f"127.0.0.1:{self.laureld.port('admin')}"
+        self.live_key = self.laureld.secret("admin.key")
 
     def restart(self, *, orderly: bool) -> None:
         """After an orderly stop the node loads checkpoints. After a kill it replays the log."""
         if orderly:
-            self.child.process.terminate()
-            assert self.child.process.wait(PATIENCE) == 0
+            self.laureld.stop()
         self.running.close()
         self.start()
 
@@ -48,12 +41,7 @@ class Node:
             connection.close()
 
     def administer(self, method: str, path: str, body: Document) -> Any:
-        token = (self.folder / "laurel-data/operator.key").read_text().strip()
-        with contextlib.closing(http.client.HTTPConnection(self.admin, timeout=PATIENCE)) as admin:
-            admin.request(method, f"/admin/v1{path}", json.dumps(body), {"Authorization": f"Bearer {token}", "Content-Type": JSON})
-            answer = json.load(admin.getresponse())
-        assert "code" not in answer, answer
-        return answer
+        return self.laureld.administer(method, path, body)
 
     def make_key(self, project: str, *scopes: str) -> str:
         key = str(self.administer("POST", f"/projects/{project}/keys", {"name": "test", "scopes": scopes})["key"])
@@ -66,7 +54,7 @@ class Node:
         if once:
             headers["Idempotency-Key"] = once
         connection = self.connections.setdefault(
-            (threading.get_ident(), self.child.process.pid), http.client.HTTPConnection("127.0.0.1", self.port, timeout=PATIENCE))
+            (threading.get_ident(), self.laureld.process.pid), http.client.HTTPConnection("127.0.0.1", self.port, timeout=PATIENCE))
         try:
             connection.port = self.port
             connection.request(method, path, None if body is None else json.dumps(body).encode(), headers)
@@ -87,11 +75,11 @@ class NodeTest(unittest.TestCase):
     """The tests of a class share one node, so each has leaderboards of its own."""
 
     maxDiff = None
-    node: Node
+    node: Restartable
 
     @classmethod
     def setUpClass(cls) -> None:
-        cls.node = Node(Path(cls.enterClassContext(tempfile.TemporaryDirectory(prefix="laurel-api-"))))
+        cls.node = Restartable(Path(cls.enterClassContext(tempfile.TemporaryDirectory(prefix="laurel-api-"))))
         cls.addClassCleanup(cls.node.close)
         cls.node.start()
         cls.node.administer("POST", "/tenants/default/projects", {"id": "play", "name": "Play", "environment": "test"})

@@ -4,7 +4,6 @@ import base64
 import contextlib
 import hmac
 import json
-import re
 import time
 from collections.abc import Callable, Iterator
 
@@ -60,10 +59,9 @@ class Verifiers(AccountPagesTest):
 
     def test_keys_and_tokens_of_servers_and_staff(self) -> None:
         self.check(self.key, self.reads)
-        [port] = re.findall(r"Redis on \S*:(\d+)", self.greeting) or re.findall(r":(\d+)", self.node.line("Redis on"))
 
         def authenticates(key: str) -> bool:
-            with contextlib.closing(RedisClient(int(port), "")) as client:
+            with contextlib.closing(RedisClient(self.node.port("redis"), "")) as client:
                 return bool(client.ask("AUTH", key) == "OK")
 
         self.check(self.key, authenticates)

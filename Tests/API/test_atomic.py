@@ -82,10 +82,10 @@ class Crashes(NodeTest):
 
         def send(client: int) -> None:
             """Ends with the node. Each transfer has a user of its own."""
-            chance, node = random.Random(client), self.node.child
+            chance, node = random.Random(client), self.node.laureld
             with contextlib.suppress(OSError, http.client.HTTPException):
                 for number in range(100):
-                    if self.node.child is node:
+                    if self.node.laureld is node:
                         scores = [score | {"user": f"{client}-{number}"} for score in transfer(chance, banks)]
                         self.node.ask("POST", "/v1/scores/atomic", {"updates": scores})
                         self.answered.release()

@@ -5,7 +5,7 @@ import sqlite3
 
 from stage import Stage, eventually
 from sweep.html_forms import Form
-from sweep.node import Node
+from sweep.listeners import Listeners
 
 RACE = "/v1/leaderboards/race"
 MODERATION = [
@@ -16,7 +16,7 @@ MODERATION = [
 class Audit(Stage):
     def setUp(self) -> None:
         super().setUp()
-        self.listeners = Node(self)
+        self.listeners = Listeners(self)
         sign_in = Form("POST", "/sign-in", {"token": self.listeners.operator})
         self.cookie = self.listeners.admin.send(sign_in.request(), {}).headers["set-cookie"]
 

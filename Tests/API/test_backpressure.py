@@ -3,7 +3,6 @@
 import contextlib
 import json
 import random
-import re
 import signal
 import sqlite3
 from urllib.parse import urlencode
@@ -41,7 +40,7 @@ class Backpressure(ConfiguredTest):
 
     def test_only_scores_of_that_project_pause_until_the_history_has_caught_up(self) -> None:
         self.start(f"history-log-bytes={64 << 20}", "redis=127.0.0.1:0")
-        port = int(re.findall(r"Redis on 127.0.0.1:(\d+)", self.greeting)[0])
+        port = self.node.port("redis")
         client = self.enterContext(contextlib.closing(redis.Redis("127.0.0.1", port, password=self.key)))
         operator = self.folder / "laurel-data/operator.key"
         self.cookie = ""

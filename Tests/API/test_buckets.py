@@ -72,7 +72,7 @@ class Buckets(ConfiguredTest):
         eventually(lambda: any(method == "DELETE" and "uploadId" in path for method, path in self.proxy.requests))
         eventually(lambda: not self.s3.uploads(self.location))
         self.running.close()
-        self.assertNotIn("failed", "".join(self.node.lines.queue))
+        self.assertNotIn("failed", self.node.unread())
         code, text = self.laurel("verify", self.location, **key)
         self.assertEqual(code, 0, text)
         self.assertFalse(any(faults.values()), faults)

@@ -30,7 +30,7 @@ def daily(count: int) -> Document:
     return {"requests": 1, "seconds": 86400 // count, "burst": count}
 
 
-class Nodes(Cluster):
+class LimitedCluster(Cluster):
     @cached_property
     def admins(self) -> list[int]:
         return [self.admin, *free_ports(2)]
@@ -52,11 +52,11 @@ class Nodes(Cluster):
 
 
 class ClusterLimits(unittest.TestCase):
-    nodes: Nodes
+    nodes: LimitedCluster
 
     @classmethod
     def setUpClass(cls) -> None:
-        cls.nodes = Nodes(Path(cls.enterClassContext(tempfile.TemporaryDirectory(prefix="laurel-limits-"))))
+        cls.nodes = LimitedCluster(Path(cls.enterClassContext(tempfile.TemporaryDirectory(prefix="laurel-limits-"))))
         cls.addClassCleanup(cls.nodes.close)
         cls.nodes.open()
         eventually(lambda: all(cls.nodes.is_settled(node) for node in NODES))

@@ -37,9 +37,7 @@ class CrashTest(ConfiguredTest):
         variables = {"LD_PRELOAD": str(self.folder / "crash.so"), "SWIFT_BACKTRACE": "enable=no", **variables}
         super().start("redis=127.0.0.1:0", "log-write-method=plain", *settings, **variables)
         resource.prlimit(self.node.process.pid, resource.RLIMIT_CORE, (0, 0))
-        while not (found := re.search(r"Redis\D*127.0.0.1:(\d+)", self.greeting)):
-            self.greeting += self.node.line()
-        self.ports["redis"] = int(found[1])
+        self.ports["redis"] = self.node.port("redis")
 
     def send(self, listener: str, text: str) -> socket.socket:
         client = self.enterContext(socket.create_connection(("127.0.0.1", self.ports[listener]), PATIENCE))
@@ -54,8 +52,7 @@ class CrashTest(ConfiguredTest):
     def last_words(self, number: int) -> list[str]:
         """The report's messages. `output` gets all that the node has written."""
         self.assertEqual(self.node.process.wait(PATIENCE), -number)
-        self.node.reader.join()
-        self.output = "".join(self.node.lines.queue)
+        self.output = self.node.unread()
         self.assertNotIn("lrl_", self.output)
         messages = re.findall(r"(?m)^\S+ critical laurel: node=\S+ \[CrashReport\] (.*)$", self.output)
         self.assertRegex(messages[0], rf"^the node has crashed with {signal.Signals(number).name} in thread \d+$")

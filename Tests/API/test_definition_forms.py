@@ -6,7 +6,7 @@ import re
 from stage import Document, Stage
 from sweep.clients import Response
 from sweep.html_forms import Form, Page, link
-from sweep.node import Node
+from sweep.listeners import Listeners
 from sweep.projects import Project
 
 EVERYTHING: Document = {
@@ -52,7 +52,7 @@ class DefinitionForms(Stage):
     def setUp(self) -> None:
         super().setUp()
         self.enter_test_project()
-        self.node = Node(self)
+        self.node = Listeners(self)
         self.cookie = self.node.admin.send(Form("POST", "/sign-in", {"token": self.node.operator}).request(), {}).headers["set-cookie"]
 
     def send(self, form: Form) -> Response:

@@ -11,7 +11,7 @@ import redis
 from restartable import NodeTest
 from stage import PATIENCE, PROGRAMS, Document, Stage
 from sweep.html_forms import Form, Page
-from sweep.node import Node
+from sweep.listeners import Listeners
 
 DAY = [{"name": "day", "every": "day"}]
 CENTS = [{"operator": "sum", "decimals": 2}]
@@ -144,7 +144,7 @@ class Definitions(NodeTest):
 class Dashboard(Stage):
     def setUp(self) -> None:
         super().setUp()
-        self.listeners = Node(self)
+        self.listeners = Listeners(self)
         sign_in = Form("POST", "/sign-in", {"token": self.listeners.operator})
         self.headers = {"Cookie": self.listeners.admin.send(sign_in.request(), {}).headers["set-cookie"]}
 

@@ -60,7 +60,7 @@ class Description(Stage):
         try:
             answer = request.send(self.port)
         except (OSError, HTTPException) as error:
-            self.fail(f"No answer ({error!r}) to {story}\nThe node has said:\n{''.join(self.output.queue)[:8000]}")
+            self.fail(f"No answer ({error!r}) to {story}\nThe node has said:\n{self.laureld.unread()[:8000]}")
         found = list(gaps(operation, answer))
         for gap in found:
             self.found.setdefault(f"{operation.name}: {gap}", f"{story}\n{answer!s:.1000}")

@@ -63,7 +63,7 @@ class Doctor(unittest.TestCase):
                         f"problem ports .*{redis} is in use", "problem node .*doesn't respond", "warning certificates .*in [23] days")
         self.assertFalse((self.folder / "laurel-data").exists())
 
-        self.servers.spawn("node", PROGRAMS / "laureld", "--config", self.config)
+        self.servers.launch("node", "--config", self.config)
         eventually(lambda: probe(http) == b"200" and probe(admin))
         self.assertNotIn("problem", report := self.doctor())
         self.expect(report, "ok ports Listening", "ok sync", "warning backup")
@@ -79,7 +79,7 @@ class Doctor(unittest.TestCase):
         # The bucket doesn't respond, so the first upload has neither finished nor failed.
         with socket.create_server(("127.0.0.1", 0)) as bucket:
             variables = environment_for(f"http://127.0.0.1:{bucket.getsockname()[1]}")
-            self.servers.spawn("node", PROGRAMS / "laureld", "--config", self.config, **variables)
+            self.servers.launch("node", "--config", self.config, **variables)
             eventually(lambda: probe(http) == b"200" and probe(admin))
             self.expect(self.doctor(**variables), "problem backup The backup has no base yet.*again in a minute")
 
@@ -106,10 +106,10 @@ class Doctor(unittest.TestCase):
                            user="postgres" if os.getuid() == 0 else None)
         self.start_nats()
         self.wait_for(lambda report: "The log is missing" in report and "ok postgres" in report)
-        self.servers.spawn("node-0", PROGRAMS / "laureld", "--config", self.config, "--set=cluster-log-create-once=true")
+        self.servers.launch("node-0", "--config", self.config, "--set=cluster-log-create-once=true")
         self.wait_for(lambda report: "sees only node-1" in report)
         for index in (1, 2):
-            self.servers.spawn(f"node-{index}", PROGRAMS / "laureld", "--config", self.hosts[index] / "laurel.yaml", "--admin=off")
+            self.servers.launch(f"node-{index}", "--config", self.hosts[index] / "laurel.yaml", "--admin=off")
         report = self.wait_for(lambda report: "problem" not in report and report.count("ok clocks") == 2)
         self.expect(report, "ok backup", "ok versions .* on node-1, node-2, node-3", "(?s)(ok sync NATS.*){3}")
 

@@ -24,7 +24,7 @@ ENDPOINTS = "/projects/default/endpoints"
 BOARD = "/v1/leaderboards/xp"
 
 
-class Node(WithPostgres):
+class Source(WithPostgres):
     """A standalone node with changeable settings. It has Postgres only if `open` is called."""
 
     def __init__(self, folder: Path, **more: object) -> None:
@@ -153,7 +153,7 @@ class HistoryBackups(unittest.TestCase):
         self.assertEqual(self.server.administer("GET /feed")["gaps"], [])
 
     def test_from_sqlite_to_postgres_and_back_into_other_shards(self) -> None:
-        self.start(node := Node(self.folder), postgres=True)
+        self.start(node := Source(self.folder), postgres=True)
         self.use_everything()
         self.back_up()
         node.more = {"history": node.url}
@@ -167,7 +167,7 @@ class HistoryBackups(unittest.TestCase):
         self.check_everything()
 
     def test_scores_are_backed_up_while_the_history_is_unreadable(self) -> None:
-        self.start(Node(self.folder))
+        self.start(Source(self.folder))
         self.store("ann")
         self.back_up()
         self.store("bob")
@@ -179,7 +179,7 @@ class HistoryBackups(unittest.TestCase):
         self.assertEqual((self.page()["events"], self.counted("players")), (events, 2))
 
     def test_an_archive_has_what_came_after_its_snapshot(self) -> None:
-        self.start(Node(self.folder, backup=self.backup))
+        self.start(Source(self.folder, backup=self.backup))
         self.wait_for_archive()
         self.use_everything()
         self.wait_for_archive()
@@ -187,7 +187,7 @@ class HistoryBackups(unittest.TestCase):
         self.check_everything()
 
     def test_a_second_restore_from_the_first_ones_base_repeats_nothing(self) -> None:
-        self.start(Node(self.folder, backup=self.backup))
+        self.start(Source(self.folder, backup=self.backup))
         self.wait_for_archive()
         self.restore()
         self.use_everything()
@@ -199,7 +199,7 @@ class HistoryBackups(unittest.TestCase):
         self.check_everything()
 
     def test_migrate_takes_everything_from_sqlite_into_a_cluster(self) -> None:
-        self.start(node := Node(self.folder))
+        self.start(node := Source(self.folder))
         self.use_everything()
         node.stop(signal.SIGTERM)
         self.server = cluster = Target(self.folder)
@@ -213,7 +213,7 @@ class HistoryBackups(unittest.TestCase):
         self.check_everything()
 
     def test_an_adoption_can_be_undone_although_its_replay_was_dropped_after_the_point(self) -> None:
-        self.start(Node(self.folder))
+        self.start(Source(self.folder))
         self.store("ann", "bob")
         replay = self.ask(f"POST {BOARD}/replays", {"without_users": ["ann"]})["id"]
         self.switch(replay, "adopt")
@@ -239,7 +239,7 @@ class HistoryBackups(unittest.TestCase):
                 return [{row for row in history.execute(f"SELECT * FROM history_{table}") if any(row[keys:])}
                         for table, keys in (("days", 2), ("players", 1), ("spans WHERE step > 0", 4))]
 
-        self.start(Node(self.folder))
+        self.start(Source(self.folder))
         play(1)
         before, moment = analytics(), passed_moment()
         play(2)
@@ -248,7 +248,7 @@ class HistoryBackups(unittest.TestCase):
         self.assertEqual(analytics(), before)
 
     def test_nothing_from_beyond_the_point_is_restored(self) -> None:
-        self.start(Node(self.folder))
+        self.start(Source(self.folder))
         self.subscribe("/sent")
         replay = self.ask(f"POST {BOARD}/replays", {"without_users": ["ann"]})["id"]
         self.store("ann", "bob")
@@ -272,7 +272,7 @@ class HistoryBackups(unittest.TestCase):
         self.assertEqual(self.received("/sent", 2), ["beyond", "after"])
 
     def test_a_backlog_and_records_that_the_feed_has_not_read_get_their_events(self) -> None:
-        self.start(Node(self.folder))
+        self.start(Source(self.folder))
         self.store("ann", "leaver")
         with contextlib.closing(sqlite3.connect(self.server.data(0) / "history.sqlite", timeout=PATIENCE)) as history, history:
             # Defers those scores. The transaction also blocks the feed.
@@ -292,7 +292,7 @@ class HistoryBackups(unittest.TestCase):
         self.assertEqual(self.server.administer("GET /feed")["gaps"], [])
 
     def test_everything_in_a_data_directory_is_backed_up_or_left_out_on_purpose(self) -> None:
-        self.start(Node(self.folder))
+        self.start(Source(self.folder))
         self.store("ann")
         self.server.stop(signal.SIGTERM)
         backed_up = {"log", "checkpoints", "control.sqlite", "history.sqlite"}

@@ -34,8 +34,7 @@ class Idempotency(ConfiguredTest):
             self.send(f"crowd-{number}", CROWD)
 
     def stop(self) -> None:
-        self.node.process.terminate()
-        self.assertEqual(self.node.process.wait(PATIENCE), 0)
+        self.node.stop()
 
     def gauge(self, name: str) -> float:
         """Gauges are sampled every few seconds, and absent until then."""

@@ -3,23 +3,20 @@
 import contextlib
 import re
 import sqlite3
-import subprocess
 import tempfile
 import time
 import unittest
 from pathlib import Path
 
 from configured import ConfiguredTest
-from stage import PROGRAMS, Child, eventually
+from laureld import SMALL_SEGMENTS, Laureld, on_free_ports
+from stage import eventually
 
 
 class IdleNode(unittest.TestCase):
     def test_a_round_of_housekeeping_does_not_wake_an_event_loop_for_each_shard(self) -> None:
         folder = self.enterContext(tempfile.TemporaryDirectory(prefix="laurel-api-"))
-        settings = ("http=127.0.0.1:0", "shards=256", "log-segment-bytes=16777216")
-        node = self.enterContext(Child(PROGRAMS / "laureld", *(f"--set={each}" for each in settings), cwd=folder, stderr=subprocess.STDOUT))
-        while "Laurel is ready." not in node.line():
-            pass
+        node = self.enterContext(Laureld(Path(folder), *on_free_ports("http"), "shards=256", SMALL_SEGMENTS))
         loops = []
         for thread in Path(f"/proc/{node.process.pid}/task").iterdir():
             with contextlib.suppress(FileNotFoundError, ProcessLookupError):

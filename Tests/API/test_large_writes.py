@@ -15,7 +15,7 @@ from typing import Any
 from ports import free_ports
 from redis import Redis, RedisError, ResponseError
 from stage import PATIENCE, eventually
-from test_restores import Nodes, RestoreTest
+from test_restores import RestorableCluster, RestoreTest
 
 IS_FULL = os.environ.get("LARGE_WRITES") == "full"
 
@@ -170,7 +170,7 @@ class OneNode(LargeTest):
 
 
 class ThreeNodes(LargeTest):
-    kind = Nodes
+    kind = RestorableCluster
 
     def check_concurrent_pipelines(self) -> None:
         """Together they fill one shard's record several times over."""

@@ -184,8 +184,7 @@ class Usage(StripeTest):
         """A node reads its meters when it stops."""
         self.travel(moment)
         self.play(count)
-        self.node.process.terminate()
-        self.assertEqual(self.node.process.wait(PATIENCE), 0)
+        self.node.stop()
         self.boot()
 
     def reported(self, moment: str, count: int) -> list[tuple[str, str]]:

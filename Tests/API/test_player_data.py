@@ -43,8 +43,7 @@ class DataTest(ConfiguredTest):
         eventually(lambda: self.request("GET", "/v1/leaderboards")[0] == 200)
 
     def stop(self) -> None:
-        self.node.process.terminate()
-        self.assertEqual(self.node.process.wait(PATIENCE), 0)
+        self.node.stop()
 
     def restart(self, *settings: str) -> None:
         """Afterwards, leaderboards and closed seasons are only on disk."""
@@ -264,9 +263,7 @@ class Purging(DataTest):
 
     def test_a_deleted_tenant_is_purged_and_its_neighbour_is_not(self) -> None:
         self.start("redis=127.0.0.1:0")
-        while "Redis" not in self.greeting:
-            self.greeting += self.node.line()
-        port = int(re.findall(r"Redis\D*127.0.0.1:(\d+)", self.greeting)[0])
+        port = self.node.port("redis")
         self.ask("POST", "/admin/v1/tenants", {"id": "acme", "name": "Acme", "plan": "unlimited"})
         self.ask("POST", "/admin/v1/tenants/acme/members", {"email": "owner-of-gone@example.com", "role": "owner"})
         for project in ("gone", "gone~redis"):

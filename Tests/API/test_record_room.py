@@ -41,9 +41,8 @@ class RoomTest(ConfiguredTest):
         return [entry["score"] for entry in self.ask("GET", f"/v1/leaderboards/{board}/top?limit=1000")["entries"]]
 
     def verify(self, *settings: str) -> None:
-        self.node.process.terminate()
-        self.assertEqual(self.node.process.wait(PATIENCE), 0)
-        self.assertEqual([line for line in iter(lambda: self.node.lines.get(timeout=PATIENCE), "") if "overflowed" in line], [])
+        self.node.stop()
+        self.assertEqual([line for line in self.node.unread().splitlines() if "overflowed" in line], [])
         command = [str(PROGRAMS / "laureld"), "verify", *(f"--set={each}" for each in (*settings, "log-segment-bytes=16777216"))]
         verified = subprocess.run(command, cwd=self.folder, capture_output=True, text=True, timeout=PATIENCE, check=False)
         self.assertEqual(verified.returncode, 0, verified.stdout + verified.stderr)

@@ -2,13 +2,13 @@
 
 from stage import Stage, eventually
 from sweep.html_forms import Form
-from sweep.node import Node
+from sweep.listeners import Listeners
 
 
 class RedisKeys(Stage):
     def setUp(self) -> None:
         super().setUp()
-        self.listeners = Node(self)
+        self.listeners = Listeners(self)
         self.client = self.enterContext(self.listeners.redis(self.key))
 
     def test_nothing_is_drawn_from_a_leaderboard_without_visible_entries(self) -> None:

@@ -35,7 +35,7 @@ def passed_moment() -> str:
     return moment
 
 
-class Node(Standalone):
+class Restorable(Standalone):
     """Only the first generation is told the shard count."""
 
     more: Document
@@ -44,12 +44,12 @@ class Node(Standalone):
         return {key: value for key, value in super().settings(index).items() if key != "shards" or not self.generation} | self.more
 
 
-class Nodes(Node, Cluster):
+class RestorableCluster(Restorable, Cluster):
     pass
 
 
 class RestoreTest(unittest.TestCase):
-    kind = Node
+    kind = Restorable
 
     def setUp(self) -> None:
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="laurel-restores-")))
@@ -101,12 +101,9 @@ class RestoreTest(unittest.TestCase):
         log.write_text("")
         return text
 
-    def command(self, index: int = 0) -> list[str | Path]:
-        settings = [f"--set={key}={value}" for key, value in self.server.settings(index).items()]
-        return [PROGRAMS / "laureld", "--data-dir", self.server.data(index), *settings]
-
     def refusal(self) -> str:
-        done = subprocess.run(self.command(), env=self.server.environment, capture_output=True, text=True, check=False, timeout=PATIENCE)
+        command = [PROGRAMS / "laureld", *self.server.arguments(0)]
+        done = subprocess.run(command, env=self.server.environment, capture_output=True, text=True, check=False, timeout=PATIENCE)
         self.assertEqual(done.returncode, 1, done)
         return done.stderr
 
@@ -114,7 +111,7 @@ class RestoreTest(unittest.TestCase):
         """Starts the first node, and yields whenever it is stopped at a change to a directory."""
         library = self.folder / "pause.so"
         run("gcc", "-shared", "-fPIC", "-o", library, Path(__file__).with_name("pause.c"))
-        self.server.spawn("node-0", *self.command(), LD_PRELOAD=str(library))
+        self.server.launch("node-0", *self.server.arguments(0), LD_PRELOAD=str(library))
         process, flags = self.server.processes["node-0"], os.WSTOPPED | os.WEXITED | os.WNOWAIT | os.WNOHANG
         while eventually(lambda: os.waitid(os.P_PID, process.pid, flags)).si_code == os.CLD_STOPPED:
             yield
@@ -391,8 +388,8 @@ class ArchiveRestores(RestoreTest):
 
 
 class ClusterRestores(RestoreTest):
-    kind = Nodes
-    server: Nodes
+    kind = RestorableCluster
+    server: RestorableCluster
 
     def configure(self) -> None:
         self.server.environment["LAUREL_BACKUP_KEY"] = "cd" * 32
@@ -410,7 +407,7 @@ class ClusterRestores(RestoreTest):
         next(_ for _ in self.pauses() if (data / ".restoring/moving").exists())
         self.server.stop(signal.SIGKILL, 1)
         for index in (1, 2):
-            self.server.spawn(f"node-{index}", *self.command(index))
+            self.server.launch(f"node-{index}", *self.server.arguments(index))
         eventually(lambda: all("Waiting for node" in (self.folder / f"node-{index}.log").read_text() for index in (1, 2)))
         self.server.start()
         self.assertEqual([self.sums(index) for index in range(3)], [{1}] * 3)

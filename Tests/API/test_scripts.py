@@ -40,7 +40,7 @@ def evaluate(script: str, keys: list[str], *values: str) -> list[str]:
     return ["EVAL", script, str(len(keys)), *keys, *values]
 
 
-class Nodes(unittest.TestCase):
+class ScriptTest(unittest.TestCase):
     kind = Standalone
     servers: Standalone
     ports: list[int]
@@ -70,7 +70,7 @@ class Nodes(unittest.TestCase):
         self.assertIn(text, reply.text)
 
 
-class Scripts(Nodes):
+class Scripts(ScriptTest):
     def test_scripts_equal_their_commands_and_stopped_ones_change_nothing(self) -> None:
         chance, keys = random.Random(58), [f"key{number}" for number in range(5)]
         secrets = [self.make_project(name) for name in ("model", "spread", "together~redis")]
@@ -232,7 +232,7 @@ class ClusterScripts(Scripts):
         self.assertEqual(len(set(totals)), len(totals))
 
 
-class StandaloneScripts(Nodes):
+class StandaloneScripts(ScriptTest):
     def test_concurrent_scripts_across_shards_lose_no_update(self) -> None:
         key = self.make_project("bank")
         commands = [evaluate(TRANSFER, [f"account{number}", "pot"]) for number in range(8)]

@@ -12,7 +12,7 @@ import score_blocks
 from restartable import NodeTest
 from stage import PATIENCE, PROGRAMS, SUM, Document, Stage, eventually, run, token
 from sweep.html_forms import Form
-from sweep.node import Node
+from sweep.listeners import Listeners
 
 WEEKS: Document = {"now": "2031-03-05T12:00:00Z", "windows": [{"name": "week", "every": "week"}]}
 W10: Document = {"window": "week", "season": "2031-W10"}
@@ -313,7 +313,7 @@ class Moderators(Stage):
         for score in (30, 9999):
             self.submit("race", "eve", score)
         (review,) = eventually(lambda: self.ask("GET", "/v1/reviews")["reviews"])
-        node = Node(self)
+        node = Listeners(self)
         cookie = node.admin.send(Form("POST", "/sign-in", {"token": node.operator}).request(), {}).headers["set-cookie"]
         for action, score in (("strike", 30), ("strike", 30), ("restore", 9999)):
             form = Form("POST", "/p/default/player", {"do": action, "user": "eve", "board": "race", "score": review["id"]})

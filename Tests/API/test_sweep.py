@@ -14,7 +14,7 @@ from sweep.boards import RESIDENT, Board
 from sweep.checks import GRANTED, Checks
 from sweep.clients import HTTPClient, NoResponseError, Response
 from sweep.dashboard_pages import DashboardPages
-from sweep.node import Node
+from sweep.listeners import Listeners
 from sweep.projects import PROJECTS, Project
 from sweep.public_routes import PublicRoutes
 from sweep.redis_commands import RedisCommands
@@ -26,7 +26,7 @@ class Sweep(Stage):
         # Some Redis connections stay open without ever authenticating.
         with mock.patch.dict(os.environ, LAUREL_WEBHOOK_ALLOW="127.0.0.1", LAUREL_REDIS_PATIENCE_SECONDS="3600"):
             super().setUp()
-        self.swept = Node(self)
+        self.swept = Listeners(self)
         self.checks = Checks(self.swept)
 
     def sweep(self, part: type[PublicRoutes | AdminRoutes | DashboardPages | RedisCommands]) -> None:
@@ -36,7 +36,7 @@ class Sweep(Stage):
                 operations = part(project, outsider, checks, Sampling(index, len(PROJECTS))).run()
                 checks.neighbour_gets_events()
         except (AssertionError, OSError) as error:
-            log = "".join(self.output.queue)[-4000:]
+            log = self.laureld.output()[-4000:]
             self.fail(f"Seed {SEED}, {checks.operation} in {checks.place}: {error}\n{checks.report([])}\nThe node's log ends:\n{log}")
         print(f"{part.__name__}: {len(operations)} operations, {checks.case_count} cases, {checks.request_count} requests")
         if report := checks.report(operations):

@@ -3,7 +3,6 @@
 import contextlib
 import itertools
 import json
-import re
 from concurrent.futures import ThreadPoolExecutor
 
 from stage import eventually
@@ -21,7 +20,7 @@ class TenantLimits(UploadTest):
         self.key = self.do("POST", "/admin/v1/projects/race/keys", {"name": "server", "scopes": ["read", "write", "admin"]})["key"]
 
     def redis(self) -> RedisClient:
-        port = int(re.findall(r"Redis on 127.0.0.1:(\d+)", self.greeting)[0])
+        port = self.node.port("redis")
         return self.enterContext(contextlib.closing(RedisClient(port, self.key)))
 
     def test_the_switch_for_scripts_reaches_open_connections_and_survives_a_restart(self) -> None:

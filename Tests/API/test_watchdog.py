@@ -52,7 +52,7 @@ class Watchdog(ConfiguredTest):
 
     def expect_no_alarm(self) -> None:
         self.assertEqual(self.ask("GET", "/healthz"), {"status": "ok"})
-        self.assertNotIn("stuck", self.greeting + "".join(self.node.lines.queue.copy()))
+        self.assertNotIn("stuck", self.greeting + self.node.unread())
 
     def test_a_blocked_event_loop(self) -> None:
         self.start_watched()

@@ -13,9 +13,8 @@ EARLIER = os.environ.pop("LAUREL_EARLIER_LAURELD")
 class Mixed(Sending):
     """Each node runs the earlier program until it is restarted."""
 
-    def spawn(self, name: str, *command: str | Path, user: str | None = None, **variables: str) -> None:
-        is_old = name.startswith("node") and not (self.folder / f"{name}.log").exists()
-        super().spawn(name, EARLIER if is_old else command[0], *command[1:], user=user, **variables)
+    def program(self, name: str) -> list[str | Path]:
+        return super().program(name) if (self.folder / f"{name}.log").exists() else [EARLIER]
 
 
 class Upgrade(JobsTest):

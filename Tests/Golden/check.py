@@ -18,7 +18,7 @@ from pathlib import Path
 
 from golden.asked.requests import http, submit
 from golden.compare import Corrections, Difference, Times, differences
-from golden.node import PATIENCE, SHARDS, Node, Programs
+from golden.node import PATIENCE, SHARDS, DatedNode, Programs
 from golden.recording import BACKUP, BACKUP_KEY, CONTINUOUS, ENCRYPTED, FIRST_DAY, KILLED, LAST_DAY, NEXT_DAY, SPANS, STOPPED, Recording
 from golden.steps import Player, Step
 
@@ -41,7 +41,7 @@ class Comparison:
         self.folder = folder
         self.found: list[Difference] = []
 
-    def play(self, node: Node, steps: list[Step], names: dict[str, str], spans: Times | None = None) -> dict[str, str]:
+    def play(self, node: DatedNode, steps: list[Step], names: dict[str, str], spans: Times | None = None) -> dict[str, str]:
         """Asks a node, and keeps where it answers otherwise."""
         player = Player(node, names)
         for old, new in zip(steps, player.play(steps), strict=True):
@@ -80,10 +80,10 @@ class Comparison:
         """Everything is made of the log, and the next day goes on as it did."""
         data = self.recording.unpack(KILLED, self.folder)
         names = self.recording.names
-        with Node(self.programs, data, FIRST_DAY.begin + HOUR / 2) as node:
+        with DatedNode(self.programs, data, FIRST_DAY.begin + HOUR / 2) as node:
             self.play(node, self.recording.questions(FIRST_DAY), names)
             node.stop()
-        with Node(self.programs, data, NEXT_DAY.begin) as node:
+        with DatedNode(self.programs, data, NEXT_DAY.begin) as node:
             self.play(node, self.recording.read(NEXT_DAY), names, SPANS)
         self.programs.verify(data, NEXT_DAY.begin + HOUR)
 
@@ -105,14 +105,14 @@ class Comparison:
         """The old backup takes what its node has written since, and then restores both."""
         backup, now = self.folder / BACKUP, NEXT_DAY.begin + 2 * HOUR
         self.programs.run([self.programs.laurel, "backup", backup, "--data-dir", self.folder / STOPPED], now, LAUREL_SHARDS=str(SHARDS))
-        with Node(self.programs, self.restore(backup, "continued"), now) as node:
+        with DatedNode(self.programs, self.restore(backup, "continued"), now) as node:
             expect(Player(node).play([READ]), {"score": 1000, "rank": 1})
 
     def restore_continuous(self) -> None:
         """The end of the first day, which is in segments alone."""
         archive, now = self.recording.unpack(CONTINUOUS, self.folder), FIRST_DAY.begin + HOUR / 2
         data = self.restore(archive, "first-day", "--at", datetime.fromtimestamp(now, UTC).isoformat())
-        with Node(self.programs, data, now) as node:
+        with DatedNode(self.programs, data, now) as node:
             self.play(node, self.recording.questions(FIRST_DAY), self.recording.names)
 
     def continue_timeline(self) -> None:
@@ -120,7 +120,7 @@ class Comparison:
         archive, now = self.folder / CONTINUOUS, NEXT_DAY.begin + HOUR / 2
         data = self.recording.unpack(STOPPED, self.folder / "upgraded")
         recorded, end = set(archive.rglob("*")), time.monotonic() + PATIENCE
-        with Node(self.programs, data, now, [f"backup={archive}"]) as node:
+        with DatedNode(self.programs, data, now, [f"backup={archive}"]) as node:
             expect(Player(node).play([WRITE]), {"accepted": True, "rank": 1})
             # A node ships the rest when it stops, but only if it has opened the backup by then.
             while set(archive.rglob("*")) <= recorded:
@@ -129,7 +129,7 @@ class Comparison:
                 time.sleep(0.05)
             node.stop()
         self.programs.run([self.programs.laurel, "backup", "verify", archive], now + 60)
-        with Node(self.programs, self.restore(archive, "latest", "--timeline", "1"), now + 60) as node:
+        with DatedNode(self.programs, self.restore(archive, "latest", "--timeline", "1"), now + 60) as node:
             expect(Player(node).play([READ]), {"score": 1000, "rank": 1})
             self.play(node, unchanged(self.recording.questions(NEXT_DAY)), self.recording.names)
 
@@ -137,24 +137,24 @@ class Comparison:
         """The backup brings its own pepper."""
         archive, names = self.recording.unpack(ENCRYPTED, self.folder), self.recording.names
         data = self.restore(archive, "decrypted", secrets=["admin.key", "operator.key"], LAUREL_BACKUP_KEY=BACKUP_KEY)
-        with Node(self.programs, data, NEXT_DAY.begin + HOUR / 2) as node:
+        with DatedNode(self.programs, data, NEXT_DAY.begin + HOUR / 2) as node:
             expect(Player(node, names).play([READ_SHIPPED]), {"score": 42})
             self.play(node, unchanged(self.recording.questions(NEXT_DAY), CHANGED_BY_SHIPPED), names)
 
     def continue_history(self) -> None:
         """Waiting webhooks arrive with their old ids, and old cursors, rules, reviews and replays still work."""
         data, steps = self.recording.unpack(STOPPED, self.folder / LAST_DAY.name), self.recording.read(LAST_DAY)
-        with Node(self.programs, data, LAST_DAY.begin) as node:
+        with DatedNode(self.programs, data, LAST_DAY.begin) as node:
             for old, new in zip(steps, Player(node, self.recording.names).play(steps), strict=True):
                 self.found.extend(differences(old, new, None if old.get("state") else SPANS))
 
     def ask_and_go_on(self, data: Path, questions: list[Step]) -> None:
         names = self.recording.names
-        with Node(self.programs, data, NEXT_DAY.begin + HOUR / 2) as node:
+        with DatedNode(self.programs, data, NEXT_DAY.begin + HOUR / 2) as node:
             self.play(node, questions, names)
             expect(Player(node).play([WRITE]), {"accepted": True, "rank": 1})
             node.stop()
-        with Node(self.programs, data, NEXT_DAY.begin + HOUR) as node:
+        with DatedNode(self.programs, data, NEXT_DAY.begin + HOUR) as node:
             expect(Player(node).play([READ]), {"score": 1000, "rank": 1})
             self.play(node, unchanged(questions), names)
             node.stop()
@@ -164,7 +164,7 @@ class Comparison:
         data = self.folder / "data"
         names: dict[str, str] = {}
         for chapter in self.recording.chapters:
-            with Node(self.programs, data, chapter.begin) as node:
+            with DatedNode(self.programs, data, chapter.begin) as node:
                 names = self.play(node, self.recording.read(chapter), names, SPANS)
 
 

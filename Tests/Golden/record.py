@@ -15,7 +15,7 @@ import time
 from pathlib import Path
 
 from golden.asked import first_day, last_day, next_day, state
-from golden.node import PATIENCE, Node, Programs
+from golden.node import PATIENCE, DatedNode, Programs
 from golden.recording import BACKUP, BACKUP_KEY, CONTINUOUS, ENCRYPTED, FIRST_DAY, KILLED, LAST_DAY, NEXT_DAY, SHIPPED, STOPPED, Recording
 from golden.steps import Player, Step
 
@@ -29,7 +29,7 @@ def questions() -> list[Step]:
     return [step | {"state": True} for step in state()]
 
 
-def back_up(programs: Programs, node: Node, backup: Path, now: float, *options: str) -> None:
+def back_up(programs: Programs, node: DatedNode, backup: Path, now: float, *options: str) -> None:
     address, token = f"http://127.0.0.1:{node.ports['admin']}", f"@{node.data / 'operator.key'}"
     programs.run([programs.laurel, "backup", backup, "--admin", address, "--token", token, *options], now)
 
@@ -46,7 +46,7 @@ def wait_for_bases(archive: Path, count: int) -> None:
 def record_encrypted(programs: Programs, recording: Recording, folder: Path) -> None:
     """On a copy of the stopped node, because a node has only one continuous backup."""
     data, archive = recording.unpack(STOPPED, folder), folder / ENCRYPTED
-    with Node(programs, data, NEXT_DAY.begin + 900, [f"backup={archive}", f"backup-key={BACKUP_KEY}"]) as node:
+    with DatedNode(programs, data, NEXT_DAY.begin + 900, [f"backup={archive}", f"backup-key={BACKUP_KEY}"]) as node:
         wait_for_bases(archive, 1)
         list(Player(node, recording.names).play([SHIPPED | {"until": {"json.accepted": True}}]))
         node.stop()
@@ -56,14 +56,14 @@ def record_encrypted(programs: Programs, recording: Recording, folder: Path) -> 
 def record(programs: Programs, recording: Recording) -> None:
     with tempfile.TemporaryDirectory(prefix="laurel-golden-") as folder:
         data, backup, archive = Path(folder) / "data", Path(folder) / BACKUP, Path(folder) / CONTINUOUS
-        with Node(programs, data, FIRST_DAY.begin, [*LOG_ONLY, f"backup={archive}"]) as node:
+        with DatedNode(programs, data, FIRST_DAY.begin, [*LOG_ONLY, f"backup={archive}"]) as node:
             wait_for_bases(archive, 1)
             player = Player(node)
             recording.write(FIRST_DAY, list(player.play(first_day() + questions())))
             # Two runs, so that the backup has both records and checkpoints.
             back_up(programs, node, backup, FIRST_DAY.begin + 600)
         recording.pack(KILLED, data)
-        with Node(programs, data, NEXT_DAY.begin, [*BUSY, f"backup={archive}"]) as node:
+        with DatedNode(programs, data, NEXT_DAY.begin, [*BUSY, f"backup={archive}"]) as node:
             wait_for_bases(archive, 2)
             player = Player(node, player.names)
             recording.write(NEXT_DAY, list(player.play(next_day() + questions())))
@@ -74,7 +74,7 @@ def record(programs: Programs, recording: Recording) -> None:
         recording.pack(BACKUP, backup)
         recording.pack(CONTINUOUS, archive)
         record_encrypted(programs, recording, Path(folder))
-        with Node(programs, data, LAST_DAY.begin) as node:
+        with DatedNode(programs, data, LAST_DAY.begin) as node:
             recording.write(LAST_DAY, list(Player(node, player.names).play(last_day())))
 
 

@@ -1,4 +1,4 @@
-"""Processes, and a real node behind the proxy. TEST_PROGRAMS is the folder with laureld and laurel."""
+"""Processes, and a real node behind the proxy."""
 
 import base64
 import contextlib
@@ -7,7 +7,6 @@ import http.client
 import json
 import os
 import queue
-import re
 import shutil
 import subprocess
 import tempfile
@@ -18,12 +17,13 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any, Self
 
+from laureld import PATIENCE as PATIENCE
+from laureld import PROGRAMS as PROGRAMS
+from laureld import REPOSITORY as REPOSITORY
+from laureld import SMALL_SEGMENTS, Laureld, on_free_ports
 from proxy import Proxy
 
 Document = dict[str, Any]
-REPOSITORY = Path(__file__).resolve().parents[2]
-PROGRAMS = Path(os.environ.get("TEST_PROGRAMS", REPOSITORY / ".build-release/bin"))
-PATIENCE = int(os.environ.get("SDK_PATIENCE", "120"))
 SECRET = "a-secret-of-at-least-32-characters"
 SIGNING_KEYS = {"keys": [{"id": "k", "algorithm": "HS256", "material": base64.b64encode(SECRET.encode()).decode()}]}
 SUM = {"columns": [{"type": "integer", "operator": "sum"}]}
@@ -101,18 +101,11 @@ class Stage(unittest.TestCase):
 
     def setUp(self) -> None:
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="laurel-sdks-")))
-        settings = ["--admin", "127.0.0.1:0", "--redis", "127.0.0.1:0", "--set", "shards=2", "--set", "log-segment-bytes=16777216"]
-        settings += ["--set", "attachment-bytes=1048576"]
-        node = self.enterContext(Child(PROGRAMS / "laureld", "--http", "127.0.0.1:0", *settings, cwd=self.folder, stderr=subprocess.STDOUT))
-        self.output = node.lines
-        ports: dict[str, str] = {}
-        while len(ports) < 3:
-            ports.update(re.findall(r"(listens|administered|Redis)\D*127.0.0.1:(\d+)", node.line()))
-        self.port, self.admin = int(ports["listens"]), f"http://127.0.0.1:{ports['administered']}"
-        self.redis, self.project = int(ports["Redis"]), "default"
-        self.key = (self.folder / "laurel-data/admin.key").read_text().strip()
+        settings = [*on_free_ports("http", "admin", "redis"), "shards=2", SMALL_SEGMENTS, "attachment-bytes=1048576"]
+        node = self.laureld = self.enterContext(Laureld(self.folder, *settings))
+        self.port, self.admin, self.redis = node.port(), f"http://127.0.0.1:{node.port('admin')}", node.port("redis")
+        self.project, self.key = "default", node.secret("admin.key")
         self.environment = {**os.environ, "LAUREL_KEY": self.key, "LAUREL_TOKEN": token("ann")}
-        eventually(lambda: "leaderboards" in self.ask("GET", "/v1/leaderboards"))
         self.configure(player_tokens=SIGNING_KEYS)
         eventually(lambda: "leaderboards" in self.ask("GET", "/v1/leaderboards", None, {"Authorization": f"Bearer {token('ann')}"}))
         self.renew_proxy()

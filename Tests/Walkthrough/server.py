@@ -3,43 +3,23 @@
 import contextlib
 import json
 import random
-import subprocess
 import tempfile
-import threading
-import time
-import urllib.error
 import urllib.request
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
+from laureld import Laureld, on_free_ports
 from pages import launch
 from playwright.sync_api import Browser, sync_playwright
 
 
 class Server:
-    """laureld on free ports, with an empty data directory."""
+    """The addresses and the public API of a new node."""
 
-    def __init__(self, laureld: str, directory: str, *options: str) -> None:
-        arguments = [laureld, "--data-dir", directory, "--http", "127.0.0.1:0", "--admin", "127.0.0.1:0", *options]
-        self.process = subprocess.Popen(arguments, stdout=subprocess.PIPE, text=True)
-        self.http, self.link = "", ""
-        assert self.process.stdout is not None
-        while not (self.http and self.link):
-            line = self.process.stdout.readline()
-            if not line:
-                raise SystemExit("laureld did not start")
-            if line.startswith("Laurel listens on "):
-                self.http = line.split()[3].rstrip(",")
-            if line.startswith("The dashboard"):
-                self.link = line.split()[-1]
-        threading.Thread(target=self.process.stdout.read, daemon=True).start()
-        self.key = Path(directory, "admin.key").read_text().strip()
-        # It listens before it has recovered.
-        while True:
-            with contextlib.suppress(urllib.error.HTTPError), urllib.request.urlopen(self.http + "/readyz"):
-                return
-            time.sleep(0.05)
+    def __init__(self, node: Laureld) -> None:
+        self.http, self.key = f"http://127.0.0.1:{node.port()}", node.secret("admin.key")
+        self.link = next(line.split()[-1] for line in node.greeting.splitlines() if line.startswith("The dashboard"))
 
     def send(self, method: str, path: str, body: bytes, kind: str = "application/json") -> Any:
         request = urllib.request.Request(self.http + path, body, {"X-Api-Key": self.key, "Content-Type": kind}, method=method)
@@ -65,12 +45,7 @@ def players(server: Server) -> None:
 @contextlib.contextmanager
 def studio(laureld: str, *options: str) -> Iterator[tuple[Server, Browser]]:
     """An empty server and a browser, which both end with the block."""
-    with tempfile.TemporaryDirectory() as directory, sync_playwright() as tools:
-        server = Server(laureld, directory + "/data", *options)
-        try:
-            browser = launch(tools)
-            yield server, browser
-            browser.close()
-        finally:
-            server.process.terminate()
-            server.process.wait()
+    with (tempfile.TemporaryDirectory() as folder, sync_playwright() as tools,
+          Laureld(Path(folder), *on_free_ports("http", "admin"), program=[Path(laureld).resolve(), *options]) as node,
+          launch(tools) as browser):
+        yield Server(node), browser

@@ -56,8 +56,8 @@ class ProfiledNode(GameNode):
         # Under Valgrind 3.19, a thread that waits in io_uring blocks all the others.
         return super().settings(index) | {"socket-method": "plain", "log-write-method": "plain"}
 
-    def spawn(self, name: str, *command: str | Path, user: str | None = None, **variables: str) -> None:
-        super().spawn(name, *CALLGRIND, *command, user=user, **variables)
+    def program(self, name: str) -> list[str | Path]:
+        return [*CALLGRIND, *super().program(name)]
 
     def control(self, *command: str) -> None:
         run("vgdb", f"--pid={self.pid}", *command)

@@ -14,7 +14,7 @@ from sweep.arguments import Arguments
 from sweep.boards import PLAYER, Board, make_boards
 from sweep.checks import GRANTED, Checks
 from sweep.clients import Response, bearer
-from sweep.node import PLAN
+from sweep.listeners import PLAN
 from sweep.projects import ROLES, Project, unique_name
 from sweep.sampling import Sampling
 

@@ -7,7 +7,7 @@ from stage import Document, eventually
 
 from sweep.boards import RESIDENT, Board
 from sweep.clients import Response
-from sweep.node import Node
+from sweep.listeners import Listeners
 from sweep.projects import Project, unique_name
 
 GRANTED = "granted"
@@ -16,7 +16,7 @@ GRANTED = "granted"
 class Checks:
     """Collects faults, so that one run reports all of them, each with its first example."""
 
-    def __init__(self, node: Node) -> None:
+    def __init__(self, node: Listeners) -> None:
         self.neighbour = Project(node, "neighbour")
         self.faults: dict[str, str] = {}
         self.succeeded: set[str] = set()

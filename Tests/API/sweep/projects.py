@@ -10,7 +10,7 @@ from stage import SECRET, eventually
 
 from sweep.clients import Response
 from sweep.html_forms import Form, link
-from sweep.node import PLAN, Node
+from sweep.listeners import PLAN, Listeners
 
 # Environments by project id.
 PROJECTS = {"default": "live", "shop~redis": "live", "lab": "test"}
@@ -25,7 +25,7 @@ def unique_name() -> str:
 
 
 class Project:
-    def __init__(self, node: Node, name: str) -> None:
+    def __init__(self, node: Listeners, name: str) -> None:
         self.node, self.id, self.tenant = node, name, name.partition("~")[0]
         self.environment = PROJECTS.get(name, "live")
         if name != "default":

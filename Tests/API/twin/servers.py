@@ -9,6 +9,7 @@ import signal
 import subprocess
 from pathlib import Path
 
+from laureld import Laureld
 from ports import free_port, free_ports
 from stage import PATIENCE, PROGRAMS, REPOSITORY, Document, eventually, run
 
@@ -42,9 +43,21 @@ class Standalone:
                 **({} if index else {"admin": f"127.0.0.1:{self.admin}"}), **self.extra_settings[index]}
 
     def spawn(self, name: str, *command: str | Path, user: str | None = None, **variables: str) -> None:
+        """Starts a server that the nodes need."""
         with (self.folder / f"{name}.log").open("a") as log:
             self.processes[name] = subprocess.Popen(
                 command, cwd=self.folder, env=self.environment | variables, user=user, stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+
+    def program(self, name: str) -> list[str | Path]:
+        return [PROGRAMS / "laureld"]
+
+    def launch(self, name: str, *arguments: str | Path, **variables: str) -> None:
+        """Starts a node without waiting for it."""
+        self.processes[name] = Laureld(self.folder, program=[*self.program(name), *arguments], environment=self.environment | variables,
+                                       log=self.folder / f"{name}.log").process
+
+    def arguments(self, index: int) -> list[str | Path]:
+        return ["--data-dir", self.data(index), *(f"--set={key}={value}" for key, value in self.settings(index).items())]
 
     def open(self) -> None:
         self.start()
@@ -53,8 +66,7 @@ class Standalone:
         """Starts the nodes that aren't running, and waits for all."""
         for index in range(self.size):
             if (name := f"node-{index}") not in self.processes:
-                settings = [f"--set={key}={value}" for key, value in self.settings(index).items()]
-                self.spawn(name, PROGRAMS / "laureld", "--data-dir", self.data(index), *settings)
+                self.launch(name, *self.arguments(index))
             # Only the first node creates the databases and the operator's key.
             eventually(lambda: self.crashes() or probe(self.admin))
         eventually(lambda: self.crashes() or all(probe(port) == b"200" for port in self.ports))

@@ -57,7 +57,7 @@ extension RealProcess {
                         "/usr/bin/python3", "-B", Repository.path + "/Tests/LaureldTests/Billing/months.py",
                         try Laureld.binary(), directory.path,
                     ],
-                    environment: ["PYTHONPATH": Repository.path + "/loadtest/leaderboards"], seconds: 4 * patience)
+                    environment: ["PYTHONPATH": Repository.path + "/Tests/SDKs"], seconds: 4 * patience)
                 #expect(outcome.status == .exited(0), "\(outcome.text)")
             }
         }

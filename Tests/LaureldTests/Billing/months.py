@@ -1,12 +1,13 @@
 #!/usr/bin/env python3
 """Lets a node close a month of tenants with random prices and usage, and compares each statement with Python's decimal.
 
-    PYTHONPATH=loadtest/leaderboards months.py LAURELD DIRECTORY [--tenants 2000] [--plans 1000] [--measure]
+    PYTHONPATH=Tests/SDKs months.py LAURELD DIRECTORY [--tenants 2000] [--plans 1000] [--measure]
 
 The node is killed when it has closed the first statements. With --measure it isn't, and the time for all is printed.
 """
 
 import argparse
+import contextlib
 import datetime
 import decimal
 import hashlib
@@ -15,9 +16,10 @@ import random
 import sqlite3
 import time
 from decimal import Decimal
+from pathlib import Path
 from typing import Any
 
-from node import Node
+from laureld import Laureld, on_free_ports
 
 METERS = ["requests", "scores", "entries", "stored_bytes", "webhooks"]
 DIGITS = {"EUR": 2, "JPY": 0, "KWD": 3}
@@ -76,17 +78,17 @@ def wait_for_row(database: sqlite3.Connection, table: str) -> None:
         time.sleep(0.002)
 
 
-def compare(node: Node, expected: dict[str, list[str]]) -> None:
-    listed = node.administer("GET", f"statements/{MONTH}")["items"]
+def compare(node: Laureld, expected: dict[str, list[str]]) -> None:
+    listed = node.administer("GET", f"/statements/{MONTH}")["items"]
     assert [(row["tenant"], row["state"], row["total"]) for row in listed] == [
         (tenant, "closed", amounts[-1]) for tenant, amounts in sorted(expected.items())
     ]
     for tenant in random.sample(list(expected), 20):
-        statement = node.administer("GET", f"tenants/{tenant}/statements/{MONTH}")
+        statement = node.administer("GET", f"/tenants/{tenant}/statements/{MONTH}")
         assert [statement["base"], *(line["amount"] for line in statement["lines"]), statement["total"]] == expected[tenant], statement
         content = {name: value for name, value in statement.items() if name not in ("state", "closed_at", "hash")}
         assert hashlib.sha256(json.dumps(content, separators=(",", ":")).encode()).hexdigest() == statement["hash"]
-        assert node.administer("POST", f"tenants/{tenant}/statements/{MONTH}/verify")["same"]
+        assert node.administer("POST", f"/tenants/{tenant}/statements/{MONTH}/verify")["same"]
 
 
 def main() -> None:
@@ -99,32 +101,32 @@ def main() -> None:
     options = parser.parse_args()
     random.seed(22)
     decimal.getcontext().prec = 60
-    arguments = [options.laureld, f"{options.directory}/data", "--admin", "127.0.0.1:0", "--set", "shards=4"]
-    node = Node(*arguments)
-    try:
+    with contextlib.ExitStack() as stack:
+        def start() -> Laureld:
+            settings = [*on_free_ports("http", "admin"), "shards=4"]
+            return stack.enter_context(Laureld(Path.cwd(), *settings, data=Path(options.directory, "data"), program=[options.laureld]))
+
+        node = start()
         plans = [random_prices() for _ in range(options.plans)]
         for number, prices in enumerate(plans):
-            node.administer("POST", "plans", {"id": f"plan-{number}", "name": "Plan"})
-            node.administer("PUT", f"plans/plan-{number}/prices", prices)
+            node.administer("POST", "/plans", {"id": f"plan-{number}", "name": "Plan"})
+            node.administer("PUT", f"/plans/plan-{number}/prices", prices)
         node.stop()
         database = sqlite3.connect(f"{options.directory}/data/control.sqlite", timeout=60)
         expected = invent_past(database, plans, options.tenants)
         begun = time.monotonic()
-        node = Node(*arguments)
+        node = start()
         first = set()
         if not options.measure:
             wait_for_row(database, "billing_statements")
-            node.process.kill()
-            node.process.wait()
+            node.kill()
             first = set(database.execute("SELECT document FROM billing_statements"))
             print(f"killed after {len(first)} statements")
-            node = Node(*arguments)
+            node = start()
         wait_for_row(database, "billing_months")
         print(f"{options.tenants} statements are closed {time.monotonic() - begun:.1f} s after the node was started")
         assert first <= set(database.execute("SELECT document FROM billing_statements")), "a statement was closed again"
         compare(node, expected)
-    finally:
-        node.process.kill()
 
 
 if __name__ == "__main__":

@@ -129,26 +129,24 @@ final class LaureldCluster {
     }
 }
 
-/// One node of a cluster.
+/// A `Laureld` in a cluster, with a client that keeps its connection. It may need other nodes to become ready.
 final class ClusterNode {
-    let data: String
-    let process: ChildProcess
+    private let laureld: Laureld
     let client: Client
     private(set) var isRunning = true
 
+    var data: String { laureld.dataDirectory }
+    var process: ChildProcess { laureld.process }
+
     init(data: String, settings: [String], environment: [String: String], command: [String] = []) throws {
-        self.data = data
-        process = try Laureld.launch(data: data, settings: settings, environment: environment, command: command)
-        let port = try Laureld.port(of: process)
-        let key = try String(contentsOfFile: data + "/admin.key", encoding: .utf8).trimmingCharacters(in: .newlines)
-        client = Client(port: port, key: key)
+        let process = try Laureld.launch(data: data, settings: settings, environment: environment, command: command)
+        laureld = try Laureld(launched: process, data: data)
+        client = laureld.client()
     }
 
     func kill() {
-        guard isRunning else { return }
         isRunning = false
-        process.signal(SIGKILL)
-        _ = try? process.wait()
+        try? laureld.kill()
     }
 
     func pause() { process.signal(SIGSTOP) }
@@ -163,6 +161,6 @@ final class ClusterNode {
     /// Waits for the end of a node that was told to stop.
     func end(within seconds: Double = 60) throws -> ChildProcess.Status {
         isRunning = false
-        return try process.wait(seconds: seconds)
+        return try laureld.wait(seconds: seconds)
     }
 }

@@ -28,17 +28,15 @@ extension RealProcess {
                 defer { process.signal(SIGKILL) }
                 let listens = process.output.line(containing: "Laurel listens on") != nil
                 try skip(unless: listens || !process.output.text.contains("no seccomp"), needs: "seccomp filters")
-                let port = try Laureld.port(of: process)
-                let key = try String(contentsOfFile: data + "/admin.key", encoding: .utf8)
-                let client = Client(port: port, key: key.trimmingCharacters(in: .newlines))
-                try eventually("it serves") { (try? client.get("/readyz").status) == 200 ? () : nil }
+                let laureld = try Laureld(launched: process, data: data)
+                try laureld.waitUntilReady()
+                let client = laureld.client()
                 for board in TortureBoard.all { try client.createLeaderboard(board.definition) }
                 var random = SplitMix64(seed: 5)
                 // Large enough for a ring.
                 let request = LoadRequest(form: .batch, submissions: (0..<1000).map { _ in .random(using: &random) })
                 #expect(Set(LoadAnswer(request, by: client).fates) == [.acknowledged])
-                process.signal(SIGTERM)
-                #expect(try process.wait() == .exited(0))
+                #expect(try laureld.stop() == .exited(0))
                 let lines = process.output.text.split(separator: "\n")
                 let notices = lines.filter { $0.contains("io_uring isn't available") }
                 #expect(notices.count == 1, "\(process.output.text)")

@@ -52,7 +52,10 @@ extension RealProcess {
         {
             let script = Repository.path + "/Tests/LaureldTests/Redis/differential.py"
             let (status, text) = try ChildProcess.run(
-                ["python3", script, "\(redis.port)", "\(try laureld.redisPort())", key, "--commands", "\(count)"]
+                [
+                    "/usr/bin/python3", "-B", script, "\(redis.port)", "\(try laureld.redisPort())", key, "--commands",
+                    "\(count)",
+                ]
                     + options, seconds: 600)
             #expect(status == .exited(0), "\(text)")
             #expect(text.contains("\(count) commands, ") && text.contains(", 0 differences"), "\(text)")

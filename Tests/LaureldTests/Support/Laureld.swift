@@ -2,7 +2,7 @@ import TestSupport
 import Foundation
 import Synchronization
 
-/// A running laureld.
+/// A running laureld: the fixture that starts a node.
 final class Laureld: Sendable {
     let process: ChildProcess
     let port: Int
@@ -21,26 +21,26 @@ final class Laureld: Sendable {
     static let logOnly = ["log-segment-bytes=16777216"]
 
     /// Starts a node and waits until it serves.
-    init(
+    convenience init(
         data: String, settings: [String] = quietSettings, environment: [String: String] = [:], directory: String? = nil
     ) throws {
-        process = try Self.launch(data: data, settings: settings, environment: environment, directory: directory)
+        let process = try Self.launch(data: data, settings: settings, environment: environment, directory: directory)
+        try self.init(launched: process, data: data)
+        try waitUntilReady()
+    }
+
+    /// Takes over a process from `launch`, and waits only until it listens.
+    init(launched process: ChildProcess, data: String) throws {
+        self.process = process
         dataDirectory = data
         port = try Self.port(of: process)
         key = try String(contentsOfFile: data + "/admin.key", encoding: .utf8).trimmingCharacters(in: .newlines)
-        let (port, process) = (port, process)
-        // It listens before it has recovered, and may find out only then that it can't serve.
-        if process.output.line(containing: "Recovered: ") == nil {
+    }
+
+    /// A node listens before it has recovered, and may find out only then that it can't serve.
+    func waitUntilReady() throws {
+        for words in ["Recovered: ", "Laurel is ready."] where process.output.line(containing: words) == nil {
             throw Refusal(status: try process.wait(), text: process.output.text)
-        }
-        try eventually("laureld is ready") {
-            do {
-                let connection = try HTTPConnection(port: port)
-                try connection.send(HTTPConnection.request("GET", "/readyz", headers: [], body: nil))
-                return try connection.receive().status == 200 ? () : nil
-            } catch {
-                throw Refusal(status: try process.wait(), text: process.output.text)
-            }
         }
     }
 
@@ -61,7 +61,7 @@ final class Laureld: Sendable {
 
     /// The port that a node has printed.
     static func port(of process: ChildProcess) throws -> Int {
-        guard let line = process.output.line(containing: "Laurel listens on http://") else {
+        guard let line = process.output.line(containing: "Laurel listens on http") else {
             let status = try process.wait()
             throw Refusal(status: status, text: process.output.text)
         }
@@ -109,11 +109,14 @@ final class Laureld: Sendable {
 
     /// Asks it to stop, and answers its status.
     func stop() throws -> ChildProcess.Status {
+        process.signal(SIGTERM)
+        return try wait()
+    }
+
+    /// Waits for the end of a node that was told to stop.
+    func wait(seconds: Double = patience) throws -> ChildProcess.Status {
         var status: ChildProcess.Status?
-        try hasEnded.onlyOnce {
-            process.signal(SIGTERM)
-            status = try process.wait()
-        }
+        try hasEnded.onlyOnce { status = try process.wait(seconds: seconds) }
         guard let status else { throw Failure("it had ended") }
         return status
     }

@@ -46,7 +46,7 @@ extension RealProcess {
         func panels() async throws {
             try await TemporaryDirectory.with { directory in
                 let path = [
-                    Programs.newer + "/python", Repository.path + "/loadtest/leaderboards",
+                    Programs.newer + "/python", Repository.path + "/Tests/SDKs",
                     Repository.path + "/deploy/grafana", Repository.path + "/cluster",
                 ]
                 let outcome = try ChildProcess.run(

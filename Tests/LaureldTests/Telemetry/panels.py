@@ -6,6 +6,7 @@
 
 import contextlib
 import functools
+import http.client
 import json
 import pathlib
 import re
@@ -17,7 +18,7 @@ import dashboards
 from grafana_foundation_sdk.cog.encoder import JSONEncoder
 from grafana_foundation_sdk.cog.plugins import register_default_plugins
 from grafana_foundation_sdk.models.dashboard import Dashboard
-from node import Node
+from laureld import PATIENCE, Laureld, on_free_ports
 from watching import FILES, ROOT, Prometheus, fetch, until
 
 
@@ -69,16 +70,19 @@ def main() -> None:
     check_rules()
     queries = checked_queries()
     with contextlib.ExitStack() as stack:
-        node = Node(laureld, f"{directory}/data", "--set", "telemetry=127.0.0.1:0", "--set", "shards=4",
-                    "--set", f"backup={directory}/backup")
-        stack.callback(node.process.kill)
-        address = node.said("Metrics are at").split("/")[2]
+        settings = [*on_free_ports("http", "redis", "telemetry"), "shards=4", f"backup={directory}/backup"]
+        node = stack.enter_context(Laureld(pathlib.Path.cwd(), *settings, data=pathlib.Path(directory, "data"), program=[laureld]))
+        address, key = f"127.0.0.1:{node.port('telemetry')}", node.secret("admin.key")
         prometheus = stack.enter_context(contextlib.closing(Prometheus(pathlib.Path(directory), [address])))
         until("the node is scraped", lambda: prometheus.ask("laurel_ready == 1"))
         for method, path in (("GET", "/v1/leaderboards/secret/rank/secret"), ("PURGE", "/secret")):
-            assert node.request(node.connect(), method, path)[0] == 404
-        for target, series in ((f"http://127.0.0.1:{node.port}", "http"), ("redis://" + node.said("Laurel speaks").split()[-1], "redis")):
-            load = ["steady-game", "--members=100", "--rate=200", "--duration=6", f"--target={target}", f"--key={node.key}"]
+            with contextlib.closing(http.client.HTTPConnection("127.0.0.1", node.port(), timeout=PATIENCE)) as client:
+                client.request(method, path, headers={"X-Api-Key": key})
+                response = client.getresponse()
+                assert response.status == json.load(response)["status"] == 404
+        for series in ("http", "redis"):
+            target = f"{series}://127.0.0.1:{node.port(series)}"
+            load = ["steady-game", "--members=100", "--rate=200", "--duration=6", f"--target={target}", f"--key={key}"]
             subprocess.run([harness, "run", *load, f"--metrics=http://{address}", f"--report={directory}/run"], cwd=ROOT, check=True)
             report = json.loads(pathlib.Path(f"{directory}/run.json").read_text())
             seen = {growth["series"]: growth["count"] for growth in report["server"]}
@@ -88,7 +92,6 @@ def main() -> None:
         assert prometheus.ask('laurel:objective_misses:ratio5m{objective="latency"}'), "the rules don't fit the metrics"
         check_metrics(address)
         node.stop()
-        assert node.process.returncode == 0
 
 
 if __name__ == "__main__":

@@ -3,38 +3,26 @@ import TestSupport
 
 /// A running laureld that is reached over TLS, with certificates made for it.
 final class SecureLaureld {
-    let process: ChildProcess
-    let port: Int
-    let key: String
+    private let laureld: Laureld
     let certificates: TestCertificates
+
+    var process: ChildProcess { laureld.process }
+    var port: Int { laureld.port }
+    var key: String { laureld.key }
 
     init(_ directory: TemporaryDirectory, settings: [String] = []) throws {
         certificates = TestCertificates(directory.path)
         try certificates.make("first")
         try certificates.install("first")
-        let data = directory.path + "/data"
-        process = try Laureld.launch(
-            data: data,
+        laureld = try Laureld(
+            data: directory.path + "/data",
             settings: Laureld.logOnly + ["tls-certificate=\(certificates.certificate)", "tls-key=\(certificates.key)"]
                 + settings)
-        guard let line = process.output.line(containing: "Laurel listens on https://"),
-            let port = line.firstMatch(of: /:([0-9]+),/).flatMap({ Int($0.1) }),
-            process.output.line(containing: "Recovered: ") != nil
-        else { throw Failure("laureld did not start: \(process.output.text)") }
-        self.port = port
-        key = try String(contentsOfFile: data + "/admin.key", encoding: .utf8).trimmingCharacters(in: .newlines)
-        // It has recovered, and may not have said so to its listeners yet.
-        try eventually("laureld is ready") {
-            try curl("/readyz", ["--fail", "--output", "/dev/null"]).status == .exited(0) ? () : nil
-        }
+        let greeting = laureld.process.output.text
+        guard greeting.contains("Laurel listens on https://") else { throw Failure("no TLS: \(greeting)") }
     }
 
-    deinit { process.signal(SIGKILL) }
-
-    func stop() throws -> ChildProcess.Status {
-        process.signal(SIGTERM)
-        return try process.wait()
-    }
+    func stop() throws -> ChildProcess.Status { try laureld.stop() }
 
     /// Runs curl with the key, and answers what it prints.
     func curl(_ path: String, _ options: [String] = []) throws -> (status: ChildProcess.Status, text: String) {

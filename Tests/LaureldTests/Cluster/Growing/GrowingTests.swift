@@ -15,7 +15,8 @@ extension RealClusters {
                     "/usr/bin/python3", "-B", "Tests/LaureldTests/Cluster/Growing/growing.py", programs,
                     NATSServer.program, directory.path, story,
                 ],
-                environment: ["PYTHONPATH": "cluster"], directory: NATSServer.repository, seconds: 2 * patience)
+                environment: ["PYTHONPATH": "cluster:Tests/SDKs"], directory: NATSServer.repository,
+                seconds: 2 * patience)
             #expect(outcome.status == .exited(0), "\(outcome.text)")
         }
 

@@ -15,6 +15,7 @@ import subprocess
 import sys
 
 from launched import POINTS, Launched, ask, meanwhile, until
+from laureld import Laureld
 
 BOARDS = [f"race-{number}" for number in range(12)]
 RULES = {"columns": POINTS, "windows": [{"name": "weekly", "every": "week"}], "dimensions": [{"name": "car", "of": "run"}]}
@@ -125,19 +126,14 @@ def restore(cluster: Launched, count: int, expected: list[object]) -> None:
     environment = {"LAUREL_PEPPER": json.loads((cluster.directory / "cluster.json").read_text())["pepper"], "LAUREL_SHARDS": str(count)}
     subprocess.run([cluster.laureld, "verify", f"--data-dir={data}"], env=environment, check=True)
     (data / "admin.key").write_text(cluster.key)
-    command = [str(cluster.laureld), f"--data-dir={data}", f"--http=127.0.0.1:{cluster.http}", f"--redis=127.0.0.1:{cluster.redis}"]
-    with subprocess.Popen(command, env=environment, stdout=subprocess.PIPE, text=True) as node:
-        try:
-            assert node.stdout and any(f":{cluster.redis}" in line for line in node.stdout)
-            until("it has recovered", lambda: not redis(cluster, 0, "")[0].startswith("-LOADING"))
-            games = redis(cluster, 0, "".join(f"HGET hash-{number} games\r\n" for number in range(16)))
-            assert games == games[:1] * 16 + [f":{32 + len(BOARDS)}"], games
-            for board in BOARDS:
-                assert cluster.add(0, board, "ann", f"{board}-1", dimensions={"car": "blue"}) == 1
-                send_many_keys(cluster, 0, board, is_retry=True)
-            assert content(cluster.http, cluster.key) == expected
-        finally:
-            node.kill()
+    addresses = [f"http=127.0.0.1:{cluster.http}", f"redis=127.0.0.1:{cluster.redis}"]
+    with Laureld(pathlib.Path.cwd(), *addresses, data=data, program=[cluster.laureld], environment=environment):
+        games = redis(cluster, 0, "".join(f"HGET hash-{number} games\r\n" for number in range(16)))
+        assert games == games[:1] * 16 + [f":{32 + len(BOARDS)}"], games
+        for board in BOARDS:
+            assert cluster.add(0, board, "ann", f"{board}-1", dimensions={"car": "blue"}) == 1
+            send_many_keys(cluster, 0, board, is_retry=True)
+        assert content(cluster.http, cluster.key) == expected
 
 
 def hole(cluster: Launched) -> None:

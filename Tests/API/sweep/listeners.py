@@ -22,7 +22,7 @@ class Receiver(BaseHTTPRequestHandler):
         """Keeps the output of the tests clean."""
 
 
-class Node:
+class Listeners:
     def __init__(self, stage: Stage) -> None:
         self.stage = stage
         self.public = stage.enterContext(contextlib.closing(HTTPClient(stage.port)))
